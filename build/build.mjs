@@ -13,16 +13,7 @@ import { SetupError, runCommand, runStep } from './setup/steps.mjs';
 const TITLE = 'build';
 const BUNDLES = {
   main: { entry: 'electron/main/index.ts', file: 'main/main.cjs' },
-  // In parts, which electron/main/index.ts loads one by one.
-  program: {
-    entry: 'electron/main/program.ts',
-    file: 'main/program.cjs',
-    parts: [
-      { name: 'schemas', test: /[\\/]node_modules[\\/]zod[\\/]/ },
-      { name: 'files', test: /[\\/]node_modules[\\/](?:yaml|jsonc-parser)[\\/]/ },
-      { name: 'protocols', test: /[\\/]src[\\/]protocols[\\/]/ },
-    ],
-  },
+  program: { entry: 'electron/main/program.ts', file: 'main/program.cjs', split: true },
   router: { entry: 'src/host/thread/router-worker.ts', file: 'main/router-worker.cjs' },
   node: { entry: 'src/host/thread/node-worker.ts', file: 'main/node-worker.cjs' },
   history: { entry: 'electron/main/history-worker.ts', file: 'main/history-worker.cjs' },
@@ -34,10 +25,10 @@ const BUNDLES = {
 const COMMON_INPUTS = ['package.json', 'package-lock.json', 'build/build.mjs', 'src'];
 
 const TARGETS = Object.fromEntries(
-  Object.entries(BUNDLES).map(([name, { entry, file, parts }]) => [name, {
+  Object.entries(BUNDLES).map(([name, { entry, file, split }]) => [name, {
     inputs: [...COMMON_INPUTS, 'build/vite.node.mjs', entry.split('/')[0]],
     output: join(outDir, file),
-    make: (folder) => bundle(join(root, entry), join(folder, basename(file)), undefined, parts),
+    make: (folder) => bundle(join(root, entry), join(folder, basename(file)), undefined, split),
   }]),
 );
 TARGETS.renderer = {
@@ -120,9 +111,9 @@ async function buildTarget(name) {
   writeFileSync(keyFile(name), key);
 }
 
-async function bundle(entry, file, external, parts) {
+async function bundle(entry, file, external, split) {
   const [{ build: viteBuild }, { nodeBundle }] = await Promise.all([import('vite'), import('./vite.node.mjs')]);
-  await viteBuild(nodeBundle(entry, file, external, parts));
+  await viteBuild(nodeBundle(entry, file, external, split));
 }
 
 async function page(folder) {

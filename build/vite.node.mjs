@@ -21,11 +21,10 @@ const nativePart = {
  * @param {string} entry absolute path of the TypeScript module to start from
  * @param {string} file absolute path of the bundle
  * @param {(string | RegExp)[]} [external] what is left out of the bundle besides Node's own modules
- * @param {{ name: string, test: RegExp }[]} [parts] what goes into files of its own, with all that it needs, so that it
- *   can be loaded before the rest
+ * @param {boolean} [split] whether what is imported on demand goes into files of its own
  * @returns {import('vite').InlineConfig}
  */
-export function nodeBundle(entry, file, external = EXTERNAL, parts = []) {
+export function nodeBundle(entry, file, external = EXTERNAL, split = false) {
   return {
     root,
     configFile: false,
@@ -49,7 +48,9 @@ export function nodeBundle(entry, file, external = EXTERNAL, parts = []) {
           format: 'cjs',
           entryFileNames: basename(file),
           chunkFileNames: `${basename(file, '.cjs')}-[name].cjs`,
-          codeSplitting: parts.length > 0 && { groups: parts.map((part, index) => ({ ...part, priority: parts.length - index })) },
+          codeSplitting: split,
+          // Every thread reads its bundle, and keeps it in memory.
+          comments: { legal: true, annotation: false, jsdoc: false },
         },
       },
     },

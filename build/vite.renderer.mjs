@@ -1,7 +1,10 @@
 // Vite configuration of the renderer: static files that the app serves to its window over app://.
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { outDir, root } from './setup/paths.mjs';
+
+/** Modules that must run before all others. Each needs a file of its own: a shared file runs before the entry that imports it. */
+const FIRST = ['first-question', 'no-eval'];
 
 /**
  * @param {string} [folder] where the files go
@@ -27,6 +30,7 @@ export function rendererConfig(folder = join(outDir, 'renderer')) {
       chunkSizeWarningLimit: 2_000,
       // One style sheet: what is loaded later finds its looks there.
       cssCodeSplit: false,
+      rolldownOptions: { output: { codeSplitting: { groups: FIRST.map((name) => ({ name, test: (path) => basename(path) === `${name}.ts` })) } } },
     },
   };
 }

@@ -10,9 +10,6 @@ import { useHistory } from './stores/history.ts';
 import { useRun } from './stores/run.ts';
 import './design/index.css';
 
-/** A page that has heard of no run for so long, ms, shows itself all the same. */
-const PATIENCE_MS = 250;
-
 const pinia = createPinia();
 const begun = firstRun.then((answer) => {
   // A file that is still being opened comes later.
@@ -24,8 +21,7 @@ const run = useRun(pinia);
 useHistory(pinia);
 useBranches(pinia);
 useFiles(pinia);
-// Drawn once, with its nodes, and not first empty and then again.
-await Promise.race([begun, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
+// While main loads the program: only the nodes are left to do when it answers.
 app.mount('#app');
 // The threads of the cluster start when they are watched, and not beside those that draw the first picture.
 await begun;

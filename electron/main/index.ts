@@ -1,6 +1,6 @@
 /**
  * The app's start: what has to be said before Electron is ready, and the window. The rest (program.ts) is loaded while the
- * page is on its way, in a process of its own.
+ * page runs its scripts, in a process of its own.
  */
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,6 +10,7 @@ import type { WindowChannel } from '../../src/contract/contract.ts';
 import { claimDataFolder } from '../../src/host/data-folder.ts';
 import { argumentsOf, packStart, saysNothing, userDataOf } from './arguments.ts';
 import { carryOutCommand, commandOf } from './command-line.ts';
+import { keepCompiled } from './compiled.ts';
 import { chromiumFolder, dataFolderProblem, lockProblem } from './data-folder.ts';
 import { catchFailures, endWithError, EXIT_FAILED, recordCrashes, refuseToStart, reloadAfterCrash } from './failures.ts';
 import { declareAppScheme, serveApp } from './security/app-protocol.ts';
@@ -17,11 +18,10 @@ import { lockCommandLine, lockSession, lockWebContents } from './security/lockdo
 import type { Program, Running } from './program.ts';
 import { openWindow } from './window.ts';
 
-/** What the program's bundle consists of. Between one and the next the page gets its files. */
-const PARTS = ['program-schemas.cjs', 'program-protocols.cjs', 'program-files.cjs', 'program.cjs'];
-
 /** What the page asks first, maybe before anybody can answer. */
 const FIRST_QUESTION: WindowChannel = 'session:info';
+/** The program begins without that question after so long, ms. */
+const ASKED_WITHIN_MS = 1000;
 
 const NO_HOME =
   'There is no folder for the data of Synod: your home folder does not exist, or cannot be written. Name another one: --user-data-dir DIR';
@@ -82,6 +82,7 @@ function launch(): void {
     app.quit();
     return;
   }
+  keepCompiled(join(folder, 'compiled'), `${outDir} ${process.versions.electron}`);
   const running = app.whenReady().then(open);
   app.on('second-instance', (_event, ...given) => void running.then((program) => program.secondStart(...given)));
   // macOS hands over the files of double clicks like this, before the app is ready too.
@@ -113,16 +114,18 @@ function open(): Promise<Running> {
   serveApp(session.defaultSession, join(outDir, 'renderer'));
   const window = openWindow(join(outDir, 'preload', 'preload.cjs'), join(app.getPath('userData'), 'window.json'));
   reloadAfterCrash(window);
-  const running = begin(window);
-  ipcMain.handleOnce(FIRST_QUESTION, async (...question) => (await running).first(...question));
+  // The page gets its files from this thread. When it asks, it has them, and runs its scripts while the program is loaded.
+  const running: Promise<Running> = new Promise<void>((asked) => {
+    setTimeout(asked, ASKED_WITHIN_MS);
+    ipcMain.handleOnce(FIRST_QUESTION, async (...question) => {
+      asked();
+      return (await running).first(...question);
+    });
+  }).then(() => begin(window));
   return running;
 }
 
-async function begin(window: BrowserWindow): Promise<Running> {
-  for (const part of PARTS) {
-    await new Promise(setImmediate);
-    require(join(__dirname, part));
-  }
+function begin(window: BrowserWindow): Running {
   ipcMain.removeHandler(FIRST_QUESTION);
   return program().begin({ args, dataFolder, window });
 }

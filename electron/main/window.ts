@@ -22,7 +22,7 @@ interface Bounds extends Rectangle {
 }
 
 /**
- * Opens the window, shown as soon as it has something to show.
+ * Opens the window, at once and in the colour of the page.
  * @param preload absolute path of the preload bundle
  * @param boundsFile where its place is remembered
  */
@@ -54,7 +54,7 @@ export function openWindow(preload: string, boundsFile: string): BrowserWindow {
     },
   });
   if (bounds?.maximized === true) window.maximize();
-  window.once('ready-to-show', () => window.show());
+  window.show();
   // The title is the document's, not the page's.
   window.on('page-title-updated', (event) => event.preventDefault());
   rememberBounds(window, boundsFile);

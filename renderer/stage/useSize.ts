@@ -4,11 +4,18 @@ import type { StageSize } from './useArrangement.ts';
 /** The size of the stage, px; 0 until it has one. */
 export function useSize(root: Ref<HTMLElement | null>): Ref<StageSize> {
   const size = shallowRef<StageSize>({ width: 0, height: 0 });
-  const observer = new ResizeObserver(([entry]) => {
-    const { width, height } = entry!.contentRect;
-    size.value = { width, height };
+  const observer = new ResizeObserver(([entry]) => take(entry!.contentRect));
+
+  function take({ width, height }: StageSize): void {
+    if (width !== size.value.width || height !== size.value.height) size.value = { width, height };
+  }
+
+  onMounted(() => {
+    // The observer speaks a frame later, and the first picture would have no nodes.
+    const { width, height } = getComputedStyle(root.value!);
+    take({ width: Number.parseFloat(width) || 0, height: Number.parseFloat(height) || 0 });
+    observer.observe(root.value!);
   });
-  onMounted(() => observer.observe(root.value!));
   onUnmounted(() => observer.disconnect());
   return size;
 }
