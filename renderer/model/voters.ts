@@ -1,5 +1,5 @@
 /** Who has which role, and who votes. Pure. */
-import { faceOf, quorumsIn, type NodeId, type QuorumSystem, type World } from '../../src/contract/index.ts';
+import { faceOf, quorumsIn, type NodeId, type NodeWorld, type QuorumSystem, type World } from '../../src/contract/index.ts';
 import { membershipOf } from './members.ts';
 
 /** The roles of a node: as it shows them, else as configured. */
@@ -28,4 +28,9 @@ export function votersUp(world: World, nodes: readonly NodeId[]): readonly NodeI
     const standing = shown?.view?.replica?.standing ?? 'member';
     return shown?.up === true && nodes.includes(node) && standing === 'member';
   });
+}
+
+/** The roles of a replica are in its memory: one that is down has none. */
+export function hasRoles({ up, view }: NodeWorld): boolean {
+  return up || view?.replica === undefined;
 }

@@ -19,7 +19,7 @@ import { clusterOf, faceIn, rankOf } from '../model/cluster.ts';
 import { actingFaults, isFrozen } from '../model/freeze.ts';
 import { islandText } from '../model/islands.ts';
 import { leaderOf, leadingOf, termOf } from '../model/leader.ts';
-import { rolesOf } from '../model/voters.ts';
+import { hasRoles, rolesOf } from '../model/voters.ts';
 import { rankPhrase, readable } from '../model/words.ts';
 
 /** With more nodes, only those that want something have a colour. */
@@ -170,7 +170,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leavi
       .map(({ fault, settings }) => `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe ? ': unsafe' : ''}`)
       .join('\n'),
   };
-  return { ...card, name: accessibleName(world, card, roles) };
+  return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
 }
 
 /** `n4 leads with 4.4`: who is in a term of a higher rank, at the same time. */

@@ -197,6 +197,7 @@ describe('database panel', () => {
     await on.run.command({ type: 'crash', node: 16 });
     await settled();
     expect(document.querySelectorAll('tr.down')).toHaveLength(1);
+    expect(one('.fact').textContent).toBe('1 down');
     // It had applied the write; its disk holds only the vote for it.
     expect(cells(2)['x']!.textContent).not.toContain('1');
     expect(one('tr.down button').getAttribute('aria-label')).toContain('this is what its disk holds');

@@ -167,3 +167,11 @@ describe('entries', () => {
     expect(texts.filter((text) => text === '1').length).toBe(5 * 10);
   });
 });
+
+it('a server that is down has no role', async () => {
+  const on = await cluster(5 * SECOND);
+  expect(cards(on)[1]!.name).toMatch(/^n2, (follower|candidate|leader), up/);
+  await on.run.command({ type: 'crash', node: 2 });
+  await settled();
+  expect(cards(on)[1]!.name).toMatch(/^n2, crashed/);
+});

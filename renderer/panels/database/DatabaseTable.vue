@@ -33,7 +33,16 @@ watch(
     said = '';
   },
 );
-const behind = computed(() => tables.value.servers.filter(({ late, seen, up }) => up && seen && late).length);
+/** The most that there is to say against all servers being up to date. */
+const summary = computed(() => {
+  const seen = tables.value.servers.filter((server) => server.seen);
+  const behind = seen.filter(({ up, late }) => up && late).length;
+  const down = seen.filter(({ up }) => !up).length;
+  const lagging = seen.filter(({ lag }) => lag > 0).length;
+  if (behind > 0) return `${behind} behind`;
+  if (down > 0) return `${down} down`;
+  return lagging > 0 ? `${lagging} catching up` : 'all up to date';
+});
 
 /** What stands beside a server's number: only one thing, the one that matters most. */
 function stateText({ up, seen, lag, standing, leads, deposed }: ServerState): string {
@@ -69,7 +78,7 @@ function spoken(cell: Cell): string {
         <thead>
           <tr>
             <th scope="col" class="corner">
-              <span class="fact">{{ behind === 0 ? 'all up to date' : `${behind} behind` }}</span>
+              <span class="fact">{{ summary }}</span>
             </th>
             <UiTip :text="`The last ${slotWord(run.protocol)} of the log that the server has applied.`"><th scope="col">Applied</th></UiTip>
             <UiTip v-for="field in tables.counters" :key="field.name" :text="field.meaning">

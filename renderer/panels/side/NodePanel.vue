@@ -6,7 +6,7 @@ import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import SplitAction from '../../components/SplitAction.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { rolesOf } from '../../model/voters.ts';
+import { hasRoles, rolesOf } from '../../model/voters.ts';
 import { stableFacts } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
@@ -27,7 +27,7 @@ const node = stableFacts(() => {
   const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
   if (world === undefined) return null;
   const { node, up, error, incarnation, disk, view } = world;
-  return { node, up, error, incarnation, disk, status: view?.status ?? 'has not started', roles: view?.roles.join(', ') ?? '' };
+  return { node, up, error, incarnation, disk, status: view?.status ?? 'has not started', roles: hasRoles(world) ? (view?.roles.join(', ') ?? '') : '' };
 });
 const rolesMeaning = computed(() => (selection.node === null || run.world === null ? '' : rolesOf(run.world, selection.node).map((role) => run.face.roles[role]!.meaning).join('\n')));
 /** A value can be proposed here: servers of a log are asked by clients only. */
@@ -68,7 +68,7 @@ const diskTexts = {
         <h2>{{ nameOf(node.node) }}</h2>
         <span class="state" :class="{ down: !node.up }">{{ node.up ? 'running' : 'crashed' }}</span>
         <span v-if="isClient(node.node)" class="roles truncate">client</span>
-        <span v-else class="roles truncate" tabindex="0" :data-explain="rolesMeaning">{{ node.roles }}</span>
+        <span v-else-if="node.roles !== ''" class="roles truncate" tabindex="0" :data-explain="rolesMeaning">{{ node.roles }}</span>
       </header>
       <p class="status truncate">{{ node.error ?? (node.up ? node.status : 'only its disk remains') }}</p>
 

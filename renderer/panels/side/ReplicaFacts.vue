@@ -29,7 +29,7 @@ const lines = stableList<Line>(
 const members = computed<readonly NodeId[]>(() => (facts.value === null || facts.value.members === '' ? [] : facts.value.members.split(',').map(Number)));
 
 const standings = {
-  member: 'votes',
+  member: 'voting member',
   joining: 'joining: catches up, has no vote yet',
   rebuilding: 'rebuilding after a lost disk: has no vote yet',
   removed: 'removed: has no vote',
