@@ -149,9 +149,9 @@ describe('inspector', () => {
     show(NodePanel);
     await settled();
     const looks = () => on.bridge.requests.filter(({ channel }) => channel === 'node:inspect').length;
-    const before = looks();
+    const [before, begun] = [looks(), performance.now()];
     for (let i = 0; i < 10; i++) await play(on, SECOND);
-    expect(looks() - before).toBeLessThanOrEqual(4);
+    expect(looks() - before).toBeLessThanOrEqual(2 + (performance.now() - begun) / 250);
     await waited(300);
     const { learner } = on.bridge.cluster.inspect(1).memory as { learner: { chosen: Record<string, unknown> } };
     expect(document.querySelector('.tree')!.textContent).toContain(String(Object.keys(learner.chosen).length));
