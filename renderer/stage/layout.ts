@@ -60,11 +60,12 @@ interface LayoutRequest {
 }
 
 /** Room kept clear at the edges, px; below stands the legend. */
-const MARGIN = { left: 12, right: 12, top: 12, bottom: 46 };
+const MARGIN = { left: 12, right: 12, bottom: 46 };
 /** Above stands what happens now, on a stage of this height and more (StageHeadline.vue), px. */
 const HEADLINES = [
   { from: 620, top: 88 },
   { from: 430, top: 46 },
+  { from: 0, top: 30 },
 ];
 /** Least room between two islands with their captions, px. */
 const CHANNEL = 14;
@@ -122,7 +123,7 @@ const CARD_GAP = 8;
 
 /** The stage's room: where islands may stand. */
 export function roomOf(width: number, height: number, dock = 0): Rect {
-  const top = HEADLINES.find(({ from }) => height >= from)?.top ?? MARGIN.top;
+  const top = (HEADLINES.find(({ from }) => height >= from) ?? HEADLINES.at(-1)!).top;
   return {
     left: MARGIN.left,
     top,

@@ -46,7 +46,7 @@ export class QuorumHulls {
       const { members, line } = this.hulls[phase];
       if (members.length === 0) continue;
       const residents = members.map((node) => ({ node, x: motion.x[node]!, y: motion.y[node]!, side: sideOf(node) }));
-      outline(residents, { ...look, pad: look.pad * pads[phase] }, motion.radius, this.target);
+      outline(residents, { ...look, pad: look.pad * pads[phase] }, motion.radius, this.target, false);
       const part = atOnce || Number.isNaN(line[0]) ? 1 : 1 - Math.exp(-FLOW * seconds);
       if (part === 1) line.set(this.target);
       else left = Math.max(left, blend(line, this.target, part));

@@ -138,6 +138,6 @@ function isClear(look: Look, places: readonly Place[]): boolean {
 
 function finish(look: Look, places: readonly Place[]): Ring {
   const shore = new Float64Array(DIRECTIONS);
-  outline(places, look, look.radius, shore);
+  outline(places, look, look.radius, shore, false);
   return { places, box: boxOf(shore) };
 }

@@ -28,10 +28,17 @@ const NEAREST = 0.45;
 const bell = Array.from({ length: 2 * SOFTNESS + 1 }, (_, j) => 1 + Math.cos(((j - SOFTNESS) / (SOFTNESS + 1)) * Math.PI)).map(
   (weight) => weight / (2 * SOFTNESS + 2),
 );
+/** The exponent of the oval's support function: 2 would be an ellipse, 1 a rectangle. */
+const OVAL = 1.55;
+const ovalCosines = cosines.map((cosine) => Math.abs(cosine) ** OVAL);
+const ovalSines = sines.map((sine) => Math.abs(sine) ** OVAL);
 const tight = new Float64Array(DIRECTIONS);
 
-/** The outline around the residents, of which there is at least one; `radius` of a disc now. Written into `out`. */
-export function outline(residents: readonly Resident[], look: Look, radius: number, out: Float64Array): void {
+/**
+ * The outline around the residents, of which there is at least one; `radius` of a disc now. Written into `out`.
+ * @param full whether it fills the oval of its width and height, as land does; otherwise it follows the residents
+ */
+export function outline(residents: readonly Resident[], look: Look, radius: number, out: Float64Array, full = true): void {
   const middle = middleOf(residents);
   tighten(residents, middle, look, radius);
   // An average of outlines is an outline again, but rounder: it cuts corners. The pad is as much larger as they have
@@ -45,6 +52,7 @@ export function outline(residents: readonly Resident[], look: Look, radius: numb
   }
   const pad = Math.max(look.pad, lost + look.pad * NEAREST);
   for (let i = 0; i < DIRECTIONS; i++) out[i] = out[i]! + pad + middle.x * cosines[i]! + middle.y * sines[i]!;
+  if (full) fillOval(out);
 }
 
 /** The tight outline around discs and plates, seen from `middle`, into `tight`. */
@@ -64,6 +72,16 @@ function tighten(residents: readonly Resident[], middle: Point, look: Look, radi
       }
       if (reach > tight[i]!) tight[i] = reach;
     }
+  }
+}
+
+/** Widens a shore to the superellipse in its rectangle: plates that stand out would give an island corners. */
+function fillOval(shore: Float64Array): void {
+  const { left, top, right, bottom } = boxOf(shore);
+  const [across, down] = [((right - left) / 2) ** OVAL, ((bottom - top) / 2) ** OVAL];
+  for (let i = 0; i < DIRECTIONS; i++) {
+    const oval = (across * ovalCosines[i]! + down * ovalSines[i]!) ** (1 / OVAL);
+    shore[i] = Math.max(shore[i]!, oval + ((left + right) / 2) * cosines[i]! + ((top + bottom) / 2) * sines[i]!);
   }
 }
 

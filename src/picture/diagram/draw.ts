@@ -142,7 +142,8 @@ function drawNames({ view }: DiagramDrawn): Shape[] {
   return view.lanes.flatMap((node): Shape[] => {
     const y = yOf(view, node)!;
     const name = nameOf(node);
-    if (radius < 6) return [{ type: 'text', x: NAMES - 8, y, text: name, ink: inkOf(node), size: 9, bold: true, align: 'end' }];
+    // On a smaller disc a name cannot be read.
+    if (radius < 10) return [{ type: 'text', x: NAMES - 8, y, text: name, ink: inkOf(node), size: Math.max(9, Math.min(12, view.laneHeight - 2)), bold: true, align: 'end' }];
     const size = Math.min(11, (1.7 * radius * 11) / Math.max(12, textWidth(name, 11)));
     return [
       { type: 'dot', x: NAMES / 2, y, radius, fill: inkOf(node) },

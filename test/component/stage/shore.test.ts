@@ -47,6 +47,18 @@ describe('shore', () => {
     expect(shorePath(shore)).toMatch(/^M[\d. -]+(Q[\d. -]+)+Z$/);
   });
 
+  it('fills the oval of an island, and takes no more room for it', () => {
+    const look = looks[0]!;
+    const ring = [{ node: 1, x: 0, y: -150, side: 'above' }, { node: 2, x: 200, y: 0, side: 'right' }, { node: 3, x: 0, y: 150, side: 'below' }, { node: 4, x: -200, y: 0, side: 'left' }] as const;
+    const [full, close] = [new Float64Array(DIRECTIONS), new Float64Array(DIRECTIONS)];
+    outline(ring, look, look.radius, full);
+    outline(ring, look, look.radius, close, false);
+    const box = boxOf(close);
+    for (const side of ['left', 'top', 'right', 'bottom'] as const) expect(boxOf(full)[side]).toBeCloseTo(box[side], 6);
+    const corner = { x: 0.75 * box.right, y: 0.75 * box.bottom };
+    expect([contains(full, corner), contains(close, corner)]).toEqual([true, false]);
+  });
+
   it('flows into another shore', () => {
     const shore = new Float64Array(DIRECTIONS).fill(100);
     const target = new Float64Array(DIRECTIONS).fill(200);
