@@ -2,14 +2,14 @@
 import type { Transport } from '../src/contract/index.ts';
 
 /** How far, in wall ms, the clock runs on when no frame comes. */
-const AHEAD_MAX_MS = 100;
+const AHEAD_MAX_MS = 150;
 /** Share of the difference to a new frame that is made good at once; the rest with the frames after it. */
 const CORRECTION = 0.2;
 const US_PER_MS = 1000;
 
 /**
  * While the run plays at a set speed the clock runs on smoothly from frame to frame, never goes back and never runs
- * ahead of the last frame by more than 100 ms of wall time. Paused, or as fast as possible, it says exactly what the last
+ * ahead of the last frame by more than 150 ms of wall time. Paused, or as fast as possible, it says exactly what the last
  * frame said.
  */
 export class VirtualClock {

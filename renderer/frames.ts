@@ -5,3 +5,19 @@ const ON_ITS_WAY = 3;
 export async function painted(): Promise<void> {
   for (let i = 0; i < ON_ITS_WAY; i++) await new Promise(requestAnimationFrame);
 }
+
+/** What waits for a frame of its own, in order. */
+const queue = new Set<() => void>();
+
+/** Does the work in one of the next frames in which nothing else of its kind is done: together they would miss the frame. */
+export function inOwnFrame(work: () => void): void {
+  if (queue.size === 0) requestAnimationFrame(takeTurn);
+  queue.add(work);
+}
+
+function takeTurn(): void {
+  const [work] = queue;
+  queue.delete(work!);
+  if (queue.size > 0) requestAnimationFrame(takeTurn);
+  work!();
+}

@@ -8,9 +8,12 @@ export function preciseTime(us: number): string {
   return minutes === 0 ? seconds : `${minutes} min ${seconds}`;
 }
 
+/** Made when it is first needed: that takes long. */
+let counts: Intl.NumberFormat | undefined;
+
 /** `3,117`. */
 export function countText(count: number): string {
-  return count.toLocaleString('en');
+  return (counts ??= new Intl.NumberFormat('en')).format(count);
 }
 
 /** `Slot` for `slot`. The name of a node stays as it is. */

@@ -10,12 +10,15 @@ import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
-import { throttled } from '../throttle.ts';
+import { inStep } from '../throttle.ts';
 
-/** A sentence stands at least so long, wall ms: it has to be read. */
-const STANDS_MS = 300;
+/** A sentence stands about so long, wall ms: it has to be read. In a fast run it is outdated by then in any case. */
+const STANDS_MS = 200;
+const STANDS_FAST_MS = 400;
 /** Letters of a value that have room on the button. */
 const ASKED_MAX = 8;
+/** Letters of a sentence that has room in the type of a lecture hall. */
+const LARGE_MAX = 58;
 
 const props = defineProps<{ slotNumber: number }>();
 
@@ -37,13 +40,13 @@ const question = computed(() => {
   return value === undefined || value.length > ASKED_MAX ? 'Why?' : `Why ${value}?`;
 });
 
-const look = throttled<null>(STANDS_MS, () => {
+const look = inStep<null>(() => run.pace(STANDS_MS, STANDS_FAST_MS), () => {
   const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null);
   const before = latest.value;
   explains.value = props.slotNumber > 0 || (run.world !== null && isStuck(run.world));
   if (next === null || before === null || next.lead !== before.lead || next.rest !== before.rest || next.why !== before.why) latest.value = next;
 });
-watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () => selection.slot], () => look(null), { immediate: true });
+watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () => selection.slot, () => run.playing], () => look(null), { immediate: true });
 </script>
 
 <template>
@@ -51,7 +54,7 @@ watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () 
     <button type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)"><CircleHelp aria-hidden="true" />{{ question }}</button>
     <button v-if="slotNumber > 0" type="button" class="button future" @click="why.lookAhead(slotNumber)"><GitFork aria-hidden="true" />Can it still change?</button>
   </div>
-  <div v-if="shown !== null" class="headline" :class="{ alone: ui.presenting || !explains }">
+  <div v-if="shown !== null" class="headline" :class="{ alone: ui.presenting || !explains, hall: ui.presenting && shown.lead.length + shown.rest.length <= LARGE_MAX }">
     <p class="now"><strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" /></p>
     <p class="why"><NodeText :text="shown.why" /></p>
   </div>
@@ -131,6 +134,18 @@ strong {
   }
 }
 
+/* 56 px on a screen of 1920 × 1080. */
+@container (min-width: 1000px) and (430px <= height < 620px) {
+  .hall {
+    top: 6px;
+  }
+
+  .hall .now {
+    font-size: 33px;
+    line-height: 40px;
+  }
+}
+
 @container (max-width: 719px) {
   .headline:not(.alone) .now {
     margin-right: 150px;
@@ -144,7 +159,20 @@ strong {
 @container (max-height: 429px) {
   .headline,
   .questions {
-    display: none;
+    top: 4px;
+  }
+
+  .headline {
+    left: 16px;
+  }
+
+  .now {
+    font-size: 16px;
+    line-height: 24px;
+  }
+
+  .questions .button {
+    height: 24px;
   }
 }
 </style>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A server: a disc with its name and roles, and beside it the plate with what it holds; or a client: a square, and what it waits for. */
-import { Check, Crown, RotateCw, Snowflake, X } from '@lucide/vue';
+import { Crown, RotateCw, Snowflake, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { isClient, nameOf } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
@@ -93,7 +93,7 @@ function colourOf(node: number): string {
       <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
     <span v-if="card.chosen !== ''" class="chip">
-      <Check /><span v-if="form !== 'tiny'" class="text">{{ card.chosen }}</span>
+      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="form !== 'tiny'" class="text">{{ card.chosen }}</span>
     </span>
     <span v-else-if="card.vote !== '' && form !== 'tiny'" class="chip vote" :style="{ '--of': colourOf(card.voteOf) }">
       <span class="text">{{ card.vote }}</span><span v-if="form !== 'small'" class="at">{{ card.voteRank }}</span>

@@ -7,6 +7,7 @@ import type { NodeId } from '../../src/contract/index.ts';
 import { heldCount } from '../actions/packet-actions.ts';
 import { partition } from '../actions/partition.ts';
 import LinkMatrix from '../panels/settings/LinkMatrix.vue';
+import { stableList } from '../stable.ts';
 import { useRun } from '../stores/run.ts';
 import { remembered } from '../stores/remembered.ts';
 import { useMembers } from '../stores/members.ts';
@@ -32,7 +33,7 @@ import StageNode from './StageNode.vue';
 import StageQuorums from './StageQuorums.vue';
 import StageSkeleton from './StageSkeleton.vue';
 import StageTip from './StageTip.vue';
-import { threadsOf } from './paint-threads.ts';
+import { isSameThread, threadsOf } from './paint-threads.ts';
 import { useArrangement } from './useArrangement.ts';
 import { useCards } from './useCards.ts';
 import { DOCK_WIDTH, useDock } from './useDock.ts';
@@ -87,7 +88,7 @@ const drag = useDrag({ root, size, groups: shown, layout, motion: scene.motion, 
 const knife = useKnife({ root, groups: shown, motion: scene.motion, pointOf: drag.pointOf, show: scene.showStroke });
 const { quorums, marks } = useQuorumsOnStage(scene.showQuorums);
 const { cards, slot } = useCards(() => members.leaving, (node) => scene.celebrate(node));
-const threads = computed(() => threadsOf(cards.value));
+const threads = stableList(() => threadsOf(cards.value), isSameThread);
 const preview = usePreview(drag.drag, shown);
 const { cuts, heals, text: previewText } = preview;
 const dock = useDock(drag.drag, arrangement);
@@ -333,16 +334,16 @@ function showMenuFor(event: MouseEvent): void {
         <template v-if="hasWorld && layout !== null">
           <IslandCaption
             v-for="island in islands"
-            v-show="isReady"
             :key="island.id"
-            :ref="(el) => scene.bindCaption(island.id, el)"
+            :ref="scene.captionRef(island.id)"
+            :class="{ away: !isReady }"
             :island="island"
           />
           <div class="nodes" role="group" aria-label="Nodes">
             <StageNode
               v-for="card in cards"
               :key="card.node"
-              :ref="(el) => scene.bindNode(card.node, el)"
+              :ref="scene.nodeRef(card.node)"
               :card="card"
               :form="layout.look.form"
               :side="sideOf(card.node)"
@@ -372,7 +373,7 @@ function showMenuFor(event: MouseEvent): void {
         <p v-if="previewText !== ''" class="preview" :class="cuts.length > 0 || preview.onBin.value ? 'cuts' : 'heals'">{{ previewText }}</p>
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">{{ knife.text.value }}</p>
         <StageTip :packet="scene.tip.value" :link="scene.linkTip.value" :card="hoveredCard" :place="hoveredPlace" :size="size" />
-        <StageFooter v-if="!ui.presenting" v-show="previewText === '' && !knife.isOut.value" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
+        <StageFooter v-if="!ui.presenting" :class="{ away: previewText !== '' || knife.isOut.value }" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :layout="layout" />
         <p v-else-if="!hasDragged && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.note === null" class="hint">
           <Hand aria-hidden="true" />Drag a node off its island to cut its links

@@ -4,8 +4,9 @@ import type { NodeId } from '../../src/contract/index.ts';
 
 /** How long a lost packet is seen breaking, wall ms. */
 export const BREAK_MS = 900;
-/** How long an arrival or a decision is seen on a node, wall ms. */
-export const PULSE_MS = 520;
+/** How long an arrival is seen on a node, and a decision, wall ms. */
+export const PULSE_MS = 320;
+export const WAVE_MS = 800;
 
 /** Where on its link a lost packet broke: where it was, or at the disc of the node that was down. */
 export function brokeAt(loss: Pick<Loss, 'cause' | 'progress'>): number {

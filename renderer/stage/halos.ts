@@ -2,7 +2,7 @@
 import { isClient, type NodeId, type NodeWorld, type World } from '../../src/contract/index.ts';
 import type { Arrival } from '../feed.ts';
 import { freezeOf } from '../model/freeze.ts';
-import { ageOf, PULSE_MS } from './flight.ts';
+import { ageOf, PULSE_MS, WAVE_MS } from './flight.ts';
 import type { Motion } from './motion.ts';
 import type { Palette } from './palette.ts';
 import { Sticker } from './sticker.ts';
@@ -18,7 +18,11 @@ export interface HaloScene {
   readonly hidden: ReadonlySet<number>;
   /** The one timer that is seen to run down around a server; without it, the next. */
   readonly countdown: string | undefined;
+  /** A timer that is not shown. */
+  readonly hiddenTimer: string | undefined;
   readonly reducedMotion: boolean;
+  /** Time runs so fast that each pulse would be overtaken by the next. */
+  readonly fast: boolean;
 }
 
 /** A share of a circle around a node, from the top clockwise. */
@@ -79,12 +83,17 @@ export class Halos {
     return this.decided.size > 0;
   }
 
+  /** Whether nothing is painted around any node. */
+  get empty(): boolean {
+    return [...this.halos.values()].every(({ shown }) => shown === '');
+  }
+
   paint(scene: HaloScene, palette: Palette): void {
-    const { world, wall, reducedMotion } = scene;
+    const { world, wall, reducedMotion, fast } = scene;
     const arcs = new Map<NodeId, Arc[]>();
     for (const node of world.nodes.values()) arcs.set(node.node, this.lasting(scene, node, palette));
-    for (const [node, at] of this.decided) if (wall - at >= 2 * PULSE_MS) this.decided.delete(node);
-    if (!reducedMotion) this.pulses(scene, arcs, palette);
+    for (const [node, at] of this.decided) if (wall - at >= WAVE_MS) this.decided.delete(node);
+    if (!reducedMotion && !fast) this.pulses(scene, arcs, palette);
     for (const node of this.halos.keys()) if (!arcs.has(node)) this.remove(node);
     for (const [node, all] of arcs) this.show(scene.motion, node, all);
   }
@@ -94,11 +103,11 @@ export class Halos {
     for (const [node, { sticker, shown }] of this.halos) if (shown !== '') sticker.moveTo(motion.x[node]!, motion.y[node]!);
   }
 
-  private lasting({ now, motion, countdown, reducedMotion }: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
+  private lasting({ now, motion, countdown, hiddenTimer, reducedMotion }: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
     const arcs: Arc[] = [];
     const small = motion.radius < 20;
     const isNamed = countdown !== undefined && !isClient(node.node);
-    const timer = node.up ? nextTimer(node, isNamed ? countdown : undefined) : null;
+    const timer = node.up ? nextTimer(node, (name) => (isNamed ? name === countdown : name !== hiddenTimer)) : null;
     if (timer !== null && now < timer.due) {
       const left = Math.min(1, (timer.due - now) / (timer.due - timer.setAt));
       const share = isNamed && reducedMotion ? Math.ceil(left * STEPS) / STEPS : left;
@@ -122,7 +131,7 @@ export class Halos {
       arcs.get(packet.to)?.push({ out: 3 + 6 * ease(age), share: 1, colour: this.colourOf(packet), width: 1.5, opacity: 0.32 * (1 - age) });
     }
     for (const [node, at] of this.decided) {
-      const age = ageOf(at, wall, 2 * PULSE_MS);
+      const age = ageOf(at, wall, WAVE_MS);
       arcs.get(node)?.push({ out: 4 + 12 * ease(age), share: 1, colour: palette.chosen, width: 3 * (1 - age) + 0.5, opacity: 0.75 * (1 - age) });
     }
   }
@@ -165,10 +174,10 @@ function paintArc(c: CanvasRenderingContext2D, { out, share, colour, width, opac
   c.stroke();
 }
 
-/** The timer that is due first; with a name, that one. */
-function nextTimer({ timers }: NodeWorld, wanted: string | undefined): { readonly setAt: number; readonly due: number } | null {
+/** Of the timers that are shown, the one that is due first. */
+function nextTimer({ timers }: NodeWorld, isShown: (name: string) => boolean): { readonly setAt: number; readonly due: number } | null {
   let next: { readonly setAt: number; readonly due: number } | null = null;
-  for (const [name, timer] of timers) if ((wanted === undefined || name === wanted) && (next === null || timer.due < next.due)) next = timer;
+  for (const [name, timer] of timers) if (isShown(name) && (next === null || timer.due < next.due)) next = timer;
   return next;
 }
 

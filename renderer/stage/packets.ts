@@ -35,8 +35,6 @@ const FIRST_IN_ROW = 1.5;
 const NEXT_IN_ROW = 2.1;
 /** Share of the way that a row takes at most: beyond it they stand on one another. */
 const ROW_MAX = 0.8;
-/** Stickers that nobody has needed for so many frames are taken off the page: each costs a little in every frame. */
-const SPARE_FRAMES = 90;
 /** How far outside a packet its mark is, px. */
 const MARK = 6;
 
@@ -63,7 +61,6 @@ export class Packets {
   private readonly sprites = new Map<NodeId, Sprites>();
   private readonly flying = new Map<number, Flying>();
   private readonly spare: Flying[] = [];
-  private calm = 0;
   /** Packets found so far in this frame that stand in a row at their sender, by direction. */
   private readonly standing = new Uint8Array(32 * 32);
   private readonly spot = { x: 0, y: 0 };
@@ -116,8 +113,6 @@ export class Packets {
       this.flying.delete(packet);
       this.spare.push(flying);
     }
-    this.calm = this.flying.size + packets.length > 0 ? 0 : this.calm + 1;
-    if (this.calm === SPARE_FRAMES) for (const { sticker } of this.spare.splice(0)) sticker.remove();
     const dots = packets.length > LETTERS_MAX;
     for (let i = 0; i < packets.length; i++) {
       const packet = packets[i]!;

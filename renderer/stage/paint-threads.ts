@@ -59,3 +59,7 @@ function side({ nodes }: World, motion: Motion, x: number, y: number, dx: number
   for (const node of nodes.keys()) sum += (motion.x[node]! - x) * dx + (motion.y[node]! - y) * dy;
   return sum > 0 ? -1 : 1;
 }
+
+export function isSameThread(a: Thread, b: Thread): boolean {
+  return (Object.keys(b) as (keyof Thread)[]).every((key) => a[key] === b[key]);
+}

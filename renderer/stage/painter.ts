@@ -122,8 +122,11 @@ export class Painter {
     );
   }
 
-  /** @param changed something else than time has changed */
-  paint(scene: Scene, changed: boolean): void {
+  /**
+   * @param changed something else than time has changed
+   * @returns whether anything that it has painted moves as time passes
+   */
+  paint(scene: Scene, changed: boolean): boolean {
     const { wall } = scene;
     if (changed || wall - this.groundAt >= GROUND_MS) {
       this.groundAt = wall;
@@ -138,6 +141,7 @@ export class Painter {
     if (slow) this.halos.paint(scene, this.palette);
     if (slow || broken.crowded) this.breaks.paint(broken.breaks, scene, broken.crowded ? crowd : null, this.palette, this.packets.radius);
     if (slow) this.slowAt = wall;
+    return !slow || seen.packets.length > 0 || broken.breaks.length > 0 || !this.halos.empty;
   }
 
   /** The packet nearest to a point at virtual time `now` (µs), if one is within reach. */

@@ -1,4 +1,4 @@
-/** Packets drawn once, on one off-screen canvas, and copied from there by the thousand. */
+/** Packets drawn once, each on an off-screen canvas, and copied from there by the thousand. */
 import type { Palette } from './palette.ts';
 import { hasLetter, letterDrop, NOBODY, shapePath, type MessageKind, type NodeId } from '../../src/contract/index.ts';
 
@@ -11,10 +11,13 @@ const REACH = 1.7;
 const DOT_RADIUS = 0.42;
 
 export class Sprites {
-  readonly canvas: HTMLCanvasElement;
-  /** Side of one sprite, device px and CSS px. */
-  private readonly cell: number;
-  private readonly size: number;
+  /** By kind and variant; each is drawn when it is first needed. */
+  private readonly drawn: (HTMLCanvasElement | undefined)[] = [];
+  private readonly kinds: readonly MessageKind[];
+  private readonly palette: Palette;
+  private readonly colour: string;
+  private readonly radius: number;
+  private readonly ratio: number;
 
   /**
    * @param owner whose colour they have; 0: they are gossip
@@ -22,36 +25,29 @@ export class Sprites {
    * @param ratio device pixels per CSS pixel
    */
   constructor(kinds: readonly MessageKind[], palette: Palette, owner: NodeId, radius: number, ratio: number) {
-    this.cell = Math.ceil(2 * REACH * radius * ratio);
-    this.size = this.cell / ratio;
-    this.canvas = document.createElement('canvas');
-    this.canvas.width = this.cell * Math.max(1, kinds.length);
-    this.canvas.height = this.cell * variants.length;
-    const context = this.canvas.getContext('2d');
-    if (context === null) return;
-    kinds.forEach((kind, column) => {
-      variants.forEach((variant, row) => {
-        context.setTransform(ratio, 0, 0, ratio, (column + 0.5) * this.cell, (row + 0.5) * this.cell);
-        drawPacket(context, kind, palette, colourOf(palette, owner), radius, variant);
-      });
-    });
+    this.kinds = kinds;
+    this.palette = palette;
+    this.colour = colourOf(palette, owner);
+    this.radius = radius;
+    this.ratio = ratio;
   }
 
   /** Copies a packet to (x, y) in CSS px. */
   draw(context: CanvasRenderingContext2D, kind: number, variant: Variant, x: number, y: number): void {
-    const half = this.size / 2;
-    const row = variant === 'plain' ? 0 : variant === 'duplicate' ? 1 : 2;
-    context.drawImage(
-      this.canvas,
-      kind * this.cell,
-      row * this.cell,
-      this.cell,
-      this.cell,
-      x - half,
-      y - half,
-      this.size,
-      this.size,
-    );
+    const sprite = (this.drawn[kind * variants.length + variants.indexOf(variant)] ??= this.make(kind, variant));
+    const size = sprite.width / this.ratio;
+    context.drawImage(sprite, x - size / 2, y - size / 2, size, size);
+  }
+
+  private make(kind: number, variant: Variant): HTMLCanvasElement {
+    const { radius, ratio } = this;
+    const canvas = document.createElement('canvas');
+    const side = Math.ceil(2 * REACH * radius * ratio);
+    canvas.width = canvas.height = side;
+    const context = canvas.getContext('2d');
+    context?.setTransform(ratio, 0, 0, ratio, side / 2, side / 2);
+    if (context !== null) drawPacket(context, this.kinds[kind]!, this.palette, this.colour, radius, variant);
+    return canvas;
   }
 }
 

@@ -4,8 +4,7 @@
  */
 import { translation } from './translation.ts';
 
-/** Where nobody sees it, px: cheaper than taking it off the page. */
-const AWAY = -10_000;
+const HIDDEN = 'hidden';
 
 export class Sticker {
   /** Sides, CSS px. */
@@ -41,11 +40,13 @@ export class Sticker {
   /** Puts its middle there, px. */
   moveTo(x: number, y: number): void {
     const place = translation(x - this.width / 2, y - this.height / 2, this.ratio);
+    if (this.place === HIDDEN) this.canvas.style.visibility = '';
     if (place !== this.place) this.canvas.style.transform = this.place = place;
   }
 
+  /** It is no layer any more, and costs nothing until it is moved again. */
   hide(): void {
-    this.moveTo(AWAY, AWAY);
+    if (this.place !== HIDDEN) this.canvas.style.visibility = this.place = HIDDEN;
   }
 
   remove(): void {

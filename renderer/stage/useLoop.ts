@@ -6,9 +6,9 @@ const STEP_MAX_S = 0.05;
 
 /**
  * @param frame is given the time since the last frame in s, and wall time in ms; says whether it wants to be called again
- * @returns what wakes the loop, to be called whenever there may be something to do
+ * @returns what wakes the loop, to be called whenever there may be something to do: with the next frame, or at once
  */
-export function useLoop(frame: (seconds: number, wall: number) => boolean): () => void {
+export function useLoop(frame: (seconds: number, wall: number) => boolean): { wake(): void; wakeNow(): void } {
   let request: number | null = null;
   let last = 0;
   let mounted = false;
@@ -16,6 +16,8 @@ export function useLoop(frame: (seconds: number, wall: number) => boolean): () =
   function tick(): void {
     // The same clock as the feed stamps losses with; the callback's own argument may lie before it.
     const wall = performance.now();
+    // Awake: what the frame itself changes does not start a second loop.
+    request ??= 0;
     const more = frame(Math.min(STEP_MAX_S, (wall - last) / 1000), wall);
     last = wall;
     request = more ? requestAnimationFrame(tick) : null;
@@ -27,6 +29,12 @@ export function useLoop(frame: (seconds: number, wall: number) => boolean): () =
     request = requestAnimationFrame(tick);
   }
 
+  function wakeNow(): void {
+    if (request !== null || !mounted) return;
+    last = performance.now();
+    tick();
+  }
+
   onMounted(() => {
     mounted = true;
     wake();
@@ -35,5 +43,5 @@ export function useLoop(frame: (seconds: number, wall: number) => boolean): () =
     mounted = false;
     if (request !== null) cancelAnimationFrame(request);
   });
-  return wake;
+  return { wake, wakeNow };
 }

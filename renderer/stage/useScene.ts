@@ -173,12 +173,14 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       arrows,
       hidden: kinds.hidden,
       countdown: run.face.countdown,
+      hiddenTimer: kinds.hiddenTimer,
       reducedMotion: ui.reducedMotion,
+      fast: run.fast,
     };
-    painter.paint(scene, touched || linkTip.value !== litBefore);
+    const moves = painter.paint(scene, touched || linkTip.value !== litBefore);
     paintedNow = now;
     paintedSeq = world.seq;
-    return true;
+    return moves || touched || hulled;
   }
 
   function placeNodes(at: Motion): void {
@@ -245,6 +247,20 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     return element instanceof HTMLElement ? element : null;
   }
 
+  /** By key, what notes a component's element there: always the same function, or the component would be drawn again for it. */
+  function refsInto(elements: Map<number, HTMLElement>): (key: number) => (bound: Bound) => void {
+    const refs: ((bound: Bound) => void)[] = [];
+    return (key) =>
+      (refs[key] ??= (bound) => {
+        const element = elementOf(bound);
+        if (element === null) elements.delete(key);
+        else if (elements.get(key) !== element) {
+          elements.set(key, element);
+          place();
+        }
+      });
+  }
+
   watch(() => run.session?.run, begin);
   watch([marked, lit, about, knife, () => kinds.hidden], repaint);
   // Only while the diagram or an answer stands beside the stage.
@@ -267,9 +283,10 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     if ('fonts' in document) void document.fonts.ready.then(recolour);
   });
   onUnmounted(() => painter?.remove());
-  const wake = useLoop(frame);
-  // A paused run is looked at again when anything about it has changed, or a hand is on the stage.
-  watch(() => [run.world?.seq, run.frameNow, run.past, run.playing], wake, { flush: 'sync' });
+  const { wake, wakeNow } = useLoop(frame);
+  // A stage on which nothing moves is looked at again when anything about the run has changed, or a hand is on it.
+  // At once: news come within a frame, and most of them are no reason for another.
+  watch(() => [run.paintedVersion, run.world?.seq, run.frameNow, run.past, run.playing], wakeNow, { flush: 'post' });
   onMounted(() => gestures.forEach((name) => root.value?.addEventListener(name, wake)));
 
   return {
@@ -318,28 +335,14 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       painter?.celebrate(node, performance.now());
       wake();
     },
-    bindNode(node: NodeId, bound: Bound): void {
-      const element = elementOf(bound);
-      if (element === null) nodes.delete(node);
-      else if (nodes.get(node) !== element) {
-        nodes.set(node, element);
-        place();
-      }
-    },
+    nodeRef: refsInto(nodes),
     /** The element that shows a server which is not on the stage yet. */
     bindGhost(node: NodeId, bound: Bound): void {
       const element = elementOf(bound);
       ghost = element === null ? null : { node, element };
       place();
     },
-    bindCaption(id: number, bound: Bound): void {
-      const element = elementOf(bound);
-      if (element === null) captions.delete(id);
-      else if (captions.get(id) !== element) {
-        captions.set(id, element);
-        place();
-      }
-    },
+    captionRef: refsInto(captions),
     bindShore(id: number, part: 'shallows' | 'shore', bound: Bound): void {
       const key = `${id}.${part}`;
       if (!(bound instanceof Element)) paths.delete(key);

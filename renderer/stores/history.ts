@@ -100,7 +100,8 @@ export const useHistory = defineStore('history', () => {
     }
     if (told.state !== state || told.checked !== checked || told.divergence !== divergence) exactness.value = told;
     if (JSON.stringify(news.expectations) !== JSON.stringify(expectations.value)) expectations.value = news.expectations;
-    version.value++;
+    // While the run plays, whoever shows it looks again with its frames.
+    if (news.reset || news.marks.length > 0 || !run.playing) version.value++;
   }
 
   /** Two values are chosen, and Agreement is violated by it: one alarm, not two. @returns whether it is raised already */

@@ -12,6 +12,12 @@ export const useKinds = defineStore('kinds', () => {
   /** A lecture hall is shown no refusals either. */
   const hidden = computed<ReadonlySet<number>>(() => (ui.presenting ? new Set([...chosen.value, ...of('refuse')]) : chosen.value));
 
+  /** The timer that is left out with them. */
+  const hiddenTimer = computed(() => {
+    const { gossip } = run.face;
+    return hidden.value.has(run.protocol.messages.findIndex(({ name }) => name === gossip?.kind)) ? gossip?.timer : undefined;
+  });
+
   function of(wanted: string): number[] {
     return run.protocol.messages.flatMap(({ family }, kind) => (family === wanted ? [kind] : []));
   }
@@ -28,5 +34,5 @@ export const useKinds = defineStore('kinds', () => {
     { immediate: true },
   );
 
-  return { hidden, toggle };
+  return { hidden, hiddenTimer, toggle };
 });

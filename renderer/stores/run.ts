@@ -32,12 +32,14 @@ import type { Past } from '../past.ts';
 import { sentence } from '../moment-text.ts';
 import { isSameInfo, isSameRun } from '../same-run.ts';
 import { stableList } from '../stable.ts';
-import { throttled } from '../throttle.ts';
+import { inStep } from '../throttle.ts';
 import { useUi } from './ui.ts';
 
 /** What is written follows what is painted so often, wall ms; less often when time runs so fast that nobody could read what changes. */
 const WRITTEN_MS = 50;
-const WRITTEN_FAST_MS = 80;
+const WRITTEN_FAST_MS = 100;
+/** A busy run has sent another frame by then. */
+const NEXT_FRAME_MS = 20;
 
 export const useRun = defineStore('run', () => {
   const ui = useUi();
@@ -59,6 +61,8 @@ export const useRun = defineStore('run', () => {
   const filled = shallowRef(0);
   /** What was done to the run: raised with every command that took its place. */
   const changes = shallowRef(0);
+  /** Raised whenever the world for painters has changed. */
+  const paintedVersion = shallowRef(0);
   const clock = new VirtualClock();
   /** What main was asked for; frames that were under way already still say otherwise. */
   let asked: { -readonly [K in keyof Transport]?: Transport[K] } = {};
@@ -82,6 +86,7 @@ export const useRun = defineStore('run', () => {
       }
       setTransportShown(state.transport);
       clock.sample(state.now, state.transport, performance.now());
+      paintedVersion.value = state.version;
       // What a step or a command does to a run that is paused is seen at once.
       if (first || !state.transport.playing) showFrame(state);
       else if (!state.viewsPending) showSoon(state);
@@ -150,10 +155,8 @@ export const useRun = defineStore('run', () => {
   }
 
   const pause = (state: FeedState): number => (isFast(state.transport) ? WRITTEN_FAST_MS : WRITTEN_MS);
-  const showSoon = throttled<FeedState>(pause, (state) => {
-    // Another run may have begun meanwhile: its first frame is shown when it comes.
-    if (frameRun.value === state.session?.run) showFrame(state);
-  });
+  // Another run may have begun meanwhile: its first frame is shown when it comes.
+  const showSoon = inStep<FeedState>(pause, (state) => frameRun.value === state.session?.run && showFrame(state), NEXT_FRAME_MS);
 
   /** Puts on the screen what is to be shown. While the past is shown, the run as it is now is kept out of sight. */
   function show(): void {
@@ -353,6 +356,8 @@ export const useRun = defineStore('run', () => {
     playing,
     speed,
     fast: computed(() => isFast(transport.value)),
+    /** How often something is written, wall ms, for `inStep`: at once while the run is paused. */
+    pace: (ms: number, fastMs: number): number => (!playing.value ? 0 : isFast(transport.value) ? fastMs : ms),
     frameNow,
     liveSeq,
     liveChosen,
@@ -389,6 +394,7 @@ export const useRun = defineStore('run', () => {
     newRun: (choices: WindowArgument<'session:new'>) => enter('New run', bridge.request('session:new', choices)),
     inspect,
     painted,
+    paintedVersion,
     now,
   };
 });

@@ -230,6 +230,8 @@ export interface Face {
   readonly leader?: { readonly saves: string; readonly lesson: string };
   /** The timer that is seen to run down around a node. */
   readonly countdown?: string;
+  /** A timer that only has a node send gossip, and the kind of that message: the one is shown while the other is. */
+  readonly gossip?: { readonly timer: string; readonly kind: string };
   island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus;
   /** When no island is able: `no island can choose`. */
   readonly stuck: string;

@@ -13,10 +13,10 @@ describe('virtual clock', () => {
     expect(clock.read(5010)).toBeCloseTo(1_020_000);
   });
 
-  it('runs no more than 100 ms ahead of the last frame', () => {
+  it('runs no more than 150 ms ahead of the last frame', () => {
     const clock = new VirtualClock();
     clock.sample(1_000_000, playing(1), 5000);
-    expect(clock.read(9000)).toBeCloseTo(1_100_000);
+    expect(clock.read(9000)).toBeCloseTo(1_150_000);
   });
 
   it('never goes back while it plays, though frames come unevenly', () => {

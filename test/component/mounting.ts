@@ -81,6 +81,11 @@ export async function waited(ms: number): Promise<void> {
   await settled();
 }
 
+/** Waits for story, headline and timeline: the harness sends no further frame that they could follow with. */
+export function written(): Promise<void> {
+  return waited(450);
+}
+
 /** Lets the cluster run and the page follow. */
 export async function play({ bridge }: Scene, us: number): Promise<void> {
   bridge.play(us);

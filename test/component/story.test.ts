@@ -7,7 +7,7 @@ import { isStuck } from '../../renderer/model/why/stuck.ts';
 import { capital } from '../../renderer/moment-text.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import { eventually } from '../support/eventually.ts';
-import { clear, one, play, scene, settled, show, waited, type Scene } from './mounting.ts';
+import { clear, one, play, scene, settled, show, written, type Scene } from './mounting.ts';
 
 const SECOND = 1_000_000;
 
@@ -98,8 +98,7 @@ describe('the story', () => {
     await on.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
     await on.run.command({ type: 'crash', node: 1, point: 'now' });
     await play(on, SECOND);
-    await new Promise((done) => setTimeout(done, 300));
-    await settled();
+    await written();
     const titles = [...document.querySelectorAll('.story h3')].map(({ textContent }) => textContent);
     expect(titles).toEqual(['n1 wants red', 'Red is chosen', 'n4 and n5 are cut off', 'n1 crashed']);
     const first = [...document.querySelector('.story li')!.querySelectorAll('.line')].map((line) => line.firstElementChild!.textContent);
@@ -119,7 +118,7 @@ describe('the story of a log', () => {
     show(StoryPanel);
     for (const node of [1, 2, 3]) await on.run.command({ type: 'crash', node, point: 'now' });
     await play(on, 40 * SECOND);
-    await waited(300);
+    await written();
     const [silent, ...others] = about(/^c1 gets no answer$/);
     expect(others).toEqual([]);
     expect(silent).toHaveLength(2);
@@ -127,7 +126,7 @@ describe('the story of a log', () => {
     expect(about(/^n3 crashed$/)).toHaveLength(1);
     for (const node of [1, 2, 3]) await on.run.command({ type: 'restart', node, disk: 'kept' });
     await play(on, 25 * SECOND);
-    await waited(300);
+    await written();
     expect(about(/^c1 had to ask again$/)[0]![1]).toMatch(/^It asked \d+ times for .+\.$/);
   });
 
@@ -138,7 +137,7 @@ describe('the story of a log', () => {
     await play(on, 4 * SECOND);
     await on.run.command({ type: 'remove', node: 3 });
     await play(on, SECOND);
-    await waited(300);
+    await written();
     expect(about(/members/i).map(([title]) => title)).toEqual(['Members n1 n2 are committed']);
     expect(about(/^n3 /).map(([title]) => title)).toEqual(['n3 was removed']);
   });

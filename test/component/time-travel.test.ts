@@ -6,7 +6,7 @@ import { useActions } from '../../renderer/actions.ts';
 import { applyEvent, applyView, createWorld, type World } from '../../src/contract/index.ts';
 import { readEvents } from '../../src/cluster/event-log.ts';
 import { eventually } from '../support/eventually.ts';
-import { clear, one, play, press, scene, settled, show, waited, type Scene } from './mounting.ts';
+import { clear, one, play, press, scene, settled, show, waited, written, type Scene } from './mounting.ts';
 import { clusterAt, eventsOf } from './past.ts';
 
 const SECOND = 1_000_000;
@@ -313,7 +313,7 @@ describe('timeline', () => {
   it('follows a run that goes on', async () => {
     show(TimelineStrip);
     await play(on, 10 * SECOND);
-    await waited(150);
+    await written();
     expect(slider().getAttribute('aria-valuemax')).toBe(String(on.bridge.cluster.scheduler.log.seq));
   });
 });

@@ -3,7 +3,6 @@
 import { Check, LoaderCircle, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import UiTip from '../../components/UiTip.vue';
-import { countText } from '../../moment-text.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useUi } from '../../stores/ui.ts';
 
@@ -25,10 +24,9 @@ const looks = {
 } as const;
 const look = computed(() => looks[state.value]);
 const tip = computed(() => {
-  const compared = `${countText(history.exactness.checked)} events compared.`;
   if (state.value === 'diverged') return 'Replayed, this run gives other events. Click to see where.';
   const meaning = 'Synod replays everything from the seed and your commands alone, and compares every event byte by byte.';
-  return `${state.value === 'exact' ? 'This run replays exactly.' : 'Catching up.'} ${meaning} ${compared}`;
+  return `${state.value === 'exact' ? 'This run replays exactly.' : 'Catching up.'} ${meaning} Click to see how many.`;
 });
 </script>
 

@@ -3,36 +3,33 @@
 import { onMounted, ref, shallowRef, watch } from 'vue';
 import NodeText from '../../components/NodeText.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
+import { inOwnFrame } from '../../frames.ts';
 import { carrierOf } from '../../model/entries.ts';
 import { countText } from '../../moment-text.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useKinds } from '../../stores/kinds.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
-import { throttled } from '../../throttle.ts';
+import { inStep } from '../../throttle.ts';
 import LessonCard from './LessonCard.vue';
 import type { StoryGroup } from './groups.ts';
 import { Story } from './story.ts';
 
 /** So often the story goes on, wall ms: less often when time runs so fast that nobody could read along. */
-const EVERY_MS = 250;
-const EVERY_FAST_MS = 500;
-/** As near to its end, px, the list follows. */
-const END = 60;
+const EVERY_MS = 200;
+const EVERY_FAST_MS = 600;
 
 const run = useRun();
 const history = useHistory();
 const kinds = useKinds();
 const ui = useUi();
-const list = ref<HTMLElement | null>(null);
-const groups = shallowRef<readonly StoryGroup[]>([]);
+/** Each with all that is written of it: while that is the same, nothing of it is drawn again. */
+const groups = shallowRef<readonly (StoryGroup & { readonly written: string })[]>([]);
 let story: Story | null = null;
 /** Events of the run when it was last looked at. */
 const events = ref(0);
 /** Rows read so far. */
 let read = 0;
-/** Its end is in sight, and stays there. */
-let follows = true;
 
 function begin(): void {
   story = new Story(run.protocol, run.face, kinds.hidden);
@@ -50,19 +47,13 @@ function goOn(): void {
     story.take(row);
   }
   events.value = world.seq;
-  groups.value = story.told(world.chosen.values(), (one) => carrierOf(world, one));
-  // With the next frame, which lays the page out anyway.
-  if (follows) requestAnimationFrame(() => list.value !== null && (list.value.scrollTop = list.value.scrollHeight));
+  const told = story.told(world.chosen.values(), (one) => carrierOf(world, one)).map((group) => ({ ...group, written: writtenIn(group) }));
+  if (told.length === groups.value.length && told.every(({ written }, i) => written === groups.value[i]!.written)) return;
+  groups.value = told;
 }
 
-function scrolled({ target }: Event): void {
-  const { scrollHeight, scrollTop, clientHeight } = target as HTMLElement;
-  follows = scrollHeight - scrollTop - clientHeight < END;
-}
-
-/** All that is written of a group: while it is the same, nothing of it is drawn again. */
-function writtenIn({ title, lines }: StoryGroup): string {
-  return `${title}\n${lines.map(({ seq, text }) => `${seq} ${text}`).join('\n')}`;
+function writtenIn({ seq: first, title, lines }: StoryGroup): string {
+  return `${first} ${title}\n${lines.map(({ seq, text }) => `${seq} ${text}`).join('\n')}`;
 }
 
 /** `4.16`: seconds, as short as can be. */
@@ -76,8 +67,8 @@ function showAll(): void {
   ui.logOpen = true;
 }
 
-const soon = throttled<null>(() => (run.fast ? EVERY_FAST_MS : EVERY_MS), goOn);
-watch(() => run.world?.seq, () => soon(null));
+const soon = inStep<null>(() => run.pace(EVERY_MS, EVERY_FAST_MS), () => (run.fast ? inOwnFrame(goOn) : goOn()));
+watch([() => run.world?.seq, () => run.playing], () => soon(null));
 watch([() => run.session?.run, () => run.past, () => run.filled, () => kinds.hidden], begin);
 onMounted(begin);
 </script>
@@ -91,14 +82,16 @@ onMounted(begin);
       <button type="button" class="button ghost" @click="showAll">Show everything</button>
     </div>
     <UiEmpty v-if="groups.length === 0" title="Nothing has happened yet" text="What people ask for, what nodes conclude, faults and decisions appear here." />
-    <ol v-else ref="list" class="story" tabindex="0" aria-label="Story" @scroll.passive="scrolled">
-      <li v-for="group in groups" :key="`${group.seq} ${group.title}`" v-memo="[writtenIn(group)]" :class="group.tone" :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }">
-        <h3><NodeText :text="group.title" /></h3>
-        <button v-for="line in group.lines" :key="`${line.seq} ${line.slot ?? 0}`" type="button" class="line" aria-description="Shows this moment" @click="history.seek(line.seq + 1)">
-          <NodeText :text="line.text" /><time class="mono">{{ timeText(line.at) }}</time>
-        </button>
-      </li>
-    </ol>
+    <div v-else class="story" role="group" tabindex="0" aria-label="What has happened">
+      <ol aria-label="Story">
+        <li v-for="group in groups" :key="`${group.seq} ${group.title}`" v-memo="[group.written]" :class="group.tone" :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }">
+          <h3><NodeText :text="group.title" /></h3>
+          <button v-for="line in group.lines" :key="`${line.seq} ${line.slot ?? 0}`" type="button" class="line" aria-description="Shows this moment" @click="history.seek(line.seq + 1)">
+            <NodeText :text="line.text" /><time class="mono">{{ timeText(line.at) }}</time>
+          </button>
+        </li>
+      </ol>
+    </div>
   </div>
 </template>
 
@@ -120,15 +113,21 @@ onMounted(begin);
   color: var(--text-2);
 }
 
+/* Scrolled from its end: whoever is there stays there, however it grows. */
 .story {
+  display: flex;
   flex: 1;
+  flex-direction: column-reverse;
   /* Or every word that changes above it has all of it laid out twice, to learn how high it would like to be. */
   contain: strict;
   min-height: 0;
-  margin: 0;
-  padding: 0 var(--space-4) var(--space-5) var(--space-5);
   overflow-y: auto;
-  list-style: none;
+}
+
+ol {
+  flex: none;
+  margin-bottom: auto;
+  padding: 0 var(--space-4) var(--space-5) var(--space-5);
 }
 
 li {

@@ -3,16 +3,17 @@
 import { computed, shallowRef, watch } from 'vue';
 import { clockText } from '../../../src/contract/index.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttled } from '../../throttle.ts';
+import { inStep } from '../../throttle.ts';
 
 /** Digits that change more often than this, wall ms, cannot be read. */
-const EVERY_MS = 100;
+const EVERY_MS = 200;
 
 const run = useRun();
 const running = shallowRef(run.frameNow);
 /** While time is stopped it is exact. */
 const shown = computed(() => (run.playing && run.past === null ? running.value : run.frameNow));
-const lookSoon = throttled<number>(EVERY_MS, (now) => (running.value = now));
+// Another run begins at once.
+const lookSoon = inStep<number>((now) => (now < running.value ? 0 : run.pace(EVERY_MS, EVERY_MS)), (now) => (running.value = now));
 watch(() => run.frameNow, lookSoon);
 </script>
 
@@ -22,7 +23,11 @@ watch(() => run.frameNow, lookSoon);
 
 <style scoped>
 .clock {
+  /* Its digits are laid out by themselves. */
+  contain: strict;
   width: 104px;
+  height: 22px;
+  line-height: 22px;
   font-size: var(--size-l);
   font-weight: 500;
   text-align: center;

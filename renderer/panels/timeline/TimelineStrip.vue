@@ -2,17 +2,18 @@
 /** Time, under the stage: how it runs, and the run as one line with marks; what can be done at the moment that is shown. */
 import { computed, shallowRef, watch } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
+import { inOwnFrame } from '../../frames.ts';
 import { countText, preciseTime } from '../../moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttled } from '../../throttle.ts';
+import { inStep } from '../../throttle.ts';
 import TermsBand from './TermsBand.vue';
 import TimelineTrack from './TimelineTrack.vue';
 import TransportControls from './TransportControls.vue';
 
 /** While the run goes on, the line follows so often, wall ms. */
-const FOLLOW_EVERY_MS = 120;
+const FOLLOW_EVERY_MS = 200;
 
 const run = useRun();
 const history = useHistory();
@@ -29,9 +30,10 @@ function look(): void {
   if (total !== shown.value.total || position !== shown.value.position) shown.value = { total, position };
 }
 
-const lookSoon = throttled<null>(FOLLOW_EVERY_MS, look);
+const lookSoon = inStep<null>(FOLLOW_EVERY_MS, () => (run.fast ? inOwnFrame(look) : look()));
 watch([() => run.past, () => history.aim], look, { flush: 'sync' });
-watch([() => history.total, () => history.position], () => (past.value ? look() : lookSoon(null)));
+watch([() => history.total, () => history.position, () => run.playing], () => (past.value || !run.playing) && look());
+watch(() => run.liveSeq, (seq, before) => (seq < before ? look() : lookSoon(null)));
 </script>
 
 <template>

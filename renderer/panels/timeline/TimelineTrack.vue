@@ -72,6 +72,7 @@ function marksOf({ from, to, lane }: Cluster) {
 const colour = useTokens(track, paintSoon);
 
 function paint(): void {
+  if (request !== null) cancelAnimationFrame(request);
   request = null;
   clusters.value = clusterMarks(history.marks(), props.total, width.value);
   const context = contextOf(canvas.value, width.value, TRACK_HEIGHT);
@@ -134,7 +135,9 @@ onUnmounted(() => {
   observer.disconnect();
   if (request !== null) cancelAnimationFrame(request);
 });
-watch([() => props.total, () => props.position, () => history.version, width, forks, decided, () => notes.list, () => checks.marked, past], paintSoon);
+// In the frame in which the words beside it change.
+watch([() => props.total, () => props.position, width, forks, decided, () => notes.list, () => checks.marked, past], paint, { flush: 'post' });
+watch(() => history.version, paintSoon);
 </script>
 
 <template>

@@ -6,9 +6,9 @@ import type { Speed } from '../../cluster/frames.ts';
  * the threads cannot keep the pace: a run that could go faster again does not sprint.
  */
 const CATCH_UP_MAX_MS = 100;
-/** Shortest and longest nap between two events, ms: a command takes its place where the last nap began. */
+/** Shortest and longest nap between two events, ms. Waking up costs more than most of what there is to do then. */
 const NAP_MIN_MS = 4;
-const NAP_MAX_MS = 16;
+const NAP_MAX_MS = 46;
 
 export class Pacer {
   private wall: number;

@@ -20,14 +20,13 @@ import { HistoryFeed } from './history-feed.ts';
 import { JournalNews, runMark } from './journal-news.ts';
 import { keyOf, NodeLink, reasonOf } from './node-link.ts';
 import { Pacer } from './pacer.ts';
+import { Watchdog } from './watchdog.ts';
 import type { FromRouter, RouterRequest, RouterWorkerData, RunStatus, ToRouter } from './messages.ts';
 
 /** Wall time after which messages are let in between two windows, ms. */
 const SLICE_MS = 8;
 /** A head start is given up at this virtual time, µs: with a bad network, it may take for ever. */
 const HEAD_START_MAX_US = 10_000_000;
-/** A node that has not finished its batch, started or answered after this much wall time, ms, is taken for dead. */
-const NODE_TIMEOUT_MS = 20_000;
 
 export class RouterServer {
   private readonly scheduler: Scheduler;
@@ -35,6 +34,7 @@ export class RouterServer {
   private readonly links = new Map<NodeId, NodeLink>();
   private readonly exchange: Exchange;
   private readonly pacer: Pacer;
+  private readonly watchdog: Watchdog;
   private readonly clock: () => number;
   private readonly tell: (message: FromRouter) => void;
   private readonly headStart: number;
@@ -54,9 +54,7 @@ export class RouterServer {
   private follower: MessagePort | null = null;
   private readonly journal: JournalNews;
   private dirty = true;
-  private readonly late = (link: NodeLink): Promise<NodeOutput | null> => this.within(link, 'finish a step', link.whenDone());
-  /** What it waits for a node to do, and since when (wall time, ms). */
-  private readonly waiting = new Map<NodeLink, { readonly since: number; readonly what: string }>();
+  private readonly late = (link: NodeLink): Promise<NodeOutput | null> => this.watchdog.within(link, 'finish a step', link.whenDone());
 
   constructor(data: RouterWorkerData, protocol: AnyProtocol, tell: (message: FromRouter) => void, clock: () => number) {
     const { resume, history } = data;
@@ -69,6 +67,7 @@ export class RouterServer {
     this.tell = tell;
     this.clock = clock;
     this.exchange = new Exchange(clock);
+    this.watchdog = new Watchdog(clock);
     this.pacer = new Pacer(clock, data.transport.speed, 0);
   }
 
@@ -104,8 +103,7 @@ export class RouterServer {
 
   /** Serves until the thread is terminated. */
   async serve(): Promise<never> {
-    const watchdog = setInterval(() => this.watch(), 1000);
-    watchdog.unref();
+    this.watchdog.start();
     await Promise.all([...this.running(), this.executeCommand()]);
     while (this.scheduler.slotNext <= this.headStart) {
       const window = this.scheduler.plan(HEAD_START_MAX_US, false);
@@ -119,13 +117,22 @@ export class RouterServer {
       const asked = await this.settle();
       this.atGap(asked);
       const before = this.scheduler.log.seq;
-      const window = this.transport.playing ? this.scheduler.plan(this.pacer.limit(this.scheduler.now), false) : null;
-      if (window !== null) await this.runWindow(window);
+      const ran = await this.keepPace();
       await this.sendFrame();
-      idle = window !== null && this.scheduler.log.seq === before ? idle + 1 : 0;
+      idle = ran && this.scheduler.log.seq === before ? idle + 1 : 0;
       // With every node down and the client still trying, as fast as possible would be years in minutes.
-      if (window === null || idle > IDLE_WINDOWS_MAX) await this.nap();
+      if (ran && idle <= IDLE_WINDOWS_MAX) continue;
+      await this.nap();
+      // What is asked for happens now, and not where the nap began.
+      if (this.requests.length > 0) await this.keepPace();
     }
+  }
+
+  /** Lets time pass up to the next window, or as far as the speed allows. @returns whether a window was run */
+  private async keepPace(): Promise<boolean> {
+    const window = this.transport.playing ? this.scheduler.plan(this.pacer.limit(this.scheduler.now), false) : null;
+    if (window !== null) await this.runWindow(window);
+    return window !== null;
   }
 
   /** Everything that waits for the gap between two windows; whether there was anything. */
@@ -218,7 +225,7 @@ export class RouterServer {
   private async inspect(node: NodeId): Promise<NodeInspection | null> {
     const link = this.links.get(node);
     if (!this.scheduler.stateOf(node).up || link === undefined || link.ended !== null) return null;
-    return this.within(link, 'answer', link.inspect()).then(
+    return this.watchdog.within(link, 'answer', link.inspect()).then(
       (inspection) => ({ up: true, ...inspection }),
       () => null,
     );
@@ -338,7 +345,7 @@ export class RouterServer {
   /** Waits until a node has a thread that is ready. One that cannot start is written into the run as dead after that. */
   private async started(node: NodeId, incarnation: number): Promise<void> {
     const link = await new Promise<NodeLink>((spawned) => this.spawns.set(keyOf({ node, incarnation }), spawned));
-    await this.within(link, 'start', link.whenReady()).catch(() => {});
+    await this.watchdog.within(link, 'start', link.whenReady()).catch(() => {});
   }
 
   private async sendFrame(): Promise<void> {
@@ -373,18 +380,6 @@ export class RouterServer {
         resume();
       };
     });
-  }
-
-  /** The same promise, that a node which never keeps it is taken for dead. */
-  private within<T>(link: NodeLink, what: string, promise: Promise<T>): Promise<T> {
-    this.waiting.set(link, { since: this.clock(), what });
-    return promise.finally(() => this.waiting.delete(link));
-  }
-
-  private watch(): void {
-    for (const [link, { since, what }] of [...this.waiting]) {
-      if (this.clock() - since >= NODE_TIMEOUT_MS) link.end(`did not ${what} within ${NODE_TIMEOUT_MS / 1000} s`);
-    }
   }
 }
 

@@ -6,6 +6,7 @@ import { deeds, nowOf, wishOf } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
 import { ACCEPTED, ALL_ROLES, cellOf, held, isBegun, roles, slotRows, trying, words } from '../paxos-family/face/words.ts';
 import type { PaxosSlot, Role } from '../paxos-family/view.ts';
+import { LEARN } from './machine/learner.ts';
 import { LATEST_SHOWN } from './machine/view.ts';
 
 const slotMeaning = (instance: number): string => `Instance ${instance}: one run of Paxos, which chooses one value.`;
@@ -44,6 +45,7 @@ export const paxosFace: Face = {
       { title: 'Accepted', meaning: ACCEPTED, ranked: false, cell: (server, slot) => tooOld(server, slot) ?? vote(at(server, slot)) },
     ],
   },
+  gossip: { timer: LEARN, kind: 'query' },
   island: islandOf,
   stuck: 'no island can choose',
 };

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useHistory } from '../../../renderer/stores/history.ts';
+import { useKinds } from '../../../renderer/stores/kinds.ts';
 import type { PaxosSlot } from '../../../src/protocols/paxos-family/view.ts';
 import { one, play, press, settled, waited } from '../mounting.ts';
 import { clearStage, drag, layStage, node, placeOf, pointer, stage } from './stage-scene.ts';
@@ -37,6 +38,14 @@ describe('the stage', () => {
       'Island of n4 and n5: 2 of 5 acceptors, 3 needed: one more would do, cannot choose',
     ]);
     expect(one('[data-action="heal"]').textContent).toContain('Heal both islands');
+  });
+
+  it('leaves out the timer that starts gossip as long as it leaves out the gossip', async () => {
+    const { run } = await stage();
+    const kinds = useKinds();
+    expect([...run.world!.nodes.get(1)!.timers.keys()]).toContain(kinds.hiddenTimer);
+    kinds.toggle(run.protocol.messages.findIndex(({ name }) => name === 'query'));
+    expect(kinds.hiddenTimer).toBeUndefined();
   });
 
   it('shows a crashed node as crashed', async () => {

@@ -17,7 +17,7 @@ afterEach(() => {
 
 test('what was compiled stays for the same program, and goes when another one starts', () => {
   const folder = join(data, 'compiled');
-  const enable = vi.fn();
+  const enable = vi.fn<(folder: string) => void>();
   keepCompiled(folder, 'here 1', enable);
   expect(enable).toHaveBeenCalledWith(folder);
   expect(process.env.NODE_COMPILE_CACHE).toBe(folder);
@@ -30,7 +30,7 @@ test('what was compiled stays for the same program, and goes when another one st
 
 test('a folder that cannot be made keeps nothing, and does not stop the start', () => {
   writeFileSync(join(data, 'file'), '');
-  const enable = vi.fn();
+  const enable = vi.fn<(folder: string) => void>();
   keepCompiled(join(data, 'file', 'compiled'), 'here 1', enable);
   expect(enable).not.toHaveBeenCalled();
   expect(process.env.NODE_COMPILE_CACHE).toBe('');

@@ -50,7 +50,7 @@ describe('the pacer', () => {
     const { pacer } = paced(2, 1000);
     expect(pacer.nap(1000)).toBe(4);
     expect(pacer.nap(21_000)).toBe(10);
-    expect(pacer.nap(Infinity)).toBe(16);
+    expect(pacer.nap(Infinity)).toBe(46);
     expect(paced('max').pacer.nap(Infinity)).toBe(4);
   });
 

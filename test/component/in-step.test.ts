@@ -1,0 +1,45 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { inOwnFrame } from '../../renderer/frames.ts';
+import { inStep } from '../../renderer/throttle.ts';
+
+beforeEach(() => vi.useFakeTimers());
+afterEach(() => {
+  vi.runAllTimers();
+  vi.useRealTimers();
+});
+
+it('writes the first at once, then once in a period, and always the last', () => {
+  const written: number[] = [];
+  const write = inStep<number>(200, (value) => written.push(value));
+  for (let at = 0; at <= 500; at += 50) {
+    write(at);
+    vi.advanceTimersByTime(50);
+  }
+  expect(written).toEqual([0, 200, 400]);
+  vi.runAllTimers();
+  expect(written).toEqual([0, 200, 400, 500]);
+});
+
+it('writes what is due together with the next that comes, and not a second time', () => {
+  const written: string[] = [];
+  const [clock, story] = ['clock', 'story'].map((name) => inStep<null>(200, () => written.push(`${name} ${performance.now()}`)));
+  clock!(null);
+  vi.advanceTimersByTime(30);
+  story!(null);
+  story!(null);
+  vi.advanceTimersByTime(200);
+  clock!(null);
+  vi.runAllTimers();
+  expect(written).toEqual(['clock 0', 'story 30', 'clock 230', 'story 230']);
+});
+
+it('gives each piece of work a frame of its own, once however often it was asked for', () => {
+  const done: string[] = [];
+  const [story, timeline] = ['story', 'timeline'].map((name) => () => void done.push(name));
+  for (const work of [story!, timeline!, story!]) inOwnFrame(work);
+  vi.advanceTimersToNextFrame();
+  expect(done).toEqual(['story']);
+  vi.advanceTimersToNextFrame();
+  vi.advanceTimersToNextFrame();
+  expect(done).toEqual(['story', 'timeline']);
+});
