@@ -284,15 +284,23 @@ onUnmounted(() => {
   display: none;
 }
 
-.presenting .node :is(.badge, .standing, .fault, .chip) {
+.presenting .stage .node :is(.badge, .standing, .fault, .chip) {
   height: auto;
   font-size: 13px;
   line-height: 18px;
 }
 
-.presenting .node .how,
-.presenting .form-medium .node .wanted {
+.presenting .stage .node :is(.how, .plate:not(.wish), .quorums i),
+.presenting .stage:not(.form-full) .node .wanted {
   font-size: 13px;
-  line-height: 17px;
+  line-height: 16px;
+}
+
+.presenting .stage .node.client .label {
+  font-size: 13px;
+}
+
+.presenting .stage .node .label {
+  font-size: clamp(13px, calc(var(--r) * 0.5), 19px);
 }
 </style>

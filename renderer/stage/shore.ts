@@ -28,10 +28,10 @@ const NEAREST = 0.45;
 const bell = Array.from({ length: 2 * SOFTNESS + 1 }, (_, j) => 1 + Math.cos(((j - SOFTNESS) / (SOFTNESS + 1)) * Math.PI)).map(
   (weight) => weight / (2 * SOFTNESS + 2),
 );
-/** The exponent of the oval's support function: 2 would be an ellipse, 1 a rectangle. */
-const OVAL = 1.55;
-const ovalCosines = cosines.map((cosine) => Math.abs(cosine) ** OVAL);
-const ovalSines = sines.map((sine) => Math.abs(sine) ** OVAL);
+/** Exponents of an oval's support function: 2 would be an ellipse, 1 a rectangle. The one that fits is found in so many steps. */
+const OVAL_ROUNDEST = 1.65;
+const OVAL_SQUAREST = 1.2;
+const OVAL_STEPS = 6;
 const tight = new Float64Array(DIRECTIONS);
 
 /**
@@ -52,7 +52,7 @@ export function outline(residents: readonly Resident[], look: Look, radius: numb
   }
   const pad = Math.max(look.pad, lost + look.pad * NEAREST);
   for (let i = 0; i < DIRECTIONS; i++) out[i] = out[i]! + pad + middle.x * cosines[i]! + middle.y * sines[i]!;
-  if (full) fillOval(out);
+  if (full) fillOval(out, look.pad * NEAREST);
 }
 
 /** The tight outline around discs and plates, seen from `middle`, into `tight`. */
@@ -75,14 +75,24 @@ function tighten(residents: readonly Resident[], middle: Point, look: Look, radi
   }
 }
 
-/** Widens a shore to the superellipse in its rectangle: plates that stand out would give an island corners. */
-function fillOval(shore: Float64Array): void {
+/**
+ * Makes a shore the roundest superellipse in its rectangle that has room for it: plates that stand out would give it corners.
+ * @param spare how much of the shore may be cut off
+ */
+function fillOval(shore: Float64Array, spare: number): void {
   const { left, top, right, bottom } = boxOf(shore);
-  const [across, down] = [((right - left) / 2) ** OVAL, ((bottom - top) / 2) ** OVAL];
-  for (let i = 0; i < DIRECTIONS; i++) {
-    const oval = (across * ovalCosines[i]! + down * ovalSines[i]!) ** (1 / OVAL);
-    shore[i] = Math.max(shore[i]!, oval + ((left + right) / 2) * cosines[i]! + ((top + bottom) / 2) * sines[i]!);
+  const reach = (i: number, exponent: number): number => {
+    const [c, s] = [cosines[i]!, sines[i]!];
+    const own = (Math.abs(((right - left) / 2) * c) ** exponent + Math.abs(((bottom - top) / 2) * s) ** exponent) ** (1 / exponent);
+    return own + ((left + right) / 2) * c + ((top + bottom) / 2) * s;
+  };
+  let [fits, cuts] = [OVAL_SQUAREST, OVAL_ROUNDEST];
+  for (let step = 0; step < OVAL_STEPS; step++) {
+    const exponent = (fits + cuts) / 2;
+    if (shore.every((far, i) => reach(i, exponent) >= far - spare)) fits = exponent;
+    else cuts = exponent;
   }
+  for (let i = 0; i < DIRECTIONS; i++) shore[i] = Math.max(shore[i]! - spare, reach(i, fits));
 }
 
 function middleOf(residents: readonly Resident[]): Point {

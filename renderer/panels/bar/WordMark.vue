@@ -38,6 +38,6 @@ circle {
 
 .taken,
 .speaker {
-  fill: var(--chosen);
+  fill: var(--text);
 }
 </style>
