@@ -15,6 +15,13 @@ const ROUNDS = 3;
 const MOVE_MS = 8;
 const MOVES = 150;
 
+interface Seen {
+  /** In the first five seconds of the run, while the window is still being built, and in the next five. */
+  readonly frames: Frames;
+  readonly later: Frames;
+  readonly delays: number[];
+}
+
 /** Milliseconds from a move of the pointer to the frame in which what it drags has moved, for each move that was seen. */
 async function drag(electron: Electron, selector: string): Promise<number[]> {
   const from = await electron.evaluate((what) => {
@@ -48,7 +55,7 @@ async function drag(electron: Electron, selector: string): Promise<number[]> {
   return delays;
 }
 
-async function synod(userData: string): Promise<{ readonly frames: Frames; readonly delays: number[] }> {
+async function synod(userData: string): Promise<Seen> {
   const electron = await Electron.launch(SYNOD, userData, ['--nodes', '9', '--seed', '1']);
   try {
     await electron.evaluate(async () => {
@@ -57,13 +64,13 @@ async function synod(userData: string): Promise<{ readonly frames: Frames; reado
       while (document.querySelectorAll('[data-node]').length < 9) await new Promise((done) => requestAnimationFrame(done));
     }, null);
     const frames = await watchFrames(electron);
-    return { frames, delays: await drag(electron, '[data-node="5"] .disc') };
+    return { frames, later: await watchFrames(electron), delays: await drag(electron, '[data-node="5"] .disc') };
   } finally {
     await electron.close();
   }
 }
 
-async function bare(userData: string): Promise<{ readonly frames: Frames; readonly delays: number[] }> {
+async function bare(userData: string): Promise<Seen> {
   const electron = await Electron.launch(BARE, userData);
   try {
     await electron.evaluate(async () => {
@@ -74,7 +81,7 @@ async function bare(userData: string): Promise<{ readonly frames: Frames; readon
       });
     }, null);
     const frames = await watchFrames(electron);
-    return { frames, delays: await drag(electron, '.content') };
+    return { frames, later: await watchFrames(electron), delays: await drag(electron, '.content') };
   } finally {
     await electron.close();
   }
@@ -83,8 +90,8 @@ async function bare(userData: string): Promise<{ readonly frames: Frames; readon
 async function run(): Promise<Row[]> {
   const userData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
   const bareData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
-  const ours: Awaited<ReturnType<typeof synod>>[] = [];
-  const theirs: Awaited<ReturnType<typeof bare>>[] = [];
+  const ours: Seen[] = [];
+  const theirs: Seen[] = [];
   try {
     for (let round = 0; round < ROUNDS; round++) {
       theirs.push(await bare(bareData));
@@ -95,11 +102,12 @@ async function run(): Promise<Row[]> {
     rmSync(bareData, { recursive: true, force: true });
   }
   const load = `(load ${loadavg()[0]!.toFixed(1)})`;
-  const row = (metric: string, value: number, reference: number, unit: string): Row => ({ bench: 'frames', metric, value, unit, reference });
+  const row = (metric: string, value: number, reference: number, unit: string, aim?: string): Row => ({ bench: 'frames', metric, value, unit, reference, ...(aim !== undefined && { aim }) });
   return [
     row(`9 nodes at 16×: frames over 16.7 ms ${load}`, 100 * median(ours.map((o) => o.frames.late)), 100 * median(theirs.map((t) => t.frames.late)), '%'),
-    row('95 % of frames take at most', median(ours.map((o) => o.frames.p95)), median(theirs.map((t) => t.frames.p95)), 'ms'),
-    row('drag: pointer to moved node, median', median(ours.flatMap((o) => o.delays)), median(theirs.flatMap((t) => t.delays)), 'ms'),
+    row('95 % of frames take at most, from the start on', median(ours.map((o) => o.frames.p95)), median(theirs.map((t) => t.frames.p95)), 'ms', '<= 20'),
+    row('the same, in the next five seconds', median(ours.map((o) => o.later.p95)), median(theirs.map((t) => t.later.p95)), 'ms', '<= 20'),
+    row('drag: pointer to moved node, median', median(ours.flatMap((o) => o.delays)), median(theirs.flatMap((t) => t.delays)), 'ms', '<= 16'),
   ];
 }
 
