@@ -18,20 +18,14 @@ const CARD = { width: 236, height: 150 };
 const SHORT = { width: 196, height: 84 };
 const isShort = computed(() => props.layout !== null && (props.layout.height < 420 || props.layout.width < 760));
 
-/** It stands below the headline, which is smaller on a low stage and missing on a very low one. */
-function topOf(height: number): number {
-  if (height < 430) return 10;
-  return height < 620 ? 46 : 88;
-}
-
 /** In the corner where it covers fewer nodes; the right one is taken where servers come and go. */
 const isRight = computed(() => {
   if (props.layout === null || run.protocol.membership) return false;
-  const { width, height, look, nodes } = props.layout;
+  const { width, room, look, nodes } = props.layout;
   const card = isShort.value ? SHORT : CARD;
   const covered = (onRight: boolean) =>
     [...nodes.values()].filter(
-      ({ x, y }) => y - look.radius < card.height + topOf(height) && (onRight ? width - x : x) - look.radius < card.width,
+      ({ x, y }) => y - look.radius < card.height + room.top && (onRight ? width - x : x) - look.radius < card.width,
     ).length;
   return covered(false) > covered(true);
 });
@@ -42,7 +36,7 @@ function placeText({ index, count, more }: PhaseShown): string {
 </script>
 
 <template>
-  <section class="card" :class="{ unsafe: quorums.unsafe, short: isShort, right: isRight }" :style="{ top: `${topOf(layout?.height ?? 0)}px` }" aria-label="Quorums on the stage" data-no-drag>
+  <section class="card" :class="{ unsafe: quorums.unsafe, short: isShort, right: isRight }" :style="{ top: `${layout?.room.top ?? 0}px` }" aria-label="Quorums on the stage" data-no-drag>
     <header>
       <h2 class="truncate">{{ quorums.title }}</h2>
       <ActionButton name="quorums" look="ghost" square class="close"><template #icon><X aria-hidden="true" /></template></ActionButton>
