@@ -166,20 +166,3 @@ for (const story of ['broken-memory', 'figure-8']) {
     }
   });
 }
-
-test('the story keeps its end in sight as it grows, and stays where a reader has scrolled to', async ({ person }) => {
-  const { app, page } = person;
-  await person.begin({ seed: 41, speed: 16, client: { enabled: true } });
-  await app.resize(1440, 900);
-  await person.show('Story');
-  const parts = page.getByRole('list', { name: 'Story' }).getByRole('listitem');
-  await expect.poll(() => parts.count()).toBeGreaterThan(14);
-  await person.pause();
-  await expect(parts.last()).toBeInViewport({ ratio: 0.9 });
-  await expect(parts.first()).not.toBeInViewport();
-  await parts.nth(1).scrollIntoViewIfNeeded();
-  await app.request('session:command', { type: 'partition', groups: [[1, 2, 3], [4, 5]] });
-  await expect(parts.last()).toContainText('n4 and n5 are cut off');
-  await expect(parts.last()).not.toBeInViewport();
-  await expect(parts.nth(1)).toBeInViewport();
-});

@@ -1,0 +1,59 @@
+/** The room that the stage has, the size of its words in a lecture hall, and the story beside it. */
+import { expect, Person, test } from './person.ts';
+
+test('the stage has 60 % of the window as it opens', async ({ synod }) => {
+  const { page } = synod;
+  await synod.resize(1440, 900);
+  await expect.poll(() => page.locator('#stage').evaluate((stage) => (stage.clientWidth * stage.clientHeight) / (1440 * 900))).toBeGreaterThanOrEqual(0.6);
+});
+
+/** Words on the stage that are smaller than this many pixels of the screen. */
+function smallerThan({ page }: Person, pixels: number): Promise<string[]> {
+  return page.evaluate((least) => {
+    const walker = document.createTreeWalker(document.querySelector('#stage')!, NodeFilter.SHOW_TEXT);
+    const found: string[] = [];
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      const parent = node.parentElement!;
+      if (node.textContent!.trim() === '' || !parent.checkVisibility() || parent.closest('.sr-only') !== null) continue;
+      if (Number.parseFloat(getComputedStyle(parent).fontSize) * window.devicePixelRatio < least) found.push(node.textContent!);
+    }
+    return found;
+  }, pixels);
+}
+
+test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22 px', async ({ launch }) => {
+  const app = await launch();
+  const person = new Person(app);
+  const { page } = app;
+  expect(await smallerThan(person, 22)).not.toEqual([]);
+  await page.keyboard.press('F5');
+  await expect(page.getByRole('heading', { name: 'Presentation' })).toBeAttached();
+  await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.setContentSize(1920, 1080));
+  await expect.poll(() => page.evaluate(() => window.devicePixelRatio)).toBeCloseTo(1.7, 1);
+  for (const [protocol, nodes] of [['paxos', 15], ['raft', 9], ['multipaxos', 5]] as const) {
+    await app.request('session:new', { protocol, nodes, seed: 1 });
+    await app.request('transport:set', { playing: true, speed: 16 });
+    await expect(page.locator('.stage.ready [data-node]').nth(nodes - 1)).toBeVisible();
+    await expect.poll(() => person.clock()).toBeGreaterThan(7000);
+    await app.request('transport:set', { playing: false });
+    await person.stageIsStill();
+    expect(await smallerThan(person, 22), protocol).toEqual([]);
+  }
+});
+
+test('the story keeps its end in sight as it grows, and stays where a reader has scrolled to', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 41, speed: 16, client: { enabled: true } });
+  await app.resize(1440, 900);
+  await person.show('Story');
+  const parts = page.getByRole('list', { name: 'Story' }).getByRole('listitem');
+  await expect.poll(() => parts.count()).toBeGreaterThan(14);
+  await person.pause();
+  await expect(parts.last()).toBeInViewport({ ratio: 0.9 });
+  await expect(parts.first()).not.toBeInViewport();
+  await parts.nth(1).scrollIntoViewIfNeeded();
+  await app.request('session:command', { type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+  await expect(parts.last()).toContainText('n4 and n5 are cut off');
+  await expect(parts.last()).not.toBeInViewport();
+  await expect(parts.nth(1)).toBeInViewport();
+});
