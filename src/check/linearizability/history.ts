@@ -84,7 +84,15 @@ export class HistoryRecorder {
     if (event.type === 'invoke') this.#invoke(event);
     else if (event.type === 'return') this.#return(event);
     else if (event.type === 'crash') this.#crash(nameOf(event.node));
-    else if (event.type === 'chosen' && event.sort === 'command') this.#chosen(event);
+    else if (event.type === 'chosen' && event.sort === 'command') this.chosen(event.slot, event.value);
+  }
+
+  /** Takes in that a server has learned a client's command. */
+  chosen(slot: number, value: string): void {
+    if (this.full) return;
+    const name = value.slice(0, value.indexOf(' '));
+    const known = this.#slots.get(name);
+    if (known === undefined || slot < known) this.#slots.set(name, slot);
   }
 
   /** What there is so far, in the order of invocation. */
@@ -125,7 +133,11 @@ export class HistoryRecorder {
     this.#open.set(`${client} ${session}`, this.#calls.length);
     this.#names.push(`${client}.${session}#${sequence}`);
     this.#calls.push({
-      ...{ client, session, result: null, invoked: seq, returned: Infinity },
+      client,
+      session,
+      result: null,
+      invoked: seq,
+      returned: Infinity,
       operation: JSON.parse(operation) as Operation,
       at: { invoked: at, returned: null },
     });
@@ -136,19 +148,10 @@ export class HistoryRecorder {
     const place = this.#open.get(name);
     if (place === undefined) return;
     this.#open.delete(name);
-    const call = this.#calls[place]!;
-    this.#calls[place] = {
-      ...call,
-      result: JSON.parse(result) as OperationResult,
-      returned: seq,
-      at: { invoked: call.at!.invoked, returned: at },
-    };
-  }
-
-  #chosen({ slot, value }: RunEvent & { type: 'chosen' }): void {
-    const name = value.slice(0, value.indexOf(' '));
-    const known = this.#slots.get(name);
-    if (known === undefined || slot < known) this.#slots.set(name, slot);
+    // Field by field: a spread takes many times as long.
+    const { client, invoked, operation, at: times } = this.#calls[place]!;
+    const answer = JSON.parse(result) as OperationResult;
+    this.#calls[place] = { client, session, result: answer, invoked, returned: seq, operation, at: { invoked: times!.invoked, returned: at } };
   }
 
   /** What a client that crashed had asked for is never answered; in its next life it begins other sessions. */

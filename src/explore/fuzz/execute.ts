@@ -6,7 +6,8 @@ import { readEvents, type LogMark } from '../../cluster/event-log.ts';
 import type { RunEvent } from '../../cluster/events.ts';
 import type { Place, Run, RunHeader } from '../../cluster/run.ts';
 import { checkHistory, LINEARIZABILITY, type Failure } from '../../check/linearizability/check.ts';
-import { historyOf, type History } from '../../check/linearizability/history.ts';
+import { watchHistory } from '../../check/linearizability/history-watch.ts';
+import type { History, HistoryRecorder } from '../../check/linearizability/history.ts';
 import { InlineCluster } from '../../host/inline.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
@@ -75,11 +76,14 @@ class Execution {
   eventsMax = EVENTS_MAX;
   private readonly beginning: LogMark;
   private readonly counts: CheckFilter;
+  /** `null`: there are no clients. */
+  private readonly recorder: HistoryRecorder | null;
 
   constructor(header: RunHeader, counts: CheckFilter) {
     this.counts = counts;
     this.cluster = new InlineCluster(header);
     this.beginning = this.cluster.scheduler.log.mark();
+    this.recorder = header.clients === 0 ? null : watchHistory(this.cluster.scheduler.log);
   }
 
   /** Goes on before `limit` (µs), or until it has grown too long. */
@@ -125,7 +129,7 @@ class Execution {
 
   /** No check has failed on the way; what clients saw is left. */
   judged(live: boolean | null): Executed {
-    const history = this.cluster.scheduler.header.clients === 0 ? null : historyOf(this.events());
+    const history = this.recorder?.history() ?? null;
     if (history === null || history.calls.length === 0) return this.over(this.end, { violation: null, live, history: 'none' });
     const verdict = checkHistory(history, { statesMax: STATES_MAX });
     const violation = verdict.type === 'violation' && this.counts(LINEARIZABILITY) ? contradictionIn(history, verdict.failure) : null;

@@ -1,0 +1,50 @@
+/** Takes the history of a run from its events as they are written, and reads only the few that belong to it. */
+import type { EventLog } from '../../cluster/event-log.ts';
+import { eventTypes } from '../../cluster/events.ts';
+import { readEvent } from '../../cluster/packed-events.ts';
+import { Reader } from '../../protocol/codec.ts';
+import { valueSorts } from '../../protocol/effects.ts';
+import { textIn } from '../../protocol/packed.ts';
+import { HistoryRecorder } from './history.ts';
+
+const [INVOKE, RETURN, CHOSEN, CRASH] = (['invoke', 'return', 'chosen', 'crash'] as const).map((type) => eventTypes.indexOf(type));
+
+/** The history of what the log is given from now on. Whoever reads the log already continues to. */
+export function watchHistory(log: EventLog): HistoryRecorder {
+  const watch = new HistoryWatch(log);
+  log.reader = watch;
+  return watch.recorder;
+}
+
+class HistoryWatch {
+  readonly recorder = new HistoryRecorder();
+  private readonly log: EventLog;
+  private readonly other: EventLog['reader'];
+
+  constructor(log: EventLog) {
+    this.log = log;
+    this.other = log.reader;
+  }
+
+  take(bytes: Uint8Array, from: number, to: number): void {
+    this.other?.take(bytes, from, to);
+    const type = bytes[from];
+    if (type === INVOKE || type === RETURN || type === CHOSEN) this.read(new Reader(bytes, from, to));
+    else if (type === CRASH) this.recorder.take(readEvent(new Reader(bytes, from, to), this.log.seq - 1, 0));
+  }
+
+  private read(reader: Reader): void {
+    const { recorder, log } = this;
+    const type = reader.byte();
+    reader.uint();
+    const node = reader.byte();
+    if (type === CHOSEN) {
+      // Its sort is the last of its fields.
+      if (valueSorts[reader.bytes[reader.end - 1]!] === 'command') recorder.chosen(reader.uint(), textIn(reader));
+      return;
+    }
+    const [seq, at, session, sequence, text] = [log.seq - 1, log.at, reader.uint(), reader.uint(), textIn(reader)];
+    if (type === INVOKE) recorder.take({ seq, at, type: 'invoke', node, session, sequence, operation: text });
+    else recorder.take({ seq, at, type: 'return', node, session, sequence, result: text });
+  }
+}
