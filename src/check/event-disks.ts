@@ -1,19 +1,11 @@
 /** What the events of a run tell of the nodes' disks: what each held when its node came up, and when a save was synced. */
 import { conditionsOf } from '../network/faults/conditions.ts';
 import type { FaultSettings } from '../network/faults/fault.ts';
-import { Disk, type DiskData, type Save, type Write } from '../cluster/disk/disk.ts';
+import { Disk, type DiskData } from '../cluster/disk/disk.ts';
 import type { DiskAtStart } from '../cluster/events.ts';
+import { Reader } from '../protocol/codec.ts';
 import type { NodeId, Saved } from '../protocol/protocol.ts';
-
-/** A save as its event has it: the records, and each as it is written. */
-export interface SavedRecords {
-  readonly records: readonly Saved[];
-  readonly writes: readonly Write[];
-  readonly lies: false;
-}
-
-/** So many saves of a node are put on its disk at once: it is seldom looked at. More would outlive the next garbage collection. */
-const SAVES_MAX = 32;
+import { SaveJournal, writesIn } from './save-journal.ts';
 
 /** What events tell of one node's storage. */
 interface Storage {
@@ -22,10 +14,10 @@ interface Storage {
   /** What the faults amount to. */
   slow: boolean;
   lies: boolean;
-  /** What a slow disk has not synced yet. */
-  waiting: SavedRecords | null;
+  /** The save that a slow disk has not synced yet, as its event has it. */
+  waiting: Uint8Array | null;
   /** Synced, and not yet put on the disk. */
-  synced: Save[];
+  readonly synced: SaveJournal;
 }
 
 /** Plain data. */
@@ -33,7 +25,7 @@ export type EventDisksData = readonly {
   readonly node: NodeId;
   readonly disk: DiskData;
   readonly faults: readonly (readonly [string, FaultSettings])[];
-  readonly waiting: SavedRecords | null;
+  readonly waiting: Uint8Array | null;
 }[];
 
 export class EventDisks {
@@ -41,7 +33,7 @@ export class EventDisks {
 
   constructor(data: EventDisksData = []) {
     for (const { node, disk, faults, waiting } of data) {
-      const storage = { disk: new Disk(disk), faults: new Map(faults), slow: false, lies: false, waiting, synced: [] };
+      const storage = createStorage(new Disk(disk), new Map(faults), waiting);
       setConditions(storage);
       this.storages.set(node, storage);
     }
@@ -50,7 +42,7 @@ export class EventDisks {
   save(): EventDisksData {
     return [...this.storages].map(([node, storage]) => {
       const { disk, faults, waiting } = storage;
-      putOnDisk(storage);
+      storage.synced.flush();
       return { node, disk: disk.save(), faults: [...faults], waiting };
     });
   }
@@ -59,28 +51,35 @@ export class EventDisks {
   start(node: NodeId, how: DiskAtStart): readonly Saved[] {
     const storage = this.storageOf(node);
     const { disk } = storage;
-    putOnDisk(storage);
+    storage.synced.flush();
     disk.start(how);
     return disk.load();
   }
 
-  /** A node saves. @returns whether the disk says at once that it has synced it, and the node believes it */
-  saved(node: NodeId, saved: SavedRecords): boolean {
+  /**
+   * A node saves `bytes[from … to)`: the number of its records, and the records.
+   * @returns whether the disk says at once that it has synced it, and the node believes it
+   */
+  saved(node: NodeId, bytes: Uint8Array, from: number, to: number): boolean {
     const storage = this.storageOf(node);
     if (storage.slow) {
-      storage.waiting = saved;
+      storage.waiting = bytes.slice(from, to);
       return false;
     }
-    sync(storage, saved);
+    sync(storage, bytes, from, to);
     return true;
   }
 
+  isSlow(node: NodeId): boolean {
+    return this.storageOf(node).slow;
+  }
+
   /** A slow disk says that it has synced. @returns what; `null`: nothing waited for it */
-  synced(node: NodeId): SavedRecords | null {
+  synced(node: NodeId): Uint8Array | null {
     const storage = this.storageOf(node);
     const { waiting } = storage;
     storage.waiting = null;
-    if (waiting !== null) sync(storage, waiting);
+    if (waiting !== null) sync(storage, waiting, 0, waiting.length);
     return waiting;
   }
 
@@ -93,7 +92,7 @@ export class EventDisks {
   crash(node: NodeId): void {
     const storage = this.storageOf(node);
     storage.waiting = null;
-    putOnDisk(storage);
+    storage.synced.flush();
     storage.disk.crash();
   }
 
@@ -104,22 +103,23 @@ export class EventDisks {
   private storageOf(node: NodeId): Storage {
     let storage = this.storages.get(node);
     if (storage === undefined) {
-      storage = { disk: new Disk(), faults: new Map(), slow: false, lies: false, waiting: null, synced: [] };
+      storage = createStorage(new Disk(), new Map(), null);
       this.storages.set(node, storage);
     }
     return storage;
   }
 }
 
-function sync(storage: Storage, saved: SavedRecords): void {
-  storage.synced.push(storage.lies ? { writes: saved.writes, lies: true } : saved);
-  if (storage.synced.length === SAVES_MAX) putOnDisk(storage);
+function createStorage(disk: Disk, faults: Storage['faults'], waiting: Uint8Array | null): Storage {
+  return { disk, faults, slow: false, lies: false, waiting, synced: new SaveJournal(disk) };
 }
 
-function putOnDisk(storage: Storage): void {
-  if (storage.synced.length === 0) return;
-  storage.disk.take(storage.synced, null);
-  storage.synced = [];
+function sync({ disk, lies, synced }: Storage, bytes: Uint8Array, from: number, to: number): void {
+  if (!lies) return synced.add(bytes, from, to);
+  synced.flush();
+  const reader = new Reader(bytes, from, to);
+  reader.uint();
+  disk.take([{ writes: writesIn(reader), lies }], null);
 }
 
 function setConditions(storage: Storage): void {

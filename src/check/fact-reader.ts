@@ -1,21 +1,21 @@
-/** Reads what events tell of messages, saves and texts; the same bytes once (byte-table.ts). */
+/** Reads what events tell of messages, saves, requests and texts; the same bytes once (byte-table.ts). */
 import { Reader } from '../protocol/codec.ts';
+import { skipDeletion, textIn } from '../protocol/packed.ts';
 import type { AnyProtocol, Saved } from '../protocol/protocol.ts';
 import { ByteTable } from './byte-table.ts';
-import type { SavedRecords } from './event-disks.ts';
 
-/** Longer texts are read piece by piece: a call takes only so many arguments. */
-const ASCII_MAX = 4096;
-/** By length, room for the characters of a text: an array is passed on faster than a stretch of bytes. */
-const characters: (number[] | undefined)[] = [];
-/** `null`, as a save has it: its length, and its letters. */
-const NULL = [4, 0x6e, 0x75, 0x6c, 0x6c] as const;
+/** A message or a request of so many bytes is read sooner than it is looked up. */
+const SHORT_MAX = 64;
+/** What bytes are read as, beside the kinds of message. */
+const REQUEST = 253;
+const TEXT = 254;
+const SAVE = 255;
 
 export class FactReader {
   private readonly protocol: AnyProtocol;
-  private readonly messages = new ByteTable<unknown>();
-  private readonly saves = new ByteTable<SavedRecords>();
-  private readonly texts = new ByteTable<string>();
+  private readonly reader = new Reader(new Uint8Array(0));
+  /** Messages by their kinds, saves, requests and texts. */
+  private readonly known = new ByteTable<unknown>();
 
   constructor(protocol: AnyProtocol) {
     this.protocol = protocol;
@@ -23,13 +23,22 @@ export class FactReader {
 
   /** The message of this kind in `bytes[from … to)`. */
   message(kind: number, bytes: Uint8Array, from: number, to: number): unknown {
-    const known = this.messages.get(kind, bytes, from, to);
-    return known !== undefined ? known : this.messages.put(kind, from, to, this.protocol.decode(kind, new Reader(bytes, from, to)));
+    const reader = this.reader.reset(bytes, from, to);
+    if (to - from <= SHORT_MAX || kind >= REQUEST) return this.protocol.decode(kind, reader);
+    return this.known.get(kind, bytes, from, to) ?? this.known.put(kind, from, to, this.protocol.decode(kind, reader));
   }
 
   /** The records of a save, as its event has them in `bytes[from … to)`. */
-  records(bytes: Uint8Array, from: number, to: number): SavedRecords {
-    return this.saves.get(0, bytes, from, to) ?? this.saves.put(0, from, to, readSave(new Reader(bytes, from, to)));
+  records(bytes: Uint8Array, from: number, to: number): readonly Saved[] {
+    return (this.known.get(SAVE, bytes, from, to) ?? this.known.put(SAVE, from, to, recordsIn(this.reader.reset(bytes, from, to)))) as Saved[];
+  }
+
+  /** The request whose text is `bytes[from … to)`. A new configuration is told to every node. */
+  request(bytes: Uint8Array, from: number, to: number): unknown {
+    const known = to - from <= SHORT_MAX ? undefined : this.known.get(REQUEST, bytes, from, to);
+    if (known !== undefined) return known;
+    const request = this.protocol.request(JSON.parse(textIn(this.reader.reset(bytes, from, to))));
+    return to - from <= SHORT_MAX ? request : this.known.put(REQUEST, from, to, request);
   }
 
   /** The text that comes next. */
@@ -37,44 +46,17 @@ export class FactReader {
     const { bytes, at: from } = reader;
     reader.skip(reader.uint());
     const to = reader.at;
-    return this.texts.get(0, bytes, from, to) ?? this.texts.put(0, from, to, textIn(new Reader(bytes, from, to)));
+    return (this.known.get(TEXT, bytes, from, to) ?? this.known.put(TEXT, from, to, textIn(this.reader.reset(bytes, from, to)))) as string;
   }
 }
 
-function readSave(reader: Reader): SavedRecords {
-  const writes: [string, string | null][] = [];
+/** The records of a save, from their number on. */
+export function recordsIn(reader: Reader): Saved[] {
   const records: Saved[] = [];
   for (let count = reader.uint(); count > 0; count--) {
     const key = textIn(reader);
-    const json = isNullAt(reader) ? null : textIn(reader);
-    writes.push([key, json]);
-    records.push({ key, value: json === null ? null : JSON.parse(json) });
+    // A snapshot deletes many records.
+    records.push({ key, value: skipDeletion(reader) ? null : JSON.parse(textIn(reader)) });
   }
-  return { records, writes, lies: false };
-}
-
-/** Whether `null` comes next, which is then passed over: a snapshot deletes many records. */
-function isNullAt(reader: Reader): boolean {
-  const { bytes, at } = reader;
-  for (let i = 0; i < NULL.length; i++) if (bytes[at + i] !== NULL[i]) return false;
-  reader.skip(NULL.length);
-  return true;
-}
-
-/** As `Reader.text`. Most of it is ASCII, and made in one piece: what is put together from pieces is slow to parse. */
-export function textIn(reader: Reader): string {
-  const { bytes, at: start } = reader;
-  const length = reader.uint();
-  const from = reader.at;
-  const to = from + length;
-  let at = length > ASCII_MAX ? from : to;
-  while (at > from && bytes[at - 1]! < 0x80) at--;
-  if (at > from || length > ASCII_MAX || to > reader.end) {
-    reader.at = start;
-    return reader.text();
-  }
-  reader.at = to;
-  const own = (characters[length] ??= new Array<number>(length).fill(0));
-  for (let i = 0; i < length; i++) own[i] = bytes[from + i]!;
-  return String.fromCharCode.apply(null, own);
+  return records;
 }

@@ -8,81 +8,20 @@
  */
 import type { Monitor } from '../cluster/monitor.ts';
 import type { RunHeader } from '../cluster/run.ts';
-import { eventTypes, type EventType, type RunEvent } from '../cluster/events.ts';
+import { eventTypes, type RunEvent } from '../cluster/events.ts';
 import { readEvent } from '../cluster/packed-events.ts';
 import type { AnyChecker, AnyShortcut, Fact, Violation } from '../protocol/checker.ts';
 import { Reader } from '../protocol/codec.ts';
+import { textIn } from '../protocol/packed.ts';
 import { messageOf } from '../protocol/protocol.ts';
-import type { AnyProtocol, Effect, NodeId } from '../protocol/protocol.ts';
+import type { AnyProtocol, NodeId } from '../protocol/protocol.ts';
 import { checkersOf, shortcutOf, wellFormed } from '../protocols/proofs.ts';
 import { EventDisks, type EventDisksData } from './event-disks.ts';
-import { FactReader, textIn } from './fact-reader.ts';
+import { FactReader, recordsIn } from './fact-reader.ts';
+import { APPLY, CHOSEN, DELIVER, NOTE, PACKET, PASS, REQUEST, SAVE, SEND, STEP, treatmentsFor } from './subscriptions.ts';
 
 /** More are not told of in one run. */
 export const VIOLATIONS_MAX = 100;
-
-/** What there is to do about an event. */
-const PASS = 0;
-const STEP = 1;
-const SEND = 2;
-const DELIVER = 3;
-const SAVE = 4;
-const CHOSEN = 5;
-const APPLY = 6;
-const ASK = 7;
-const PACKET = 8;
-const NOTE = 9;
-
-/** Effects that nobody need look at. */
-const optional = ['reply', 'chosen', 'apply', 'lead', 'members', 'invoke', 'return', 'decided'] as const satisfies readonly EventType[];
-
-/** By number of its type: what there is to do about an event. */
-function treatmentsFor(checkers: readonly AnyChecker[]): Uint8Array {
-  const isSeen = (type: EventType): boolean => checkers.some(({ sees }) => sees === undefined || sees.includes(type as Effect<unknown>['type']));
-  return Uint8Array.from(eventTypes, (type) => ((optional as readonly EventType[]).includes(type) && !isSeen(type) ? STEP : treatmentOf(type)));
-}
-
-function treatmentOf(type: EventType): number {
-  switch (type) {
-    case 'send':
-      return SEND;
-    case 'deliver':
-      return DELIVER;
-    case 'save':
-      return SAVE;
-    case 'chosen':
-      return CHOSEN;
-    case 'apply':
-      return APPLY;
-    case 'invoke':
-    case 'return':
-      return ASK;
-    case 'duplicate':
-    case 'lost':
-      return PACKET;
-    case 'timer':
-    case 'broken':
-      return STEP;
-    case 'setTimer':
-    case 'cancelTimer':
-    case 'note':
-    case 'partition':
-    case 'network':
-    case 'client':
-    case 'configure':
-    case 'link':
-    case 'cut':
-    case 'mend':
-    case 'hold':
-    case 'held':
-    case 'retimed':
-    case 'added':
-    case 'violation':
-      return PASS;
-    default:
-      return NOTE;
-  }
-}
 
 /** A packet that matters when it arrives. */
 interface Sent {
@@ -116,7 +55,6 @@ export function createMonitor(
 }
 
 class RunMonitor implements Monitor {
-  private readonly protocol: AnyProtocol;
   /** Of the run: it decides on the sentences (protocol/engine.ts). */
   private readonly engine: number;
   private readonly checkers: readonly AnyChecker[];
@@ -142,7 +80,6 @@ class RunMonitor implements Monitor {
   private lastLength = 0;
 
   constructor(header: RunHeader, protocol: AnyProtocol, checkers: readonly AnyChecker[], shortcut: AnyShortcut | null, saved?: MonitorData) {
-    this.protocol = protocol;
     this.engine = header.engine;
     this.checkers = checkers;
     this.shortcut = shortcut;
@@ -181,7 +118,8 @@ class RunMonitor implements Monitor {
     reader.uint();
     const node = reader.byte();
     if (treatment === DELIVER) this.deliver(seq, node, reader.uint());
-    else if (treatment === SAVE) this.saveRecords(seq, node, bytes, reader.at, to);
+    else if (treatment === SAVE) this.saveRecords(seq, node, reader);
+    else if (treatment === REQUEST) this.request(seq, node, reader);
     else if (treatment === CHOSEN) this.chosen(seq, node, reader);
     else if (treatment === APPLY) this.applied(seq, node, reader);
     else this.asked(seq, node, type as 'invoke' | 'return', reader);
@@ -253,12 +191,28 @@ class RunMonitor implements Monitor {
     this.observe({ seq, node, input: { type: 'message', from: sent.from, message: sent.message } });
   }
 
-  private saveRecords(seq: number, node: NodeId, bytes: Uint8Array, from: number, to: number): void {
-    const saved = this.read.records(bytes, from, to);
-    if (this.disks.saved(node, saved)) this.observe({ seq, node, effect: { type: 'save', records: saved.records } });
+  private saveRecords(seq: number, node: NodeId, reader: Reader): void {
+    const { bytes, at: from, end: to } = reader;
+    const { disks, shortcut } = this;
+    if (shortcut !== null && !disks.isSlow(node) && reader.uint() === 1 && shortcut.acceptsRecord(this.facts, seq, node, reader)) {
+      disks.saved(node, bytes, from, to);
+      return;
+    }
+    const records = this.read.records(bytes, from, to);
+    if (disks.saved(node, bytes, from, to)) this.observe({ seq, node, effect: { type: 'save', records } });
+  }
+
+  private request(seq: number, node: NodeId, reader: Reader): void {
+    const id = reader.uint();
+    // Who asks.
+    reader.skip(reader.uint());
+    this.observe({ seq, node, input: { type: 'request', id, request: this.read.request(reader.bytes, reader.at, reader.end) } });
   }
 
   private chosen(seq: number, node: NodeId, reader: Reader): void {
+    const { at } = reader;
+    if (this.shortcut?.acceptsChosen(this.facts, node, reader)) return;
+    reader.at = at;
     const slot = reader.uint();
     const value = this.read.text(reader);
     const ballot = { round: reader.uint(), node: reader.byte() };
@@ -289,14 +243,10 @@ class RunMonitor implements Monitor {
         const { node, disk } = event;
         return this.observe({ seq, node, input: { type: 'start', stored: this.disks.start(node, disk) } });
       }
-      case 'request': {
-        const { node, request: id, body } = event;
-        return this.observe({ seq, node, input: { type: 'request', id, request: this.protocol.request(JSON.parse(body)) } });
-      }
       case 'synced': {
         const { node } = event;
         const saved = this.disks.synced(node);
-        if (saved !== null) this.observe({ seq, node, effect: { type: 'save', records: saved.records } });
+        if (saved !== null) this.observe({ seq, node, effect: { type: 'save', records: recordsIn(new Reader(saved)) } });
         return;
       }
       case 'duplicate': {

@@ -2,6 +2,7 @@
  * What checks a run while it happens: a checker sees every fact, in order, and says at once when one contradicts those
  * before it. Each protocol has checkers of its own (its invariants, and how it follows its specification).
  */
+import type { Reader } from './codec.ts';
 import type { Effect, Input, NodeId } from './protocol.ts';
 
 /** Something that happened at an actor, in the order in which it happened there. A `save` is one when it is durable. */
@@ -67,6 +68,14 @@ export interface Shortcut<Message, Request> {
    * @returns false: the checkers have to observe this fact, and now remember all that matters for it
    */
   accepts(facts: readonly unknown[], fact: Fact<Message, Request>): boolean;
+  /**
+   * The same for a durable save of one record, from its bytes (packed.ts). Never throws.
+   * @param record stands at its key, and ends with its JSON
+   * @returns false: nothing has changed, and the save is read and shown to `accepts`
+   */
+  acceptsRecord(facts: readonly unknown[], seq: number, node: NodeId, record: Reader): boolean;
+  /** The same for what a node says is chosen. @param fields of the effect (effects.ts) */
+  acceptsChosen(facts: readonly unknown[], node: NodeId, fields: Reader): boolean;
   /** Has the checkers remember everything themselves, as if they had observed every fact. */
   expand(facts: readonly unknown[]): void;
 }

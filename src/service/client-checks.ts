@@ -85,13 +85,10 @@ export function onInvoke(facts: ClientFacts, seq: number, node: NodeId, effect: 
   const { session, sequence, operation } = effect;
   const command = { type: 'operation', client: node, session, sequence, operation: JSON.parse(operation) as Operation } as const;
   const key = sessionKey(node, session);
-  const before = getBounded(facts.sessions, key)?.asked ?? [];
+  const asked = getBounded(facts.sessions, key)?.asked.slice(1 - ASKED_MAX) ?? [];
+  asked.push({ sequence, text: textOf(command), seq });
   const highestId = facts.highestId.get(node)?.id ?? 0;
-  const own: SessionFacts = {
-    asked: [...before.slice(1 - ASKED_MAX), { sequence, text: textOf(command), seq }],
-    waiting: { sequence, operation, highestId, seq },
-  };
-  setBounded(facts.sessions, key, own, NAMES_MAX);
+  setBounded(facts.sessions, key, { asked, waiting: { sequence, operation, highestId, seq } }, NAMES_MAX);
   return null;
 }
 
@@ -103,7 +100,7 @@ export function onReturn(facts: ClientFacts, seq: number, node: NodeId, effect: 
   const waiting = known?.waiting ?? null;
   const expected = resultOf(facts.reference.database, node, session, sequence);
   if (known !== undefined && waiting?.sequence === sequence && expected !== null && expected.type !== 'begun' && JSON.stringify(expected) === effect.result) {
-    setBounded(facts.sessions, key, { ...known, waiting: null }, NAMES_MAX);
+    setBounded(facts.sessions, key, { asked: known.asked, waiting: null }, NAMES_MAX);
     return null;
   }
   const result = JSON.parse(effect.result) as OperationResult;
@@ -115,7 +112,7 @@ export function onReturn(facts: ClientFacts, seq: number, node: NodeId, effect: 
     const answer = describeResult(result);
     return wrong(`${nameOf(node)} was not waiting for the response to ${name}: ${answer}`, `${name} was answered ${answer}, but was not waited for`);
   }
-  setBounded(facts.sessions, key, { ...known, waiting: null }, NAMES_MAX);
+  setBounded(facts.sessions, key, { asked: known.asked, waiting: null }, NAMES_MAX);
   const operation = JSON.parse(waiting.operation) as Operation;
   const violation = result.type === 'begun' ? checkId(facts, seq, node, name, result.transaction, waiting.highestId) : null;
   if (violation !== null || operation.type === 'get') return violation;

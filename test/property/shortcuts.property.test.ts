@@ -24,19 +24,24 @@ interface Outcome {
   /** Facts that the shortcut was shown, and those that it accepted. */
   shown: number;
   accepted: number;
+  /** Those that it accepted from their bytes. */
+  records: number;
+  chosen: number;
   found: number;
 }
 
 /** Shows the events of a run to two monitors, one with the shortcut and one without. */
 function compare(name: string, shortcut: AnyShortcut, header: RunHeader, until: number, outcome: Outcome): void {
   const protocol = protocolOf(header);
+  const counted = (accepted: boolean, as: 'accepted' | 'records' | 'chosen'): boolean => {
+    outcome.shown++;
+    if (accepted) outcome[as]++;
+    return accepted;
+  };
   const counting: AnyShortcut = {
-    accepts(facts, fact) {
-      const accepted = shortcut.accepts(facts, fact);
-      outcome.shown++;
-      if (accepted) outcome.accepted++;
-      return accepted;
-    },
+    accepts: (...given) => counted(shortcut.accepts(...given), 'accepted'),
+    acceptsRecord: (...given) => counted(shortcut.acceptsRecord(...given), 'records'),
+    acceptsChosen: (...given) => counted(shortcut.acceptsChosen(...given), 'chosen'),
     expand: (facts) => shortcut.expand(facts),
   };
   const make = (own: AnyShortcut | null, saved?: unknown): Monitor => createMonitor(header, protocol, saved, own)!;
@@ -78,7 +83,7 @@ function plain(key: string, value: unknown): unknown {
 
 describe.each(['paxos', 'multipaxos'])('the shortcut of %s', (protocol) => {
   const shortcut = shortcutOf(protocol)!;
-  const outcome: Outcome = { shown: 0, accepted: 0, found: 0 };
+  const outcome: Outcome = { shown: 0, accepted: 0, records: 0, chosen: 0, found: 0 };
 
   it('accepts what all checkers accept, whatever fails', () => {
     for (let seed = 1; seed <= RUNS; seed++) {
@@ -89,6 +94,7 @@ describe.each(['paxos', 'multipaxos'])('the shortcut of %s', (protocol) => {
     }
     expect(outcome.found).toBeGreaterThan(RUNS / 2);
     expect(outcome.accepted).toBeGreaterThan(outcome.shown / 10);
+    expect(Math.min(outcome.records, outcome.chosen)).toBeGreaterThan(outcome.shown / 200);
   });
 
   it('leaves what a broken protocol does to the checkers', () => {

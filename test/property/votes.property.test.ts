@@ -14,6 +14,7 @@ import type { Saved } from '../../src/protocol/protocol.ts';
 import { mutantsOf, protocolNamed } from '../../src/protocols/kits.ts';
 import { runWithBrokenDisks, type BrokenRun } from '../support/broken-disks.ts';
 import { eventsOf } from '../support/events.ts';
+import { packedSave } from '../support/packed-save.ts';
 
 const SEEDS = 40;
 
@@ -70,10 +71,8 @@ describe.each(['paxos', 'multipaxos'] as const)('in random runs of %s', (protoco
       const disks = new EventDisks();
       for (const event of eventsIn(run)) {
         applyEvent(world, event);
-        if (event.type === 'save') {
-          const writes = event.records.map(({ key, value }) => [key, value === null ? null : JSON.stringify(value)] as const);
-          disks.saved(event.node, { records: event.records, writes, lies: false });
-        } else if (event.type === 'synced') disks.synced(event.node);
+        if (event.type === 'save') disks.saved(event.node, ...packedSave(event.records));
+        else if (event.type === 'synced') disks.synced(event.node);
         else if (event.type === 'crash') disks.crash(event.node);
         else if (event.type === 'removed') disks.removed(event.node);
         else if (event.type === 'fault') disks.fault(event.node, event.fault, event.settings);

@@ -63,6 +63,16 @@ export class Disk {
     return { layers: this.records.freeze(), undo: this.undo, cache: new Map(this.cache) };
   }
 
+  /** Whether it is certain to hold nothing. */
+  get isEmpty(): boolean {
+    return this.cache.size === 0 && this.records.isEmpty;
+  }
+
+  /** Whether a deletion of this key could change anything. */
+  holds(key: string): boolean {
+    return this.cache.has(key) || this.records.get(key) !== null;
+  }
+
   /** Takes in saves, in order. @returns what of them is durable; `null` when nothing is. */
   commit(saves: readonly Save[]): Changes | null {
     const changed = new Map<string, string | null>();

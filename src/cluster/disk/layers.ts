@@ -18,6 +18,10 @@ export class Layers {
     this.frozen = layers;
   }
 
+  get isEmpty(): boolean {
+    return this.top.size === 0 && this.frozen.length === 0;
+  }
+
   get(key: string): string | null {
     let value = this.top.get(key);
     for (let i = this.frozen.length - 1; value === undefined && i >= 0; i--) value = this.frozen[i]!.get(key);

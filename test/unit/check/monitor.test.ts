@@ -1,7 +1,7 @@
 /** The monitor: facts out of events, and what it remembers of them. */
 import { describe, expect, it } from 'vitest';
 import { ByteTable } from '../../../src/check/byte-table.ts';
-import { EventDisks, type SavedRecords } from '../../../src/check/event-disks.ts';
+import { EventDisks } from '../../../src/check/event-disks.ts';
 import { createMonitor, VIOLATIONS_MAX } from '../../../src/check/monitor.ts';
 import type { Layer } from '../../../src/cluster/disk/layers.ts';
 import type { Monitor } from '../../../src/cluster/monitor.ts';
@@ -13,19 +13,18 @@ import { createRandom, nextInteger } from '../../../src/protocol/random.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import type { Json } from '../../../src/protocol/protocol.ts';
 import { eventsOf } from '../../support/events.ts';
+import { packedSave } from '../../support/packed-save.ts';
 import { puppet, puppetHeader } from '../../support/puppet.ts';
 import { wildRun } from '../../support/wild-run.ts';
 
-function save(key: string, value: Json): SavedRecords {
-  return { records: [{ key, value }], writes: [[key, JSON.stringify(value)]], lies: false };
-}
+const save = (key: string, value: Json) => packedSave([{ key, value }]);
 
 describe('the disks that events tell of', () => {
   it('hold what was saved, and over a restart what was durable', () => {
     const disks = new EventDisks();
     expect(disks.start(1, 'new')).toEqual([]);
-    expect(disks.saved(1, save('a', 1))).toBe(true);
-    expect(disks.saved(1, save('b', 2))).toBe(true);
+    expect(disks.saved(1, ...save('a', 1))).toBe(true);
+    expect(disks.saved(1, ...save('b', 2))).toBe(true);
     disks.crash(1);
     expect(disks.start(1, 'kept')).toEqual([{ key: 'a', value: 1 }, { key: 'b', value: 2 }]);
     disks.crash(1);
@@ -38,9 +37,9 @@ describe('the disks that events tell of', () => {
     const disks = new EventDisks();
     disks.start(1, 'new');
     disks.fault(1, 'slow-disk', { sync: 1000 });
-    expect(disks.saved(1, save('a', 1))).toBe(false);
-    expect(disks.synced(1)).toMatchObject({ records: [{ key: 'a', value: 1 }] });
-    expect(disks.saved(1, save('b', 2))).toBe(false);
+    expect(disks.saved(1, ...save('a', 1))).toBe(false);
+    expect(disks.synced(1)).toEqual(save('a', 1)[0]);
+    expect(disks.saved(1, ...save('b', 2))).toBe(false);
     disks.crash(1);
     expect(disks.start(1, 'kept')).toEqual([{ key: 'a', value: 1 }]);
   });
@@ -48,9 +47,9 @@ describe('the disks that events tell of', () => {
   it('that lie lose it with a crash, though the node believes it', () => {
     const disks = new EventDisks();
     disks.start(1, 'new');
-    expect(disks.saved(1, save('a', 1))).toBe(true);
+    expect(disks.saved(1, ...save('a', 1))).toBe(true);
     disks.fault(1, 'lying-disk', { lies: 'yes' });
-    expect(disks.saved(1, save('b', 2))).toBe(true);
+    expect(disks.saved(1, ...save('b', 2))).toBe(true);
     disks.crash(1);
     expect(disks.start(1, 'kept')).toEqual([{ key: 'a', value: 1 }]);
   });
@@ -59,10 +58,10 @@ describe('the disks that events tell of', () => {
     const disks = new EventDisks();
     disks.start(1, 'new');
     disks.fault(1, 'slow-disk', { sync: 1000 });
-    disks.saved(1, save('a', 1));
+    disks.saved(1, ...save('a', 1));
     const copy = new EventDisks(structuredClone(disks.save()));
     disks.crash(1);
-    expect(copy.synced(1)).toMatchObject({ records: [{ key: 'a', value: 1 }] });
+    expect(copy.synced(1)).toEqual(save('a', 1)[0]);
     expect(disks.synced(1)).toBeNull();
     copy.removed(1);
     expect(copy.start(1, 'kept')).toEqual([]);

@@ -25,7 +25,7 @@ function isSameCommand(one: LogCommand, other: LogCommand): boolean {
 }
 
 /** Whatever fields there are, of any kind of operation: it is asked for every vote. */
-function isSameOperation(one: Fields, other: Fields): boolean {
+export function isSameOperation(one: Fields, other: Fields): boolean {
   return (
     one.type === other.type &&
     one.key === other.key &&
@@ -35,7 +35,12 @@ function isSameOperation(one: Fields, other: Fields): boolean {
   );
 }
 
-type Fields = { readonly [field in 'key' | 'value' | 'transaction' | 'expected']?: unknown } & Pick<Operation, 'type'>;
+export interface Fields extends Pick<Operation, 'type'> {
+  readonly transaction?: number;
+  readonly key?: string;
+  readonly expected?: string | null;
+  readonly value?: string;
+}
 
 /** One slot. Changed in place by whoever owns it (`Paged.owner`); others copy it first. */
 export interface SlotState {

@@ -9,9 +9,11 @@
 import { compareBallots, type Ballot } from '../../../protocol/ballot.ts';
 import { getBounded } from '../../../protocol/bounded.ts';
 import type { Fact, Shortcut } from '../../../protocol/checker.ts';
+import type { Reader } from '../../../protocol/codec.ts';
 import { ENGINE_VOTES } from '../../../protocol/engine.ts';
+import { nodesIn, numberedKeyIn, skipText } from '../../../protocol/packed.ts';
 import { getPaged, pagedEntries, setPaged } from '../../../protocol/paged.ts';
-import { isClient, type Effect, type NodeId, type Saved } from '../../../protocol/protocol.ts';
+import { isClient, NODES_MAX, type NodeId, type Saved } from '../../../protocol/protocol.ts';
 import { isQuorumMask } from '../../../protocol/quorum.ts';
 import { NO_EVENT } from '../../../protocol/violation.ts';
 import { wasAsked } from '../../../service/client-checks.ts';
@@ -20,6 +22,7 @@ import { isSame, showsSafe } from '../../paxos-family/conformance/actions.ts';
 import { acceptorOf, maxBalOf, NONE, noPhase2, numberOf, preparedAt, proposerOf } from '../../paxos-family/conformance/state.ts';
 import type { MultiPaxosRequest } from '../machine/config.ts';
 import type { Accept, Accepted, MultiPaxosMessage, SlotItem } from '../machine/messages.ts';
+import { LOG } from '../machine/records.ts';
 import { readSave, type SavedVote } from './conformance-disk.ts';
 import * as conformance from './conformance-state.ts';
 import { language } from './conformance-state.ts';
@@ -27,6 +30,7 @@ import * as invariants from './facts.ts';
 import { onAlive, raiseTold } from './invariants-acceptor.ts';
 import { onLearned } from './invariants-log.ts';
 import { checkFirst } from './invariants-proposer.ts';
+import { isReadable, isVoteFor } from './packed-records.ts';
 
 interface SingleBallot {
   /** Of the invariants' slots that may change this record; others copy it first. */
@@ -38,12 +42,12 @@ interface SingleBallot {
   readonly text: string;
   /** The event that proposed it. */
   readonly seq: number;
-  /** Whose votes are saved, in this order; the events that saved them; those by which others last heard of them. */
-  readonly voters: NodeId[];
-  readonly seqs: number[];
-  readonly sent: number[];
-  /** So many had voted when it was chosen; 0: it is not. */
-  chosenBy: number;
+  /** Votes for it can be recognized by their bytes. */
+  readonly readable: boolean;
+  /** By server, in pairs: the event that saved its vote, and the one by which others last heard of it; or `NO_EVENT`. */
+  readonly events: number[];
+  /** The event that saved the vote by which it was chosen; `NO_EVENT`: it is not. */
+  chosenAt: number;
   /** Servers, as bits: who has voted, and who has let its vote go with a snapshot. */
   voted: number;
   gone: number;
@@ -56,10 +60,17 @@ interface Both {
 
 export const singleBallots: Shortcut<MultiPaxosMessage, MultiPaxosRequest> = {
   accepts: (facts, fact) => accepts(facts as unknown as Both, fact),
+  acceptsRecord: (facts, seq, node, record) => savePacked(facts as unknown as Both, seq, node, record),
+  acceptsChosen: (facts, _, fields) => learn(facts as unknown as Both, fields),
   expand: (facts) => expandFrom(facts as unknown as Both, 0),
 };
 
 const NO_VOTES = noPhase2<LogCommand>();
+const NO_EVENTS = new Array<number>(2 * NODES_MAX).fill(NO_EVENT);
+
+/** Where the events of a server stand. */
+const savedAt = (node: NodeId): number => 2 * node - 2;
+const sentAt = (node: NodeId): number => 2 * node - 1;
 
 function accepts(both: Both, fact: Fact<MultiPaxosMessage, MultiPaxosRequest>): boolean {
   if (both[0].engine < ENGINE_VOTES) return false;
@@ -76,7 +87,7 @@ function accepts(both: Both, fact: Fact<MultiPaxosMessage, MultiPaxosRequest>): 
     case 'send':
       return isClient(node) || send(both, seq, node, effect.message);
     case 'chosen':
-      return learn(both, effect) || leave(both, effect.slot);
+      return leave(both, effect.slot);
     default:
       return false;
   }
@@ -93,7 +104,7 @@ function singleAt({ 0: facts, 1: log }: Both, slot: number): SingleBallot | null
   if (!isSingle(known) || (getBounded(log.slots, slot) as object | undefined) !== known) return null;
   const { owner } = facts.slots;
   if (known.owner === owner) return known;
-  const copy = { ...known, owner, voters: known.voters.slice(), seqs: known.seqs.slice(), sent: known.sent.slice() };
+  const copy = { ...known, owner, events: known.events.slice() };
   setPaged(facts.slots, slot, copy as never);
   conformance.remember(log, slot, copy as never);
   return copy;
@@ -127,7 +138,7 @@ function send(both: Both, seq: number, node: NodeId, message: MultiPaxosMessage)
 function teach(both: Both, seq: number, node: NodeId, items: readonly SlotItem[]): boolean {
   const others = items.filter(({ slot, command }) => {
     const single = singleAt(both, slot);
-    return single === null || single.chosenBy === 0 || !isSame(language, single.command, command);
+    return single === null || single.chosenAt === NO_EVENT || !isSame(language, single.command, command);
   });
   for (const { slot } of others) expand(both, slot);
   if (onLearned(both[0], seq, node, others) === null) return true;
@@ -147,18 +158,29 @@ function propose(both: Both, seq: number, node: NodeId, { ballot, slot, command,
   const promised = preparedAt(log.phase1, number);
   if (promised === null || checkFirst(facts, seq, node, slot, { ballot, text, seq }) !== null) return false;
   const { quorum } = conformance.serverOf(log, node);
-  if (!showsSafe(language, promised, NO_VOTES, command, quorum, conformance.membersAt(log, slot))) return false;
+  const electorate = conformance.membersAt(log, slot);
+  if (!showsSafe(language, promised, NO_VOTES, command, quorum, electorate)) return false;
   const { owner } = facts.slots;
-  const fresh: SingleBallot = { owner, ballot, number, command, text, seq, voters: [], seqs: [], sent: [], chosenBy: 0, voted: 0, gone: 0 };
+  const events = NO_EVENTS.slice(0, 2 * (electorate.nodes.at(-1) ?? 0));
+  const readable = isReadable(command);
+  const fresh: SingleBallot = { owner, ballot, number, command, text, seq, readable, events, chosenAt: NO_EVENT, voted: 0, gone: 0 };
   invariants.addSlot(facts.slots, slot, fresh as never);
   conformance.remember(log, slot, fresh as never);
   return true;
 }
 
+function savePacked(both: Both, seq: number, node: NodeId, record: Reader): boolean {
+  const slot = numberedKeyIn(record, LOG);
+  const single = slot < 0 ? null : singleAt(both, slot);
+  if (single === null || !single.readable || !isVoteFor(record, single.ballot, single.command) || !mayVote(both, node, slot, single)) return false;
+  vote(both, seq, node, slot, single);
+  return true;
+}
+
 function save(both: Both, seq: number, node: NodeId, records: readonly Saved[]): boolean {
   const { votes, gone, promised, epoch, edge } = readSave(records);
-  if (votes.length === records.length && votes.every((vote) => mayVote(both, node, vote))) {
-    for (const { slot } of votes) vote(both, seq, node, slot);
+  if (votes.length === records.length && votes.every((vote) => isUsual(both, node, vote))) {
+    for (const { slot } of votes) vote(both, seq, node, slot, singleAt(both, slot)!);
     return true;
   }
   // A candidate reports its own votes to itself; another disk is another acceptor.
@@ -173,11 +195,16 @@ function save(both: Both, seq: number, node: NodeId, records: readonly Saved[]):
   return false;
 }
 
-/** P1a and Phase2b; Validity, if the vote makes a quorum. */
-function mayVote(both: Both, node: NodeId, { slot, ballot: number, command }: SavedVote): boolean {
-  const { 0: facts, 1: log } = both;
+function isUsual(both: Both, node: NodeId, { slot, ballot, command }: SavedVote): boolean {
   const single = singleAt(both, slot);
-  if (single === null || single.number !== number || (single.voted & (1 << node)) !== 0 || !isSame(language, single.command, command)) return false;
+  return single !== null && single.number === ballot && isSame(language, single.command, command) && mayVote(both, node, slot, single);
+}
+
+/** P1a and Phase2b, of a vote for what was proposed; Validity, if it makes a quorum. */
+function mayVote(both: Both, node: NodeId, slot: number, single: SingleBallot): boolean {
+  const { 0: facts, 1: log } = both;
+  const { number, command } = single;
+  if (single.events[savedAt(node)] !== NO_EVENT) return false;
   const { saved, told, epoch } = invariants.serverOf(facts, node);
   if (compareBallots(single.ballot, saved) < 0 || compareBallots(single.ballot, told) < 0) return false;
   const { acceptor } = conformance.serverOf(log, node);
@@ -185,32 +212,30 @@ function mayVote(both: Both, node: NodeId, { slot, ballot: number, command }: Sa
   if (!invariants.isMember(invariants.configAt(facts, slot), node, epoch)) return false;
   const electorate = conformance.membersAt(log, slot);
   if (!electorate.acceptors.includes(acceptor)) return false;
-  if (single.chosenBy > 0) return true;
-  const isChosen = isQuorum(both, single, slot, 1 << node);
+  if (single.chosenAt !== NO_EVENT) return true;
+  const isChosen = isQuorum(both, single, slot, single.voted | (1 << node));
   const leader = conformance.serverOf(log, single.ballot.node);
   if (isQuorumMask(leader.quorum, 2, electorate.nodes, single.voted | (1 << node)) !== isChosen) return false;
   return !isChosen || command.type !== 'operation' || wasAsked(facts, command, single.text);
 }
 
-/** Whether those who have voted are a quorum, together with others. */
-function isQuorum({ 0: facts }: Both, { ballot, voted }: SingleBallot, slot: number, others: number): boolean {
+/** Whether these servers, as bits, are a quorum. */
+function isQuorum({ 0: facts }: Both, { ballot }: SingleBallot, slot: number, voters: number): boolean {
   const { quorum } = invariants.serverOf(facts, ballot.node).config;
-  return isQuorumMask(quorum, 2, invariants.configAt(facts, slot).nodes, voted | others);
+  return isQuorumMask(quorum, 2, invariants.configAt(facts, slot).nodes, voters);
 }
 
-function vote(both: Both, seq: number, node: NodeId, slot: number): void {
+function vote(both: Both, seq: number, node: NodeId, slot: number, single: SingleBallot): void {
   const { 0: facts, 1: log } = both;
-  const single = singleAt(both, slot)!;
   // A leader's own vote is sent to nobody: it counts from now on.
   const isOwn = single.ballot.node === node;
   if (isOwn) raiseTold(invariants.serverOf(facts, node), single.ballot, seq);
-  single.voters.push(node);
-  single.seqs.push(seq);
-  single.sent.push(isOwn ? seq : NO_EVENT);
+  single.events[savedAt(node)] = seq;
+  if (isOwn) single.events[sentAt(node)] = seq;
   single.voted |= 1 << node;
   maxBalOf(log.phase1, conformance.serverOf(log, node).acceptor).seq = seq;
-  if (single.chosenBy > 0 || !isQuorum(both, single, slot, 0)) return;
-  single.chosenBy = single.voters.length;
+  if (single.chosenAt !== NO_EVENT || !isQuorum(both, single, slot, single.voted)) return;
+  single.chosenAt = seq;
   advance(both);
 }
 
@@ -226,8 +251,8 @@ function advance(both: Both): void {
       if (isChosen) break;
       return;
     }
-    if (single.chosenBy === 0) return;
-    invariants.takeIn(facts, slot, single.command, single.seqs[single.chosenBy - 1]!);
+    if (single.chosenAt === NO_EVENT) return;
+    invariants.takeIn(facts, slot, single.command, single.chosenAt);
     conformance.takeIn(log, single.command);
   }
   // The checkers know what comes next.
@@ -240,24 +265,22 @@ function advance(both: Both): void {
 function announce(both: Both, seq: number, node: NodeId, { ballot, slot, epoch }: Accepted): boolean {
   const single = singleAt(both, slot);
   if (single === null || single.number !== numberOf(ballot) || (single.gone & (1 << node)) !== 0) return false;
-  const at = single.voters.indexOf(node);
   const server = invariants.serverOf(both[0], node);
-  if (at < 0 || epoch !== server.epoch || acceptorOf(node, epoch) !== conformance.serverOf(both[1], node).acceptor) return false;
+  if ((single.voted & (1 << node)) === 0 || epoch !== server.epoch || acceptorOf(node, epoch) !== conformance.serverOf(both[1], node).acceptor) return false;
   if (compareBallots(ballot, server.saved) < 0 || compareBallots(ballot, server.told) < 0) return false;
   raiseTold(server, ballot, seq);
-  single.sent[at] = seq;
+  single.events[sentAt(node)] = seq;
   return true;
 }
 
 /** ChosenByQuorum and Agreement, of what a server says is chosen. */
-function learn(both: Both, { slot, ballot, value, quorum }: Extract<Effect<MultiPaxosMessage>, { type: 'chosen' }>): boolean {
+function learn(both: Both, fields: Reader): boolean {
+  const slot = fields.uint();
   const single = singleAt(both, slot);
-  if (single === null || single.chosenBy === 0 || value !== single.text) return false;
-  if (quorum.length === 0) return true;
-  let counted = 0;
-  for (const member of quorum) counted |= 1 << member;
-  if (numberOf(ballot) !== single.number || (counted & ~single.voted) !== 0) return false;
-  return isQuorum(both, { ...single, voted: counted }, slot, 0);
+  if (single === null || single.chosenAt === NO_EVENT || !skipText(fields, single.text)) return false;
+  const ballot = numberOf({ round: fields.uint(), node: fields.byte() });
+  const counted = nodesIn(fields);
+  return counted === 0 || (ballot === single.number && (counted & ~single.voted) === 0 && isQuorum(both, single, slot, counted));
 }
 
 /** Has the checkers remember a slot, and those that they may come to when they go on in the log. @returns false */
@@ -285,8 +308,18 @@ function expand({ 0: facts, 1: log }: Both, slot: number): void {
   if (isSingle(same)) expandConformance(log, slot, same);
 }
 
+/** Whose votes are saved, in this order; the events that saved them; how many had voted when it was chosen, or 0. */
+function votesOf({ events, chosenAt }: SingleBallot): { readonly voters: NodeId[]; readonly seqs: number[]; readonly chosenBy: number } {
+  const voters: NodeId[] = [];
+  for (let node = 1; savedAt(node) < events.length; node++) if (events[savedAt(node)] !== NO_EVENT) voters.push(node);
+  voters.sort((a, b) => events[savedAt(a)]! - events[savedAt(b)]!);
+  const seqs = voters.map((node) => events[savedAt(node)]!);
+  return { voters, seqs, chosenBy: seqs.indexOf(chosenAt) + 1 };
+}
+
 function expandInvariants(facts: invariants.MultiPaxosFacts, slot: number, single: SingleBallot): void {
-  const { ballot, command, text, seq, voters, seqs, sent, chosenBy, gone } = single;
+  const { ballot, command, text, seq, events, gone } = single;
+  const { voters, seqs, chosenBy } = votesOf(single);
   const tally = { ballot, text, voters: voters.map((node, i) => ({ node, epoch: invariants.serverOf(facts, node).epoch, seq: seqs[i]! })) };
   const chosen = { ballot, text, seq: seqs[chosenBy - 1]!, nodes: voters.slice(0, chosenBy), seqs: seqs.slice(0, chosenBy) };
   setPaged(facts.slots, slot, {
@@ -298,13 +331,16 @@ function expandInvariants(facts: invariants.MultiPaxosFacts, slot: number, singl
   for (const [i, node] of voters.entries()) {
     const { cast, toldVotes } = invariants.serverOf(facts, node);
     if ((gone & (1 << node)) === 0) setPaged(cast, slot, { ballot, text, seq: seqs[i]! });
-    if (sent[i] !== NO_EVENT) setPaged(toldVotes, slot, { ballot, text, seq: sent[i]! });
+    const sent = events[sentAt(node)]!;
+    if (sent !== NO_EVENT) setPaged(toldVotes, slot, { ballot, text, seq: sent });
   }
 }
 
-function expandConformance(log: conformance.LogConformance, slot: number, { number, command, seq, voters, seqs, chosenBy }: SingleBallot): void {
+function expandConformance(log: conformance.LogConformance, slot: number, single: SingleBallot): void {
+  const { number, command, seq } = single;
+  const { voters, seqs, chosenBy } = votesOf(single);
   const acceptors = voters.map((node) => conformance.serverOf(log, node).acceptor);
-  const proposal = { ballot: number, value: command, seq, acceptors, seqs: seqs.slice() };
+  const proposal = { ballot: number, value: command, seq, acceptors, seqs };
   const chosen = chosenBy === 0 ? null : { ...proposal, acceptors: acceptors.slice(0, chosenBy), seqs: seqs.slice(0, chosenBy) };
   const { owner } = log.slots.records;
   conformance.remember(log, slot, { owner, phase2: { proposals: [proposal], forgotten: NONE, chosen } });

@@ -10,7 +10,8 @@ const BORN = 'born';
 const BALLOT = 'ballot';
 const ROUND = 'round';
 const SNAPSHOT = 'snapshot';
-const LOG = 'log.';
+/** What the key of a vote begins with; its slot follows. */
+export const LOG = 'log.';
 
 /** That the disk was new in this incarnation, and whether the server knows that it was a member since. */
 export function bornRecord(epoch: number, member: boolean): Saved {

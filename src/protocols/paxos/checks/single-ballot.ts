@@ -9,16 +9,20 @@
 import { NO_BALLOT } from '../../../protocol/ballot.ts';
 import { getBounded } from '../../../protocol/bounded.ts';
 import type { Fact, Shortcut } from '../../../protocol/checker.ts';
+import type { Reader } from '../../../protocol/codec.ts';
 import { ENGINE_VOTES } from '../../../protocol/engine.ts';
+import { nodesIn, numberedKeyIn, skipText } from '../../../protocol/packed.ts';
 import { pagedEntries } from '../../../protocol/paged.ts';
-import { NODES_MAX, type Effect, type NodeId, type Saved } from '../../../protocol/protocol.ts';
+import { NODES_MAX, type NodeId, type Saved } from '../../../protocol/protocol.ts';
 import { isQuorumMask } from '../../../protocol/quorum.ts';
 import { NO_EVENT } from '../../../protocol/violation.ts';
 import { NONE, numberOf, proposerOf, roundOf } from '../../paxos-family/conformance/state.ts';
 import type { PaxosRequest } from '../machine/config.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
+import { SLOT_KEY } from '../machine/state.ts';
 import * as conformance from './conformance.ts';
 import * as invariants from './facts.ts';
+import { deedIn, roundIn } from './packed-records.ts';
 
 /** Events of an instance, and of each node in it: where they stand in `events`, after those of the nodes before it. */
 const ASKED = 0;
@@ -56,6 +60,8 @@ interface Both {
 
 export const singleBallots: Shortcut<PaxosMessage, PaxosRequest> = {
   accepts: (facts, fact) => accepts(facts as unknown as Both, fact),
+  acceptsRecord: (facts, seq, node, record) => savePacked(facts as unknown as Both, seq, node, record),
+  acceptsChosen: (facts, node, fields) => learn(facts as unknown as Both, node, fields),
   expand: (facts) => expandAll(facts as unknown as Both),
 };
 
@@ -79,7 +85,7 @@ function accepts(both: Both, fact: Fact<PaxosMessage, PaxosRequest>): boolean {
     case 'send':
       return send(both, seq, node, effect.message);
     case 'chosen':
-      return learn(both, node, effect) || leave(both, effect.slot);
+      return leave(both, effect.slot);
     default:
       return false;
   }
@@ -175,20 +181,37 @@ function save(both: Both, seq: number, node: NodeId, records: readonly Saved[]):
   return false;
 }
 
-/** A promise, or a vote for what was proposed. */
+function savePacked(both: Both, seq: number, node: NodeId, record: Reader): boolean {
+  const instance = numberedKeyIn(record, SLOT_KEY);
+  if (instance < 0) {
+    const round = roundIn(record);
+    if (round >= 0) both[0].rounds[node] = { round, seq };
+    return round >= 0;
+  }
+  const single = singleAt(both, instance);
+  const deed = single === null || single.ballot === NONE ? null : deedIn(record, single.ballot, single.value);
+  return deed !== null && saveDeed(both, single!, seq, node, deed);
+}
+
 function saveSlot(both: Both, seq: number, node: NodeId, { instance, promised, accepted, value }: conformance.SavedSlot): boolean {
   const single = singleAt(both, instance);
   if (single === null || promised === NONE || promised !== single.ballot) return false;
+  if (accepted === NONE) return saveDeed(both, single, seq, node, 'promise');
+  return accepted === promised && value === single.value && saveDeed(both, single, seq, node, 'vote');
+}
+
+/** A promise of the one ballot, or a vote at it for the one value. */
+function saveDeed(both: Both, single: SingleBallot, seq: number, node: NodeId, deed: 'promise' | 'vote'): boolean {
   const { events } = single;
   const bit = 1 << node;
   const at = node * EVENTS;
-  if (accepted === NONE) {
+  if (deed === 'promise') {
     if (((single.promisesSaved | single.votes) & bit) !== 0) return false;
     single.promisesSaved |= bit;
     events[at + PROMISE_SAVED] = seq;
     return true;
   }
-  if (accepted !== promised || value !== single.value || events[PROPOSED] === NO_EVENT) return false;
+  if (events[PROPOSED] === NO_EVENT) return false;
   if ((single.votes & bit) !== 0) {
     events[at + VOTE_SAVED_AGAIN] = seq;
     return true;
@@ -203,11 +226,11 @@ function saveSlot(both: Both, seq: number, node: NodeId, { instance, promised, a
 }
 
 /** Agreement, ChosenByQuorum and Validity, of what a learner says. */
-function learn(both: Both, node: NodeId, effect: Extract<Effect<PaxosMessage>, { type: 'chosen' }>): boolean {
-  const single = singleAt(both, effect.slot);
-  if (single === null || !single.isChosen || effect.value !== single.value || numberOf(effect.ballot) !== single.ballot) return false;
-  let counted = 0;
-  for (const member of effect.quorum) counted |= 1 << member;
+function learn(both: Both, node: NodeId, fields: Reader): boolean {
+  const single = singleAt(both, fields.uint());
+  if (single === null || !single.isChosen || !skipText(fields, single.value)) return false;
+  if (numberOf({ round: fields.uint(), node: fields.byte() }) !== single.ballot) return false;
+  const counted = nodesIn(fields);
   if ((counted & ~single.votes) !== 0) return false;
   const { config, acceptors } = both[0].configs[node]!;
   return isQuorumMask(config.quorum, 2, acceptors, counted === 0 ? single.votes : counted);

@@ -158,7 +158,7 @@ export function useConfig(state: PaxosState, config: PaxosConfig): void {
   state.isLearner = state.roles.includes('learner');
 }
 
-const ROUND_KEY = 'proposer/round';
+export const ROUND_KEY = 'proposer/round';
 export const SLOT_KEY = 'acceptor/';
 
 /** The record of the highest round used. */

@@ -1,0 +1,79 @@
+/** Which events the checkers of a protocol need, and what the monitor does about each type. */
+import { eventTypes, type EventType } from '../cluster/events.ts';
+import type { AnyChecker } from '../protocol/checker.ts';
+import type { Effect } from '../protocol/protocol.ts';
+
+/** What there is to do about an event. */
+export const PASS = 0;
+export const STEP = 1;
+export const SEND = 2;
+export const DELIVER = 3;
+export const SAVE = 4;
+export const CHOSEN = 5;
+export const APPLY = 6;
+export const ASK = 7;
+export const PACKET = 8;
+export const NOTE = 9;
+export const REQUEST = 10;
+
+/** Effects that nobody need look at. */
+const optional = ['reply', 'chosen', 'apply', 'lead', 'members', 'invoke', 'return', 'decided'] as const satisfies readonly EventType[];
+
+/** By the checkers of a protocol: the fuzzer makes hundreds of monitors a second. */
+const known = new WeakMap<readonly AnyChecker[], Uint8Array>();
+
+/** By number of its type: what there is to do about an event. */
+export function treatmentsFor(checkers: readonly AnyChecker[]): Uint8Array {
+  if (!known.has(checkers)) known.set(checkers, findTreatments(checkers));
+  return known.get(checkers)!;
+}
+
+function findTreatments(checkers: readonly AnyChecker[]): Uint8Array {
+  const isSeen = (type: EventType): boolean => checkers.some(({ sees }) => sees === undefined || sees.includes(type as Effect<unknown>['type']));
+  return Uint8Array.from(eventTypes, (type) => ((optional as readonly EventType[]).includes(type) && !isSeen(type) ? STEP : treatmentOf(type)));
+}
+
+function treatmentOf(type: EventType): number {
+  switch (type) {
+    case 'send':
+      return SEND;
+    case 'deliver':
+      return DELIVER;
+    case 'save':
+      return SAVE;
+    case 'chosen':
+      return CHOSEN;
+    case 'apply':
+      return APPLY;
+    case 'invoke':
+    case 'return':
+      return ASK;
+    case 'request':
+      return REQUEST;
+    case 'duplicate':
+    case 'lost':
+      return PACKET;
+    case 'timer':
+    case 'broken':
+    case 'retiring':
+      return STEP;
+    case 'setTimer':
+    case 'cancelTimer':
+    case 'note':
+    case 'partition':
+    case 'network':
+    case 'client':
+    case 'configure':
+    case 'link':
+    case 'cut':
+    case 'mend':
+    case 'hold':
+    case 'held':
+    case 'retimed':
+    case 'added':
+    case 'violation':
+      return PASS;
+    default:
+      return NOTE;
+  }
+}

@@ -1,0 +1,32 @@
+/** Recognizes the records of an acceptor and a proposer by their bytes, exactly as machine/state.ts writes them; no other spelling. */
+import type { Reader } from '../../../protocol/codec.ts';
+import { digitsIn, literal, skip, skipJsonString, skipText } from '../../../protocol/packed.ts';
+import { proposerOf, roundOf } from '../../paxos-family/conformance/state.ts';
+import { ROUND_KEY } from '../machine/state.ts';
+
+const PROMISED = literal('{"promised":[');
+const COMMA = literal(',');
+const NO_VOTE = literal('],"accepted":null}');
+const VOTE = literal('],"accepted":[');
+const END = literal(']}');
+
+/** The round in a proposer's record; -1: it is another record. */
+export function roundIn(record: Reader): number {
+  if (!skipText(record, ROUND_KEY)) return -1;
+  record.uint();
+  const round = digitsIn(record);
+  return record.done ? round : -1;
+}
+
+/** Whether the JSON that comes next is a promise of the ballot with no vote, or with a vote at it for the value; `null`: neither. */
+export function deedIn(json: Reader, ballot: number, value: string): 'promise' | 'vote' | null {
+  json.uint();
+  if (!skip(json, PROMISED) || !skipBallot(json, ballot)) return null;
+  if (skip(json, NO_VOTE)) return json.done ? 'promise' : null;
+  const isVote = skip(json, VOTE) && skipBallot(json, ballot) && skip(json, COMMA) && skipJsonString(json, value) && skip(json, END);
+  return isVote && json.done ? 'vote' : null;
+}
+
+function skipBallot(json: Reader, ballot: number): boolean {
+  return digitsIn(json) === roundOf(ballot) && skip(json, COMMA) && digitsIn(json) === proposerOf(ballot);
+}

@@ -1,0 +1,151 @@
+/** What the checks take straight from the bytes of events is what they would have read the plain way. */
+import { describe, expect, it } from 'vitest';
+import { watchHistory } from '../../src/check/linearizability/history-watch.ts';
+import { historyOf } from '../../src/check/linearizability/history.ts';
+import { SaveJournal } from '../../src/check/save-journal.ts';
+import { Disk } from '../../src/cluster/disk/disk.ts';
+import { readEvents } from '../../src/cluster/event-log.ts';
+import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '../../src/host/inline.ts';
+import { Reader, Writer } from '../../src/protocol/codec.ts';
+import { numberedKeyIn, skipText } from '../../src/protocol/packed.ts';
+import { createRandom, nextInteger, nextItem } from '../../src/protocol/random.ts';
+import { isReadable, isVoteFor } from '../../src/protocols/multipaxos/checks/packed-records.ts';
+import { logRecord, readRecord as readLogRecord } from '../../src/protocols/multipaxos/machine/records.ts';
+import { numberOf } from '../../src/protocols/paxos-family/conformance/state.ts';
+import { deedIn, roundIn } from '../../src/protocols/paxos/checks/packed-records.ts';
+import { readRecord, roundRecord, slotRecord } from '../../src/protocols/paxos/machine/state.ts';
+import type { LogCommand } from '../../src/service/command.ts';
+import type { Operation } from '../../src/service/operation.ts';
+import { packedSave } from '../support/packed-save.ts';
+
+function packed(...texts: string[]): Reader {
+  const writer = new Writer();
+  for (const text of texts) writer.text(text);
+  return new Reader(writer.view());
+}
+
+/** Every text that differs from this one by a character more, less or other. */
+function* neighboursOf(text: string): Generator<string> {
+  for (let at = 0; at <= text.length; at++) {
+    if (at < text.length) yield text.slice(0, at) + text.slice(at + 1);
+    for (const character of '019"\\ ,}é') {
+      yield text.slice(0, at) + character + text.slice(at);
+      if (character !== text[at]) yield text.slice(0, at) + character + text.slice(at + 1);
+    }
+  }
+}
+
+describe('a journal of saves', () => {
+  it.each([0, 40, 1_000])('leaves the same on a disk as the saves themselves, compacted after %i bytes', (growth) => {
+    for (let seed = 1; seed <= 60; seed++) {
+      const random = createRandom(seed);
+      const [plain, disk] = [new Disk(), new Disk()];
+      const journal = new SaveJournal(disk, growth);
+      for (let step = 0; step < 400; step++) {
+        const records = Array.from({ length: nextInteger(random, 0, 4) }, () => ({
+          key: nextItem(random, ['', 'k', 'é', 'long'.repeat(40)]) + nextInteger(random, 0, seed % 12),
+          value: nextItem(random, [null, null, step, 'null', 'ü'.repeat(step)]),
+        }));
+        const lies = nextInteger(random, 0, 40) === 0;
+        const save = { writes: records.map(({ key, value }) => [key, value === null ? null : JSON.stringify(value)] as const), lies };
+        plain.take([save], null);
+        if (lies) {
+          journal.flush();
+          disk.take([save], null);
+        } else journal.add(...packedSave(records));
+        if (nextInteger(random, 0, 30) > 0) continue;
+        journal.flush();
+        const how = nextItem(random, ['kept', 'last-lost', 'last-torn', 'erased', 'checkpoint'] as const);
+        for (const one of [plain, disk]) void (how === 'checkpoint' ? one.save() : one.start(how));
+        expect(disk.load(), `seed ${seed}, step ${step}`).toEqual(plain.load());
+      }
+    }
+  });
+});
+
+describe('texts and keys', () => {
+  it('are passed over only if they are the same', () => {
+    const texts = ['', 'a', 'ab', 'é', 'Ã©', 'e', '→', 'x'.repeat(200), '😀'];
+    for (const written of texts) {
+      for (const asked of texts) {
+        const reader = packed(written);
+        expect(skipText(reader, asked)).toBe(written === asked);
+        expect(reader.at).toBe(written === asked ? reader.end : 0);
+      }
+    }
+  });
+
+  it('have a number only if it is written the usual way', () => {
+    for (const key of ['log.0', 'log.120', 'log.', `log.${'9'.repeat(17)}`, ...neighboursOf('log.120')]) {
+      const usual = /^log\.(0|[1-9]\d{0,14})$/.exec(key);
+      // The length of what follows is a digit, as a byte.
+      const reader = packed(key, 'x'.repeat(0x31));
+      expect(numberedKeyIn(reader, 'log.'), key).toBe(usual === null ? -1 : Number(usual[1]));
+      expect(reader.text()).toBe(usual === null ? key : 'x'.repeat(0x31));
+    }
+  });
+});
+
+describe('a record that is recognized by its bytes', () => {
+  const ballot = { round: 10, node: 3 };
+
+  it.each(['heron', 'a"b', 'a\\b', 'a\nb', 'é'])('of Paxos is the promise, or the vote for %j, and nothing near it', (value) => {
+    for (const deed of ['promise', 'vote']) {
+      const slot = { promised: ballot, acceptedBallot: deed === 'vote' ? ballot : { round: 0, node: 0 }, acceptedValue: deed === 'vote' ? value : '' };
+      const record = slotRecord(7, slot);
+      const json = JSON.stringify(record.value);
+      expect(readRecord({ key: record.key, value: JSON.parse(json) })).toEqual({ type: 'slot', instance: 7, slot });
+      expect(deedIn(packed(json), numberOf(ballot), value)).toBe(deed === 'promise' || value === 'heron' ? deed : null);
+      for (const other of neighboursOf(json)) expect(deedIn(packed(other), numberOf(ballot), value), other).toBeNull();
+    }
+  });
+
+  it('of Paxos is a round only under its key, and only a whole number', () => {
+    const { key } = roundRecord(0);
+    for (const json of ['0', '120', '', '-1', '1.5', '1e3', '01', 'null']) expect(roundIn(packed(key, json))).toBe(['0', '120'].includes(json) ? Number(json) : -1);
+    for (const other of neighboursOf(key)) expect(roundIn(packed(other, '1'))).toBe(-1);
+  });
+
+  const commandOf = (operation: Operation): LogCommand => ({ type: 'operation', client: 16, session: 1001, sequence: 20, operation });
+
+  it.each<Operation>([
+    { type: 'begin' },
+    { type: 'write', transaction: 12, key: 'x', value: 'one' },
+    { type: 'commit', transaction: 12 },
+    { type: 'abort', transaction: 12 },
+    { type: 'get', key: 'x' },
+    { type: 'put', key: 'x', value: 'one' },
+    { type: 'cas', key: 'x', expected: null, value: 'one' },
+    { type: 'cas', key: 'x', expected: 'null', value: 'one' },
+  ])('of Multi-Paxos is the vote for %j, and nothing near it', (operation) => {
+    const command = commandOf(operation);
+    const record = logRecord(7, { ballot, command });
+    const json = JSON.stringify(record.value);
+    expect(readLogRecord({ key: record.key, value: JSON.parse(json) })).toEqual({ type: 'vote', slot: 7, vote: { ballot, command } });
+    expect(isReadable(command) && isVoteFor(packed(json), ballot, command)).toBe(true);
+    for (const other of neighboursOf(json)) expect(isVoteFor(packed(other), ballot, command), other).toBe(false);
+  });
+
+  it('of Multi-Paxos is never one that could not be read from a disk', () => {
+    const command = commandOf({ type: 'put', key: 'x'.repeat(10_000), value: 'one' });
+    expect(() => readLogRecord(logRecord(7, { ballot, command }))).toThrow('key');
+    expect(isReadable(command)).toBe(false);
+  });
+});
+
+describe('a history that is taken while the run happens', () => {
+  it.each(['multipaxos', 'raft', 'zab'])('is that of its events afterwards (%s)', (protocol) => {
+    let calls = 0;
+    for (let seed = 1; seed <= 25; seed++) {
+      const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
+      const cluster = new InlineCluster(header);
+      const { log } = cluster.scheduler;
+      const [beginning, recorder] = [log.mark(), watchHistory(log)];
+      cluster.runUntil(Math.min(until, 10_000_000));
+      expect(recorder.history(), `seed ${seed}`).toEqual(historyOf(readEvents(log.since(beginning)!)));
+      calls += recorder.history().calls.length;
+    }
+    expect(calls).toBeGreaterThan(100);
+  });
+});

@@ -1,0 +1,13 @@
+import { Writer } from '../../src/protocol/codec.ts';
+import type { Saved } from '../../src/protocol/protocol.ts';
+
+/** A save as its event has it: bytes, and from where to where. */
+export function packedSave(records: readonly Saved[]): [bytes: Uint8Array, from: number, to: number] {
+  const writer = new Writer();
+  writer.uint(records.length);
+  for (const { key, value } of records) {
+    writer.text(key);
+    writer.text(JSON.stringify(value));
+  }
+  return [writer.view(), 0, writer.length];
+}
