@@ -1,21 +1,31 @@
 /**
- * A protocol from its rules alone, for one whose servers are asked directly and have one timer for each slot: messages
- * travel as JSON, and settings, requests and timers are written and read here.
+ * A protocol from its rules alone, for one whose servers are asked directly and have one record and one timer for each slot:
+ * messages travel as JSON, and state, settings, requests, timers and restarts are looked after here.
  */
 import { integerField, objectField, show } from './fields.ts';
-import { ProtocolError, TEXT_LENGTH_MAX, nameOf, type Effect, type Json, type MessageKind, type NodeId, type NodeSetup, type Protocol, type Saved, type View } from './protocol.ts';
+import { createPaged, forkPaged, getPaged, latestPaged, pagedEntries } from './paged.ts';
+import { ProtocolError, TEXT_LENGTH_MAX, nameOf, type Effect, type Json, type MessageKind, type NodeId, type Protocol, type Saved, type View } from './protocol.ts';
 import { replyWith } from './reply.ts';
 import type { NumberRange } from './settings.ts';
+import { Turn, type RulesState } from './turn.ts';
 
 /** Highest number of a slot. */
 const SLOT_MAX = 1_000_000_000;
+/** So many slots are in a view. */
+const SHOWN_MAX = 100;
 
-export type RulesConfig = { readonly [field: string]: number };
+export type RulesConfig = RulesState<unknown>['config'];
 export type RulesRequest =
   | { readonly type: 'propose'; readonly slot: number; readonly value: string }
   | { readonly type: 'configure'; readonly config: RulesConfig };
 
-export interface Rules<State extends { config: RulesConfig }, Message extends { readonly type: string }> {
+export interface RulesMessage {
+  readonly type: string;
+  readonly slot: number;
+}
+
+/** `Slot` is what a server remembers of one: plain data, never changed in place. */
+export interface Rules<Slot, Message extends RulesMessage> {
   readonly name: string;
   readonly title: string;
   readonly meaning: string;
@@ -26,24 +36,23 @@ export interface Rules<State extends { config: RulesConfig }, Message extends { 
   readonly settings: { readonly [field: string]: NumberRange & { readonly first: number } };
   /** Who can be asked for a value. */
   proposers(nodes: readonly NodeId[]): readonly NodeId[];
-  init(setup: NodeSetup<RulesConfig>): State;
-  /** An independent copy (protocol.ts). */
-  fork(state: State): State;
-  onStart(state: State, stored: readonly Saved[], out: Effect<Message>[]): void;
+  /** Those of the founding server with this index. */
+  roles(index: number): readonly string[];
+  /** How long a server waits, µs. */
+  patience(config: RulesConfig): number;
   /** Somebody wants the value in the slot. @returns why that cannot be, or nothing */
-  propose(state: State, slot: number, value: string, out: Effect<Message>[]): string;
-  onMessage(state: State, from: NodeId, message: Message, out: Effect<Message>[]): void;
-  /** The timer of a slot has fired: it is called by the slot's number. */
-  onTimer(state: State, slot: number, out: Effect<Message>[]): void;
-  view(state: State): View;
-  /** What it remembers, by the keys of its records. */
-  memory(state: State): { readonly [key: string]: Json };
+  propose(turn: Turn<Slot, Message>, value: string): string;
+  onMessage(turn: Turn<Slot, Message>, from: NodeId, message: Message): void;
+  /** The server has waited long enough. */
+  onTimer(turn: Turn<Slot, Message>, known: Slot): void;
+  /** What it knows to be decided there; `null`: nothing. */
+  decided(known: Slot): string | null;
+  /** What it waits for there, in words; empty: for nothing. After a restart it waits for that again. */
+  waitText(known: Slot, nodes: readonly NodeId[]): string;
   describe(message: Message): string;
 }
 
-export function protocolOf<State extends { config: RulesConfig }, Message extends { readonly type: string }>(
-  rules: Rules<State, Message>,
-): Protocol<State, Message, RulesConfig, RulesRequest> {
+export function protocolOf<Slot, Message extends RulesMessage>(rules: Rules<Slot, Message>): Protocol<RulesState<Slot>, Message, RulesConfig, RulesRequest> {
   const { name, title, meaning, slotName, messages, settings } = rules;
 
   function config(given: unknown): RulesConfig {
@@ -63,6 +72,26 @@ export function protocolOf<State extends { config: RulesConfig }, Message extend
     return { type, slot: integerField('request.slot', slot, 1, SLOT_MAX, ''), value };
   }
 
+  function start(stored: readonly Saved[], turnAt: (slot: number) => Turn<Slot, Message>): void {
+    for (const { key, value } of stored) {
+      const [turn, known] = [turnAt(Number(key)), value as Slot];
+      const decided = rules.decided(known);
+      turn.keep(known);
+      if (decided !== null) turn.decide(decided);
+      if (rules.waitText(known, turn.nodes) !== '') turn.wait();
+    }
+  }
+
+  function view({ node, nodes, slots: records }: RulesState<Slot>): View {
+    const slots = latestPaged(records, SHOWN_MAX).reverse().map((slot) => {
+      const known = getPaged(records, slot)!;
+      const value = rules.decided(known);
+      return { slot, ...known, chosen: value === null ? null : { value } };
+    });
+    const status = slots.map((slot) => rules.waitText(slot, nodes)).find((text) => text !== '') ?? 'idle';
+    return { roles: rules.roles(nodes.indexOf(node)), leading: false, status, slots };
+  }
+
   return {
     name,
     title,
@@ -76,17 +105,18 @@ export function protocolOf<State extends { config: RulesConfig }, Message extend
     fields: Object.fromEntries(Object.entries(settings).map(([field, { meaning: what }]) => [field, what.charAt(0).toLowerCase() + what.slice(1).replace(/\.$/, '')])),
     config,
     proposers: (_, nodes) => rules.proposers(nodes),
-    init: rules.init,
-    fork: rules.fork,
+    init: ({ node, nodes, config: first }) => ({ node, nodes, config: first, slots: createPaged() }),
+    fork: (state) => ({ ...state, slots: forkPaged(state.slots) }),
     step(state, input) {
       const out: Effect<Message>[] = [];
-      if (input.type === 'start') rules.onStart(state, input.stored, out);
-      else if (input.type === 'message') rules.onMessage(state, input.from, input.message, out);
-      else if (input.type === 'timer') rules.onTimer(state, Number(input.name), out);
+      const turnAt = (slot: number): Turn<Slot, Message> => new Turn(state, slot, rules.patience(state.config), out);
+      if (input.type === 'start') start(input.stored, turnAt);
+      else if (input.type === 'message') rules.onMessage(turnAt(input.message.slot), input.from, input.message);
+      else if (input.type === 'timer') rules.onTimer(turnAt(Number(input.name)), getPaged(state.slots, Number(input.name))!);
       else if (input.type === 'broken') return out;
       else if (input.request.type === 'propose') {
         const { slot, value } = input.request;
-        const refusal = rules.propose(state, slot, value, out);
+        const refusal = rules.propose(turnAt(slot), value);
         const reply = refusal === '' ? replyWith('done', `has begun ${slotName} ${slot}`, { slot, value }) : replyWith('refused', refusal);
         out.push({ type: 'reply', id: input.id, reply });
       } else {
@@ -95,8 +125,8 @@ export function protocolOf<State extends { config: RulesConfig }, Message extend
       }
       return out;
     },
-    view: rules.view,
-    memory: rules.memory,
+    view,
+    memory: ({ slots }) => Object.fromEntries([...pagedEntries(slots)].map(([slot, known]) => [slot, { ...known } as Json])),
     disk: (stored) => Object.fromEntries(stored.map(({ key, value }) => [key, value])),
     kindOf: ({ type }) => messages.findIndex((kind) => kind.name === type),
     encode: (message, writer) => writer.text(JSON.stringify(message)),

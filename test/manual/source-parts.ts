@@ -4,8 +4,8 @@ import { read } from '../tidy/files.ts';
 export const folder = 'src/protocols/twophase';
 
 const parts: { readonly [file: string]: readonly string[] } = {
-  'machine.ts': ['interface State', '/** This server knows the outcome.', '/** `waits for the votes'],
-  'proofs.ts': ['export const twophaseProofs'],
+  'machine.ts': ['type Server', '/** `waits for the votes'],
+  'proofs.ts': [],
   'face.ts': ['export const twophaseFace'],
   'kit.ts': [],
   'stories/all-said-yes.yaml': [],

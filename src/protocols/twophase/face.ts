@@ -2,7 +2,7 @@
 import { withoutRanks, type Cluster, type Face, type Fact, type Headline, type IslandStatus } from '../../protocol/face.ts';
 import { nameOf, type NodeId, type SlotView } from '../../protocol/protocol.ts';
 import { namesOf } from '../../protocol/rules.ts';
-import { waitText, type Message, type TwoPhaseSlot } from './machine.ts';
+import { rules, waitText, type Message, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
 const fact = (text: string, what = ''): Fact => ({ what, rank: null, text });
@@ -56,7 +56,7 @@ export const twophaseFace: Face = {
     coordinator: { letter: 'C', deed: 'asks the others, and decides', meaning: 'Coordinator: asks every participant, and tells them the outcome.' },
     participant: { letter: 'P', deed: 'says yes or no', meaning: 'Participant: says whether it can commit, and then does what the coordinator says.' },
   },
-  rolesAt: (_, index) => [index === 0 ? 'coordinator' : 'participant'],
+  rolesAt: (_, index) => rules.roles(index),
   costs: {
     agreement: 'Votes and outcomes: what it takes to finish a transaction.',
     lesson: 'Two round trips to every participant: prepare and vote, then the outcome and done.',

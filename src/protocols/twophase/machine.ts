@@ -4,9 +4,9 @@
  * can do nothing by itself until it hears the outcome.
  */
 import { assert } from '../../protocol/assert.ts';
-import { createPaged, forkPaged, getPaged, latestPaged, pagedEntries, setPaged, type Paged } from '../../protocol/paged.ts';
-import { NODES_MAX, nameOf, type Effect, type MessageKind, type NodeId, type SlotView } from '../../protocol/protocol.ts';
-import { namesOf, protocolOf, type RulesConfig } from '../../protocol/rules.ts';
+import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '../../protocol/protocol.ts';
+import { namesOf, protocolOf, type Rules } from '../../protocol/rules.ts';
+import type { Turn } from '../../protocol/turn.ts';
 
 type Outcome = 'commit' | 'abort';
 
@@ -37,82 +37,63 @@ const messages: readonly MessageKind[] = [
   { name: 'ask', letter: '?', shape: 'circle', family: 'other', meaning: 'A participant that said yes asks for the outcome.' },
 ];
 
-interface State {
-  readonly node: NodeId;
-  readonly coordinator: NodeId;
-  readonly participants: readonly NodeId[];
-  config: RulesConfig;
-  readonly transactions: Paged<Transaction>;
-}
-
-type Out = Effect<Message>[];
-
-/** What follows is sent only when this is on disk. */
-function save(state: State, slot: number, transaction: Transaction, out: Out): void {
-  setPaged(state.transactions, slot, transaction);
-  out.push({ type: 'save', records: [{ key: String(slot), value: { ...transaction } }] });
-}
-
-function tell(to: readonly NodeId[], message: Message, out: Out): void {
-  for (const node of to) out.push({ type: 'send', to: node, message });
-}
-
-function wait({ config }: State, slot: number, out: Out): void {
-  out.push({ type: 'setTimer', name: String(slot), after: config.patience! });
-}
+type Server = Turn<Transaction, Message>;
 
 const isOver = (transaction?: Transaction): boolean => transaction?.stage === 'commit' || transaction?.stage === 'abort';
 
 /** This server knows the outcome. The coordinator tells the others. */
-function end(state: State, slot: number, stage: Outcome, value: string, out: Out): void {
-  assert(!isOver(getPaged(state.transactions, slot)), 'an outcome is final');
-  const missing = state.node === state.coordinator ? state.participants : [];
-  save(state, slot, { value, stage, missing }, out);
-  out.push({ type: 'decided', slot, value: `${stage} ${value}` }, { type: 'cancelTimer', name: String(slot) });
-  tell(missing, { type: stage, slot, value }, out);
-  if (missing.length > 0) wait(state, slot, out);
+function end(server: Server, stage: Outcome, value: string): void {
+  assert(!isOver(server.known), 'an outcome is final');
+  const missing = server.node === server.nodes[0] ? server.nodes.slice(1) : [];
+  server.save({ value, stage, missing });
+  server.decide(`${stage} ${value}`);
+  server.stopWaiting();
+  server.tell(missing, { type: stage, slot: server.slot, value });
+  if (missing.length > 0) server.wait();
 }
 
-function propose(state: State, slot: number, value: string, out: Out): string {
-  if (getPaged(state.transactions, slot) !== undefined) return `there is a transaction ${slot} already`;
-  save(state, slot, { value, stage: 'asked', missing: state.participants }, out);
-  tell(state.participants, { type: 'prepare', slot, value }, out);
-  if (state.participants.length === 0) end(state, slot, 'commit', value, out);
-  else wait(state, slot, out);
+function propose(server: Server, value: string): string {
+  const { known, nodes, slot } = server;
+  if (known !== undefined) return `there is a transaction ${slot} already`;
+  const participants = nodes.slice(1);
+  server.save({ value, stage: 'asked', missing: participants });
+  server.tell(participants, { type: 'prepare', slot, value });
+  if (participants.length === 0) end(server, 'commit', value);
+  else server.wait();
   return '';
 }
 
-function onMessage(state: State, from: NodeId, { type, slot, value }: Message, out: Out): void {
-  const known = getPaged(state.transactions, slot);
+function onMessage(server: Server, from: NodeId, { type, slot, value }: Message): void {
+  const { known } = server;
   if (type === 'prepare' && known === undefined) {
-    const refuses = state.config.refuses === state.node;
-    if (refuses) end(state, slot, 'abort', value, out);
-    else save(state, slot, { value, stage: 'ready', missing: [] }, out);
-    tell([from], { type: refuses ? 'no' : 'yes', slot, value }, out);
-    if (!refuses) wait(state, slot, out);
+    const refuses = server.config.refuses === server.node;
+    if (refuses) end(server, 'abort', value);
+    else server.save({ value, stage: 'ready', missing: [] });
+    server.tell([from], { type: refuses ? 'no' : 'yes', slot, value });
+    if (!refuses) server.wait();
   } else if (type === 'commit' || type === 'abort') {
-    if (!isOver(known)) end(state, slot, type, value, out);
-    tell([from], { type: 'done', slot, value }, out);
+    if (!isOver(known)) end(server, type, value);
+    server.tell([from], { type: 'done', slot, value });
   } else if (type === 'ask' && isOver(known)) {
-    tell([from], { type: known!.stage as Outcome, slot, value }, out);
+    server.tell([from], { type: known!.stage as Outcome, slot, value });
   } else if (type === 'no' && known?.stage === 'asked') {
-    end(state, slot, 'abort', value, out);
+    end(server, 'abort', value);
   } else if (known?.missing.includes(from) && type === (known.stage === 'asked' ? 'yes' : 'done')) {
     const missing = known.missing.filter((node) => node !== from);
-    if (missing.length > 0) setPaged(state.transactions, slot, { ...known, missing });
-    else if (type === 'yes') end(state, slot, 'commit', value, out);
-    else save(state, slot, { ...known, missing }, out);
+    if (missing.length > 0) server.keep({ ...known, missing });
+    else if (type === 'yes') end(server, 'commit', value);
+    else server.save({ ...known, missing });
   }
 }
 
 /** Without every vote nothing is committed. The outcome is told, or asked for, until it is known. */
-function onTimer(state: State, slot: number, out: Out): void {
-  const { stage, value, missing } = getPaged(state.transactions, slot)!;
-  if (stage === 'asked') return end(state, slot, 'abort', value, out);
+function onTimer(server: Server, { stage, value, missing }: Transaction): void {
+  const { nodes, slot } = server;
+  if (stage === 'asked') return end(server, 'abort', value);
   if (stage !== 'ready' && missing.length === 0) return;
-  if (stage === 'ready') tell([state.coordinator], { type: 'ask', slot, value }, out);
-  else tell(missing, { type: stage, slot, value }, out);
-  wait(state, slot, out);
+  if (stage === 'ready') server.tell([nodes[0]!], { type: 'ask', slot, value });
+  else server.tell(missing, { type: stage, slot, value });
+  server.wait();
 }
 
 /** `waits for the votes of n2, n3`; empty: for nothing. */
@@ -122,12 +103,7 @@ export function waitText({ stage, missing }: Transaction, coordinator: NodeId): 
   return missing.length === 0 ? '' : `tells ${namesOf(missing)} the outcome`;
 }
 
-function slotOf(slot: number, transaction: Transaction): TwoPhaseSlot {
-  const { stage, value } = transaction;
-  return { slot, ...transaction, chosen: stage === 'commit' || stage === 'abort' ? { value: `${stage} ${value}` } : null };
-}
-
-export const twophase = protocolOf<State, Message>({
+export const rules: Rules<Transaction, Message> = {
   name: 'twophase',
   title: 'Two-phase commit',
   meaning: 'All servers carry out a transaction, or none does. If the coordinator fails, everybody waits.',
@@ -138,24 +114,14 @@ export const twophase = protocolOf<State, Message>({
     refuses: { type: 'number', label: 'Says no', unit: '', min: 0, max: NODES_MAX, first: 0, meaning: 'The number of the participant that says no; 0 for none.' },
   },
   proposers: (nodes) => nodes.slice(0, 1),
-  init: ({ node, nodes, config }) => ({ node, coordinator: nodes[0]!, participants: nodes.slice(1), config, transactions: createPaged() }),
-  fork: (state) => ({ ...state, transactions: forkPaged(state.transactions) }),
+  roles: (index) => [index === 0 ? 'coordinator' : 'participant'],
+  patience: (config) => config.patience!,
   propose,
   onMessage,
   onTimer,
-  onStart(state, stored, out) {
-    for (const { key, value } of stored) {
-      const found = slotOf(Number(key), value as unknown as Transaction);
-      setPaged(state.transactions, found.slot, value as unknown as Transaction);
-      if (found.chosen !== null) out.push({ type: 'decided', slot: found.slot, value: found.chosen.value });
-      if (waitText(found, state.coordinator) !== '') wait(state, found.slot, out);
-    }
-  },
-  view({ node, coordinator, transactions }) {
-    const slots = latestPaged(transactions, 100).reverse().map((slot) => slotOf(slot, getPaged(transactions, slot)!));
-    const status = slots.map((slot) => waitText(slot, coordinator)).find((text) => text !== '') ?? 'idle';
-    return { roles: [node === coordinator ? 'coordinator' : 'participant'], leading: false, status, slots };
-  },
-  memory: ({ transactions }) => Object.fromEntries([...pagedEntries(transactions)].map(([slot, transaction]) => [slot, { ...transaction }])),
+  decided: (known) => (isOver(known) ? `${known.stage} ${known.value}` : null),
+  waitText: (known, nodes) => waitText(known, nodes[0]!),
   describe: ({ slot, value }) => `"${value}" (transaction ${slot})`,
-});
+};
+
+export const twophase = protocolOf(rules);
