@@ -18,7 +18,7 @@ import { reaches, type Graph } from './graphs.ts';
 import type { Row } from './rows.ts';
 
 /** A cluster in this thread. Who starts one is not the business of the atlas. */
-export interface TrialCluster {
+interface TrialCluster {
   readonly now: number;
   readonly scheduler: { readonly log: EventLog };
   runUntil(limit: number): void;

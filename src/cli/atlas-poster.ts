@@ -87,7 +87,7 @@ export function posterOf(question: Question, cells: readonly Cell[], title: stri
 }
 
 /** `K 8, R 2; recovered after 1.4 election timeouts, at most 2.1`. */
-export function spelt(cell: Cell): string {
+function spelt(cell: Cell): string {
   const parts = classes.filter(({ letter }) => countOf(cell.outcomes, letter) > 0).map(({ letter, title }) => `${countOf(cell.outcomes, letter)} × ${title}`);
   const after = cell.after === null ? '' : `; recovered after ${cell.after} election timeouts, at most ${cell.slowest}`;
   return `${parts.join(', ')}${after}`;

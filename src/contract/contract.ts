@@ -45,7 +45,7 @@ export const speedSchema = z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.
 /** Longest name of a branch. */
 export const BRANCH_NAME_MAX = 60;
 /** Most states that a search for an order may look at. */
-export const SEARCH_STATES_MAX = 10_000_000;
+const SEARCH_STATES_MAX = 10_000_000;
 /** Longest path or address of a file that was dropped, and most files in one drop. */
 const FILE_NAME_MAX = 100_000;
 const DROPPED_MAX = 10_000;

@@ -68,7 +68,7 @@ export interface Delay {
  * `all`: every future was looked at, and the outcomes are all there are. `found`: ways to more than one outcome were found.
  * `settled`: every later quorum has a node in it that voted for what is chosen. `sample`: some futures were played.
  */
-export type FutureBasis = 'all' | 'found' | 'settled' | 'sample';
+type FutureBasis = 'all' | 'found' | 'settled' | 'sample';
 
 export interface FutureAnswer {
   readonly basis: FutureBasis;

@@ -50,7 +50,7 @@ function waiting(cluster: InlineCluster): readonly Moving[] {
 }
 
 /** What is chosen in the slot if only what is about the ballots of this proposer arrives; empty: nothing. */
-export function favoured(from: InlineCluster, checkpoint: ClusterCheckpoint, slot: number, proposer: NodeId): string {
+function favoured(from: InlineCluster, checkpoint: ClusterCheckpoint, slot: number, proposer: NodeId): string {
   const cluster = InlineCluster.resume(from.run(), checkpoint, { checks: false });
   const { log } = cluster.scheduler;
   const limit = cluster.now + PATIENCE_US;

@@ -6,7 +6,7 @@ import type { Finding } from './job.ts';
  * What a future comes to: a value is decided (empty: none is); whatever is asked for next can be; or the choice is still open.
  * It stands in the place of a check.
  */
-export type FutureEnd = 'decided' | 'free' | 'open';
+type FutureEnd = 'decided' | 'free' | 'open';
 
 /** @param value what is decided in the slot */
 export function futureFinding(cluster: InlineCluster, end: FutureEnd, slot: number, value: string): Finding {

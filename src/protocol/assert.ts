@@ -1,5 +1,5 @@
 /** What a protocol relies on does not hold: a bug. The node ends, and its crash names the invariant. */
-export class BrokenInvariant extends Error {
+class BrokenInvariant extends Error {
   constructor(invariant: string) {
     super(`broken invariant: ${invariant}`);
     this.name = 'BrokenInvariant';

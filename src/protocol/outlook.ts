@@ -6,7 +6,7 @@ import type { Ask, Model } from './model.ts';
 import type { NodeId, Saved } from './protocol.ts';
 
 /** What is looked at. */
-export interface OutlookScope {
+interface OutlookScope {
   readonly nodes: readonly NodeId[];
   readonly slot: number;
   /** As the protocol keeps them, of the servers that are up. */

@@ -15,7 +15,7 @@ const SLOT_MAX = 1_000_000_000;
 const SHOWN_MAX = 100;
 
 export type RulesConfig = RulesState<unknown>['config'];
-export type RulesRequest =
+type RulesRequest =
   | { readonly type: 'propose'; readonly slot: number; readonly value: string }
   | { readonly type: 'configure'; readonly config: RulesConfig };
 

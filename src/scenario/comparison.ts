@@ -11,7 +11,7 @@ import { givenTo } from './translate.ts';
 import type { Plain } from './units.ts';
 
 /** One of the clusters that are compared. */
-export interface ComparedScenario {
+interface ComparedScenario {
   /** No other has the same. */
   readonly title: string;
   readonly scenario: ReadScenario;

@@ -9,7 +9,7 @@ import { isPlain, type Plain } from './units.ts';
 const KEY = 'x';
 
 /** Something in the script that one protocol understands and another has no word for. */
-export interface Untranslated {
+interface Untranslated {
   readonly path: readonly PropertyKey[];
   readonly message: string;
 }

@@ -10,7 +10,7 @@ export interface Asker {
 }
 
 /** What is said of a change. */
-export type Told = Pick<Answer, 'outcome' | 'text' | 'holds'>;
+export type ChangeReply = Pick<Answer, 'outcome' | 'text' | 'holds'>;
 
 /** A server that passes changes on to the leader. */
 interface Relay {
@@ -25,7 +25,7 @@ interface Out {
 }
 
 /** Nothing has happened, and asking again may help. */
-export function later(text: string): Told {
+export function later(text: string): ChangeReply {
   return { outcome: 'retry', text };
 }
 
@@ -37,7 +37,7 @@ export function onAnswer({ changes }: Relay, { id, outcome, text, holds }: Answe
   out.push({ type: 'reply', id, reply: replyWith(outcome, text, holds && { data: { ...holds } }) });
 }
 
-export function tell(relay: Relay, { server, id }: Asker, { outcome, text, holds }: Told, out: Out): void {
+export function tell(relay: Relay, { server, id }: Asker, { outcome, text, holds }: ChangeReply, out: Out): void {
   const ok = outcome === 'done';
   const said = { type: 'answer', id, ok, text } as const;
   // Up to engine 3 an answer says no more than yes or no.

@@ -14,7 +14,7 @@ export const NAMES_MAX = 20_000;
 const SNAPSHOTS_MAX = 8;
 
 /** What was asked for in a session of a client. Replaced, never changed. */
-export interface SessionFacts {
+interface SessionFacts {
   /** The last operations, oldest first. */
   readonly asked: readonly { readonly sequence: number; readonly text: string; readonly seq: number }[];
   /** The last of them, as JSON, if it has no answer; the highest ID that its client had been given before. */

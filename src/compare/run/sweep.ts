@@ -10,7 +10,7 @@ export const SEEDS_MAX = 10_000;
 const STRETCH_US = 10_000_000;
 
 /** A piece of the work: some seeds, of all clusters. */
-export interface SweepPiece {
+interface SweepPiece {
   readonly starts: readonly ComparedStart[];
   /** When each run ends, µs. */
   readonly until: number;

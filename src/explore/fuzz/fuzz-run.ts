@@ -37,7 +37,7 @@ const SIZES = [1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7];
 const COMMANDS_MAX = 24;
 
 /** What is not drawn. */
-export type FuzzTarget = Pick<FuzzRequest, 'protocol' | 'mutant' | 'nodes' | 'only'>;
+type FuzzTarget = Pick<FuzzRequest, 'protocol' | 'mutant' | 'nodes' | 'only'>;
 
 /**
  * The draws are the same whether the protocol is broken or not.

@@ -65,7 +65,7 @@ export interface Sign {
 }
 
 /** A node was down, or led. */
-export interface Span {
+interface Span {
   readonly type: 'down' | 'leads';
   readonly node: NodeId;
   readonly from: number;
@@ -74,7 +74,7 @@ export interface Span {
 }
 
 /** The network is parted into these groups from then on. */
-export interface Parting {
+interface Parting {
   readonly seq: number;
   readonly at: number;
   readonly groups: Groups;

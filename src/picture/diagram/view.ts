@@ -29,10 +29,6 @@ export function xOf({ from, scale }: DiagramView, at: number): number {
   return NAMES + (at - from) * scale;
 }
 
-export function timeAt({ from, scale }: DiagramView, x: number): number {
-  return from + (x - NAMES) / scale;
-}
-
 /** Height of the middle of a node's lane; `null`: it has none. */
 export function yOf({ lanes, laneHeight, scroll }: DiagramView, node: NodeId): number | null {
   const lane = lanes.indexOf(node);

@@ -8,7 +8,7 @@ import { describeQuorums, holdsFor } from '../../../protocol/quorum.ts';
 import { textOf } from '../../../service/command.ts';
 import type { Member } from '../../../service/command.ts';
 import { latestConfig, nodesOf } from './members.ts';
-import { later, tell, type Asker, type Told } from '../../../service/askers.ts';
+import { later, tell, type Asker, type ChangeReply } from '../../../service/askers.ts';
 import type { Change, Join } from '../../../service/member-messages.ts';
 import { HOPS_MAX } from './queue.ts';
 import { sentencesOf } from './sentences.ts';
@@ -61,7 +61,7 @@ export function considerJoin(state: ServerState, { node, epoch }: Join, out: Out
 }
 
 /** Why the members cannot be changed to these now; `null`: they can. */
-function whyNot(state: ServerState, term: Term, members: readonly Member[]): Told | null {
+function whyNot(state: ServerState, term: Term, members: readonly Member[]): ChangeReply | null {
   const before = latestConfig(state);
   if (state.applied < term.reportedUpTo) return later(sentencesOf(state).slotsOpen);
   if (term.change !== null) return later(sentencesOf(state).changeUnderWay);

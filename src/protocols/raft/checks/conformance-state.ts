@@ -11,7 +11,7 @@ import type { LogEnd } from '../spec/rules.ts';
 const TERMS_MAX = 64;
 
 /** A term, as far as anybody has spoken in it. Never changed in place but by whoever owns it. */
-export interface TermState {
+interface TermState {
   readonly owner: object;
   /** By name, how the log of a candidate ended when it asked. */
   readonly candidates: Map<string, LogEnd & { readonly seq: number }>;

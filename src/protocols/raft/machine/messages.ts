@@ -134,7 +134,7 @@ export interface InstallSnapshot {
 }
 
 /** Begin an election at once. */
-export interface TimeoutNow {
+interface TimeoutNow {
   readonly type: 'timeout-now';
   readonly term: number;
 }

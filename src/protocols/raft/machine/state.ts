@@ -78,7 +78,7 @@ export interface SavedSnapshot {
 }
 
 /** An entry that was overwritten, for those who look on. */
-export interface Overwritten {
+interface Overwritten {
   readonly index: number;
   readonly entry: Entry;
 }

@@ -59,7 +59,7 @@ export interface CommittedFact extends Zxid {
 }
 
 /** Who began an epoch, and the history with which it did. */
-export interface EpochFact {
+interface EpochFact {
   readonly node: NodeId;
   readonly base: number;
   /** The last transaction of that history; `null`: there is none, or nobody knows. */

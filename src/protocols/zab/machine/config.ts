@@ -6,7 +6,7 @@ import { oneOfField, timeField } from '../../../service/config-fields.ts';
 import { checkLogRequest, type LogRequest } from '../../../service/log-request.ts';
 
 /** ZooKeeper has no leases. */
-export const zabReads = ['log', 'quorum', 'local'] as const;
+const zabReads = ['log', 'quorum', 'local'] as const;
 
 export interface ZabConfig extends ClientConfig {
   /** How often a leader and its followers hear of each other, µs. @default 1 s */

@@ -43,7 +43,7 @@ export interface Choice {
 }
 
 export const modes = ['looking', 'following', 'leading'] as const;
-export type Mode = (typeof modes)[number];
+type Mode = (typeof modes)[number];
 
 /** Whom a server would follow, or does. */
 export interface Vote {
@@ -86,20 +86,20 @@ export interface AckEpoch {
 }
 
 /** Remove what comes after this place. */
-export interface Trunc {
+interface Trunc {
   readonly type: 'trunc';
   readonly epoch: number;
   readonly to: Place;
 }
 
-export interface Diff {
+interface Diff {
   readonly type: 'diff';
   readonly epoch: number;
   /** At most `ENTRIES_MAX`. */
   readonly entries: readonly Entry[];
 }
 
-export interface Snap {
+interface Snap {
   readonly type: 'snap';
   readonly epoch: number;
   /** The last transaction in it. */
@@ -123,7 +123,7 @@ export interface Ack {
   readonly upTo: number;
 }
 
-export interface UpToDate {
+interface UpToDate {
   readonly type: 'up-to-date';
   readonly epoch: number;
   readonly upTo: number;

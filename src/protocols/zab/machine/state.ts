@@ -82,7 +82,7 @@ export interface SavedSnapshot {
 }
 
 /** A transaction that was removed, for those who look on. */
-export interface Removed {
+interface Removed {
   readonly index: number;
   readonly entry: Entry;
 }
