@@ -19,6 +19,7 @@ export class SaveJournal {
   private readonly records = new Writer(0);
   /** Where the last save begins, which a restart can lose or tear; -1: there is no save. */
   private lastAt = -1;
+  private readonly reader = new Reader(this.records.bytes);
   private count = 0;
   private limit: number;
 
@@ -34,7 +35,7 @@ export class SaveJournal {
     const { records } = this;
     if (records.length === 0) records.reserve(FIRST_BYTES);
     else if (records.length > this.limit) this.compact();
-    const reader = new Reader(bytes, from, to);
+    const reader = this.reader.reset(bytes, from, to);
     this.count += reader.uint();
     this.lastAt = records.length;
     records.raw(bytes, reader.at, to);

@@ -99,7 +99,7 @@ export function onReturn(facts: ClientFacts, seq: number, node: NodeId, effect: 
   const known = getBounded(facts.sessions, key);
   const waiting = known?.waiting ?? null;
   const expected = resultOf(facts.reference.database, node, session, sequence);
-  if (known !== undefined && waiting?.sequence === sequence && expected !== null && expected.type !== 'begun' && JSON.stringify(expected) === effect.result) {
+  if (known !== undefined && waiting?.sequence === sequence && expected !== null && expected.type !== 'begun' && jsonOf(expected) === effect.result) {
     setBounded(facts.sessions, key, { asked: known.asked, waiting: null }, NAMES_MAX);
     return null;
   }
@@ -121,6 +121,11 @@ export function onReturn(facts: ClientFacts, seq: number, node: NodeId, effect: 
   const [got, before] = [`the response to ${asked} was ${describeResult(result)}`, `${asked} was answered ${describeResult(result)}`];
   if (expected === null) return wrong(`${got}, but the operation had not taken effect`, `${before}, but had not been chosen`);
   return wrong(`${got}, but its result is ${describeResult(expected)}`, `${before}, but came to ${describeResult(expected)}`);
+}
+
+/** Most operations are just done. */
+function jsonOf(result: OperationResult): string {
+  return result.type === 'done' ? '{"type":"done"}' : JSON.stringify(result);
 }
 
 function checkId(facts: ClientFacts, seq: number, node: NodeId, name: string, id: number, before: number): Violation | null {
