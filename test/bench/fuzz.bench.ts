@@ -9,7 +9,7 @@ import { protocols } from '../../src/protocols/kits.ts';
 import { median, type Row } from './row.ts';
 
 const RUNS = 300;
-const ROUNDS = 3;
+const ROUNDS = 7;
 
 const bench = 'fuzz';
 
@@ -27,19 +27,19 @@ function measure(protocol: string): Row[] {
   // Where each of them ends, and how many steps it has: the same every time.
   const ends = runs.map((run) => finish(executing(run)).end.at);
   const steps = runs.reduce((sum, run, i) => sum + stepsIn(run, ends[i]!), 0);
-  const drawn = median(rounds(() => seeds.forEach((seed) => drawFuzzRun({ protocol, mutant: null }, seed))));
-  const checked = median(rounds(() => runs.forEach((run) => finish(executing(run)))));
-  const bare = median(rounds(() => runs.forEach((run, i) => had(run, ends[i]!))));
-  const ratio = bare / (drawn + checked);
+  // By turns: what is measured first would pay for the compiler, whose threads count as processor time.
+  const rounds = Array.from({ length: ROUNDS }, () => ({
+    drawn: secondsOf(() => seeds.forEach((seed) => drawFuzzRun({ protocol, mutant: null }, seed))),
+    checked: secondsOf(() => runs.forEach((run) => finish(executing(run)))),
+    bare: secondsOf(() => runs.forEach((run, i) => had(run, ends[i]!))),
+  }));
+  const [drawn, checked, bare] = (['drawn', 'checked', 'bare'] as const).map((part) => median(rounds.map((round) => round[part]))) as [number, number, number];
+  const ratio = median(rounds.map((round) => round.bare / (round.drawn + round.checked)));
   return [
-    { bench, metric: `runs, ${protocol}`, value: RUNS / (drawn + checked), unit: 'runs/s', reference: RUNS / bare, ratio },
+    { bench, metric: `runs, ${protocol}`, value: RUNS / (drawn + checked), unit: 'runs/s', reference: RUNS / bare, ratio, aim: '>= 0.85' },
     { bench, metric: `steps, ${protocol}`, value: steps / (drawn + checked), unit: 'steps/s', reference: steps / bare, ratio },
     { bench, metric: `share of drawing them, ${protocol}`, value: drawn / (drawn + checked), unit: '' },
   ];
-}
-
-function rounds(work: () => void): number[] {
-  return Array.from({ length: ROUNDS }, () => secondsOf(work));
 }
 
 /** The reference: no checks, nobody who looks whether all is done. */
