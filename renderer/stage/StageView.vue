@@ -100,6 +100,8 @@ const isInspected = computed(() => ui.tab === 'node' && selection.node === hover
 const hoveredCard = computed(() => (isInspected.value ? null : (cards.value.find((card) => card.node === hovered.value) ?? null)));
 const hoveredPlace = computed(() => (hovered.value === null ? null : (layout.value?.nodes.get(hovered.value) ?? null)));
 const isReady = computed(() => run.world !== null && [...run.world.nodes.values()].some((node) => node.view !== null));
+/** A cluster has run here. Until then the nodes are drawn alone, and the sooner for it. */
+const hasRun = computed<boolean>((before) => before === true || isReady.value);
 const held = computed(() => heldCount(run.world));
 /** The template reads no world: that changes with every frame, and most of what stands here does not. */
 const hasWorld = computed(() => run.world !== null);
@@ -373,7 +375,7 @@ function showMenuFor(event: MouseEvent): void {
         <p v-if="previewText !== ''" class="preview" :class="cuts.length > 0 || preview.onBin.value ? 'cuts' : 'heals'">{{ previewText }}</p>
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">{{ knife.text.value }}</p>
         <StageTip :packet="scene.tip.value" :link="scene.linkTip.value" :card="hoveredCard" :place="hoveredPlace" :size="size" />
-        <StageFooter v-if="!ui.presenting" :class="{ away: previewText !== '' || knife.isOut.value }" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
+        <StageFooter v-if="hasRun && !ui.presenting" :class="{ away: previewText !== '' || knife.isOut.value }" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :layout="layout" />
         <p v-else-if="!hasDragged && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.note === null" class="hint">
           <Hand aria-hidden="true" />Drag a node off its island to cut its links
