@@ -247,4 +247,11 @@ header b {
   background: var(--chosen);
   color: var(--on-chosen);
 }
+
+/* The head of the pane says who leads. */
+@container (max-height: 429px) {
+  .stage :deep(:is(.headline, .questions)) {
+    display: none;
+  }
+}
 </style>
