@@ -100,7 +100,7 @@ export const useHistory = defineStore('history', () => {
     }
     if (told.state !== state || told.checked !== checked || told.divergence !== divergence) exactness.value = told;
     if (JSON.stringify(news.expectations) !== JSON.stringify(expectations.value)) expectations.value = news.expectations;
-    // While the run plays, whoever shows it looks again with its frames.
+    // While the run plays, the timeline is redrawn with its frames anyway.
     if (news.reset || news.marks.length > 0 || !run.playing) version.value++;
   }
 

@@ -113,7 +113,7 @@ onMounted(begin);
   color: var(--text-2);
 }
 
-/* Scrolled from its end: whoever is there stays there, however it grows. */
+/* Scrolled from its end, so that the end stays in sight as it grows. */
 .story {
   display: flex;
   flex: 1;

@@ -9,7 +9,7 @@ import { HistoryRecorder } from './history.ts';
 
 const [INVOKE, RETURN, CHOSEN, CRASH] = (['invoke', 'return', 'chosen', 'crash'] as const).map((type) => eventTypes.indexOf(type));
 
-/** The history of what the log is given from now on. Whoever reads the log already continues to. */
+/** The history of what the log is given from now on. A reader that the log already has still gets every event. */
 export function watchHistory(log: EventLog): HistoryRecorder {
   const watch = new HistoryWatch(log);
   log.reader = watch;
