@@ -11,12 +11,14 @@ const nodes = [1, 2, 3, 4, 5];
 const places = () => nodes.map((node) => placeOf(node));
 const partition = (groups: number[][]) => ({ type: 'partition', groups }) as const;
 
-/** Nodes swim to their places: waits until they are there. */
+/** Nodes swim to their places: waits until they are there. Near the end they take more than one look for a pixel. */
 async function calm(): Promise<ReturnType<typeof places>> {
-  for (let before = '', now = JSON.stringify(places()); ; before = now, now = JSON.stringify(places())) {
-    if (before === now) return places();
+  for (let still = 0; still < 5; ) {
+    const before = JSON.stringify(places());
     await waited(30);
+    still = JSON.stringify(places()) === before ? still + 1 : 0;
   }
+  return places();
 }
 
 function expectSame(now: ReturnType<typeof places>, then: ReturnType<typeof places>): void {
