@@ -197,18 +197,23 @@ async function faults({ app, page }: Person): Promise<void> {
   await expect(app.node(2)).toHaveAccessibleName(/frozen/);
 }
 
-/** Opens the menu of a link, at a point where none of the held packets lies. */
+/** Opens the menu of a link. Packets are hidden meanwhile: on a small stage they may cover all of it. */
 async function menuOfLink(person: Person, a: number, b: number): Promise<void> {
   const { page } = person;
   const settings = page.getByRole('menuitem', { name: /^Loss, latency/ });
-  for (const share of [0.62, 0.7, 0.38, 0.3, 0.5]) {
+  // Not by the pointer: beside so many buttons the legend has no room.
+  const shown = await page.locator('.kinds .kind[aria-pressed="true"]').elementHandles();
+  expect(shown).not.toEqual([]);
+  for (const kind of shown) await kind.dispatchEvent('click');
+  for (const share of [0.5, 0.62, 0.38]) {
     const { x, y } = await onLink(person, a, b, share);
     await page.mouse.click(x, y, { button: 'right' });
     await expect(page.getByRole('menu').first()).toBeVisible();
-    if (await settings.isVisible()) return;
+    if (await settings.isVisible()) break;
     await page.keyboard.press('Escape');
     await expect(page.getByRole('menu')).toHaveCount(0);
   }
+  for (const kind of shown) await kind.dispatchEvent('click');
   await expect(settings).toBeVisible();
 }
 
