@@ -125,7 +125,9 @@ export function createFeed(options: FeedOptions): Feed {
       const frame = mainMessages.frame.safeParse(message);
       if (!frame.success) return resync();
       queue.push(frame.data);
-      request();
+      // A frame of the window that nothing needs costs more than all that is done here.
+      if (!scheduled && isQuiet(frame.data)) commit();
+      else request();
     }),
     bridge.on('session', (message) => {
       const session = mainMessages.session.safeParse(message);
@@ -266,6 +268,11 @@ export function createFeed(options: FeedOptions): Feed {
   }
 
   return { state, attach, begin, fillIn, stop };
+}
+
+/** It only says what time it is. */
+function isQuiet({ world, events, views, transport }: Frame): boolean {
+  return transport.playing && world === null && events.count === 0 && views.length === 0;
 }
 
 function forget(traces: { readonly at: number }[], now: number): void {

@@ -4,9 +4,6 @@ import type { NodeId } from '../../src/contract/index.ts';
 
 /** How long a lost packet is seen breaking, wall ms. */
 export const BREAK_MS = 900;
-/** How long an arrival is seen on a node, and a decision, wall ms. */
-export const PULSE_MS = 320;
-export const WAVE_MS = 800;
 
 /** Where on its link a lost packet broke: where it was, or at the disc of the node that was down. */
 export function brokeAt(loss: Pick<Loss, 'cause' | 'progress'>): number {
@@ -17,6 +14,11 @@ export function brokeAt(loss: Pick<Loss, 'cause' | 'progress'>): number {
 export function ageOf(at: number, wall: number, lasts: number): number {
   const age = (wall - at) / lasts;
   return age < 0 ? 0 : age > 1 ? 1 : age;
+}
+
+/** Quick at first, 0 to 1. */
+export function easeOut(t: number): number {
+  return 1 - (1 - t) ** 3;
 }
 
 /** Numbers per lane in `Lanes.data`. */

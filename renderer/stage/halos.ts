@@ -1,8 +1,6 @@
-/** What is painted around a node: a timer that runs down, rime that thaws, an arrival, a decision. Each on a sticker of its own. */
+/** What is painted around a node: a timer that runs down, and rime that thaws. Each node has a sticker for them. */
 import { isClient, type NodeId, type NodeWorld, type World } from '../../src/contract/index.ts';
-import type { Arrival } from '../feed.ts';
 import { freezeOf } from '../model/freeze.ts';
-import { ageOf, PULSE_MS, WAVE_MS } from './flight.ts';
 import type { Motion } from './motion.ts';
 import type { Palette } from './palette.ts';
 import { Sticker } from './sticker.ts';
@@ -10,19 +8,13 @@ import { Sticker } from './sticker.ts';
 export interface HaloScene {
   readonly world: World;
   readonly motion: Motion;
-  /** Virtual time, µs, and wall time, ms. */
+  /** Virtual time, µs. */
   readonly now: number;
-  readonly wall: number;
-  readonly arrivals: readonly Arrival[];
-  /** Kinds of packets that are not drawn. */
-  readonly hidden: ReadonlySet<number>;
   /** The one timer that is seen to run down around a server; without it, the next. */
   readonly countdown: string | undefined;
   /** A timer that is not shown. */
   readonly hiddenTimer: string | undefined;
   readonly reducedMotion: boolean;
-  /** Time runs so fast that each pulse would be overtaken by the next. */
-  readonly fast: boolean;
 }
 
 /** A share of a circle around a node, from the top clockwise. */
@@ -43,29 +35,28 @@ interface Halo {
   shown: string;
 }
 
-type ColourOf = (packet: Arrival['packet']) => string;
-
 /** With reduced motion, a named timer runs down in so many steps. */
 const STEPS = 4;
-/** Newest arrivals drawn; older ones have faded anyhow. */
-const PULSES_MAX = 40;
+/** Farthest that anything is painted outside a node, px. */
+const OUT_MAX = 12;
+/** Stickers come in sizes of so many px: a node that grows a little keeps its own. */
+const SIZES = 8;
+
 /** Radius of the circle around a square with round corners, in halves of its side. */
 const AROUND_SQUARE = 1.2;
-/** Farthest that anything is painted outside a node, px. */
-const OUT_MAX = 19;
-/** Stickers come in sizes of so many px: a node that grows a little keeps its own. */
-const SIZES = 24;
+
+/** Radius of the circle that holds a node, px. */
+export function circleOf(motion: Motion, node: NodeId): number {
+  return motion.reach(node) * (isClient(node) ? AROUND_SQUARE : 1);
+}
 
 export class Halos {
   private readonly parent: Element;
-  private readonly colourOf: ColourOf;
   private readonly halos = new Map<NodeId, Halo>();
-  private readonly decided = new Map<NodeId, number>();
   private ratio = 1;
 
-  constructor(parent: Element, colourOf: ColourOf) {
+  constructor(parent: Element) {
     this.parent = parent;
-    this.colourOf = colourOf;
   }
 
   /** Forgets all that was painted. @param ratio device pixels per CSS pixel */
@@ -74,28 +65,15 @@ export class Halos {
     for (const node of [...this.halos.keys()]) this.remove(node);
   }
 
-  /** A node has just learned what is chosen; at wall time `wall`, ms. */
-  celebrate(node: NodeId, wall: number): void {
-    this.decided.set(node, wall);
-  }
-
-  get celebrating(): boolean {
-    return this.decided.size > 0;
-  }
-
   /** Whether nothing is painted around any node. */
   get empty(): boolean {
     return [...this.halos.values()].every(({ shown }) => shown === '');
   }
 
   paint(scene: HaloScene, palette: Palette): void {
-    const { world, wall, reducedMotion, fast } = scene;
-    const arcs = new Map<NodeId, Arc[]>();
-    for (const node of world.nodes.values()) arcs.set(node.node, this.lasting(scene, node, palette));
-    for (const [node, at] of this.decided) if (wall - at >= WAVE_MS) this.decided.delete(node);
-    if (!reducedMotion && !fast) this.pulses(scene, arcs, palette);
-    for (const node of this.halos.keys()) if (!arcs.has(node)) this.remove(node);
-    for (const [node, all] of arcs) this.show(scene.motion, node, all);
+    const { nodes } = scene.world;
+    for (const node of this.halos.keys()) if (!nodes.has(node)) this.remove(node);
+    for (const node of nodes.values()) this.show(scene.motion, node.node, this.arcsOf(scene, node, palette));
   }
 
   /** They stay where their nodes are. */
@@ -103,7 +81,7 @@ export class Halos {
     for (const [node, { sticker, shown }] of this.halos) if (shown !== '') sticker.moveTo(motion.x[node]!, motion.y[node]!);
   }
 
-  private lasting({ now, motion, countdown, hiddenTimer, reducedMotion }: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
+  private arcsOf({ now, motion, countdown, hiddenTimer, reducedMotion }: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
     const arcs: Arc[] = [];
     const small = motion.radius < 20;
     const isNamed = countdown !== undefined && !isClient(node.node);
@@ -123,21 +101,8 @@ export class Halos {
     return arcs;
   }
 
-  private pulses({ arrivals, wall, hidden }: HaloScene, arcs: ReadonlyMap<NodeId, Arc[]>, palette: Palette): void {
-    for (let i = Math.max(0, arrivals.length - PULSES_MAX); i < arrivals.length; i++) {
-      const { packet, at } = arrivals[i]!;
-      const age = ageOf(at, wall, PULSE_MS);
-      if (age >= 1 || packet.from === packet.to || hidden.has(packet.kind)) continue;
-      arcs.get(packet.to)?.push({ out: 3 + 6 * ease(age), share: 1, colour: this.colourOf(packet), width: 1.5, opacity: 0.32 * (1 - age) });
-    }
-    for (const [node, at] of this.decided) {
-      const age = ageOf(at, wall, WAVE_MS);
-      arcs.get(node)?.push({ out: 4 + 12 * ease(age), share: 1, colour: palette.chosen, width: 3 * (1 - age) + 0.5, opacity: 0.75 * (1 - age) });
-    }
-  }
-
   private show(motion: Motion, node: NodeId, arcs: readonly Arc[]): void {
-    const reach = motion.reach(node) * (isClient(node) ? AROUND_SQUARE : 1);
+    const reach = circleOf(motion, node);
     // As exact as can be seen: what has not gone so far is not painted again.
     const text = arcs.length === 0 ? '' : arcs.map(({ out, share, colour, opacity }) => `${(reach + out).toFixed(1)} ${Math.round(share * 2 * Math.PI * reach)} ${colour} ${opacity.toFixed(2)}`).join();
     let halo = this.halos.get(node);
@@ -179,8 +144,4 @@ function nextTimer({ timers }: NodeWorld, isShown: (name: string) => boolean): {
   let next: { readonly setAt: number; readonly due: number } | null = null;
   for (const [name, timer] of timers) if (isShown(name) && (next === null || timer.due < next.due)) next = timer;
   return next;
-}
-
-function ease(t: number): number {
-  return 1 - (1 - t) ** 3;
 }

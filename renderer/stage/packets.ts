@@ -1,6 +1,6 @@
 /**
- * Packets at their true progress. Each flies on a sticker that is painted once and then only moved; a crowd is painted on
- * one canvas, from sprites.
+ * Packets at their true progress. Each flies on a sticker that is painted once and then only moved, by the compositor while
+ * time runs evenly; a crowd is painted on one canvas, from sprites.
  */
 import { directionKey, packetProgress, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
 import type { Lanes } from './flight.ts';
@@ -13,6 +13,10 @@ export interface PacketScene {
   readonly world: World;
   /** Virtual time, µs. */
   readonly now: number;
+  /** Wall time, ms. */
+  readonly wall: number;
+  /** Virtual µs in a wall ms, while time runs evenly and the nodes stand still; otherwise 0. */
+  readonly rate: number;
   /** Packet whose tooltip or menu is open. */
   readonly marked: number | null;
   /** Kinds of packets that are not drawn. */
@@ -38,10 +42,17 @@ const ROW_MAX = 0.8;
 /** How far outside a packet its mark is, px. */
 const MARK = 6;
 
+/** Points of the way of a packet that glides: between them a lane is straight to within a pixel. */
+const WAY = 5;
+/** A packet that glides may be so far before or behind the clock, wall ms: a frame. */
+const DRIFT_MS = 16;
+
 interface Flying {
   readonly sticker: Sticker;
   /** What is painted on it. */
   look: string;
+  /** When it arrives as it glides now, wall ms; `null`: it does not glide. */
+  arrives: number | null;
 }
 
 /** Where the packets are that can be seen, px. */
@@ -92,7 +103,7 @@ export class Packets {
   }
 
   /** The packets that can be seen, and whether there are too many for stickers. */
-  seen({ world, now, hidden }: PacketScene): { readonly seen: Seen; readonly crowded: boolean } {
+  seen({ world, now, hidden }: Pick<PacketScene, 'world' | 'now' | 'hidden'>): { readonly seen: Seen; readonly crowded: boolean } {
     const seen: Seen = { packets: [], x: [], y: [] };
     this.standing.fill(0);
     for (const packet of world.packets.values()) {
@@ -105,26 +116,27 @@ export class Packets {
   }
 
   /** @param crowd the canvas that all share; `null`: each has its sticker */
-  paint({ packets, x, y }: Seen, marked: number | null, crowd: CanvasRenderingContext2D | null): void {
+  paint({ packets, x, y }: Seen, scene: PacketScene, crowd: CanvasRenderingContext2D | null): void {
     const now = new Set(crowd === null ? packets.map(({ packet }) => packet) : []);
     for (const [packet, flying] of this.flying) {
       if (now.has(packet)) continue;
       flying.sticker.hide();
+      flying.arrives = null;
       this.flying.delete(packet);
       this.spare.push(flying);
     }
     const dots = packets.length > LETTERS_MAX;
     for (let i = 0; i < packets.length; i++) {
       const packet = packets[i]!;
-      const isMarked = packet.packet === marked;
-      if (crowd === null) this.stickerFor(packet, isMarked).moveTo(x[i]!, y[i]!);
+      const isMarked = packet.packet === scene.marked;
+      if (crowd === null) this.move(this.flyingOf(packet, isMarked), packet, scene, x[i]!, y[i]!);
       else this.draw(crowd, packet, isMarked, dots, x[i]!, y[i]!);
     }
   }
 
   /** The packet nearest to a point at virtual time `now` (µs), if one is within reach. */
   at(world: World, now: number, at: Point, hidden: ReadonlySet<number>): PacketHit | null {
-    const { packets, x, y } = this.seen({ world, now, hidden, marked: null }).seen;
+    const { packets, x, y } = this.seen({ world, now, hidden }).seen;
     let nearest = -1;
     let least = REACH * REACH;
     for (let i = 0; i < packets.length; i++) {
@@ -136,7 +148,20 @@ export class Packets {
     return nearest < 0 ? null : { packet: packets[nearest]!, x: x[nearest]!, y: y[nearest]! };
   }
 
-  private stickerFor(packet: PacketWorld, marked: boolean): Sticker {
+  private move(flying: Flying, packet: PacketWorld, { now, wall, rate }: PacketScene, x: number, y: number): void {
+    if (rate === 0 || packet.held || now < packet.goneAt) {
+      flying.arrives = null;
+      return flying.sticker.moveTo(x, y);
+    }
+    const ms = (packet.due - now) / rate;
+    if (flying.arrives !== null && Math.abs(wall + ms - flying.arrives) <= DRIFT_MS) return;
+    flying.arrives = wall + ms;
+    const way = Array.from({ length: WAY }, () => ({ x: 0, y: 0 }));
+    way.forEach((point, i) => this.lanes.point(packet.from, packet.to, packetProgress(packet, now + ((packet.due - now) * i) / (WAY - 1)), point));
+    flying.sticker.glide(way, wall, ms);
+  }
+
+  private flyingOf(packet: PacketWorld, marked: boolean): Flying {
     const look = `${this.ownerOf(packet)} ${packet.kind} ${packet.duplicateOf === null} ${packet.held} ${marked}`;
     let flying = this.flying.get(packet.packet);
     if (flying === undefined) {
@@ -144,7 +169,7 @@ export class Packets {
       const like = this.spare.findIndex((one) => one.look === look);
       flying = this.spare.splice(like < 0 ? this.spare.length - 1 : like, 1)[0];
       const side = 2 * (this.radius + MARK + 2);
-      flying ??= { sticker: new Sticker(this.parent, side, side, this.ratio), look: '' };
+      flying ??= { sticker: new Sticker(this.parent, side, side, this.ratio), look: '', arrives: null };
       this.flying.set(packet.packet, flying);
     }
     if (flying.look !== look) {
@@ -152,7 +177,7 @@ export class Packets {
       if (context !== null) this.draw(context, packet, marked, false, 0, 0);
       flying.look = look;
     }
-    return flying.sticker;
+    return flying;
   }
 
   private draw(c: CanvasRenderingContext2D, packet: PacketWorld, marked: boolean, dots: boolean, x: number, y: number): void {

@@ -1,7 +1,7 @@
 /** Lost packets: each falls to pieces where it was lost, and for a moment the cause stands beside it. */
 import type { LossCause, World } from '../../src/contract/index.ts';
 import type { Loss } from '../feed.ts';
-import { ageOf, BREAK_MS, brokeAt, type Lanes } from './flight.ts';
+import { ageOf, BREAK_MS, brokeAt, easeOut, type Lanes } from './flight.ts';
 import type { Point } from './geometry.ts';
 import { cross } from './paint-links.ts';
 import type { Palette } from './palette.ts';
@@ -106,7 +106,7 @@ export class BreakPainter {
 }
 
 function paintPieces(c: CanvasRenderingContext2D, packet: number, x: number, y: number, radius: number, age: number, reducedMotion: boolean): void {
-  const flown = reducedMotion ? radius : radius * (0.45 + 2.1 * ease(age));
+  const flown = reducedMotion ? radius : radius * (0.45 + 2.1 * easeOut(age));
   const size = radius * 0.42 * (1 - 0.5 * age);
   for (let i = 0; i < FRAGMENTS; i++) {
     // From the packet's number, so that each breaks in its own way and the same way in every frame.
@@ -131,8 +131,4 @@ function paintName(c: CanvasRenderingContext2D, text: string, x: number, bottom:
   c.fillStyle = palette.danger;
   c.fillText(text, x, bottom);
   c.lineJoin = 'miter';
-}
-
-function ease(t: number): number {
-  return 1 - (1 - t) ** 3;
 }

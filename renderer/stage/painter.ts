@@ -1,11 +1,11 @@
 /**
  * What is painted on the stage, outside Vue's reactivity and as little as can be: links lie on the ground and are written
- * anew only when they change; packets fly over it on small canvases; what fades or runs down follows at half the frames.
- * One canvas for all of it would be copied and blended whole, sixty times a second.
+ * anew only when they change; packets fly over it on small canvases; the compositor moves them, and what fades, without
+ * frames of the page. One canvas for all of it would be copied and blended whole, sixty times a second.
  */
 import { directionKey, isClient, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
 import { SvgContext } from '../svg-context.ts';
-import { BREAK_MS, Lanes, PULSE_MS } from './flight.ts';
+import { Lanes } from './flight.ts';
 import type { Point } from './geometry.ts';
 import { Halos, type HaloScene } from './halos.ts';
 import { HIGHEST, type Motion } from './motion.ts';
@@ -15,8 +15,12 @@ import { LinkPainter, type LinkScene } from './paint-links.ts';
 import { paintThreads, type Thread } from './paint-threads.ts';
 import { paintArrows, type Arrow } from './paint-arrows.ts';
 import type { Palette } from './palette.ts';
+import { Pulses, type PulseScene } from './pulses.ts';
+import type { Again } from './useLoop.ts';
 
-export interface Scene extends Omit<LinkScene, 'busy'>, BreakScene, HaloScene, PacketScene {
+export interface Scene extends Omit<LinkScene, 'busy'>, BreakScene, HaloScene, PacketScene, PulseScene {
+  /** Virtual time passes. */
+  readonly playing: boolean;
   /** From the vote that binds a proposer to the proposer, in the colour of the vote's rank. */
   readonly threads: readonly Thread[];
   /** What led to the moment, or the value, that is explained. */
@@ -33,8 +37,12 @@ export interface Places {
   readonly crowd: HTMLCanvasElement;
 }
 
-/** What fades or runs down is painted so often, wall ms: every other frame of most screens. */
-const SLOW_MS = 25;
+/** Lost packets are painted so often, wall ms: every other frame of most screens. */
+const BREAKS_MS = 25;
+/** The same for what runs down around a node, which takes seconds. */
+const HALOS_MS = 60;
+/** What the compositor moves is looked after so often, wall ms: time may have stopped without a word. */
+const LOOK_MS = 150;
 /** Links are looked at so often while nobody moves anything, wall ms. */
 const GROUND_MS = 100;
 
@@ -43,6 +51,7 @@ export class Painter {
   private readonly lanes = new Lanes(HIGHEST);
   private readonly links = new LinkPainter(this.lanes);
   private readonly halos: Halos;
+  private readonly pulses: Pulses;
   private readonly packets: Packets;
   private readonly breaks: BreakPainter;
   private readonly layers: readonly Element[];
@@ -52,17 +61,19 @@ export class Painter {
   private height = 0;
   private groundText = '';
   private groundAt = -Infinity;
-  private slowAt = -Infinity;
+  private halosAt = -Infinity;
+  private breaksAt = -Infinity;
 
   /** @param ownerOf whose colour a packet has; 0: nobody's */
   constructor(places: Places, kinds: readonly MessageKind[], palette: Palette, ownerOf: (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId) {
     this.places = places;
     this.palette = palette;
-    this.layers = ['halos', 'packets', 'breaks'].map(() => places.air.appendChild(document.createElement('div')));
+    this.layers = ['halos', 'packets', 'breaks'].map((className) => places.air.appendChild(Object.assign(document.createElement('div'), { className })));
     const [halos, packets, breaks] = this.layers as [Element, Element, Element];
     this.packets = new Packets(packets, kinds, palette, this.lanes, ownerOf);
     const colourOf = (packet: PacketWorld): string => this.packets.colourOf(packet);
-    this.halos = new Halos(halos, colourOf);
+    this.halos = new Halos(halos);
+    this.pulses = new Pulses(halos, colourOf);
     this.breaks = new BreakPainter(breaks, this.lanes, colourOf);
   }
 
@@ -96,7 +107,7 @@ export class Painter {
 
   /** A node has just learned what is chosen; at wall time `wall`, ms. */
   celebrate(node: NodeId, wall: number): void {
-    this.halos.celebrate(node, wall);
+    this.pulses.celebrate(node, wall);
   }
 
   /** Lanes follow the nodes; to be called when any has moved. */
@@ -111,22 +122,11 @@ export class Painter {
     this.halos.follow(motion);
   }
 
-  /** Whether something fades that needs another frame although nothing else changes. */
-  isFading(scene: Pick<Scene, 'wall' | 'losses' | 'arrivals'>): boolean {
-    const loss = scene.losses[scene.losses.length - 1];
-    const arrival = scene.arrivals[scene.arrivals.length - 1];
-    return (
-      (loss !== undefined && scene.wall - loss.at <= BREAK_MS + 2 * SLOW_MS) ||
-      (arrival !== undefined && scene.wall - arrival.at <= PULSE_MS + 2 * SLOW_MS) ||
-      this.halos.celebrating
-    );
-  }
-
   /**
    * @param changed something else than time has changed
-   * @returns whether anything that it has painted moves as time passes
+   * @returns when it has to paint again, if time passes and nothing else happens
    */
-  paint(scene: Scene, changed: boolean): boolean {
+  paint(scene: Scene, changed: boolean): Again {
     const { wall } = scene;
     if (changed || wall - this.groundAt >= GROUND_MS) {
       this.groundAt = wall;
@@ -136,12 +136,20 @@ export class Painter {
     const broken = this.breaks.seen(scene);
     const crowd = crowded || broken.crowded ? this.beginCrowd() : null;
     if (crowd === null && !this.places.crowd.hidden) this.places.crowd.hidden = true;
-    this.packets.paint(seen, scene.marked, crowded ? crowd : null);
-    const slow = changed || wall - this.slowAt >= SLOW_MS;
-    if (slow) this.halos.paint(scene, this.palette);
-    if (slow || broken.crowded) this.breaks.paint(broken.breaks, scene, broken.crowded ? crowd : null, this.palette, this.packets.radius);
-    if (slow) this.slowAt = wall;
-    return !slow || seen.packets.length > 0 || broken.breaks.length > 0 || !this.halos.empty;
+    this.packets.paint(seen, scene, crowded ? crowd : null);
+    const pulsing = this.pulses.paint(scene, this.palette);
+    if (changed || !scene.playing || wall - this.halosAt >= HALOS_MS) {
+      this.halosAt = wall;
+      this.halos.paint(scene, this.palette);
+    }
+    if (changed || broken.crowded || broken.breaks.length === 0 || wall - this.breaksAt >= BREAKS_MS) {
+      this.breaksAt = wall;
+      this.breaks.paint(broken.breaks, scene, broken.crowded ? crowd : null, this.palette, this.packets.radius);
+    }
+    const flying = scene.playing && seen.packets.length > 0;
+    if (broken.breaks.length > 0 || (flying && (crowded || scene.rate === 0))) return 0;
+    if (scene.playing && !this.halos.empty) return Math.max(1, this.halosAt + HALOS_MS - wall);
+    return flying || pulsing ? LOOK_MS : null;
   }
 
   /** The packet nearest to a point at virtual time `now` (µs), if one is within reach. */
@@ -178,6 +186,7 @@ export class Painter {
   private reset(): void {
     this.packets.reset(this.palette, this.ratio);
     this.halos.reset(this.ratio);
+    this.pulses.reset(this.ratio);
     this.breaks.reset(this.ratio);
   }
 }

@@ -23,7 +23,7 @@ import { footOf, shorePath } from './shore.ts';
 import { Shores, type ShownIsland } from './shores.ts';
 import { translation } from './translation.ts';
 import type { StageSize } from './useArrangement.ts';
-import { useLoop } from './useLoop.ts';
+import { useLoop, type Again } from './useLoop.ts';
 
 interface SceneOptions {
   /** With places for the painter in it. */
@@ -48,6 +48,7 @@ const packetRadii: Record<Form, number> = { full: 9.5, medium: 9, small: 8, tiny
 const gestures = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const;
 /** More device pixels than this per CSS pixel cannot be seen and cost time. */
 const RATIO_MAX = 2;
+const US_PER_MS = 1000;
 
 export function useScene({ root, size, layout, sideOf, marked, lit, about, knife }: SceneOptions) {
   const run = useRun();
@@ -69,14 +70,11 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
   let threads: Scene['threads'] = [];
   let arrows: Scene['arrows'] = [];
   let pointer: Point | null = null;
-  /** The pointer has moved since the last frame. */
-  let hasLooked = false;
   let beforeFrame: () => void = () => {};
   /** Something other than time and springs has changed what stands where, or only how it is painted. */
   let dirty = true;
   let stale = true;
   let paintedNow = -1;
-  let paintedSeq = -1;
   let shownRadius = '';
   const nodes = new Map<NodeId, HTMLElement>();
   /** The spare server on its way out of the dock. */
@@ -126,12 +124,11 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     place();
   }
 
-  /** @returns whether there is more to move or to fade */
-  function frame(seconds: number, wall: number): boolean {
+  function frame(seconds: number, wall: number): Again {
     beforeFrame();
     const look = layout.value?.look;
     const world = run.painted();
-    if (motion === null || look === undefined || world === null) return false;
+    if (motion === null || look === undefined || world === null) return null;
     const moved = motion.advance(seconds) || dirty;
     const flowed = shores.flow(motion, look, sideOf, seconds, moved, ui.reducedMotion);
     if (moved) placeNodes(motion);
@@ -146,19 +143,17 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     const found = find(pointer);
     showPacket(found.packet, now);
     showLink(found.link, pointer);
-    const pointed = hasLooked || linkTip.value !== litBefore;
-    hasLooked = false;
-    if (painter === null) return isPlaying || touched || hulled;
-    const { losses, arrivals } = run;
-    const fading = painter.isFading({ wall, losses, arrivals });
-    const changed = now !== paintedNow || world.seq !== paintedSeq;
-    if (!touched && !changed && !fading && !pointed) return isPlaying || hulled;
+    if (painter === null) return isPlaying || touched || hulled ? 0 : null;
+    const { losses, arrivals, speed } = run;
+    const isEven = isPlaying && !run.fast && !moved && now !== paintedNow;
     if (moved) painter.route(run.actors, motion);
     const scene: Scene = {
       world,
       motion,
       now,
       wall,
+      playing: isPlaying,
+      rate: isEven && speed !== 'max' ? speed * US_PER_MS : 0,
       losses,
       arrivals,
       cuts,
@@ -176,11 +171,12 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       hiddenTimer: kinds.hiddenTimer,
       reducedMotion: ui.reducedMotion,
       fast: run.fast,
+      slow: !isPlaying || (speed !== 'max' && speed < 1),
     };
-    const moves = painter.paint(scene, touched || linkTip.value !== litBefore);
+    const again = painter.paint(scene, touched || linkTip.value !== litBefore);
     paintedNow = now;
-    paintedSeq = world.seq;
-    return moves || touched || hulled;
+    // A tip follows its packet.
+    return touched || hulled || (isPlaying && tip.value !== null) ? 0 : again;
   }
 
   function placeNodes(at: Motion): void {
@@ -327,7 +323,6 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     },
     /** Looks for a packet or a link under this point from now on; `null`: for none. */
     lookAt(at: Point | null): void {
-      hasLooked ||= at !== null || pointer !== null;
       pointer = at;
       wake();
     },

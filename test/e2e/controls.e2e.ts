@@ -234,13 +234,13 @@ async function scrollIsStill({ page }: Person): Promise<void> {
   });
 }
 
-/** Whether the packets on the stage are painted alike before and after some frames. */
+/** Whether the packets on the stage stand in the same places before and after some frames. */
 function painted({ page }: Person, frames: number): Promise<boolean> {
   return page.evaluate(async (count) => {
-    const canvas = document.querySelector('canvas')!;
-    const before = canvas.toDataURL();
+    const places = (): string => [...document.querySelectorAll('.air .packets canvas')].map((packet) => getComputedStyle(packet).transform).join();
+    const before = places();
     for (let frame = 0; frame < count; frame++) await new Promise((done) => requestAnimationFrame(done));
-    return canvas.toDataURL() === before;
+    return places() === before;
   }, frames);
 }
 

@@ -18,6 +18,8 @@ import { Story } from './story.ts';
 /** So often the story goes on, wall ms: less often when time runs so fast that nobody could read along. */
 const EVERY_MS = 200;
 const EVERY_FAST_MS = 600;
+/** The number of events changes without a pause, and is written with the timeline. */
+const COUNT_MS = 600;
 
 const run = useRun();
 const history = useHistory();
@@ -28,6 +30,7 @@ const groups = shallowRef<readonly (StoryGroup & { readonly written: string })[]
 let story: Story | null = null;
 /** Events of the run when it was last looked at. */
 const events = ref(0);
+const count = inStep<number>((seq) => (seq < events.value ? 0 : run.pace(COUNT_MS, COUNT_MS)), (seq) => (events.value = seq));
 /** Rows read so far. */
 let read = 0;
 
@@ -46,7 +49,7 @@ function goOn(): void {
     if (row.event.seq >= moment) break;
     story.take(row);
   }
-  events.value = world.seq;
+  count(world.seq);
   const told = story.told(world.chosen.values(), (one) => carrierOf(world, one)).map((group) => ({ ...group, written: writtenIn(group) }));
   if (told.length === groups.value.length && told.every(({ written }, i) => written === groups.value[i]!.written)) return;
   groups.value = told;
@@ -83,7 +86,7 @@ onMounted(begin);
     </div>
     <UiEmpty v-if="groups.length === 0" title="Nothing has happened yet" text="What people ask for, what nodes conclude, faults and decisions appear here." />
     <div v-else class="story" role="group" tabindex="0" aria-label="What has happened">
-      <ol aria-label="Story">
+      <ol :class="{ fast: run.fast }" aria-label="Story">
         <li v-for="group in groups" :key="`${group.seq} ${group.title}`" v-memo="[group.written]" :class="group.tone" :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }">
           <h3><NodeText :text="group.title" /></h3>
           <button v-for="line in group.lines" :key="`${line.seq} ${line.slot ?? 0}`" type="button" class="line" aria-description="Shows this moment" @click="history.seek(line.seq + 1)">
@@ -130,12 +133,16 @@ ol {
   padding: 0 var(--space-4) var(--space-5) var(--space-5);
 }
 
+/* What is out of sight is neither laid out nor painted. Not always: it makes the page draw a frame for each of a packet that glides. */
+.fast li {
+  content-visibility: auto;
+}
+
 li {
   --of: var(--text-3);
 
   position: relative;
-  /* What is out of sight is neither laid out nor painted. */
-  content-visibility: auto;
+  contain: content;
   contain-intrinsic-height: auto 96px;
   overflow-clip-margin: 6px;
   padding: 0 0 20px 24px;

@@ -13,7 +13,7 @@ import TimelineTrack from './TimelineTrack.vue';
 import TransportControls from './TransportControls.vue';
 
 /** While the run goes on, the line follows so often, wall ms. */
-const FOLLOW_EVERY_MS = 200;
+const FOLLOW_EVERY_MS = 600;
 
 const run = useRun();
 const history = useHistory();

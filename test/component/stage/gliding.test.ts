@@ -1,0 +1,64 @@
+/** Packets that the compositor moves are where the clock says. */
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { Lanes } from '../../../renderer/stage/flight.ts';
+import { Packets } from '../../../renderer/stage/packets.ts';
+import { readPalette } from '../../../renderer/stage/palette.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
+
+const packet = { packet: 1, kind: 0, from: 1, to: 2, gone: 0, goneAt: 0, due: 400_000, held: false, duplicateOf: null };
+let movements = [];
+
+beforeEach(() => {
+  movements = [];
+  vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
+  HTMLCanvasElement.prototype.animate = (steps, { duration }) => {
+    const movement = { steps, duration, startTime: null, running: true, cancel: () => (movement.running = false) };
+    movements.push(movement);
+    return movement;
+  };
+});
+afterEach(() => vi.restoreAllMocks());
+
+/** Paints a packet at a moment, and says where it was put. */
+function stage() {
+  const air = document.createElement('div');
+  const lanes = new Lanes(2);
+  lanes.set(1, 2, [0, 100, 500], [0, 100, 300], 40, 40);
+  const packets = new Packets(air, protocolNamed('paxos').messages, readPalette(document.body), lanes, () => 1);
+  return (now, wall, rate, shown = packet) => {
+    const world = { nodes: new Map([[1, {}], [2, {}]]), packets: new Map([[1, shown]]) };
+    const scene = { world, now, wall, rate, marked: null, hidden: new Set() };
+    packets.paint(packets.seen(scene).seen, scene, null);
+    return air.querySelector('canvas').style.transform;
+  };
+}
+
+it('passes each point of its way when a packet that is put there would', () => {
+  stage()(100_000, 5000, 500);
+  const [{ steps, duration, startTime }] = movements;
+  expect(startTime).toBe(5000);
+  const way = steps.slice(0, -2);
+  expect(way.map(({ offset }) => Math.round(offset * duration))).toEqual([0, 150, 300, 450]);
+  expect(way.map(({ transform }) => transform)).toEqual([100_000, 175_000, 250_000, 325_000].map((now) => stage()(now, 0, 0)));
+});
+
+it('goes on by itself while the clock keeps its pace, and sets out anew when it does not', () => {
+  const paint = stage();
+  paint(0, 0, 1000);
+  paint(100_000, 105, 1000);
+  expect(movements).toHaveLength(1);
+  paint(150_000, 200, 1000);
+  paint(160_000, 210, 2000);
+  paint(180_000, 220, 2000, { ...packet, gone: 0.45, goneAt: 180_000, due: 900_000 });
+  expect(movements.map(({ running }) => running)).toEqual([false, false, false, true]);
+});
+
+it.each([
+  ['time stands', 0, packet],
+  ['it is held', 1000, { ...packet, held: true, gone: 0.25, goneAt: 100_000 }],
+])('stands at its true place when %s', (_, rate, shown) => {
+  const paint = stage();
+  paint(0, 0, 1000);
+  expect(paint(100_000, 100, rate, shown)).toBe(stage()(100_000, 0, 0));
+  expect(movements.map(({ running }) => running)).toEqual([false]);
+});
