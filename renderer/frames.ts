@@ -9,7 +9,7 @@ export async function painted(): Promise<void> {
 /** What waits for a frame of its own, in order. */
 const queue = new Set<() => void>();
 
-/** Does the work in one of the next frames in which nothing else of its kind is done: together they would miss the frame. */
+/** Does the work right after one of the next frames, and nothing else of its kind with it: together they would miss a frame. */
 export function inOwnFrame(work: () => void): void {
   if (queue.size === 0) requestAnimationFrame(takeTurn);
   queue.add(work);
@@ -19,5 +19,5 @@ function takeTurn(): void {
   const [work] = queue;
   queue.delete(work!);
   if (queue.size > 0) requestAnimationFrame(takeTurn);
-  work!();
+  setTimeout(work!);
 }

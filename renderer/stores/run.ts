@@ -32,14 +32,8 @@ import type { Past } from '../past.ts';
 import { sentence } from '../moment-text.ts';
 import { isSameInfo, isSameRun } from '../same-run.ts';
 import { stableList } from '../stable.ts';
-import { inStep } from '../throttle.ts';
+import { writtenSoon } from '../written.ts';
 import { useUi } from './ui.ts';
-
-/** What is written follows what is painted so often, wall ms; less often when time runs so fast that nobody could read what changes. */
-const WRITTEN_MS = 50;
-const WRITTEN_FAST_MS = 100;
-/** A busy run has sent another frame by then. */
-const NEXT_FRAME_MS = 20;
 
 export const useRun = defineStore('run', () => {
   const ui = useUi();
@@ -154,9 +148,8 @@ export const useRun = defineStore('run', () => {
     frameRun.value = state.session?.run ?? 0;
   }
 
-  const pause = (state: FeedState): number => (isFast(state.transport) ? WRITTEN_FAST_MS : WRITTEN_MS);
   // Another run may have begun meanwhile: its first frame is shown when it comes.
-  const showSoon = inStep<FeedState>(pause, (state) => frameRun.value === state.session?.run && showFrame(state), NEXT_FRAME_MS);
+  const showSoon = writtenSoon((state) => frameRun.value === state.session?.run && showFrame(state));
 
   /** Puts on the screen what is to be shown. While the past is shown, the run as it is now is kept out of sight. */
   function show(): void {

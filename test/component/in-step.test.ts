@@ -38,6 +38,8 @@ it('gives each piece of work a frame of its own, once however often it was asked
   const [story, timeline] = ['story', 'timeline'].map((name) => () => void done.push(name));
   for (const work of [story!, timeline!, story!]) inOwnFrame(work);
   vi.advanceTimersToNextFrame();
+  expect(done, 'not within the frame').toEqual([]);
+  vi.advanceTimersByTime(1);
   expect(done).toEqual(['story']);
   vi.advanceTimersToNextFrame();
   vi.advanceTimersToNextFrame();

@@ -1,0 +1,20 @@
+/** What is written about a run that plays follows what is painted of it. */
+import { isFast } from '../src/contract/index.ts';
+import type { FeedState } from './feed.ts';
+import { inStep } from './throttle.ts';
+
+/** So often, wall ms; less often when time runs so fast that nobody could read what changes. */
+const EVERY_MS = 50;
+const EVERY_FAST_MS = 200;
+/** A busy run has sent another frame by then. */
+const NEXT_FRAME_MS = 20;
+
+/** @returns what is to be told of every frame */
+export function writtenSoon(write: (state: FeedState) => void): (state: FeedState) => void {
+  return inStep<FeedState>(
+    ({ transport }) => (isFast(transport) ? EVERY_FAST_MS : EVERY_MS),
+    // In a fast run nearly all words change at once: they are written after this frame, and laid out in the next.
+    (state) => (isFast(state.transport) ? setTimeout(write, 0, state) : write(state)),
+    NEXT_FRAME_MS,
+  );
+}
