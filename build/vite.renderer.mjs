@@ -1,10 +1,14 @@
 // Vite configuration of the renderer: static files that the app serves to its window over app://.
-import { basename, join } from 'node:path';
+import { basename, join, normalize, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { outDir, root } from './setup/paths.mjs';
 
 /** Modules that must run before all others. Each needs a file of its own: a shared file runs before the entry that imports it. */
 const FIRST = ['first-question', 'no-eval'];
+const ENTRY = ['index.html', 'main.ts'];
+
+/** @param {string} path @param {string} folder */
+const isInside = (path, folder) => normalize(path).startsWith(folder + sep);
 
 /**
  * @param {string} [folder] where the files go
@@ -30,7 +34,19 @@ export function rendererConfig(folder = join(outDir, 'renderer')) {
       chunkSizeWarningLimit: 2_000,
       // One style sheet: what is loaded later finds its looks there.
       cssCodeSplit: false,
-      rolldownOptions: { output: { codeSplitting: { groups: FIRST.map((name) => ({ name, test: (path) => basename(path) === `${name}.ts` })) } } },
+      rolldownOptions: {
+        // The engine's modules do nothing by being loaded: each goes with the part of the window that uses it, or nowhere.
+        treeshake: { moduleSideEffects: (path) => (isInside(path, join(root, 'src')) ? false : undefined) },
+        output: {
+          codeSplitting: {
+            groups: [
+              ...FIRST.map((name) => ({ name, test: (path) => basename(path) === `${name}.ts` })),
+              // All that the stage needs is one file: each is a question to the main process, which is busy then.
+              { name: 'stage', tags: ['$initial'], test: (path) => !ENTRY.includes(basename(path)) },
+            ],
+          },
+        },
+      },
     },
   };
 }

@@ -8,11 +8,16 @@ import { useActions } from './actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './frames.ts';
 import { useKeyboard } from './keyboard.ts';
+import { onDemand } from './on-demand.ts';
 import StageView from './stage/StageView.vue';
 import { useChecks } from './stores/checks.ts';
 import { useFiles } from './stores/files.ts';
 import { useRun } from './stores/run.ts';
 import { firstSizes, useUi } from './stores/ui.ts';
+
+const PresentLayer = onDemand(() => import('./stage/PresentLayer.vue'));
+const RecoveryCard = onDemand(() => import('./dialogs/RecoveryCard.vue'));
+const SettingsColumn = onDemand(() => import('./panels/settings/SettingsColumn.vue'));
 
 const props = defineProps<{
   /** Resolves when it is known which run the window opens with. */
@@ -82,8 +87,7 @@ onUnmounted(() => {
       <div v-else-if="!ui.presenting" class="top blank" />
 
       <aside v-if="ui.settingsOpen && !ui.narrow && !ui.presenting" class="left" aria-label="Settings">
-        <component :is="around!.SettingsColumn" v-if="has('rest')" />
-        <div v-else class="blank" />
+        <div class="settings blank"><SettingsColumn v-if="has('rest')" /></div>
         <PaneHandle v-model="ui.leftWidth" label="Width of the settings" pane="left" :min="232" :max="360" :first="firstSizes.left" />
       </aside>
 
@@ -97,7 +101,7 @@ onUnmounted(() => {
           <StageView />
           <component :is="around!.NoteCard" v-if="has('rest')" />
           <Transition name="drawer">
-            <aside v-if="around !== null && ui.narrow && ui.settingsOpen && !ui.presenting" class="drawer" aria-label="Settings"><component :is="around.SettingsColumn" /></aside>
+            <aside v-if="around !== null && ui.narrow && ui.settingsOpen && !ui.presenting" class="drawer" aria-label="Settings"><SettingsColumn /></aside>
           </Transition>
         </div>
         <PaneHandle v-if="ui.logOpen && !ui.presenting && !ui.lowerFull" v-model="logHeight" class="resize" label="Height of the lower panel" pane="below" :min="120" :max="640" :first="firstSizes.log" />
@@ -114,8 +118,8 @@ onUnmounted(() => {
     </div>
 
     <component :is="around.OpenDialog" v-if="around !== null && ui.dialog !== null" />
-    <component :is="around!.RecoveryCard" v-if="has('rest') && files.interrupted.length > 0 && !files.later" />
-    <component :is="around.PresentLayer" v-if="around !== null && ui.presenting" />
+    <RecoveryCard v-if="has('rest') && files.interrupted.length > 0 && !files.later" />
+    <PresentLayer v-if="ui.presenting" />
     <template v-if="has('rest')">
       <component :is="around!.ComparisonLayer" />
       <component :is="around!.ToastList" />
@@ -166,6 +170,11 @@ onUnmounted(() => {
 
 .right {
   grid-template-columns: 1px minmax(0, 1fr);
+}
+
+.settings {
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
 }
 
 .blank {

@@ -1,13 +1,10 @@
-/** What stands around the stage, or opens over it: loaded when the stage has been drawn. */
+/** What stands around the stage: loaded when the stage has been drawn. */
 export { default as ComparisonLayer } from './compare/ComparisonLayer.vue';
 export { default as ExplainTip } from './components/ExplainTip.vue';
 export { default as ToastList } from './components/ToastList.vue';
 export { default as OpenDialog } from './dialogs/OpenDialog.vue';
-export { default as RecoveryCard } from './dialogs/RecoveryCard.vue';
 export { default as TopBar } from './panels/bar/TopBar.vue';
 export { default as LowerPanel } from './panels/lower/LowerPanel.vue';
-export { default as SettingsColumn } from './panels/settings/SettingsColumn.vue';
 export { default as SidePanel } from './panels/side/SidePanel.vue';
 export { default as TimelineStrip } from './panels/timeline/TimelineStrip.vue';
 export { default as NoteCard } from './stage/NoteCard.vue';
-export { default as PresentLayer } from './stage/PresentLayer.vue';

@@ -16,6 +16,7 @@ import { SweepPlan } from '../../src/compare/run/sweep.ts';
 import { spreadsOf, type SeedResult } from '../../src/compare/spread.ts';
 import { completeNetwork } from '../../src/network/settings.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
+import { provenOf } from '../../src/protocols/proofs.ts';
 import { comparisonText } from '../../src/scenario/comparison-text.ts';
 import { parseComparison, titlesOf } from '../../src/scenario/comparison.ts';
 import type { ClusterService } from './cluster-service.ts';
@@ -202,5 +203,5 @@ function scripted({ run: { header, journal } }: LiveRun): ComparedStart['header'
 }
 
 function sessionOf(run: number, title: string, header: ComparedStart['header'], transport: Transport): SessionInfo {
-  return { run, header, title, transport, branch: 1, file: '', readOnly: '', stage: [], notes: [] };
+  return { run, header, proven: provenOf(header.protocol), title, transport, branch: 1, file: '', readOnly: '', stage: [], notes: [] };
 }

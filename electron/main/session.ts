@@ -14,6 +14,7 @@ import type { Place, RunHeader } from '../../src/cluster/run.ts';
 import type { Question } from '../../src/host/history/clients.ts';
 import { HistoryError } from '../../src/host/history/history-client.ts';
 import type { SessionNews } from '../../src/host/session-journal.ts';
+import { provenOf } from '../../src/protocols/proofs.ts';
 import type { Loaded } from '../../src/host/history/messages.ts';
 import type { NodeId } from '../../src/protocol/protocol.ts';
 import type { Expected } from '../../src/scenario/expect.ts';
@@ -231,7 +232,7 @@ export class Session {
 
   info(branch: number, file: string, { stage = [], notes = [] }: Pick<RunFile, 'stage' | 'notes'>): SessionInfo {
     const { run, header, title, transport, readOnly } = this;
-    return { run, header, title, transport, branch, file, readOnly, stage, notes };
+    return { run, header, proven: provenOf(header.protocol), title, transport, branch, file, readOnly, stage, notes };
   }
 
   /** The run as its threads have it; should they have ended by themselves, as it was heard of last. */

@@ -1,5 +1,4 @@
 import { FlaskConical, Radar } from '@lucide/vue';
-import { explorableHere } from '../../src/contract/index.ts';
 import type { Action } from './action.ts';
 
 const pastText = 'This is the past. Fork here first, or go live.';
@@ -22,7 +21,7 @@ export const labActions: readonly Action[] = [
     meaning: 'Searches every state that can follow the current state of this run, within limits.',
     icon: Radar,
     chords: ['Mod+Shift+E'],
-    blocked: ({ run }) => run.locked ?? (run.past !== null ? pastText : explorableHere.includes(run.protocol.name) ? null : `The search cannot start from a run of ${run.protocol.title}.`),
+    blocked: ({ run }) => run.locked ?? (run.past !== null ? pastText : run.session?.proven.explorableHere === true ? null : `The search cannot start from a run of ${run.protocol.title}.`),
     perform: ({ lab }) => lab.showHere(),
   },
 ];

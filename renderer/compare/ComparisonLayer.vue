@@ -1,10 +1,12 @@
 <script setup lang="ts">
 /** Comparisons in the window: the dialog that begins one, and the view that has the whole window while one is looked at. */
 import { onMounted, watch } from 'vue';
+import { onDemand } from '../on-demand.ts';
 import { useUi } from '../stores/ui.ts';
-import CompareView from './CompareView.vue';
-import ProtocolsDialog from './ProtocolsDialog.vue';
 import { useComparison } from './store.ts';
+
+const CompareView = onDemand(() => import('./CompareView.vue'));
+const ProtocolsDialog = onDemand(() => import('./ProtocolsDialog.vue'));
 
 const ui = useUi();
 const comparison = useComparison();

@@ -1,18 +1,21 @@
 <script setup lang="ts">
 /** The dialog that is open, if there is one. */
+import { onDemand } from '../on-demand.ts';
 import { useUi } from '../stores/ui.ts';
-import LabDialog from '../panels/lab/LabDialog.vue';
-import AboutDialog from './AboutDialog.vue';
-import CompareDialog from './CompareDialog.vue';
-import ExactnessDialog from './ExactnessDialog.vue';
-import ExportDialog from './ExportDialog.vue';
 import FindDialog from './FindDialog.vue';
-import LibraryDialog from './LibraryDialog.vue';
-import NewRunDialog from './NewRunDialog.vue';
 import NoteDialog from './NoteDialog.vue';
 import ProposeDialog from './ProposeDialog.vue';
-import ScenarioDialog from './ScenarioDialog.vue';
-import ShortcutsDialog from './ShortcutsDialog.vue';
+
+// The three above are typed into at once: a letter that came before its field would be lost.
+const AboutDialog = onDemand(() => import('./AboutDialog.vue'));
+const CompareDialog = onDemand(() => import('./CompareDialog.vue'));
+const ExactnessDialog = onDemand(() => import('./ExactnessDialog.vue'));
+const ExportDialog = onDemand(() => import('./ExportDialog.vue'));
+const LabDialog = onDemand(() => import('../panels/lab/LabDialog.vue'));
+const LibraryDialog = onDemand(() => import('./LibraryDialog.vue'));
+const NewRunDialog = onDemand(() => import('./NewRunDialog.vue'));
+const ScenarioDialog = onDemand(() => import('./ScenarioDialog.vue'));
+const ShortcutsDialog = onDemand(() => import('./ShortcutsDialog.vue'));
 
 const ui = useUi();
 </script>

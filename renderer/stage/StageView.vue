@@ -6,7 +6,6 @@ import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { NodeId } from '../../src/contract/index.ts';
 import { heldCount } from '../actions/packet-actions.ts';
 import { partition } from '../actions/partition.ts';
-import LinkMatrix from '../panels/settings/LinkMatrix.vue';
 import { stableList } from '../stable.ts';
 import { useRun } from '../stores/run.ts';
 import { remembered } from '../stores/remembered.ts';
@@ -20,9 +19,7 @@ import type { Side } from './plate.ts';
 import HoldList from './HoldList.vue';
 import IslandCaption from './IslandCaption.vue';
 import { islandKey } from './layout.ts';
-import LinkPopover from './LinkPopover.vue';
 import { neighbour } from './neighbour.ts';
-import PacketMenu from './PacketMenu.vue';
 import StageDock from './StageDock.vue';
 import StageFooter from './StageFooter.vue';
 import StageGhost from './StageGhost.vue';
@@ -30,6 +27,7 @@ import StageHeadline from './StageHeadline.vue';
 import StageMenu from './StageMenu.vue';
 import StageNews from './StageNews.vue';
 import StageNode from './StageNode.vue';
+import StagePopovers from './StagePopovers.vue';
 import StageQuorums from './StageQuorums.vue';
 import StageSkeleton from './StageSkeleton.vue';
 import StageTip from './StageTip.vue';
@@ -392,9 +390,7 @@ function showMenuFor(event: MouseEvent): void {
       @packet="(id) => stage.openPacket(id, pressedThing!.place)"
     />
   </ContextMenuRoot>
-  <PacketMenu />
-  <LinkPopover v-if="stage.link !== null" :key="`${stage.link.from} ${stage.link.to}`" />
-  <LinkMatrix v-if="stage.matrix !== null" />
+  <StagePopovers />
 </template>
 
 <style scoped src="./stage.css"></style>

@@ -4,7 +4,7 @@
  */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { checksOf, type GroupedCheck, type ViolationWorld } from '../../src/contract/index.ts';
+import type { GroupedCheck, ViolationWorld } from '../../src/contract/index.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 
@@ -37,7 +37,7 @@ export const useChecks = defineStore('checks', () => {
   const states = computed<readonly CheckState[]>(() => {
     if (run.session === null || !isThere.value) return [];
     const of = (all: readonly ViolationWorld[], name: string) => all.filter(({ check }) => check === name);
-    return checksOf(run.session.header.protocol).map((check) => ({ ...check, now: of(now.value, check.name), known: of(known.value, check.name) }));
+    return run.session.proven.checks.map((check) => ({ ...check, now: of(now.value, check.name), known: of(known.value, check.name) }));
   });
   /** How many checks are violated at the moment that is shown. */
   const violated = computed(() => new Set(now.value.map(({ check }) => check)).size);

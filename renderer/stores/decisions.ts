@@ -4,7 +4,7 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { foreseeable, isSafe, type Decision } from '../../src/contract/index.ts';
+import { isSafe, type Decision } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { quorumsOf, votersOf } from '../model/voters.ts';
 import { useRun } from './run.ts';
@@ -27,7 +27,7 @@ export const useDecisions = defineStore('decisions', () => {
   /** The slot whose decision is of interest now; `null`: none, or it is known. */
   const wanted = computed<number | null>(() => {
     const { world, session, protocol } = run;
-    if (world === null || session === null || session.header.mutant !== undefined || !foreseeable.includes(protocol.name)) return null;
+    if (world === null || session === null || session.header.mutant !== undefined || !session.proven.foreseeable) return null;
     // Questions of a person are answered first.
     if (why.future !== null && why.future.answer === null && why.future.failure === '') return null;
     if (run.playing && run.liveChosen > FIRST) return null;

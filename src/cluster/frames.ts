@@ -3,6 +3,7 @@
  * `FRAMES_UNACKNOWLEDGED_MAX` that have not been acknowledged: a watcher that falls behind, or hides, gets a snapshot
  * of the world with the latest events instead of a queue without end.
  */
+import type { Proven } from '../protocol/proofs.ts';
 import type { View, NodeId } from '../protocol/protocol.ts';
 import type { PackedEvents } from './event-log.ts';
 import type { RunHeader } from './run.ts';
@@ -56,6 +57,7 @@ export interface Frame {
 export interface SessionInfo {
   readonly run: number;
   readonly header: RunHeader;
+  readonly proven: Proven;
   /** From a scenario file, or empty. */
   readonly title: string;
   /** What its scenario says to watch for. @default nothing */

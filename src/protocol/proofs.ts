@@ -10,6 +10,21 @@ export interface Missing {
   readonly missing: string;
 }
 
+/** A check, and whether it says what must hold of all that is said and done, or how each step follows the specification. */
+export interface GroupedCheck extends Check {
+  readonly group: 'invariant' | 'conformance';
+}
+
+/** What proves a protocol, as data: the window is told, and need not load checkers and models. */
+export interface Proven {
+  /** The most important first. */
+  readonly checks: readonly GroupedCheck[];
+  /** Whether a search can start from any moment of a run. */
+  readonly explorableHere: boolean;
+  /** Whether every future of a slot can be searched. */
+  readonly foreseeable: boolean;
+}
+
 /** What an exhaustive search looks at. */
 export interface SearchScope {
   /** Broken on purpose, or not. */

@@ -2,7 +2,7 @@
 import type { AnyChecker, AnyShortcut, Check } from '../protocol/checker.ts';
 import type { AnyFuzzPlan } from '../protocol/fuzz.ts';
 import type { Outlook } from '../protocol/outlook.ts';
-import type { Missing, Proofs, Searchable } from '../protocol/proofs.ts';
+import type { GroupedCheck, Missing, Proofs, Proven, Searchable } from '../protocol/proofs.ts';
 import { ProtocolError } from '../protocol/protocol.ts';
 import { Refusal } from '../protocol/refusal.ts';
 import { multipaxosProofs } from './multipaxos/proofs/proofs.ts';
@@ -22,8 +22,6 @@ const proofs: { readonly [protocol: string]: Proofs } = {
 /** The protocols that can be searched, by the names that files use; and those that can be from any moment of a run. */
 export const explorable: readonly string[] = having(({ search }) => !('missing' in search));
 export const explorableHere: readonly string[] = having(({ search }) => !('missing' in search) && search.onward !== null);
-/** Those of which every future of a slot can be searched. */
-export const foreseeable: readonly string[] = having(({ outlook }) => outlook !== undefined);
 /** Those that can be fuzzed. */
 export const fuzzable: readonly string[] = having(({ fuzz }) => !('missing' in fuzz));
 
@@ -38,6 +36,20 @@ export const wellFormed: Check = { name: 'WellFormed', meaning: 'What nodes save
 export function checkNames(protocol: string): readonly string[] {
   const found = checkersOf(protocol).flatMap(({ checks }) => checks.map(({ name }) => name));
   return found.length === 0 ? [] : [...found, wellFormed.name];
+}
+
+/** Every check of a run of that protocol, the most important first; none for one that is not known. */
+export function checksOf(protocol: string): readonly GroupedCheck[] {
+  // Its invariants come first; whatever else checks it compares it with the specification.
+  return checkersOf(protocol).flatMap(({ checks }, index) => {
+    const group = index === 0 ? 'invariant' : 'conformance';
+    const all = index === 0 ? [...checks, wellFormed] : checks;
+    return all.map(({ name, meaning }) => ({ group, name, meaning }) as const);
+  });
+}
+
+export function provenOf(protocol: string): Proven {
+  return { checks: checksOf(protocol), explorableHere: explorableHere.includes(protocol), foreseeable: proofs[protocol]?.outlook !== undefined };
 }
 
 /** The checkers of a protocol, by its name; of one that nobody knows, none. */

@@ -7,7 +7,8 @@ import { useActions } from '../../renderer/actions.ts';
 import { clusterMarks } from '../../renderer/panels/timeline/clusters.ts';
 import { Announcer } from '../../renderer/stage/announcements.ts';
 import { useChecks } from '../../renderer/stores/checks.ts';
-import { checksOf, mutantOf, type ViolationWorld } from '../../src/contract/index.ts';
+import { mutantOf, type ViolationWorld } from '../../src/contract/index.ts';
+import { checksOf } from '../../src/protocols/proofs.ts';
 import { mutants } from '../../src/protocols/kits.ts';
 import { clear, one, play, scene, settled, show, type Scene } from './mounting.ts';
 

@@ -26,6 +26,7 @@ import { completeNetwork } from '../../src/network/settings.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import type { LibraryEntry, RecentRun } from '../../src/contract/index.ts';
 import type { StagePlaces } from '../../src/cluster/run-file/stage.ts';
+import { provenOf } from '../../src/protocols/proofs.ts';
 import type { Expected } from '../../src/scenario/expect.ts';
 import { library, libraryFile, libraryText } from '../../src/scenario/library.ts';
 import { parseScenario } from '../../src/scenario/parse.ts';
@@ -89,7 +90,8 @@ export class InlineBridge implements SynodBridge {
   get session(): SessionInfo {
     const { run, title, transport, file, readOnly, stage } = this;
     const branch = this.branches.current;
-    return { run, header: this.cluster.scheduler.header, title, transport, branch, file, readOnly, stage, notes: this.home.notes };
+    const { header } = this.cluster.scheduler;
+    return { run, header, proven: provenOf(header.protocol), title, transport, branch, file, readOnly, stage, notes: this.home.notes };
   }
 
   on<C extends MainChannel>(channel: C, listener: (message: MainMessage<C>) => void): () => void {

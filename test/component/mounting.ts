@@ -2,6 +2,7 @@
 import { mount, type VueWrapper } from '@vue/test-utils';
 import { createPinia, setActivePinia, type Pinia } from 'pinia';
 import { TooltipProvider } from 'reka-ui';
+import { vi } from 'vitest';
 import { h, nextTick, type Component } from 'vue';
 import { useBranches } from '../../renderer/stores/branches.ts';
 import { useFiles } from '../../renderer/stores/files.ts';
@@ -66,6 +67,7 @@ export async function settled(): Promise<void> {
   // When much happens, what is written follows what is painted a moment later.
   for (let frames = 0; frames < 3 || scenes.some(isBehind); frames++) {
     await new Promise<void>((done) => requestAnimationFrame(() => done()));
+    await vi.dynamicImportSettled();
     await nextTick();
   }
   setActivePinia(pinia);

@@ -1,4 +1,5 @@
-/** The room that the stage has, the size of its words in a lecture hall, and the story beside it. */
+/** The room that the stage has, the size of its words in a lecture hall, the story beside it, and what it costs. */
+import { checksOf } from '../../src/protocols/proofs.ts';
 import { expect, Person, test } from './person.ts';
 
 test('the stage has 60 % of the window as it opens', async ({ synod }) => {
@@ -56,4 +57,50 @@ test('the story keeps its end in sight as it grows, and stays where a reader has
   await expect(parts.last()).toContainText('n4 and n5 are cut off');
   await expect(parts.last()).not.toBeInViewport();
   await expect(parts.nth(1)).toBeInViewport();
+});
+
+/** Middles of the packets on the stage, px, and how many of them the compositor moves. */
+function packetsOn({ page }: Person): Promise<{ gliding: number; places: number[][] }> {
+  return page.evaluate(() => {
+    const seen = [...document.querySelectorAll('.air .packets canvas')].filter((packet) => packet.checkVisibility({ visibilityProperty: true }));
+    const places = seen.map((packet) => packet.getBoundingClientRect()).map(({ x, y, width, height }) => [x + width / 2, y + height / 2]);
+    return { gliding: seen.filter((packet) => packet.getAnimations().length > 0).length, places };
+  });
+}
+
+test('packets glide while the run plays, and stand when it is paused', async ({ person }) => {
+  const { app } = person;
+  await person.begin({ seed: 41, client: { enabled: true } });
+  await person.pause();
+  while ((await packetsOn(person)).places.length < 4) await app.request('transport:step', undefined);
+  await person.stageIsStill();
+  const before = await packetsOn(person);
+  expect(before.gliding).toBe(0);
+  await app.request('transport:set', { playing: true, speed: 1 / 16 });
+  await expect.poll(async () => (await packetsOn(person)).gliding).toBeGreaterThan(0);
+  await expect.poll(async () => (await packetsOn(person)).places).not.toEqual(before.places);
+  await person.pause();
+  await expect.poll(async () => (await packetsOn(person)).gliding).toBe(0);
+});
+
+test('panels, dialogs and proofs are loaded when they are asked for', async ({ launch }) => {
+  const { page } = await launch();
+  await expect(page.getByRole('heading', { name: 'Story' })).toBeAttached();
+  const loaded: string[] = [];
+  const debug = await page.context().newCDPSession(page);
+  const sources: Promise<{ scriptSource: string }>[] = [];
+  debug.on('Debugger.scriptParsed', ({ url, scriptId }) => {
+    if (!url.startsWith('app://')) return;
+    loaded.push(url);
+    sources.push(debug.send('Debugger.getScriptSource', { scriptId }));
+  });
+  await debug.send('Debugger.enable');
+  const hasProofs = async (): Promise<boolean> => (await Promise.all(sources)).some(({ scriptSource }) => scriptSource.includes(checksOf('raft')[0]!.meaning));
+  expect(loaded.filter((url) => /\/stage-/.test(url))).toHaveLength(1);
+  expect(loaded.filter((url) => /(Panel|Column|View|(?<!Ui)Dialog)-/.test(url))).toEqual([]);
+  expect(await hasProofs()).toBe(false);
+  await page.keyboard.press('ControlOrMeta+Shift+E');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  expect(loaded.filter((url) => url.includes('/LabDialog-'))).toHaveLength(1);
+  expect(await hasProofs()).toBe(true);
 });

@@ -5,7 +5,7 @@ import { listedTitle } from '../../renderer/actions/listed-title.ts';
 import { APP, helpText } from '../../build/options.mjs';
 import { specNames, mutantsOf as specMutantsOf } from '../../src/protocols/specifications.ts';
 import { HELP } from '../../src/cli/arguments.ts';
-import { checksOf } from '../../src/contract/checks.ts';
+import { checksOf } from '../../src/protocols/proofs.ts';
 import { commandSchema } from '../../src/cluster/commands.ts';
 import { eventTypes } from '../../src/cluster/events.ts';
 import type { CutFault, Fault, Field } from '../../src/network/faults/fault.ts';

@@ -3,16 +3,18 @@
 import { ChevronsDown, ChevronsUp, X } from '@lucide/vue';
 import { computed, provide, reactive, ref, watch, type Component } from 'vue';
 import UiTip from '../../components/UiTip.vue';
+import { onDemand } from '../../on-demand.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi, type LowerTab } from '../../stores/ui.ts';
-import DatabasePanel from '../database/DatabasePanel.vue';
-import DiagramPanel from '../diagram/DiagramPanel.vue';
-import HistoryPanel from '../history/HistoryPanel.vue';
-import LogPanel from '../log/LogPanel.vue';
-import SlotsPanel from '../slots/SlotsPanel.vue';
 import { toolsPlace } from './tools-place.ts';
 import { slotWord } from '../../model/words.ts';
 import { labelOfView } from './views.ts';
+
+const DatabasePanel = onDemand(() => import('../database/DatabasePanel.vue'));
+const DiagramPanel = onDemand(() => import('../diagram/DiagramPanel.vue'));
+const HistoryPanel = onDemand(() => import('../history/HistoryPanel.vue'));
+const LogPanel = onDemand(() => import('../log/LogPanel.vue'));
+const SlotsPanel = onDemand(() => import('../slots/SlotsPanel.vue'));
 
 interface View {
   readonly value: LowerTab;

@@ -4,19 +4,21 @@ import { ArrowRightLeft, GitFork } from '@lucide/vue';
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
 import { computed } from 'vue';
 import { capital } from '../../moment-text.ts';
+import { onDemand } from '../../on-demand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
-import BranchesPanel from '../branches/BranchesPanel.vue';
-import ChecksPanel from '../checks/ChecksPanel.vue';
-import ViolationCard from '../checks/ViolationCard.vue';
-import MessagesPanel from '../messages/MessagesPanel.vue';
 import StoryPanel from '../story/StoryPanel.vue';
-import WhyPanel from '../why/WhyPanel.vue';
-import ChosenPanel from './ChosenPanel.vue';
-import NodePanel from './NodePanel.vue';
-import SlotPanel from './SlotPanel.vue';
+
+const BranchesPanel = onDemand(() => import('../branches/BranchesPanel.vue'));
+const ChecksPanel = onDemand(() => import('../checks/ChecksPanel.vue'));
+const ChosenPanel = onDemand(() => import('./ChosenPanel.vue'));
+const MessagesPanel = onDemand(() => import('../messages/MessagesPanel.vue'));
+const NodePanel = onDemand(() => import('./NodePanel.vue'));
+const SlotPanel = onDemand(() => import('./SlotPanel.vue'));
+const ViolationCard = onDemand(() => import('../checks/ViolationCard.vue'));
+const WhyPanel = onDemand(() => import('../why/WhyPanel.vue'));
 
 const run = useRun();
 const ui = useUi();
@@ -36,7 +38,7 @@ const tabs = computed(() => [
 <template>
   <div v-if="why.question !== null" class="side"><WhyPanel /></div>
   <TabsRoot v-else v-model="ui.tab" class="side">
-    <ViolationCard />
+    <ViolationCard v-if="checks.news.length > 0" />
     <TabsList class="tabs" aria-label="Cluster state">
       <TabsTrigger v-for="tab in tabs" :key="tab.value" class="tab" :class="tab.value" :value="tab.value" :aria-label="tab.label" :title="tab.value === 'branches' || tab.value === 'messages' ? tab.label : undefined">
         <ArrowRightLeft v-if="tab.value === 'messages'" class="icon" aria-hidden="true" /><GitFork v-else-if="tab.value === 'branches'" class="icon" aria-hidden="true" /><span class="word">{{ tab.label }}</span

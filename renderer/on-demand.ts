@@ -1,0 +1,21 @@
+/** Parts of the window that most people do not open, or not at once. */
+import { defineAsyncComponent, defineComponent, onMounted, type Component } from 'vue';
+import { useUi } from './stores/ui.ts';
+
+/** A component whose code is loaded when it is first shown. */
+export function onDemand<T extends Component>(load: () => Promise<{ default: T }>): T {
+  return defineAsyncComponent(() => load().then((part) => part.default, missing) as Promise<T>);
+}
+
+/** Stands in for a part that cannot be loaded, and says so each time it is asked for. */
+function missing(error: Error): Component {
+  return defineComponent(() => {
+    const ui = useUi();
+    onMounted(() => {
+      // A dialog that never comes would leave the window covered.
+      ui.closeDialog();
+      ui.problem({ title: 'A part of the window could not be loaded', detail: `The files of Synod may have been changed while it was open. Save the run and restart Synod. ${error.message}` });
+    });
+    return () => null;
+  });
+}

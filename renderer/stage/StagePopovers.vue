@@ -1,0 +1,17 @@
+<script setup lang="ts">
+/** What opens over the stage for a packet, a link, or all links. */
+import { onDemand } from '../on-demand.ts';
+import { useStage } from '../stores/stage.ts';
+import PacketMenu from './PacketMenu.vue';
+
+const LinkMatrix = onDemand(() => import('../panels/settings/LinkMatrix.vue'));
+const LinkPopover = onDemand(() => import('./LinkPopover.vue'));
+
+const stage = useStage();
+</script>
+
+<template>
+  <PacketMenu />
+  <LinkPopover v-if="stage.link !== null" :key="`${stage.link.from} ${stage.link.to}`" />
+  <LinkMatrix v-if="stage.matrix !== null" />
+</template>

@@ -1,0 +1,25 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { h } from 'vue';
+import { onDemand } from '../../renderer/on-demand.ts';
+import { clear, scene, settled, show } from './mounting.ts';
+
+afterEach(clear);
+
+it('loads a part when it is first shown', async () => {
+  await scene();
+  const load = vi.fn<() => Promise<{ default: () => unknown }>>(async () => ({ default: () => h('p', 'here') }));
+  const part = onDemand(load);
+  expect(load).not.toHaveBeenCalled();
+  show(part);
+  await settled();
+  expect(document.body.textContent).toBe('here');
+});
+
+it('says so when a part cannot be loaded, and leaves the window uncovered', async () => {
+  const { ui } = await scene();
+  ui.dialog = { name: 'about' };
+  show(onDemand(() => Promise.reject(new Error('The file is gone.'))));
+  await settled();
+  expect(ui.covered).toBe(false);
+  expect(ui.toasts).toMatchObject([{ title: 'A part of the window could not be loaded', detail: expect.stringContaining('restart Synod. The file is gone.') }]);
+});
