@@ -72,4 +72,12 @@ export class Lanes {
     out.x = q * q * d[i]! + 2 * q * progress * d[i + 2]! + progress * progress * d[i + 4]!;
     out.y = q * q * d[i + 1]! + 2 * q * progress * d[i + 3]! + progress * progress * d[i + 5]!;
   }
+
+  /** Moves a point to the right of the lane from `a` to `b`, away from the lane that leads back; px. */
+  aside(a: NodeId, b: NodeId, by: number, point: { x: number; y: number }): void {
+    const i = (a * this.side + b) * STRIDE;
+    const share = by / this.lengthOf(a, b);
+    point.x -= (this.data[i + 5]! - this.data[i + 1]!) * share;
+    point.y += (this.data[i + 4]! - this.data[i]!) * share;
+  }
 }

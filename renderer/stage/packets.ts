@@ -39,6 +39,11 @@ const FIRST_IN_ROW = 1.5;
 const NEXT_IN_ROW = 2.1;
 /** Share of the way that a row takes at most: beyond it they stand on one another. */
 const ROW_MAX = 0.8;
+/** Packets that travel together fly side by side: so many at most, and so many radii apart. */
+const ABREAST_MAX = 3;
+const ABREAST_GAP = 2.1;
+/** Nearer than so many radii, one would cover the letter of the other. */
+const COVERS = 1.5;
 /** How far outside a packet its mark is, px. */
 const MARK = 6;
 
@@ -53,6 +58,8 @@ interface Flying {
   look: string;
   /** When it arrives as it glides now, wall ms; `null`: it does not glide. */
   arrives: number | null;
+  /** How far beside its lane it glides, px. */
+  aside: number;
 }
 
 /** Where the packets are that can be seen, px. */
@@ -60,6 +67,8 @@ interface Seen {
   readonly packets: PacketWorld[];
   readonly x: number[];
   readonly y: number[];
+  /** How far that is beside its lane; nothing in a crowd. */
+  readonly aside: number[];
 }
 
 export class Packets {
@@ -104,7 +113,7 @@ export class Packets {
 
   /** The packets that can be seen, and whether there are too many for stickers. */
   seen({ world, now, hidden }: Pick<PacketScene, 'world' | 'now' | 'hidden'>): { readonly seen: Seen; readonly crowded: boolean } {
-    const seen: Seen = { packets: [], x: [], y: [] };
+    const seen: Seen = { packets: [], x: [], y: [], aside: [] };
     this.standing.fill(0);
     for (const packet of world.packets.values()) {
       if (hidden.has(packet.kind) || !this.place(world, packet, now)) continue;
@@ -112,11 +121,13 @@ export class Packets {
       seen.x.push(this.spot.x);
       seen.y.push(this.spot.y);
     }
-    return { seen, crowded: seen.packets.length > STICKERS_MAX };
+    const crowded = seen.packets.length > STICKERS_MAX;
+    if (!crowded) this.spread(seen, now);
+    return { seen, crowded };
   }
 
   /** @param crowd the canvas that all share; `null`: each has its sticker */
-  paint({ packets, x, y }: Seen, scene: PacketScene, crowd: CanvasRenderingContext2D | null): void {
+  paint({ packets, x, y, aside }: Seen, scene: PacketScene, crowd: CanvasRenderingContext2D | null): void {
     const now = new Set(crowd === null ? packets.map(({ packet }) => packet) : []);
     for (const [packet, flying] of this.flying) {
       if (now.has(packet)) continue;
@@ -129,7 +140,7 @@ export class Packets {
     for (let i = 0; i < packets.length; i++) {
       const packet = packets[i]!;
       const isMarked = packet.packet === scene.marked;
-      if (crowd === null) this.move(this.flyingOf(packet, isMarked), packet, scene, x[i]!, y[i]!);
+      if (crowd === null) this.move(this.flyingOf(packet, isMarked), packet, scene, { x: x[i]!, y: y[i]! }, aside[i]!);
       else this.draw(crowd, packet, isMarked, dots, x[i]!, y[i]!);
     }
   }
@@ -148,16 +159,41 @@ export class Packets {
     return nearest < 0 ? null : { packet: packets[nearest]!, x: x[nearest]!, y: y[nearest]! };
   }
 
-  private move(flying: Flying, packet: PacketWorld, { now, wall, rate }: PacketScene, x: number, y: number): void {
+  /** Puts packets beside those that they would cover all the way. One that overtakes another keeps to its lane. */
+  private spread({ packets, x, y, aside }: Seen, now: number): void {
+    const near = COVERS * this.radius;
+    const isWith = (i: number, j: number): boolean => {
+      const [one, other] = [packets[i]!, packets[j]!];
+      if (one.from !== other.from || one.to !== other.to || one.held !== other.held || Math.hypot(x[i]! - x[j]!, y[i]! - y[j]!) >= near) return false;
+      const apartAt = (at: number): number => Math.abs(packetProgress(one, at) - packetProgress(other, at)) * this.lanes.lengthOf(one.from, one.to);
+      return one.held || apartAt(Math.max(now, Math.min(one.due, other.due))) < near;
+    };
+    for (let i = 0; i < packets.length; i++) {
+      let before = 0;
+      for (let j = 0; j < i; j++) if (isWith(i, j)) before++;
+      aside.push((before % ABREAST_MAX) * ABREAST_GAP * this.radius);
+    }
+    packets.forEach(({ from, to }, i) => {
+      const spot = { x: x[i]!, y: y[i]! };
+      this.lanes.aside(from, to, aside[i]!, spot);
+      [x[i], y[i]] = [spot.x, spot.y];
+    });
+  }
+
+  private move(flying: Flying, packet: PacketWorld, { now, wall, rate }: PacketScene, { x, y }: Point, aside: number): void {
     if (rate === 0 || packet.held || now < packet.goneAt) {
       flying.arrives = null;
       return flying.sticker.moveTo(x, y);
     }
     const ms = (packet.due - now) / rate;
-    if (flying.arrives !== null && Math.abs(wall + ms - flying.arrives) <= DRIFT_MS) return;
+    if (flying.arrives !== null && flying.aside === aside && Math.abs(wall + ms - flying.arrives) <= DRIFT_MS) return;
     flying.arrives = wall + ms;
+    flying.aside = aside;
     const way = Array.from({ length: WAY }, () => ({ x: 0, y: 0 }));
-    way.forEach((point, i) => this.lanes.point(packet.from, packet.to, packetProgress(packet, now + ((packet.due - now) * i) / (WAY - 1)), point));
+    way.forEach((point, i) => {
+      this.lanes.point(packet.from, packet.to, packetProgress(packet, now + ((packet.due - now) * i) / (WAY - 1)), point);
+      this.lanes.aside(packet.from, packet.to, aside, point);
+    });
     flying.sticker.glide(way, wall, ms);
   }
 
@@ -169,7 +205,7 @@ export class Packets {
       const like = this.spare.findIndex((one) => one.look === look);
       flying = this.spare.splice(like < 0 ? this.spare.length - 1 : like, 1)[0];
       const side = 2 * (this.radius + MARK + 2);
-      flying ??= { sticker: new Sticker(this.parent, side, side, this.ratio), look: '', arrives: null };
+      flying ??= { sticker: new Sticker(this.parent, side, side, this.ratio), look: '', arrives: null, aside: 0 };
       this.flying.set(packet.packet, flying);
     }
     if (flying.look !== look) {

@@ -3,6 +3,7 @@ import type { LossCause, World } from '../../src/contract/index.ts';
 import type { Loss } from '../feed.ts';
 import { ageOf, BREAK_MS, brokeAt, easeOut, type Lanes } from './flight.ts';
 import type { Point } from './geometry.ts';
+import type { Motion } from './motion.ts';
 import { cross } from './paint-links.ts';
 import type { Palette } from './palette.ts';
 import { Sticker } from './sticker.ts';
@@ -14,8 +15,8 @@ const NAMED_MAX = 6;
 const NAME = { width: 84, height: 13 } as const;
 /** Each has a sticker of its own; more of them are painted on the canvas that all share. */
 const STICKERS_MAX = 12;
-/** Room for the pieces, and for the longest cause above them, px. */
-const WIDTH = 132;
+/** Room for the pieces, and for the longest cause beside them, px. */
+const WIDTH = 196;
 const HEIGHT = 76;
 
 /** The cause in a word or two. */
@@ -31,6 +32,7 @@ const causeWords: Record<LossCause, string> = {
 
 export interface BreakScene {
   readonly world: World;
+  readonly motion: Motion;
   readonly losses: readonly Loss[];
   /** Wall time, ms. */
   readonly wall: number;
@@ -68,7 +70,7 @@ export class BreakPainter {
    * @param crowd the canvas that all share; `null`: each has its sticker
    * @param radius of a packet, px
    */
-  paint(breaks: readonly Loss[], { wall, reducedMotion }: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
+  paint(breaks: readonly Loss[], { motion, wall, reducedMotion }: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
     const { spot, stickers } = this;
     const named = this.named(breaks);
     for (let n = 0; n < breaks.length; n++) {
@@ -85,7 +87,7 @@ export class BreakPainter {
       context.strokeStyle = palette.danger;
       context.lineWidth = 1.75;
       cross(context, { x, y }, radius * 0.45);
-      if (named.has(loss)) paintName(context, causeWords[loss.cause], x, y - radius - 3, palette);
+      if (named.has(loss)) paintName(context, causeWords[loss.cause], { x, y }, radius + 3, sideOf(motion, loss, spot), palette);
       context.globalAlpha = 1;
     }
     for (let n = crowd === null ? breaks.length : 0; n < stickers.length; n++) stickers[n]!.hide();
@@ -119,16 +121,24 @@ function paintPieces(c: CanvasRenderingContext2D, packet: number, x: number, y: 
   }
 }
 
-/** Over a halo of land, so that it can be read on a link. */
-function paintName(c: CanvasRenderingContext2D, text: string, x: number, bottom: number, palette: Palette): void {
+/** To which side of the pieces a cause is written, -1 to 1 each way: above them, but away from a disc that would cover it. */
+function sideOf(motion: Motion, loss: Loss, at: Point): Point {
+  const node = brokeAt(loss) < 0.5 ? loss.packet.from : loss.packet.to;
+  const [dx, dy] = [at.x - motion.x[node]!, at.y - motion.y[node]!];
+  return Math.hypot(dx, dy) > motion.reach(node) + NAME.width / 2 ? { x: 0, y: -1 } : { x: dx < 0 ? -1 : 1, y: dy > 0 ? 1 : -1 };
+}
+
+/** Over a halo of land, so that it can be read on a link. @param gap from the middle of the pieces, px */
+function paintName(c: CanvasRenderingContext2D, text: string, at: Point, gap: number, side: Point, palette: Palette): void {
+  const y = at.y + side.y * gap;
   c.font = `600 10.5px ${palette.font}`;
-  c.textAlign = 'center';
-  c.textBaseline = 'bottom';
+  c.textAlign = side.x === 0 ? 'center' : side.x > 0 ? 'left' : 'right';
+  c.textBaseline = side.y > 0 ? 'top' : 'bottom';
   c.lineWidth = 3;
   c.lineJoin = 'round';
   c.strokeStyle = palette.island;
-  c.strokeText(text, x, bottom);
+  c.strokeText(text, at.x, y);
   c.fillStyle = palette.danger;
-  c.fillText(text, x, bottom);
+  c.fillText(text, at.x, y);
   c.lineJoin = 'miter';
 }

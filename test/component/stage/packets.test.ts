@@ -1,4 +1,4 @@
-/** Packets that the compositor moves are where the clock says. */
+/** Packets that the compositor moves are where the clock says, and do not cover each other. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Lanes } from '../../../renderer/stage/flight.ts';
 import { Packets } from '../../../renderer/stage/packets.ts';
@@ -61,4 +61,25 @@ it.each([
   paint(0, 0, 1000);
   expect(paint(100_000, 100, rate, shown)).toBe(stage()(100_000, 0, 0));
   expect(movements.map(({ running }) => running)).toEqual([false]);
+});
+
+/** How far apart two packets on one lane are drawn halfway, px. */
+function apart(second) {
+  const lanes = new Lanes(2);
+  lanes.set(1, 2, [0, 100, 500], [0, 100, 300], 40, 40);
+  const packets = new Packets(document.createElement('div'), [], readPalette(document.body), lanes, () => 1);
+  packets.radius = 10;
+  const world = { nodes: new Map([[1, {}], [2, {}]]), packets: new Map([[1, packet], [2, { ...packet, packet: 2, ...second }]]) };
+  const { x, y } = packets.seen({ world, now: 200_000, hidden: new Set() }).seen;
+  expect(packets.at(world, 200_000, { x: x[1], y: y[1] }, new Set()).packet.packet).toBe(2);
+  return Math.round(Math.hypot(x[1] - x[0], y[1] - y[0]));
+}
+
+it('puts packets that travel together side by side, where each can be pressed', () => {
+  expect(apart({})).toBe(21);
+  expect(apart({ due: 404_000 })).toBe(21);
+});
+
+it('leaves a packet on its lane while it overtakes another', () => {
+  expect(apart({ goneAt: 150_000, due: 250_000 })).toBe(0);
 });
