@@ -10,10 +10,10 @@ export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStat
 }
 
 /** Ways to say how many count on an island and how many it takes, the longest first. */
-export function countTexts({ count, needed, missing = 0, countShort }: IslandStatus): readonly [string, ...string[]] {
+export function countTexts({ count, needed, missing = 0, countShort, share = count }: IslandStatus): readonly [string, ...string[]] {
   const plain = needed === '' ? count : `${count}, ${needed}`;
   const lack = `${missing === 1 ? 'one' : missing} more would do`;
-  return missing === 0 ? [plain, countShort] : [`${plain}: ${lack}`, `${count}: ${lack}`, plain, countShort];
+  return missing === 0 ? [plain, countShort] : [`${plain}: ${lack}`, `${count}: ${lack}`, `${share}: ${lack}`, countShort];
 }
 
 /** `2 of 5 servers, 3 needed`, and why that is not enough, if it is not the number. */

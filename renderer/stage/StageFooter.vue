@@ -99,8 +99,8 @@ const kinds = computed(() =>
         <span tabindex="0" :data-explain="run.face.slotMeaning(slotNumber)">{{ slotName }} {{ slotNumber }}</span>
         <button v-if="selection.slot !== null" type="button" class="latest" @click="selection.selectSlot(null)">show latest</button>
       </span>
-      <ActionButton v-if="cuts > 0" name="mend" side="top">Mend {{ cuts === 1 ? '1 link' : `${cuts} links` }}</ActionButton>
-      <ActionButton v-if="parted" name="heal" side="top">Heal {{ islands === 2 ? 'both' : `all ${islands}` }} islands</ActionButton>
+      <ActionButton v-if="cuts > 0" name="mend" side="top"><span>Mend<span class="detail">{{ ' ' }}{{ cuts === 1 ? '1 link' : `${cuts} links` }}</span></span></ActionButton>
+      <ActionButton v-if="parted" name="heal" side="top"><span>Heal<span class="detail">{{ ' ' }}{{ islands === 2 ? 'both' : `all ${islands}` }} islands</span></span></ActionButton>
       <span v-memo="[quorate, quorums.shown, stage.knife, run.holding]" class="tools" role="group" aria-label="Tools">
         <ActionButton v-if="quorate" name="quorums" look="ghost" square side="top" :pressed="quorums.shown" />
         <ActionButton name="knife" look="ghost" square side="top" :pressed="stage.knife !== 'away'" />
@@ -283,6 +283,13 @@ const kinds = computed(() =>
     display: none;
   }
 }
+
+@container (max-width: 860px) {
+  .holding.crowded :is(.detail, .slot) {
+    display: none;
+  }
+}
+
 /* After all that: on the card there is room for names, whatever there is in the line. */
 .many .kinds {
   position: absolute;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A server: a disc with its name and roles, and beside it the plate with what it holds; or a client: a square, and what it waits for. */
-import { Crown, RotateCw, Snowflake, X } from '@lucide/vue';
+import { Check, Crown, RotateCw, Snowflake, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { isClient, nameOf } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
@@ -24,9 +24,14 @@ const props = defineProps<{
 
 /** Most characters of two numbers on a plate. */
 const BOTH_MAX = 10;
+/** Letters of a row on a medium plate, and of a label that is cut short there. */
+const ROW_MAX = 11;
+const LABEL_SHORT = 4;
 
-/** A label, as long as there is room for: the letters are those of the packets. */
-const label = (what: string): string => (props.form === 'full' ? what : what.slice(0, 1));
+/** A label, as long as there is room for beside what it names. */
+function label(what: string, named: string): string {
+  return props.form === 'full' || what.length <= Math.max(LABEL_SHORT + 1, ROW_MAX - named.length) ? what : `${what.slice(0, LABEL_SHORT)}.`;
+}
 /** One row: the second rank if there is one, else the first. */
 const short = computed(() => {
   const { rank1, of1, rank2, of2 } = props.card;
@@ -40,6 +45,10 @@ const value = computed(() => {
   const both = value2.replace(' of ', '/');
   return goal > 0 || (props.form === 'full' && both.length <= BOTH_MAX) ? both : value2.split(/(?<!,) /)[0]!;
 });
+/** On a small plate, a tick stands for the label of how much of its log a server knows to be chosen. */
+const ticked = computed(() => props.card.counts && props.card.goal === 0 && /^\d/.test(value.value));
+/** What stands on a small plate: not what the badge on the rim says already. */
+const brief = computed(() => (value.value === '' || value.value === props.card.chosen ? props.card.value1 : value.value));
 const client = computed(() => isClient(props.card.node));
 
 const faults = computed(() =>
@@ -112,18 +121,18 @@ function colourOf(node: number): string {
     </span>
     <span v-else-if="form === 'small'" class="plate">
       <span class="row">
-        <b class="rank" :style="{ '--of': colourOf(short.of) }">{{ short.rank || '–' }}</b>
-        <span class="text">{{ value }}</span>
+        <b v-if="short.rank !== '' || brief === ''" class="rank" :style="{ '--of': colourOf(short.of) }">{{ short.rank || '–' }}</b>
+        <span class="text"><Check v-if="ticked" class="tick" />{{ brief }}</span>
       </span>
     </span>
     <span v-else-if="form !== 'tiny'" class="plate">
       <span class="row">
-        <span class="what">{{ label(card.what1) }}</span>
+        <span class="what">{{ label(card.what1, card.value1 || card.rank1) }}</span>
         <b v-if="card.value1 === ''" class="rank" :style="{ '--of': colourOf(card.of1) }">{{ card.rank1 || '–' }}</b>
         <span v-else class="text">{{ card.value1 }}</span>
       </span>
       <span v-if="card.what2 !== ''" class="row">
-        <span class="what">{{ label(card.what2) }}</span>
+        <span class="what">{{ label(card.what2, card.rank2 + value) }}</span>
         <b v-if="card.rank2 !== '' || card.value2 === ''" class="rank" :style="{ '--of': colourOf(card.of2) }">{{
           card.rank2 || '–'
         }}</b>

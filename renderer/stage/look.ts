@@ -1,7 +1,7 @@
 /** How large a node is drawn, and what is written beside it: one look for all nodes at a time, by the room there is. */
 
 /**
- * `full`: labelled rows beside the disc; `medium`: the same, labels of one letter; `small`: one row; `tiny`: the disc only.
+ * `full`: labelled rows beside the disc; `medium`: the same, long labels cut short; `small`: one row; `tiny`: the disc only.
  * What is not written stands in the tooltip and in the accessible name.
  */
 export type Form = 'full' | 'medium' | 'small' | 'tiny';

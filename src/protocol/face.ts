@@ -172,6 +172,8 @@ export interface IslandStatus {
   readonly count: string;
   /** `3/5, needs 3` */
   readonly countShort: string;
+  /** `3 of 5`, where there is little room beside what is missing. */
+  readonly share?: string;
   /** `can choose` */
   readonly verdict: string;
 }

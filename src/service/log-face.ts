@@ -35,6 +35,7 @@ export function majorityIsland({ voters, reaches }: Cluster, present: readonly S
     missing,
     count: `${present.length} of ${voters.length} ${voters.length === 1 ? voter : pluralOf(voter)}`,
     countShort: `${present.length}/${voters.length}, needs ${goal}`,
+    share: `${present.length} of ${voters.length}`,
     verdict: able ? 'can commit' : missing > 0 ? 'cannot commit' : `cannot commit: ${isLinked(true) ? '100 % loss' : 'cuts leave no majority'}`,
   };
 }

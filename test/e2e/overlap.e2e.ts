@@ -144,6 +144,21 @@ test('the card of the quorums leaves the headline and the nodes to be read', asy
   await page.keyboard.press('q');
 });
 
+test('the tools of a narrow stage stay in sight beside held packets, a cut and two islands', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 41, speed: 1 });
+  await app.request('session:command', { type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+  await app.request('session:command', { type: 'cut', links: [{ from: 1, to: 2 }] });
+  await app.request('session:command', { type: 'hold', on: true });
+  await expect(page.getByRole('group', { name: 'Held packets' })).toBeVisible();
+  await person.pause();
+  for (const [width, height] of SIZES) {
+    await app.resize(width, height);
+    await person.stageIsStill();
+    for (const button of await page.locator('.stage .footer > :not(.legend)').getByRole('button').all()) await expect(button, `${width} × ${height}`).toBeInViewport({ ratio: 1, timeout: 30_000 });
+  }
+});
+
 for (const story of ['broken-memory', 'figure-8']) {
   test(`every view of the story ${story} can be read in a small window, and at 200 %`, async ({ launch }) => {
     const app = await launch();

@@ -22,6 +22,9 @@ const run = useRun();
 const ui = useUi();
 const history = useHistory();
 const tight = mediaQuery('(max-width: 939px)');
+/** There is room for the word *Present*, and for *Find or do* as well. */
+const roomy = mediaQuery('(min-width: 1400px)');
+const wide = mediaQuery('(min-width: 1600px)');
 /** The views have a row of their own. */
 const stacked = computed(() => tight.value || (ui.narrow && run.session?.header.mutant !== undefined));
 
@@ -52,8 +55,8 @@ const themeIcon = computed(() => themes.find(({ value }) => value === ui.theme)!
       <ExpectationsChip v-if="history.expectations.length > 0" class="chip" />
       <LabChip class="chip" />
       <ExactTick v-if="run.session !== null" />
-      <ActionButton name="find" look="ghost" square />
-      <ActionButton name="present" look="ghost" square />
+      <ActionButton name="find" look="ghost" :square="!wide" />
+      <ActionButton name="present" look="ghost" :square="!roomy" />
       <ActionButton name="toggle-settings" look="ghost" :square="ui.narrow" :pressed="ui.settingsOpen" />
       <MenuButton label="Theme" look="ghost square" chord="Mod+Shift+L">
         <template #icon><component :is="themeIcon" aria-hidden="true" /></template>

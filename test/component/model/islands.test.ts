@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { completeNetwork, createWorld, directionKey, faceOf, isolate, protocolNamed, whole, type NodeId, type View, type World } from '../../../src/contract/index.ts';
 import { createHeader } from '../../../src/cluster/run.ts';
 import { clusterOf } from '../../../renderer/model/cluster.ts';
-import { dropText, islandStatus, islandText } from '../../../renderer/model/islands.ts';
+import { countTexts, dropText, islandStatus, islandText } from '../../../renderer/model/islands.ts';
 import type { PaxosReplica, PaxosSlot } from '../../../src/protocols/paxos-family/view.ts';
 import type { RaftReplica, RaftSlot } from '../../../src/protocols/raft/machine/view.ts';
 import { neighbour } from '../../../renderer/stage/neighbour.ts';
@@ -25,6 +25,17 @@ describe('what an island can do', () => {
     expect(verdict(world, [1, 2, 3])).toBe('3 of 5 acceptors · can choose');
     expect(verdict(world, [4, 5])).toBe('2 of 5 acceptors · cannot choose');
     expect(verdict(worldOf(1), [1])).toBe('1 of 1 acceptor · can choose');
+  });
+
+  it('says what is missing in all but its shortest form', () => {
+    for (const [protocol, voters] of [['paxos', 'acceptors'], ['raft', 'members']]) {
+      expect(countTexts(islandStatus(worldOf(5, {}, [], protocol), [4, 5]))).toEqual([
+        `2 of 5 ${voters}, 3 needed: one more would do`,
+        `2 of 5 ${voters}: one more would do`,
+        '2 of 5: one more would do',
+        '2/5, needs 3',
+      ]);
+    }
   });
 
   it('counts only nodes that are up', () => {

@@ -24,6 +24,7 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
     missing: quorumsIn(config).type === 'majority' ? Math.max(0, majorityOf(all.length) - voters.length) : 0,
     count: `${voters.length} of ${all.length} ${all.length === 1 ? 'acceptor' : 'acceptors'}`,
     countShort: `${voters.length}/${all.length}, needs ${needed}`,
+    share: `${voters.length} of ${all.length}`,
     verdict: isAble(able) ? ableText(cluster, able, proposers) : unableText(able, acceptors.length - voters.length, isLossy),
   };
 }
