@@ -93,7 +93,7 @@ export class Futures {
     if (!explorableHere.includes(protocol)) return { steps: 0, impossible: false };
     const asking = (this.#asking = new AbortController());
     const request: ExploreRequest = {
-      ...{ type: 'explore', protocol, mutant, nodes: nodes.length, proposers: nodes.length, values: 2, maxBallot: 1, crashes: 1 },
+      ...{ type: 'explore', protocol, mutant, nodes: nodes.length, proposers: nodes.length, values: 2, rounds: 1, crashes: 1 },
       ...{ statesMax: DISASTER_STATES_MAX, symmetry: false, reduction: true, from, only: [disasterOf(protocol)], ...(slot > 0 && { slot }) },
     };
     const { result, findings } = await this.#run(request, asking.signal);

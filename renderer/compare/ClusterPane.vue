@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One compared cluster: what runs there and who leads, the votes of the latest ballot, and its stage. */
+/** One compared cluster: what runs there and who leads, the votes of the latest rank, and its stage. */
 import { Maximize2, SlidersHorizontal } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch } from 'vue';
 import { nameOf, type ComparisonInfo, type NodeId, type World } from '../../src/contract/index.ts';
@@ -10,7 +10,7 @@ import { slotWord } from '../model/words.ts';
 import { capital } from '../moment-text.ts';
 import { useUi } from '../stores/ui.ts';
 import { throttled } from '../throttle.ts';
-import { latestVotes, type BallotVotes } from './ballot.ts';
+import { latestVotes, type LatestVotes } from './latest-votes.ts';
 import { clusterBridge } from './cluster-bridge.ts';
 import { createScope } from './scopes.ts';
 import { useComparison } from './store.ts';
@@ -27,12 +27,12 @@ const scope = createScope(clusterBridge(useBridge(), props.info, props.cluster, 
 // A stage among others: no dock, no legend, nothing that is said once for all of them.
 scope.ui.presenting = true;
 defineExpose({ run: scope.run });
-const hasBallots = computed(() => scope.run.protocol.votes !== undefined);
+const hasVotes = computed(() => scope.run.protocol.votes !== undefined);
 
 const title = computed(() => props.info.clusters[props.cluster]!.title);
 /** What is written about the cluster: it has to be read, and is not worked out for every frame. */
 const leader = shallowRef<{ readonly node: NodeId | null; readonly text: string } | null>(null);
-const votes = shallowRef<BallotVotes | null>(null);
+const votes = shallowRef<LatestVotes | null>(null);
 const look = throttled<null>(WRITTEN_MS, () => {
   const { world } = scope.run;
   leader.value = world === null ? null : leaderIn(world);
@@ -45,7 +45,7 @@ function leaderIn(world: World) {
   if (!protocol.leaders) return null;
   const term = leaderOf(world);
   if (term === null) return { node: null, text: 'nobody leads' };
-  const { name, text } = face.rank(term.ballot);
+  const { name, text } = face.rank(term.rank);
   return { node: term.node, text: `leads ${name === undefined ? `at ${face.words.rank} ${text}` : name}` };
 }
 
@@ -114,7 +114,7 @@ onUnmounted(scope.close);
         <span class="truncate about">{{ capital(votes.rank) }}<span class="slot">{{ slotText }}</span></span>
         <b :class="votes.stage">{{ tally }}</b>
       </template>
-      <span v-else>{{ !hasBallots ? 'No ballots in this protocol' : 'No votes yet' }}</span>
+      <span v-else>{{ !hasVotes ? 'No votes to count in this protocol' : 'No votes yet' }}</span>
     </div>
     <div ref="stage" class="stage" />
   </section>

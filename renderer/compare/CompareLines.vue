@@ -52,7 +52,7 @@ function move(event: PointerEvent): void {
 }
 
 function label(face: Face, { node, term, left, right }: Reign): string {
-  const { name, text } = face.rank(term.ballot);
+  const { name, text } = face.rank(term.rank);
   const full = `${nameOf(node)}, ${name ?? text}`;
   const letters = ((right - left) * room.value - 14) / LETTER;
   return letters >= full.length ? full : letters >= 2 ? nameOf(node) : '';

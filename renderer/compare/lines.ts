@@ -1,5 +1,5 @@
 /** Who led when in each cluster, and each decision, on one scale of virtual time. Pure. */
-import { compareBallots, type ComparisonNews, type Gap, type NodeId, type Term, type World } from '../../src/contract/index.ts';
+import { compareRanks, type ComparisonNews, type Gap, type NodeId, type Term, type World } from '../../src/contract/index.ts';
 
 /** Virtual time that the lines show, µs. */
 export const SPAN_US = 30_000_000;
@@ -52,7 +52,7 @@ export function lineOf({ terms, chosen }: World, gaps: ComparisonNews['gaps'][nu
   const reigns = terms.flatMap((term): Reign[] => {
     const { node } = term;
     const end = term.until ?? now;
-    const successor = terms.find(({ ballot, from: begun }) => compareBallots(ballot, term.ballot) > 0 && begun < end);
+    const successor = terms.find(({ rank, from: begun }) => compareRanks(rank, term.rank) > 0 && begun < end);
     const led = without(gaps, term.from, successor?.from ?? end).map(([begin, until]) => ({ ...stretch(begin, until), node, term, vain: false }));
     return [{ ...stretch(term.from, end), node, term, vain: true }, ...led].filter(isSeen);
   });

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A sentence in which every node has its colour, and a ballot or an instance explains itself. */
+/** A sentence in which every node has its colour, and a rank or a slot explains itself. */
 import { actorNamed } from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 

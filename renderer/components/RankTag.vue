@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** A ballot, term or epoch, `3.1`, with a mark in the colour of the node whose it is; it says what it means. */
-import type { Rank } from '../../src/contract/index.ts';
+/** A rank, `3.1`, with a mark in the colour of the node whose it is; it says what it means. */
+import type { ShownRank } from '../../src/contract/index.ts';
 
 defineProps<{
-  rank: Rank | null;
+  rank: ShownRank | null;
   /** It stands in a button or a tooltip, which speaks for it. */
   inside?: boolean;
 }>();

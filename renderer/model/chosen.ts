@@ -3,8 +3,8 @@ import { acceptedBy, nameOf, type ChosenWorld, type NodeId, type World } from '.
 import { faceIn } from './cluster.ts';
 
 /** Whether it is: by a quorum, or in a protocol without them. Otherwise a learner only took it to be. */
-export function isDecided({ ballot, quorum }: ChosenWorld): boolean {
-  return ballot === null || quorum.length > 0;
+export function isDecided({ rank, quorum }: ChosenWorld): boolean {
+  return rank === null || quorum.length > 0;
 }
 
 /** Who knows it, ascending: who has learned it and, of a log, who has it in its state machine, if only by a snapshot. */

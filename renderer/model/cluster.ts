@@ -5,13 +5,13 @@ import {
   faceOf,
   isClient,
   linkFaults,
-  type Ballot,
+  type Rank,
   type Cluster,
   type Face,
   type NetworkSettings,
   type NodeId,
   type NodeWorld,
-  type Rank,
+  type ShownRank,
   type Server,
   type World,
 } from '../../src/contract/index.ts';
@@ -24,9 +24,9 @@ export function faceIn({ protocol }: Pick<World, 'protocol'>): Face {
   return faceOf({ name: protocol });
 }
 
-/** A ballot as it is shown; `null` for none. */
-export function rankOf(face: Face, ballot: Ballot | null): Rank | null {
-  return ballot === null || ballot.round === 0 ? null : face.rank(ballot);
+/** A rank as it is shown; `null` for none. */
+export function rankOf(face: Face, rank: Rank | null): ShownRank | null {
+  return rank === null || rank.round === 0 ? null : face.rank(rank);
 }
 
 export function clusterOf(world: World): Cluster {
@@ -42,7 +42,7 @@ export function clusterOf(world: World): Cluster {
 
 export function serverOf(world: World, shown: NodeWorld): Server {
   const { node, up, view } = shown;
-  const leads = up ? (termOf(world, node)?.ballot ?? null) : null;
+  const leads = up ? (termOf(world, node)?.rank ?? null) : null;
   return { node, up, answers: up && !isFrozen(shown, world.at), roles: rolesOf(world, node), view, leads };
 }
 

@@ -44,7 +44,7 @@ function conflictLine({ words }: Face, { value, slot }: ChosenWorld, other: stri
 }
 
 function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
-  const { value, ballot, quorum } = chosen;
+  const { value, rank, quorum } = chosen;
   const { words } = face;
   if (!isDecided(chosen)) {
     return { lead: '', tone: 'open', rest: `${nameOfValue(value)} is not ${words.chosen}.`, why: `No quorum has ${words.held} it, though a node took it to be.` };
@@ -52,7 +52,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
   const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const why = ballot === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, ballot)!, 'at')}${others}: ${enoughText(world, quorum.length)}.`;
+  const why = rank === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum.length)}.`;
   return { lead: `${nameOfValue(readable(face, value))} is ${words.chosen}.`, tone: 'chosen', rest: knownText(world, chosen), why, value };
 }
 

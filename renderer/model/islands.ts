@@ -34,7 +34,7 @@ export function leaderObstacle(world: World): string | null {
   return linked.able ? null : `Too few answers reach it: those of ${lackText(linked)}.`;
 }
 
-/** What parting the network from `before` to `after` does: `cuts 4 links · leaves 4 of 5 acceptors together`. */
+/** What parting the network from `before` to `after` does: `cuts 4 links · leaves 4 of 5 servers together`. */
 export function dropText(world: World, before: Groups, after: Groups): string {
   const cuts = linksIn(cutLinks(before, after));
   const heals = linksIn(healedLinks(before, after));

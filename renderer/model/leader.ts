@@ -1,5 +1,5 @@
 /** Who leads. Pure: every part of the window asks here. */
-import { compareBallots, type NodeId, type Term, type World } from '../../src/contract/index.ts';
+import { compareRanks, type NodeId, type Term, type World } from '../../src/contract/index.ts';
 
 /**
  * The term of the leader with the highest rank, of those that are up; `null`: nobody leads. Any other node that still believes
@@ -9,7 +9,7 @@ export function leaderOf(world: World): Term | null {
   let best: Term | null = null;
   for (const term of world.terms) {
     if (term.until !== null || world.nodes.get(term.node)?.up !== true) continue;
-    if (best === null || compareBallots(term.ballot, best.ballot) > 0) best = term;
+    if (best === null || compareRanks(term.rank, best.rank) > 0) best = term;
   }
   return best;
 }

@@ -84,7 +84,7 @@ export function stateOf(world: World, row: ServerRow, slot: number): SlotState {
   const face = faceIn(world);
   const held = view === undefined ? null : face.held(view);
   // Where an entry can be lost until it is chosen, that it is counts, and not who knows.
-  if (held !== null) return face.entries !== undefined && isChosenEntry(world, held.ballot, slot) ? 'chosen' : 'held';
+  if (held !== null) return face.entries !== undefined && isChosenEntry(world, held.rank, slot) ? 'chosen' : 'held';
   return row.standing !== null && slot <= row.shown && slot < row.highest ? 'hole' : 'unknown';
 }
 

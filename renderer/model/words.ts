@@ -1,5 +1,5 @@
 /** Words of a protocol, as they stand in sentences of the window. Pure. */
-import { faceOf, rankPhrase, slotWord as wordOf, type AnyProtocol, type Face, type Rank } from '../../src/contract/index.ts';
+import { faceOf, rankPhrase, slotWord as wordOf, type AnyProtocol, type Face, type ShownRank } from '../../src/contract/index.ts';
 import { capital } from '../moment-text.ts';
 
 export { rankPhrase };
@@ -21,7 +21,7 @@ export function decisionsText(protocol: Pick<AnyProtocol, 'name' | 'slotName'>):
 }
 
 /** A rank after a verb, as far as its text, which stands on a tag. */
-export function beforeRank(rank: Rank, before: 'with' | 'in'): string {
+export function beforeRank(rank: ShownRank, before: 'with' | 'in'): string {
   return rankPhrase(rank, before).slice(0, -rank.text.length);
 }
 

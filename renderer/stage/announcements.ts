@@ -50,8 +50,8 @@ export class Announcer {
   private leaders(world: World): string[] {
     const fresh = world.terms.filter(({ seq, until }) => seq > this.term && until === null);
     const leader = leaderOf(world);
-    return fresh.map(({ node, ballot }) => {
-      const text = `${nameOf(node)} ${node === leader?.node ? 'leads' : 'believes that it leads'} ${rankPhrase(faceIn(world).rank(ballot), 'with')}`;
+    return fresh.map(({ node, rank }) => {
+      const text = `${nameOf(node)} ${node === leader?.node ? 'leads' : 'believes that it leads'} ${rankPhrase(faceIn(world).rank(rank), 'with')}`;
       return node === leader?.node || leader === null ? `${text}.` : `${text}; ${nameOf(leader.node)} does.`;
     });
   }

@@ -145,7 +145,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leavi
     up: node.up,
     starting: !node.up && node.incarnation === 0,
     leading: leadingOf(world, node.node) !== null,
-    term: term === null ? '' : face.rank(term.ballot).text,
+    term: term === null ? '' : face.rank(term.rank).text,
     outdated: term === null ? '' : outdatedText(world, term),
     standing: standingOf(node, leaving),
     leaving: leaving.get(node.node) ?? '',
@@ -176,7 +176,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leavi
 /** `n4 leads with 4.4`: who is in a term of a higher rank, at the same time. */
 function outdatedText(world: World, own: Term): string {
   const leader = leaderOf(world);
-  return leader === null || leader.node === own.node ? '' : `${nameOf(leader.node)} leads ${rankPhrase(faceIn(world).rank(leader.ballot), 'with')}`;
+  return leader === null || leader.node === own.node ? '' : `${nameOf(leader.node)} leads ${rankPhrase(faceIn(world).rank(leader.rank), 'with')}`;
 }
 
 function standingOf({ node, view }: NodeWorld, leaving: Focus['leaving']): NodeCard['standing'] {
@@ -238,7 +238,7 @@ type Wished = Pick<NodeCard, 'wish' | 'instead' | 'wishText' | 'boundBy' | 'boun
 function wishOf(world: World, face: Face, view: SlotView | undefined): Wished {
   const wish = view === undefined || face.wish === undefined || face.trying(view) === null ? null : face.wish(clusterOf(world), view);
   const held = view === undefined || face.wish === undefined ? null : face.held(view);
-  const rank = rankOf(face, held?.ballot ?? null);
+  const rank = rankOf(face, held?.rank ?? null);
   return {
     wish: wish?.value ?? '',
     instead: wish?.instead ?? '',
@@ -280,7 +280,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     isClient(card.node) ? 'client' : roles.join(' '),
     card.up ? 'up' : card.starting ? 'starting' : 'crashed',
     ...(card.error === '' ? [] : [card.error]),
-    ...(card.leading ? [term === null ? 'leading' : `leading ${rankPhrase(faceIn(world).rank(term.ballot), 'with')}`] : []),
+    ...(card.leading ? [term === null ? 'leading' : `leading ${rankPhrase(faceIn(world).rank(term.rank), 'with')}`] : []),
     ...(card.outdated === '' ? [] : [`outdated: ${card.outdated}`]),
     card.standing,
     card.leaving,

@@ -13,7 +13,7 @@ export interface Palette {
   readonly frost: string;
   readonly text: string;
   readonly onNode: string;
-  /** Of packets that are about nobody's ballot. */
+  /** Of packets that are about nobody's rank. */
   readonly quiet: string;
   readonly families: Readonly<Record<MessageKind['family'], string>>;
   /** By number of the actor; index 0 is not used. */

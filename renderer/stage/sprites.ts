@@ -51,7 +51,7 @@ export class Sprites {
   }
 }
 
-/** Of packets that are about the ballot of this node. */
+/** Of packets that are about the rank of this node. */
 export function colourOf(palette: Palette, owner: NodeId): string {
   if (owner === 0) return palette.quiet;
   return owner === NOBODY ? palette.text : palette.nodes[owner]!;

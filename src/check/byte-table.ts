@@ -1,5 +1,5 @@
 /**
- * What was read from bytes lately, by the bytes: a broadcast is read once, and so are the votes of many acceptors for the
+ * What was read from bytes lately, by the bytes: a broadcast is read once, and so are the votes of many nodes for the
  * same. It copies nothing: it remembers stretches of the buffer that is read from now, which the event log never changes once
  * it is written, and forgets them with that buffer. Direct-mapped, of a fixed size; what is read is plain data that nobody
  * changes.

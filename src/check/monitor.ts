@@ -215,10 +215,10 @@ class RunMonitor implements Monitor {
     reader.at = at;
     const slot = reader.uint();
     const value = this.read.text(reader);
-    const ballot = { round: reader.uint(), node: reader.byte() };
+    const rank = { round: reader.uint(), node: reader.byte() };
     const quorum: NodeId[] = [];
     for (let count = reader.uint(); count > 0; count--) quorum.push(reader.byte());
-    this.observe({ seq, node, effect: { type: 'chosen', slot, value, ballot, quorum } });
+    this.observe({ seq, node, effect: { type: 'chosen', slot, value, rank, quorum } });
   }
 
   private applied(seq: number, node: NodeId, reader: Reader): void {

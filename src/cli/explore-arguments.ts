@@ -62,7 +62,7 @@ export function readExploreArguments(args: readonly string[]): ExploreOptions {
       nodes,
       proposers,
       values: number('values', given.values, proposers, 1, VALUES.length),
-      maxBallot: number('max-ballot', given['max-ballot'], 2, 1, 4),
+      rounds: number('max-ballot', given['max-ballot'], 2, 1, 4),
       crashes: number('crashes', given.crashes, 1, 0, 3),
       statesMax: number('states', given.states, STATES_DEFAULT, 1, STATES_MAX),
       symmetry: given['no-symmetry'] !== true,

@@ -9,7 +9,7 @@ import type { ExpectationState } from '../cluster/timeline.ts';
 import { clockText } from '../contract/format.ts';
 import { logRow, sentence, type LogGroup } from '../contract/log.ts';
 import { nodeList } from '../protocol/listing.ts';
-import { formatBallot, type Ballot } from '../protocol/ballot.ts';
+import { formatRank, type Rank } from '../protocol/rank.ts';
 import { ENGINE_VOTES } from '../protocol/engine.ts';
 import { faceOf, protocolOf } from '../protocols/kits.ts';
 import { lossCauses, type LossCause } from '../network/packet.ts';
@@ -17,7 +17,7 @@ import { isClient, type AnyProtocol, type NodeId } from '../protocol/protocol.ts
 import { ExpectationJudge, type Expected } from '../scenario/expect.ts';
 import { expectsViolation } from '../scenario/expectations.ts';
 import type { Waiting } from '../scenario/waiting.ts';
-import { eventLine } from './event-line.ts';
+import { eventLine, RANK_FIELD } from './event-line.ts';
 import { printableLine } from './printable.ts';
 
 interface ReportOptions {
@@ -161,11 +161,11 @@ export class Report {
       violationCount: violations.length,
       events: this.#world.seq,
       chosenCount: this.#world.chosenCount,
-      chosen: this.#chosen().map(({ slot, value, ballot, quorum, knownTo, conflict }) => {
+      chosen: this.#chosen().map(({ slot, value, rank, quorum, knownTo, conflict }) => {
         return {
           slot,
           value,
-          ballot: ballot && formatBallot(ballot),
+          [RANK_FIELD]: rank && formatRank(rank),
           quorum: ascending(quorum),
           ...(votes && { acceptedBy: acceptedBy(votes, slot, value) }),
           knownTo: ascending(knownTo.keys()),
@@ -185,10 +185,10 @@ export class Report {
     const servers = [...this.#world.nodes.keys()].filter((node) => !isClient(node));
     this.#line('');
     this.#line(`Ended at ${clockText(ending.at)} of virtual time, after ${count(this.#world.seq, 'event')}`);
-    const { words, rank } = faceOf(this.#protocol);
+    const { words, rank: shown } = faceOf(this.#protocol);
     const { chosen: word } = words;
-    const rankText = (ballot: Ballot): string => {
-      const { text, name = `${words.rank} ${text}` } = rank(ballot);
+    const rankText = (rank: Rank): string => {
+      const { text, name = `${words.rank} ${text}` } = shown(rank);
       return `, ${name}`;
     };
     const label = `  ${word.padEnd(8)}`;
@@ -196,10 +196,10 @@ export class Report {
     const earlier = this.#world.chosenCount - values.length;
     if (earlier > 0) this.#line(`${label} in ${count(earlier, `earlier ${this.#protocol.slotName}`)}, too many to list here`);
     for (const chosen of values) {
-      const { slot, value, ballot, knownTo, learnedFirst, conflict } = chosen;
+      const { slot, value, rank, knownTo, learnedFirst, conflict } = chosen;
       const known = servers.every((node) => knownTo.has(node)) ? 'all' : nodeList(ascending(knownTo.keys()));
       const nobody = learnedFirst === null ? 'nobody yet' : 'no running node';
-      this.#line(`${label} in ${slot}: "${value}"${ballot === null ? '' : rankText(ballot)}${this.#acceptedText(chosen, words.held)}; known to ${known || nobody}`);
+      this.#line(`${label} in ${slot}: "${value}"${rank === null ? '' : rankText(rank)}${this.#acceptedText(chosen, words.held)}; known to ${known || nobody}`);
       if (conflict !== null) this.#line(`           AGREEMENT IS BROKEN: ${conflictText(conflict, word)}`);
     }
     for (const { check, seq, text } of this.#world.violations) this.#line(`  VIOLATED ${check}, event ${seq}: ${text}`);

@@ -138,7 +138,7 @@ function systemOf({ q1, q2, quorum }: QuorumOptions, acceptors: number): QuorumS
 function readSystem(text: string, acceptors: number): QuorumSystem {
   const nodes = Array.from({ length: acceptors }, (_, index) => index + 1);
   try {
-    return checkQuorum('--quorum', JSON.parse(text), nodes);
+    return checkQuorum('--quorum', JSON.parse(text), nodes, 'acceptor');
   } catch (error) {
     if (error instanceof ProtocolError) throw new UsageError(error.message);
     if (error instanceof SyntaxError) throw new UsageError(`--quorum must be a quorum system as JSON, not ${JSON.stringify(text)}`);

@@ -1,5 +1,5 @@
 /** Finds patterns in the event stream: an `Observer` reads every event once and keeps the little that they need to know of those before it. */
-import { compareBallots, NO_BALLOT, type Ballot } from '../protocol/ballot.ts';
+import { compareRanks, NO_RANK, type Rank } from '../protocol/rank.ts';
 import { ENGINE_VOTES } from '../protocol/engine.ts';
 import type { AnyProtocol, NodeId, VoteReader } from '../protocol/protocol.ts';
 import { directionKey } from '../network/topology.ts';
@@ -41,8 +41,8 @@ export interface ObserverState {
   islands: number;
   /** The node that was last to begin to lead. */
   leader: NodeId | null;
-  /** Those that lead, each with its ballot; where no node says that it leads, the last to ask for votes. */
-  readonly leading: Map<NodeId, Ballot>;
+  /** Those that lead, each with its rank; where no node says that it leads, the last to ask for votes. */
+  readonly leading: Map<NodeId, Rank>;
 }
 
 /** What an event means beyond what stands in it. */
@@ -103,9 +103,9 @@ export class Observer {
     return copyOf(this.state);
   }
 
-  /** Who leads now: of several, the one with the highest ballot; `null`: nobody. */
+  /** Who leads now: of several, the one with the highest rank; `null`: nobody. */
   get leaderNow(): NodeId | null {
-    const terms = [...this.state.leading].sort(([, a], [, b]) => compareBallots(b, a));
+    const terms = [...this.state.leading].sort(([, a], [, b]) => compareRanks(b, a));
     return terms[0]?.[0] ?? null;
   }
 
@@ -126,12 +126,12 @@ export class Observer {
         if (event.kind !== this.leading) break;
         this.leads(event.node);
         state.leading.clear();
-        state.leading.set(event.node, NO_BALLOT);
+        state.leading.set(event.node, NO_RANK);
         break;
       }
       case 'lead':
         if (event.on) this.leads(event.node);
-        if (event.on) state.leading.set(event.node, event.ballot);
+        if (event.on) state.leading.set(event.node, event.rank);
         else state.leading.delete(event.node);
         break;
       case 'crash':

@@ -1,5 +1,5 @@
 /** Who leads a replicated log and who votes in it, as far as its servers have said: what the engine itself goes by. */
-import { compareBallots, type Ballot } from '../protocol/ballot.ts';
+import { compareRanks, type Rank } from '../protocol/rank.ts';
 import type { RecordedEffect, RecordedType } from '../protocol/effects.ts';
 import type { NodeId } from '../protocol/protocol.ts';
 import { latestChange, membershipWith, type MemberChange, type Membership } from './membership.ts';
@@ -8,7 +8,7 @@ import { latestChange, membershipWith, type MemberChange, type Membership } from
 export interface LogRolesState {
   readonly change: MemberChange | null;
   readonly applied: ReadonlyMap<NodeId, number>;
-  readonly leaders: ReadonlyMap<NodeId, Ballot>;
+  readonly leaders: ReadonlyMap<NodeId, Rank>;
 }
 
 /** The effects that it goes by. */
@@ -22,7 +22,7 @@ export class LogRoles {
   /** The last slot that each server which is up has applied. */
   private readonly applied: Map<NodeId, number>;
   /** The servers that are up and believe that they lead. */
-  private readonly leaders: Map<NodeId, Ballot>;
+  private readonly leaders: Map<NodeId, Rank>;
 
   /** @param from what `save` gave; without it, at the beginning of a run */
   constructor(founders: readonly NodeId[], from?: LogRolesState) {
@@ -39,7 +39,7 @@ export class LogRoles {
   take(node: NodeId, effect: RecordedEffect): void {
     if (effect.type === 'members') this.change = latestChange(this.change, this.founders, effect);
     else if (effect.type === 'apply') this.applied.set(node, effect.to);
-    else if (effect.type === 'lead' && effect.on) this.leaders.set(node, effect.ballot);
+    else if (effect.type === 'lead' && effect.on) this.leaders.set(node, effect.rank);
     else if (effect.type === 'lead') this.leaders.delete(node);
   }
 
@@ -53,10 +53,10 @@ export class LogRoles {
     return membershipWith(this.change, this.founders, Math.max(0, ...this.applied.values()));
   }
 
-  /** The server that leads with the highest ballot; `null`: nobody does. */
+  /** The server that leads with the highest rank; `null`: nobody does. */
   get leader(): NodeId | null {
-    let best: readonly [NodeId, Ballot] | null = null;
-    for (const one of this.leaders) if (best === null || compareBallots(one[1], best[1]) > 0) best = one;
+    let best: readonly [NodeId, Rank] | null = null;
+    for (const one of this.leaders) if (best === null || compareRanks(one[1], best[1]) > 0) best = one;
     return best?.[0] ?? null;
   }
 }

@@ -1,9 +1,9 @@
 /**
- * What is chosen, by the papers' meaning: a value for which a phase-2 quorum of nodes has voted in one ballot,
+ * What is chosen, by the papers' meaning: a value for which a phase-2 quorum of nodes has voted in one rank,
  * whether or not anybody knows. A vote counts from the moment at which its voter's disk says that it is saved, and
  * for ever: others may act on it from then on, even if the disk lied or is lost. (The check *Agreement* counts the same.)
  */
-import type { Ballot } from '../protocol/ballot.ts';
+import type { Rank } from '../protocol/rank.ts';
 import { sameJson } from '../protocol/json.ts';
 import { acceptedInLog, countLogVotes, createLogVotes, forkLogVotes, type Decision, type LogVotes } from '../protocol/log-votes.ts';
 import type { Json, NodeId, Saved, VoteReader } from '../protocol/protocol.ts';
@@ -15,15 +15,15 @@ import type { RunHeader } from './run.ts';
 /** Slots whose votes are remembered; those first voted in are forgotten first. */
 const SLOTS_MAX = 600;
 
-/** The votes for one value in one ballot of a slot. Never changed in place, so that forks share it. */
+/** The votes for one value in one rank of a slot. Never changed in place, so that forks share it. */
 interface Tally {
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   readonly command: Json;
   /** A bit for each voter: 1 << node. */
   readonly voters: number;
   /** They have made a quorum. */
   readonly decided: boolean;
-  /** The votes in the slot's other ballots. */
+  /** The votes in the slot's other ranks. */
   readonly next: Tally | null;
 }
 
@@ -96,7 +96,7 @@ export function countVotes(votes: Votes, reader: VoteReader<unknown>, node: Node
     if (slot === 0) continue;
     const vote = reader.voteOf(record);
     if (vote === null) continue;
-    const decision = countVote(votes, reader, node, slot, vote.ballot, vote.command);
+    const decision = countVote(votes, reader, node, slot, vote.rank, vote.command);
     if (decision !== null) decisions = [...decisions, decision];
   }
   return decisions;
@@ -107,13 +107,13 @@ function countVote(
   reader: VoteReader<unknown>,
   node: NodeId,
   slot: number,
-  ballot: Ballot,
+  rank: Rank,
   command: Json,
 ): Decision | null {
   const first = votes.slots.get(slot) ?? null;
   if (first === null && slot <= votes.forgotten) return null;
   let tally = first;
-  while (tally !== null && !isFor(tally, ballot, command)) tally = tally.next;
+  while (tally !== null && !isFor(tally, rank, command)) tally = tally.next;
   const before = tally?.voters ?? 0;
   const voters = before | (1 << node);
   if (voters === before) return null;
@@ -121,15 +121,15 @@ function countVote(
   const eligible = votersAt(votes, slot);
   const wasDecided = tally?.decided ?? false;
   const decided = wasDecided || isQuorumMask(votes.quorums, 2, eligible, voters);
-  votes.slots.set(slot, { ballot, command: tally?.command ?? command, voters, decided, next });
+  votes.slots.set(slot, { rank, command: tally?.command ?? command, voters, decided, next });
   if (first === null && votes.slots.size > SLOTS_MAX) forgetOne(votes);
   if (!decided || wasDecided) return null;
-  return { slot, ballot, value: reader.valueOf(command), quorum: eligible.filter((one) => (voters & (1 << one)) !== 0) };
+  return { slot, rank, value: reader.valueOf(command), quorum: eligible.filter((one) => (voters & (1 << one)) !== 0) };
 }
 
-/** A broken leader may propose two commands in one ballot. */
-function isFor(tally: Tally, { round, node }: Ballot, command: Json): boolean {
-  return tally.ballot.round === round && tally.ballot.node === node && sameJson(command, tally.command);
+/** A broken leader may propose two commands in one rank. */
+function isFor(tally: Tally, { round, node }: Rank, command: Json): boolean {
+  return tally.rank.round === round && tally.rank.node === node && sameJson(command, tally.command);
 }
 
 function without(first: Tally, gone: Tally): Tally | null {
@@ -150,7 +150,7 @@ function votersAt({ electorates }: Votes, slot: number): readonly NodeId[] {
   return electorates[i]!.nodes;
 }
 
-/** Everybody who has accepted the value in the slot, in whichever ballot, ascending; as far as votes are remembered. */
+/** Everybody who has accepted the value in the slot, in whichever rank, ascending; as far as votes are remembered. */
 export function acceptedBy(votes: Votes, slot: number, value: string): readonly NodeId[] {
   const reader = readerOf(votes.protocol)!;
   let voters = votes.log === null ? 0 : acceptedInLog(votes.log, reader, slot, value);

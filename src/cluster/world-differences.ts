@@ -1,6 +1,7 @@
 /** What differs between two worlds of one run, fact by fact, as a person reads it. */
-import { formatBallot } from '../protocol/ballot.ts';
+import { rankPhrase } from '../protocol/face.ts';
 import { nameOf } from '../protocol/protocol.ts';
+import { faceOf } from '../protocols/kits.ts';
 import type { Difference } from './timeline.ts';
 import type { World } from './world-types.ts';
 
@@ -22,9 +23,9 @@ export function differencesOf(a: World, b: World): Difference[] {
   }
   add('Islands', ({ groups }) => groups.map((group) => group.map(nameOf).join(' ')).join(' | '));
   add('Cut links', ({ cuts }) => (cuts.size === 0 ? 'none' : `${cuts.size} directions`));
-  add('Leader', ({ terms }) => {
+  add('Leader', ({ protocol, terms }) => {
     const term = terms.findLast(({ until }) => until === null);
-    return term === undefined ? 'nobody' : `${nameOf(term.node)} with ${formatBallot(term.ballot)}`;
+    return term === undefined ? 'nobody' : `${nameOf(term.node)} ${rankPhrase(faceOf({ name: protocol }).rank(term.rank), 'with')}`;
   });
   add('Members', ({ members, founders }) => (members?.members ?? founders).map(nameOf).join(' '));
   add('Violated checks', ({ violations }) => [...new Set(violations.map(({ check }) => check))].join(', ') || 'none');

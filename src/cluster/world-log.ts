@@ -16,13 +16,13 @@ import {
 type Of<Type extends RunEvent['type']> = Extract<RunEvent, { type: Type }>;
 
 /** A term of office begins, or ends. */
-export function lead(world: World, { node, ballot, on, at, seq }: Of<'lead'>): void {
+export function lead(world: World, { node, rank, on, at, seq }: Of<'lead'>): void {
   const before = endTerms(world, node, at);
   if (!on) {
     world.terms = before;
     return;
   }
-  world.terms = [...before, { node, ballot, from: at, seq, until: null }].slice(-TERMS_KEPT_MAX);
+  world.terms = [...before, { node, rank, from: at, seq, until: null }].slice(-TERMS_KEPT_MAX);
   world.termBase = { byKind: [...world.counters.byKind], chosen: world.chosenCount, first: null };
 }
 
@@ -90,15 +90,15 @@ function keepLatest<T>(kept: Map<number, T>, slot: number, one: T, max: number):
 }
 
 /** Votes have made a quorum. @returns what is chosen, or contradicted, by that; `null`: it was chosen before */
-export function decide(world: World, { slot, value, ballot, quorum }: Decision, { at, seq }: EventPlace): ChosenWorld | null {
+export function decide(world: World, { slot, value, rank, quorum }: Decision, { at, seq }: EventPlace): ChosenWorld | null {
   const known = world.chosen.get(slot);
   if (known === undefined) {
     const sort = protocolNamed(world.protocol).sortOf?.(value) ?? 'command';
-    return add(world, { slot, value, sort, ballot, quorum, at, seq, learnedFirst: null, knownTo: new Map(), conflict: null });
+    return add(world, { slot, value, sort, rank, quorum, at, seq, learnedFirst: null, knownTo: new Map(), conflict: null });
   }
   if (known.value === value) {
     // A learner took it to be chosen before it was.
-    if (known.quorum.length === 0) world.chosen.set(slot, { ...known, ballot, quorum, at, seq });
+    if (known.quorum.length === 0) world.chosen.set(slot, { ...known, rank, quorum, at, seq });
     return null;
   }
   if (known.conflict?.value === value) return null;
@@ -107,16 +107,16 @@ export function decide(world: World, { slot, value, ballot, quorum }: Decision, 
   return both;
 }
 
-type Learned = EventPlace & Pick<ChosenWorld, 'slot' | 'value' | 'sort' | 'ballot' | 'quorum'> & { readonly node: NodeId };
+type Learned = EventPlace & Pick<ChosenWorld, 'slot' | 'value' | 'sort' | 'rank' | 'quorum'> & { readonly node: NodeId };
 
 /** A node takes a value to be chosen. */
 export function learn(world: World, event: Learned): void {
-  const { slot, value, sort, ballot, at, seq, node } = event;
+  const { slot, value, sort, rank, at, seq, node } = event;
   const known = world.chosen.get(slot);
   // Where votes count, a quorum that only a learner speaks of is none.
   const quorum = world.votes === null ? event.quorum : [];
   if (known === undefined) {
-    add(world, { slot, value, sort, ballot, quorum, at, seq, learnedFirst: node, knownTo: new Map([[node, at]]), conflict: null });
+    add(world, { slot, value, sort, rank, quorum, at, seq, learnedFirst: node, knownTo: new Map([[node, at]]), conflict: null });
     return;
   }
   world.chosen.set(slot, {

@@ -1,5 +1,5 @@
 /** What the world view holds (world.ts). Plain data. */
-import type { Ballot } from '../protocol/ballot.ts';
+import type { Rank } from '../protocol/rank.ts';
 import type { Violation } from '../protocol/checker.ts';
 import type { NodeId, ValueSort, View } from '../protocol/protocol.ts';
 import type { FaultSettings } from '../network/faults/fault.ts';
@@ -65,8 +65,8 @@ export interface ChosenWorld {
   readonly value: string;
   readonly sort: ValueSort;
   /** `null`: it was decided without one, and without a quorum. */
-  readonly ballot: Ballot | null;
-  /** The quorum whose votes decided it, ascending; empty: there is none, and with a ballot a learner is wrong. */
+  readonly rank: Rank | null;
+  /** The quorum whose votes decided it, ascending; empty: there is none, and with a rank a learner is wrong. */
   readonly quorum: readonly NodeId[];
   /** When the last of these votes was saved (µs), and by which event. */
   readonly at: number;
@@ -79,10 +79,10 @@ export interface ChosenWorld {
   readonly conflict: { readonly value: string; readonly nodes: readonly NodeId[] } | null;
 }
 
-/** A term of office: a node leads with a ballot. Never changed in place. */
+/** A term of office: a node leads with a rank. Never changed in place. */
 export interface Term {
   readonly node: NodeId;
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   /** When it began: virtual time in µs, and the event. */
   readonly from: number;
   readonly seq: number;

@@ -166,7 +166,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       learn(world, event);
       break;
     case 'decided':
-      learn(world, { ...event, sort: 'command', ballot: null, quorum: [] });
+      learn(world, { ...event, sort: 'command', rank: null, quorum: [] });
       break;
     case 'crash': {
       const node = nodeOf(world, event.node);

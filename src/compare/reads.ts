@@ -4,7 +4,7 @@
  */
 import type { World } from '../cluster/world.ts';
 import type { RunEvent } from '../cluster/events.ts';
-import { compareBallots } from '../protocol/ballot.ts';
+import { compareRanks } from '../protocol/rank.ts';
 import { Reader } from '../protocol/codec.ts';
 import { isClient, type AnyProtocol, type NodeId } from '../protocol/protocol.ts';
 import type { ClientMessage } from '../service/client-messages.ts';
@@ -76,5 +76,5 @@ function leads({ terms }: World, node: NodeId): boolean {
 
 function isDeposed({ terms }: World, node: NodeId): boolean {
   const own = terms.findLast((term) => term.node === node && term.until === null);
-  return own !== undefined && terms.some(({ ballot }) => compareBallots(ballot, own.ballot) > 0);
+  return own !== undefined && terms.some(({ rank }) => compareRanks(rank, own.rank) > 0);
 }

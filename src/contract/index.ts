@@ -16,7 +16,7 @@ export * from './futures.ts';
 export * from './lab.ts';
 export * from './log.ts';
 export * from '../protocol/listing.ts';
-export { formatBallot, compareBallots, sameBallot, type Ballot } from '../protocol/ballot.ts';
+export { formatRank, compareRanks, sameRank, type Rank } from '../protocol/rank.ts';
 export {
   checkQuorum,
   describePhase,
@@ -82,7 +82,7 @@ export { faceOf, mutantsOf, protocolNamed, protocols } from '../protocols/kits.t
 export { learns, rankPhrase, slotWord } from '../protocol/face.ts';
 export { pluralOf } from '../protocol/plural.ts';
 export { commandText } from './command-text.ts';
-export type { Cluster, Entries, Explained, Face, Fact, IslandStatus, Line, Rank, Server } from '../protocol/face.ts';
+export type { Cluster, Entries, Explained, Face, Fact, IslandStatus, Line, ShownRank, Server } from '../protocol/face.ts';
 export type { Mutant } from '../protocol/mutant.ts';
 export type { PartialOrder, Verdict } from '../check/linearizability/check.ts';
 export type { FaultSpan } from '../check/linearizability/faults.ts';

@@ -15,7 +15,7 @@ export const labRanges = {
   nodes: { min: 1, max: EXPLORE_NODES_MAX, first: 3 },
   proposers: { min: 1, max: EXPLORE_NODES_MAX, first: 2 },
   values: { min: 1, max: 6, first: 2 },
-  maxBallot: { min: 1, max: 9, first: 1 },
+  rounds: { min: 1, max: 9, first: 1 },
   crashes: { min: 0, max: 5, first: 0 },
   statesMax: { min: 1000, max: 20_000_000, first: 200_000 },
 } as const;
@@ -39,7 +39,7 @@ export const labRequests = {
     nodes: within(labRanges.nodes),
     proposers: within(labRanges.proposers),
     values: within(labRanges.values),
-    maxBallot: within(labRanges.maxBallot),
+    rounds: within(labRanges.rounds),
     crashes: within(labRanges.crashes),
     statesMax: within(labRanges.statesMax),
     symmetry: z.boolean(),

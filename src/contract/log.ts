@@ -8,7 +8,7 @@ import { pluralOf } from '../protocol/plural.ts';
 import type { FaultSettings } from '../network/faults/fault.ts';
 import { nodeFaults } from '../network/faults/registry.ts';
 import type { Direction } from '../network/topology.ts';
-import { rankPhrase, slotWord, type Rank } from '../protocol/face.ts';
+import { rankPhrase, slotWord, type ShownRank } from '../protocol/face.ts';
 import { faceOf } from '../protocols/kits.ts';
 import type { DiskAtStart, RunEvent } from '../cluster/events.ts';
 import type { PacketWorld, World } from '../cluster/world.ts';
@@ -126,7 +126,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'chosen':
       return (
         `${nameOf(event.node)} learned that "${event.value}" is ${words.chosen} in ${slot} ${event.slot}, ` +
-        (event.quorum.length === 0 ? `from another ${words.learner ?? 'node'}` : byText(rank(event.ballot), words.held, event.quorum))
+        (event.quorum.length === 0 ? `from another ${words.learner ?? 'node'}` : byText(rank(event.rank), words.held, event.quorum))
       );
     case 'decided':
       return `${nameOf(event.node)} knows that "${event.value}" is ${words.chosen} in ${slot} ${event.slot}`;
@@ -136,8 +136,8 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
         : `${nameOf(event.node)} applied ${event.from === event.to ? `${slot} ${event.to}` : `${slotWord(face, protocol, 2)} ${event.from} to ${event.to}`}`;
     case 'lead':
       return event.on
-        ? `${nameOf(event.node)} leads ${rankPhrase(rank(event.ballot), 'with')}`
-        : `${nameOf(event.node)} no longer leads ${rankPhrase(rank(event.ballot), 'with')}`;
+        ? `${nameOf(event.node)} leads ${rankPhrase(rank(event.rank), 'with')}`
+        : `${nameOf(event.node)} no longer leads ${rankPhrase(rank(event.rank), 'with')}`;
     case 'members':
       return `${nameOf(event.node)} learned that from ${slot} ${event.slot} on the ${pluralOf(words.voter)} are ${nodeList(event.members)}`;
     case 'invoke':
@@ -196,7 +196,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
 }
 
 /** `3.1 accepted by n1 and n2`; `in term 3: n1 and n2 have it`, for they may have appended it in an earlier one. */
-function byText(rank: Rank, held: string, quorum: readonly NodeId[]): string {
+function byText(rank: ShownRank, held: string, quorum: readonly NodeId[]): string {
   return rank.name === undefined ? `${rank.text} ${held} by ${nodeList(quorum)}` : `in ${rank.name}: ${nodeList(quorum)} have it`;
 }
 

@@ -30,7 +30,7 @@ type IsOpen = (cluster: InlineCluster, past: readonly RunEvent[]) => boolean;
 
 interface Moving {
   readonly packet: number;
-  /** Whose ballot it is about; 0: nobody's. */
+  /** Whose rank it is about; 0: nobody's. */
   readonly owner: NodeId;
 }
 
@@ -49,7 +49,7 @@ function waiting(cluster: InlineCluster): readonly Moving[] {
     .map(({ packet, kind, from, to, bytes, start, end }) => ({ packet, owner: owner(protocol.decode(kind, new Reader(bytes.subarray(start, end))), from, to) ?? 0 }));
 }
 
-/** What is chosen in the slot if only what is about the ballots of this proposer arrives; empty: nothing. */
+/** What is chosen in the slot if only what is about the ranks of this proposer arrives; empty: nothing. */
 function favoured(from: InlineCluster, checkpoint: ClusterCheckpoint, slot: number, proposer: NodeId): string {
   const cluster = InlineCluster.resume(from.run(), checkpoint, { checks: false });
   const { log } = cluster.scheduler;

@@ -34,8 +34,8 @@ export interface ExploreRequest {
   readonly nodes: number;
   readonly proposers: number;
   readonly values: number;
-  /** The highest round of a ballot. */
-  readonly maxBallot: number;
+  /** The highest round of a rank. */
+  readonly rounds: number;
   /** How often nodes may crash, all together, and whether the network may lose and double packets. */
   readonly crashes: number;
   /** The search ends after so many distinct states. */

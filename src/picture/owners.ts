@@ -1,4 +1,4 @@
-/** Whose colour a packet has: that of the node whose ballot it is about. Gossip has none. */
+/** Whose colour a packet has: that of the node whose rank it is about. Gossip has none. */
 import type { PacketWorld } from '../cluster/world.ts';
 import { Reader } from '../protocol/codec.ts';
 import type { Face } from '../protocol/face.ts';

@@ -3,7 +3,7 @@
  * Effects that do something besides (messages, saves, timers, replies) stand where that is done.
  */
 import type { NodeId } from './actors.ts';
-import type { Ballot } from './ballot.ts';
+import type { Rank } from './rank.ts';
 import { CodecError, type Reader, type Writer } from './codec.ts';
 
 /** What can be chosen: what a client asked for, nothing (to close a gap), or who votes. */
@@ -62,7 +62,7 @@ const oneOf = <Name extends string, Value extends string>(name: Name, values: re
   skip: (reader) => reader.byte(),
 });
 
-const ballot = <Name extends string>(name: Name): Field<Name, Ballot> => ({
+const rank = <Name extends string>(name: Name): Field<Name, Rank> => ({
   name,
   write(writer, value) {
     writer.uint(value.round);
@@ -92,13 +92,13 @@ export const recordedEffects = {
    * This node has learned that `value` is chosen in `slot`, by the phase-2 quorum `quorum`, ascending (empty: told by
    * another learner). `sort`, by the protocol's `sortOf`, is added by the host.
    */
-  chosen: { number: 21, fields: [uint('slot'), text('value'), ballot('ballot'), nodes('quorum'), oneOf('sort', valueSorts)] },
+  chosen: { number: 21, fields: [uint('slot'), text('value'), rank('rank'), nodes('quorum'), oneOf('sort', valueSorts)] },
   /** One readable sentence about something that is no message, timer or save. */
   note: { number: 22, fields: [text('text')] },
   /** Its state machine has taken in the slots `from` … `to`, in order; `snapshot`: all at once, from another's snapshot. */
   apply: { number: 23, fields: [uint('from'), uintFrom('to', 'from'), oneOf('by', ['log', 'snapshot'])] },
-  /** A term of office begins (`on`), in which this node leads with the ballot, or ends. */
-  lead: { number: 24, fields: [ballot('ballot'), flag('on')] },
+  /** A term of office begins (`on`), in which this node leads with the rank, or ends. */
+  lead: { number: 24, fields: [rank('rank'), flag('on')] },
   /** This node has learned that from `slot` on these servers, ascending, vote. */
   members: { number: 25, fields: [uint('slot'), nodes('members')] },
   /** A client asks the service for something: the invocation in its history. `operation` is JSON (service/operation.ts). */
@@ -106,7 +106,7 @@ export const recordedEffects = {
   /** A client has its answer: the response to that invocation. `result` is JSON (service/operation.ts). */
   return: { number: 27, fields: [uint('session'), uint('sequence'), text('result')] },
   /**
-   * This node knows for good what is decided in `slot`, in a protocol that has neither ballots nor quorums. Who decides says
+   * This node knows for good what is decided in `slot`, in a protocol that has neither ranks nor quorums. Who decides says
    * so first.
    */
   decided: { number: 28, fields: [uint('slot'), text('value')] },

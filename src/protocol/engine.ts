@@ -12,7 +12,7 @@ export const ENGINE_FIRST_KEPT = 3;
 
 /**
  * The engine since which a value is chosen when a quorum has saved its votes, in checks, conditions, expectations and
- * summaries. Before, they took the word of learners, and counted a vote when its acceptor told of it.
+ * summaries. Before, they took the word of learners, and counted a vote when its voter told of it.
  */
 export const ENGINE_VOTES = 4;
 

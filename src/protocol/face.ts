@@ -2,19 +2,19 @@
  * A protocol in its own words: what the window, the timeline and the log say of it. Plain data, and pure functions over
  * what nodes show. Nothing outside a protocol's folder knows its words.
  */
-import { formatBallot, type Ballot } from './ballot.ts';
+import { formatRank, type Rank } from './rank.ts';
 import { pluralOf } from './plural.ts';
 import type { NodeId, ReplicaView, SlotView, View } from './protocol.ts';
 
-/** A ballot, a term or an epoch, as it is shown. */
-export interface Rank {
+/** A rank as it is shown. */
+export interface ShownRank {
   /** `3.1`. */
   readonly text: string;
   /** Of two, the higher wins. */
   readonly order: number;
   /** Whose it is, and whose colour it has. */
   readonly node: NodeId;
-  /** `Ballot 3.1: round 3 of n1.`, and whatever else a newcomer has to know. */
+  /** What the text stands for, in a sentence, and whatever else a newcomer has to know. */
   readonly meaning: string;
   /** `term 3`, where the text alone would be a mere number: what happens in it is said to happen in term 3. */
   readonly name?: string;
@@ -36,13 +36,13 @@ export interface Words {
   readonly held: string;
   /** What that means, in a sentence. */
   readonly holding: string;
-  /** Somebody whose word decides; who asks them; who is told, if not everybody: `acceptor`, `proposer`, `learner`. */
+  /** Somebody whose word decides; who asks them; who is told, if not everybody: `participant`, `coordinator`. */
   readonly voter: string;
   readonly proposer: string;
   readonly learner?: string;
   /** What becomes of a value that somebody is asked to propose, in a sentence or two. */
   readonly asking: string;
-  /** What a rank is: `ballot`. */
+  /** What a rank is called: `term`, `epoch`. */
   readonly rank: string;
   /** The two kinds of quorums. */
   readonly phases: readonly [first: string, second: string];
@@ -94,7 +94,7 @@ export interface Explained {
 /** What is written on a node, beside it, or in a table: a word, and a rank, a text or both. */
 export interface Fact {
   readonly what: string;
-  readonly rank: Rank | null;
+  readonly rank: ShownRank | null;
   readonly text: string;
 }
 
@@ -122,7 +122,7 @@ export interface Server {
   readonly roles: readonly string[];
   readonly view: View | null;
   /** What it leads with, if only in its own opinion. */
-  readonly leads: Ballot | null;
+  readonly leads: Rank | null;
 }
 
 /** What a face may know of the cluster at one moment. */
@@ -168,7 +168,7 @@ export interface IslandStatus {
   readonly needed: string;
   /** How many more servers it needs, where any of them would do. */
   readonly missing?: number;
-  /** `3 of 5 acceptors` */
+  /** `3 of 5 servers` */
   readonly count: string;
   /** `3/5, needs 3` */
   readonly countShort: string;
@@ -186,7 +186,7 @@ export interface Face {
   readonly costs: Costs;
   /** What an instance, a slot or a transaction is. */
   slotMeaning(slot: number): string;
-  rank(ballot: Ballot): Rank;
+  rank(rank: Rank): ShownRank;
   /** Takes a sentence of the log apart at what needs saying. */
   explain(text: string): readonly Explained[];
   /** The sentence with its ranks spelled out: `promised 1.4 (round 1 of n4)`. */
@@ -194,18 +194,18 @@ export interface Face {
   /** Whether anything has happened in a slot at a node. */
   isBegun(slot: SlotView): boolean;
   /** What a node has on its disk for a slot, before anybody knows what is chosen there. */
-  held(slot: SlotView): { readonly ballot: Ballot | null; readonly value: string } | null;
+  held(slot: SlotView): { readonly rank: Rank | null; readonly value: string } | null;
   /** What it had there before another took its place, where that can happen. */
-  replaced?(slot: SlotView): { readonly ballot: Ballot; readonly value: string } | null;
+  replaced?(slot: SlotView): { readonly rank: Rank; readonly value: string } | null;
   /** There where `replaced` is. */
   readonly entries?: Entries;
   /** `null`: it follows somebody who has won. */
   election?(replica: ReplicaView): Election | null;
   /**
-   * Who has promised the latest ballot to whoever wants to lead in it, before anything is voted on; `null`: it has begun. Without it,
+   * Who has promised the latest rank to whoever wants to lead in it, before anything is voted on; `null`: it has begun. Without it,
    * votes for a candidate are such promises.
    */
-  promises?(cluster: Cluster): { readonly ballot: Ballot; readonly given: readonly NodeId[] } | null;
+  promises?(cluster: Cluster): { readonly rank: Rank; readonly given: readonly NodeId[] } | null;
   /** What a node is trying to bring about in a slot, and how far it has got; `null`: nothing. */
   attempt(cluster: Cluster, slot: SlotView): Fact | null;
   /** What it is trying to have decided there, `proposes "red"`; `null`: nothing. */
@@ -241,7 +241,7 @@ export interface Face {
 
 /** For a protocol that numbers nothing but its slots. */
 export const withoutRanks: Pick<Face, 'rank' | 'owner' | 'explain' | 'inFull'> = {
-  rank: (ballot) => ({ text: formatBallot(ballot), order: ballot.round, node: ballot.node, meaning: '' }),
+  rank: (rank) => ({ text: formatRank(rank), order: rank.round, node: rank.node, meaning: '' }),
   owner: () => null,
   explain: (text) => [{ text, meaning: undefined }],
   inFull: (text) => text,
@@ -258,6 +258,6 @@ export function slotWord({ words: { slot } }: Pick<Face, 'words'>, { slotName }:
 }
 
 /** A rank after a verb: `with 3.1`, `in term 3`. */
-export function rankPhrase({ name, text }: Rank, before: 'with' | 'at' | 'in'): string {
+export function rankPhrase({ name, text }: ShownRank, before: 'with' | 'at' | 'in'): string {
   return name === undefined ? `${before} ${text}` : `in ${name}`;
 }

@@ -3,7 +3,7 @@
  * leader who made it, and with it all that stands before it in that log. Where leaders begin with a history that a quorum takes
  * over, all of that is. Who votes is said by the log itself. (cluster/votes.ts says what a vote is, and how long it counts.)
  */
-import type { Ballot } from './ballot.ts';
+import type { Rank } from './rank.ts';
 import { sameJson } from './json.ts';
 import type { Json, NodeId, Saved, VoteReader } from './protocol.ts';
 import { isQuorumMask, type QuorumSystem } from './quorum.ts';
@@ -12,9 +12,9 @@ import { isQuorumMask, type QuorumSystem } from './quorum.ts';
 export interface Decision {
   readonly slot: number;
   /** In which they were given. */
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   /** Of a log: that of the entry, which can be an earlier one. */
-  readonly entry?: Ballot;
+  readonly entry?: Rank;
   readonly value: string;
   /** Ascending. */
   readonly quorum: readonly NodeId[];
@@ -25,7 +25,7 @@ const SLOTS_MAX = 600;
 
 /** What stands in a slot in some log. Never changed in place, so that forks share it. */
 interface Entry {
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   readonly command: Json;
   /** Who has it in its log, and who took it from its leader, now or before: a bit for each, 1 << node. */
   readonly holders: number;
@@ -36,13 +36,13 @@ interface Entry {
 /** Who votes from a slot on, in the logs that have the entry. */
 interface Electorate {
   readonly slot: number;
-  readonly ballot: Ballot | null;
+  readonly rank: Rank | null;
   readonly groups: readonly (readonly NodeId[])[];
 }
 
 /** Who has taken over the log with which a leader began. */
 interface Takeover {
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   readonly voters: number;
 }
 
@@ -58,7 +58,7 @@ export interface LogVotes {
 }
 
 export function createLogVotes(founders: readonly NodeId[]): LogVotes {
-  return { slots: new Map(), electorates: [{ slot: 0, ballot: null, groups: [founders] }], takeovers: [] };
+  return { slots: new Map(), electorates: [{ slot: 0, rank: null, groups: [founders] }], takeovers: [] };
 }
 
 export function forkLogVotes({ slots, electorates, takeovers }: LogVotes): LogVotes {
@@ -78,12 +78,12 @@ export function countLogVotes(log: LogVotes, reader: VoteReader<unknown>, quorum
       if (others.length > 0) log.slots.set(slot, others);
       continue;
     }
-    const { ballot, command, counts = true } = vote;
-    const at = others.findIndex((entry) => isSame(entry.ballot, ballot) && sameJson(entry.command, command));
-    const known = at < 0 ? { ballot, command, holders: 0, voters: 0, decided: false } : others.splice(at, 1)[0]!;
+    const { rank, command, counts = true } = vote;
+    const at = others.findIndex((entry) => isSame(entry.rank, rank) && sameJson(entry.command, command));
+    const known = at < 0 ? { rank, command, holders: 0, voters: 0, decided: false } : others.splice(at, 1)[0]!;
     log.slots.set(slot, [...others, { ...known, holders: known.holders | bit, voters: known.voters | (counts ? bit : 0) }]);
     if (counts && (known.voters & bit) === 0) voted.push(slot);
-    if (at < 0) elect(log, reader, slot, ballot, command);
+    if (at < 0) elect(log, reader, slot, rank, command);
   }
   forget(log);
   // The highest decides the others with it.
@@ -91,7 +91,7 @@ export function countLogVotes(log: LogVotes, reader: VoteReader<unknown>, quorum
   for (const slot of voted.sort((a, b) => b - a)) decisions.push(...decide(log, reader, quorums, slot, bit));
   for (const record of reader.log!.historyOf === undefined ? [] : records) {
     const history = reader.log!.historyOf!(record);
-    if (history !== null) decisions.push(...decide(log, reader, quorums, history.slot, bit, takeOver(log, history.ballot, bit)));
+    if (history !== null) decisions.push(...decide(log, reader, quorums, history.slot, bit, takeOver(log, history.rank, bit)));
   }
   decisions.reverse();
   // Where those who vote are others once a change is decided, that can decide what comes after it.
@@ -114,27 +114,27 @@ function decideAfter(log: LogVotes, reader: VoteReader<unknown>, quorums: Quorum
 }
 
 /** A node has the log with which a leader began. */
-function takeOver(log: LogVotes, ballot: Ballot, bit: number): Takeover {
-  const before = log.takeovers.find((one) => isSame(one.ballot, ballot));
-  const takeover = { ballot, voters: (before?.voters ?? 0) | bit };
+function takeOver(log: LogVotes, rank: Rank, bit: number): Takeover {
+  const before = log.takeovers.find((one) => isSame(one.rank, rank));
+  const takeover = { rank, voters: (before?.voters ?? 0) | bit };
   log.takeovers = [...log.takeovers.filter((one) => one !== before), takeover].slice(-TAKEOVERS_MAX);
   return takeover;
 }
 
-function isSame(a: Ballot, b: Ballot): boolean {
+function isSame(a: Rank, b: Rank): boolean {
   return a.round === b.round && a.node === b.node;
 }
 
-function elect(log: LogVotes, reader: VoteReader<unknown>, slot: number, ballot: Ballot, command: Json): void {
+function elect(log: LogVotes, reader: VoteReader<unknown>, slot: number, rank: Rank, command: Json): void {
   const groups = reader.log!.votersFrom(command);
-  if (groups !== null) log.electorates = [...log.electorates, { slot, ballot, groups }].sort((a, b) => a.slot - b.slot);
+  if (groups !== null) log.electorates = [...log.electorates, { slot, rank, groups }].sort((a, b) => a.slot - b.slot);
 }
 
 /** Who votes in a slot, by the log of a node that has it. */
 function electorateAt({ electorates, slots }: LogVotes, slot: number, bit: number): Electorate {
   const found = electorates.findLast((one) => {
-    if (one.slot > slot || one.ballot === null) return false;
-    return slots.get(one.slot)?.some((entry) => isSame(entry.ballot, one.ballot!) && (entry.decided || (entry.holders & bit) !== 0)) ?? false;
+    if (one.slot > slot || one.rank === null) return false;
+    return slots.get(one.slot)?.some((entry) => isSame(entry.rank, one.rank!) && (entry.decided || (entry.holders & bit) !== 0)) ?? false;
   });
   return found ?? electorates[0]!;
 }
@@ -147,7 +147,7 @@ function decide(log: LogVotes, reader: VoteReader<unknown>, quorums: QuorumSyste
   const own = log.slots.get(slot)?.find(({ holders }) => (holders & bit) !== 0);
   if (own === undefined || own.decided) return [];
   const { groups } = electorateAt(log, slot, bit);
-  const { ballot, voters } = by ?? own;
+  const { rank, voters } = by ?? own;
   if (!groups.every((group) => isQuorumMask(quorums, 2, group, voters))) return [];
   const quorum = [...new Set(groups.flat())].filter((node) => (voters & (1 << node)) !== 0).sort((a, b) => a - b);
   const decisions: Decision[] = [];
@@ -157,12 +157,12 @@ function decide(log: LogVotes, reader: VoteReader<unknown>, quorums: QuorumSyste
     const entry = entries?.[index];
     if (entry === undefined || entry.decided) break;
     log.slots.set(at, entries!.with(index, { ...entry, decided: true }));
-    decisions.push({ slot: at, ballot, entry: entry.ballot, value: reader.valueOf(entry.command), quorum });
+    decisions.push({ slot: at, rank, entry: entry.rank, value: reader.valueOf(entry.command), quorum });
     // Those before it decide nothing any more.
-    const settled = log.electorates.find((one) => one.slot === at && one.ballot !== null && isSame(one.ballot, entry.ballot));
+    const settled = log.electorates.find((one) => one.slot === at && one.rank !== null && isSame(one.rank, entry.rank));
     if (settled === undefined) continue;
     const after = reader.log!.votersAfter?.(entry.command) ?? settled.groups;
-    log.electorates = [{ ...settled, groups: after, ballot: null }, ...log.electorates.filter((one) => one.slot > at)];
+    log.electorates = [{ ...settled, groups: after, rank: null }, ...log.electorates.filter((one) => one.slot > at)];
   }
   return decisions;
 }

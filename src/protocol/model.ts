@@ -4,7 +4,7 @@
  */
 import type { Check } from './checker.ts';
 import type { AnyProtocol, NodeId, Saved } from './protocol.ts';
-import type { Ballot } from './ballot.ts';
+import type { Rank } from './rank.ts';
 import type { Renaming, Vocabulary } from './renaming.ts';
 
 /** Something that a node has said, once and for all: a message, or what it told its host. */
@@ -24,13 +24,13 @@ export type Saying =
       readonly from: NodeId;
       readonly slot: number;
       readonly value: string;
-      readonly ballot: Ballot;
+      readonly rank: Rank;
       readonly quorum: readonly NodeId[];
     }
   /** Its state machine took in these slots. */
   | { readonly type: 'applied'; readonly from: NodeId; readonly first: number; readonly last: number }
   /** When it came up, or since, this vote was on its disk. */
-  | { readonly type: 'found'; readonly from: NodeId; readonly slot: number; readonly ballot: Ballot; readonly value: string }
+  | { readonly type: 'found'; readonly from: NodeId; readonly slot: number; readonly rank: Rank; readonly value: string }
   /** It was asked for this value. */
   | { readonly type: 'asked'; readonly from: NodeId; readonly value: string };
 

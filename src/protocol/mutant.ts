@@ -51,7 +51,7 @@ export function tampered<State, Message, Config, Request>(
   };
 }
 
-/** Counted quorums; at least one acceptor in each phase. */
+/** Counted quorums; at least one voter in each phase. */
 export function counted(phase1: number, phase2: number): QuorumSystem {
   return { type: 'counted', phase1: Math.max(1, phase1), phase2: Math.max(1, phase2) };
 }

@@ -11,7 +11,7 @@ interface OutlookScope {
   readonly slot: number;
   /** As the protocol keeps them, of the servers that are up. */
   readonly states: readonly unknown[];
-  /** The highest round of a ballot, or term: one more than has been used. */
+  /** The highest round of a rank: one more than has been used. */
   readonly rounds: number;
   /** Who alone begins another round; `null`: everybody does. What comes of several, comes of one of them as well. */
   readonly candidate: NodeId | null;

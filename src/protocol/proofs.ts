@@ -36,7 +36,7 @@ export interface SearchScope {
   readonly config: unknown;
   /** What clients ask for. */
   readonly values: readonly string[];
-  /** The highest round of a ballot. */
+  /** The highest round of a rank. */
   readonly rounds: number;
   /** The slot in which something is chosen, where a protocol chooses in each by itself. */
   readonly slot: number;

@@ -18,7 +18,7 @@
  * the earlier state (search, checkpoints) takes a `fork` of it first; a state holds only data that `structuredClone` takes.
  */
 import type { NodeId } from './actors.ts';
-import type { Ballot } from './ballot.ts';
+import type { Rank } from './rank.ts';
 import type { Reader, Writer } from './codec.ts';
 import type { RecordedEffect, ValueSort } from './effects.ts';
 import type { YoungSettings } from './engine.ts';
@@ -186,7 +186,7 @@ export interface Inspection {
 
 /** A vote as it stands on a disk. */
 export interface StoredVote {
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   /** What it is for, as it stands in the record. */
   readonly command: Json;
   /** In a log (`VoteReader.log`): `false` when it is only a copy of an entry, and no vote. @default it counts */
@@ -217,7 +217,7 @@ export interface VoteReader<Config> {
      * Of a record by which a server takes over the log with which a leader began, up to a slot: that is a vote for all of it.
      * `null`: it is another record. @default there is none
      */
-    historyOf?(record: Saved): { readonly ballot: Ballot; readonly slot: number } | null;
+    historyOf?(record: Saved): { readonly rank: Rank; readonly slot: number } | null;
   };
 }
 

@@ -4,7 +4,7 @@
  * that, for both phases alike. A choice whose quorums can miss each other is *unsafe*: it may be made on purpose, to see
  * two values chosen.
  *
- * Everything here is pure. A set that contains a quorum is one. `acceptors` is ascending and has no node twice; a node
+ * Everything here is pure. A set that contains a quorum is one. `voters` is ascending and has no node twice; a node
  * that is none of them counts for nothing.
  */
 import { nameOf, NODES_MAX, type NodeId } from './actors.ts';
@@ -13,14 +13,14 @@ import { ProtocolError } from './protocol-error.ts';
 
 export type Phase = 1 | 2;
 
-/** Which sets of acceptors decide. All but majorities are given for certain acceptors, and may not fit others. */
+/** Which sets of voters decide. All but majorities are given for certain voters, and may not fit others. */
 export type QuorumSystem =
-  /** More than half of the acceptors, in both phases. */
+  /** More than half of the voters, in both phases. */
   | { readonly type: 'majority' }
-  /** Any `phase1`, resp. `phase2`, of the acceptors: *simple quorums* in the paper. */
+  /** Any `phase1`, resp. `phase2`, of the voters: *simple quorums* in the paper. */
   | { readonly type: 'counted'; readonly phase1: number; readonly phase2: number }
   /**
-   * The acceptors stand in `rows` × `columns`, row by row, ascending. One full row is a phase-1 quorum, one full column
+   * The voters stand in `rows` × `columns`, row by row, ascending. One full row is a phase-1 quorum, one full column
    * a phase-2 quorum: every row meets every column (the paper's *grid quorums*).
    */
   | { readonly type: 'grid'; readonly rows: number; readonly columns: number }
@@ -37,7 +37,7 @@ export type QuorumSystem =
   /** Just these sets, and those that contain one. */
   | { readonly type: 'sets'; readonly phase1: readonly (readonly NodeId[])[]; readonly phase2: readonly (readonly NodeId[])[] };
 
-/** The most that an acceptor may weigh. */
+/** The most that a voter may weigh. */
 export const WEIGHT_MAX = 99;
 /** The most sets that may be listed for a phase. */
 export const SETS_MAX = 32;
@@ -54,49 +54,49 @@ export function quorumsIn(config: unknown): QuorumSystem {
   return hasQuorums(config) ? config.quorum : { type: 'majority' };
 }
 
-/** Smallest number of acceptors that is more than half of `acceptors`. */
-export function majorityOf(acceptors: number): number {
-  return Math.floor(acceptors / 2) + 1;
+/** Smallest number of voters that is more than half of `voters`. */
+export function majorityOf(voters: number): number {
+  return Math.floor(voters / 2) + 1;
 }
 
 /** Whether `present` contains a quorum of the phase. Cheap: it is asked for every vote. */
 export function isQuorum(
   system: QuorumSystem,
   phase: Phase,
-  acceptors: readonly NodeId[],
+  voters: readonly NodeId[],
   present: readonly NodeId[],
 ): boolean {
-  return isQuorumMask(system, phase, acceptors, maskOf(present));
+  return isQuorumMask(system, phase, voters, maskOf(present));
 }
 
 /** As `isQuorum`, with the set as bits: 1 << node for each of its nodes. */
-export function isQuorumMask(system: QuorumSystem, phase: Phase, acceptors: readonly NodeId[], present: number): boolean {
+export function isQuorumMask(system: QuorumSystem, phase: Phase, voters: readonly NodeId[], present: number): boolean {
   switch (system.type) {
     case 'majority':
-      return countIn(acceptors, present) >= majorityOf(acceptors.length);
+      return countIn(voters, present) >= majorityOf(voters.length);
     case 'counted':
-      return countIn(acceptors, present) >= (phase === 1 ? system.phase1 : system.phase2);
+      return countIn(voters, present) >= (phase === 1 ? system.phase1 : system.phase2);
     case 'grid':
-      return hasLine(system, phase, acceptors, present);
+      return hasLine(system, phase, voters, present);
     case 'weighted':
-      return weightIn(system.weights, acceptors, present) >= (phase === 1 ? system.phase1 : system.phase2);
+      return weightIn(system.weights, voters, present) >= (phase === 1 ? system.phase1 : system.phase2);
     case 'sets':
       return (phase === 1 ? system.phase1 : system.phase2).some((set) =>
-        set.every((node) => isIn(node, present) && acceptors.includes(node)),
+        set.every((node) => isIn(node, present) && voters.includes(node)),
       );
   }
 }
 
-/** Whether any set of the acceptors is a quorum of the phase. */
-export function isSatisfiable(system: QuorumSystem, phase: Phase, acceptors: readonly NodeId[]): boolean {
-  return isQuorum(system, phase, acceptors, acceptors);
+/** Whether any set of the voters is a quorum of the phase. */
+export function isSatisfiable(system: QuorumSystem, phase: Phase, voters: readonly NodeId[]): boolean {
+  return isQuorum(system, phase, voters, voters);
 }
 
 /** Whether every phase-1 quorum meets every phase-2 quorum (*Flexible Paxos*, section 3). */
-export function isSafe(system: QuorumSystem, acceptors: readonly NodeId[]): boolean {
+export function isSafe(system: QuorumSystem, voters: readonly NodeId[]): boolean {
   if (system.type === 'majority') return true;
-  if (system.type === 'counted') return system.phase1 + system.phase2 > acceptors.length;
-  return findSplit(system, acceptors) === null;
+  if (system.type === 'counted') return system.phase1 + system.phase2 > voters.length;
+  return findSplit(system, voters) === null;
 }
 
 /** Two quorums that do not meet. */
@@ -106,23 +106,23 @@ export interface DisjointPair {
 }
 
 /** A phase-1 and a phase-2 quorum that do not meet, each as small as can be; `null` when there are none. */
-export function disjointPair(system: QuorumSystem, acceptors: readonly NodeId[]): DisjointPair | null {
-  if (isSafe(system, acceptors)) return null;
-  const split = findSplit(system, acceptors);
+export function disjointPair(system: QuorumSystem, voters: readonly NodeId[]): DisjointPair | null {
+  if (isSafe(system, voters)) return null;
+  const split = findSplit(system, voters);
   if (split === null) return null;
-  const others = acceptors.filter((node) => !split.includes(node));
+  const others = voters.filter((node) => !split.includes(node));
   return {
-    phase1: smallestQuorum(system, 1, acceptors, split)!,
-    phase2: smallestQuorum(system, 2, acceptors, others)!,
+    phase1: smallestQuorum(system, 1, voters, split)!,
+    phase2: smallestQuorum(system, 2, voters, others)!,
   };
 }
 
-/** The first set that has a phase-1 quorum while all other acceptors have a phase-2 quorum; `null` for none. */
-function findSplit(system: QuorumSystem, acceptors: readonly NodeId[]): readonly NodeId[] | null {
-  const all = maskOf(acceptors);
-  for (const mask of subsets(acceptors)) {
-    if (isQuorumMask(system, 1, acceptors, mask) && isQuorumMask(system, 2, acceptors, all & ~mask)) {
-      return nodesIn(acceptors, mask);
+/** The first set that has a phase-1 quorum while all other voters have a phase-2 quorum; `null` for none. */
+function findSplit(system: QuorumSystem, voters: readonly NodeId[]): readonly NodeId[] | null {
+  const all = maskOf(voters);
+  for (const mask of subsets(voters)) {
+    if (isQuorumMask(system, 1, voters, mask) && isQuorumMask(system, 2, voters, all & ~mask)) {
+      return nodesIn(voters, mask);
     }
   }
   return null;
@@ -135,78 +135,78 @@ function findSplit(system: QuorumSystem, acceptors: readonly NodeId[]): readonly
 export function minimalQuorums(
   system: QuorumSystem,
   phase: Phase,
-  acceptors: readonly NodeId[],
+  voters: readonly NodeId[],
   max: number,
-  among: readonly NodeId[] = acceptors,
+  among: readonly NodeId[] = voters,
 ): readonly (readonly NodeId[])[] {
   const quorums: (readonly NodeId[])[] = [];
-  if (!isQuorum(system, phase, acceptors, among)) return quorums;
-  const nodes = acceptors.filter((node) => among.includes(node));
+  if (!isQuorum(system, phase, voters, among)) return quorums;
+  const nodes = voters.filter((node) => among.includes(node));
   for (const mask of subsets(nodes)) {
     if (quorums.length >= max) break;
-    if (isMinimal(system, phase, acceptors, mask)) quorums.push(nodesIn(nodes, mask));
+    if (isMinimal(system, phase, voters, mask)) quorums.push(nodesIn(nodes, mask));
   }
   return quorums;
 }
 
-function isMinimal(system: QuorumSystem, phase: Phase, acceptors: readonly NodeId[], mask: number): boolean {
-  if (!isQuorumMask(system, phase, acceptors, mask)) return false;
-  return acceptors.every((node) => !isIn(node, mask) || !isQuorumMask(system, phase, acceptors, mask & ~bit(node)));
+function isMinimal(system: QuorumSystem, phase: Phase, voters: readonly NodeId[], mask: number): boolean {
+  if (!isQuorumMask(system, phase, voters, mask)) return false;
+  return voters.every((node) => !isIn(node, mask) || !isQuorumMask(system, phase, voters, mask & ~bit(node)));
 }
 
 /** A quorum of the phase out of `reachable` with as few nodes as can be, ascending; `null` when they have none. */
 export function smallestQuorum(
   system: QuorumSystem,
   phase: Phase,
-  acceptors: readonly NodeId[],
+  voters: readonly NodeId[],
   reachable: readonly NodeId[],
 ): readonly NodeId[] | null {
-  return minimalQuorums(system, phase, acceptors, 1, reachable)[0] ?? null;
+  return minimalQuorums(system, phase, voters, 1, reachable)[0] ?? null;
 }
 
 /**
- * The fewest acceptors that would give `reachable` a quorum of the phase, if they were reachable too: none when it has
- * one; `null` when all acceptors together have none.
+ * The fewest voters that would give `reachable` a quorum of the phase, if they were reachable too: none when it has
+ * one; `null` when all voters together have none.
  */
 export function missingFor(
   system: QuorumSystem,
   phase: Phase,
-  acceptors: readonly NodeId[],
+  voters: readonly NodeId[],
   reachable: readonly NodeId[],
 ): readonly NodeId[] | null {
-  const others = acceptors.filter((node) => !reachable.includes(node));
+  const others = voters.filter((node) => !reachable.includes(node));
   for (const mask of subsets(others)) {
-    if (isQuorumMask(system, phase, acceptors, maskOf(reachable) | mask)) return nodesIn(others, mask);
+    if (isQuorumMask(system, phase, voters, maskOf(reachable) | mask)) return nodesIn(others, mask);
   }
   return null;
 }
 
-/** How many acceptors may fail, whichever they are, with a quorum of the phase left; −1 when there is none anyway. */
-export function failuresSurvived(system: QuorumSystem, phase: Phase, acceptors: readonly NodeId[]): number {
-  const all = maskOf(acceptors);
+/** How many voters may fail, whichever they are, with a quorum of the phase left; −1 when there is none anyway. */
+export function failuresSurvived(system: QuorumSystem, phase: Phase, voters: readonly NodeId[]): number {
+  const all = maskOf(voters);
   // Smallest first: the first that must not fail together is one more than may.
-  for (const failed of subsets(acceptors)) {
-    if (!isQuorumMask(system, phase, acceptors, all & ~failed)) return countIn(acceptors, failed) - 1;
+  for (const failed of subsets(voters)) {
+    if (!isQuorumMask(system, phase, voters, all & ~failed)) return countIn(voters, failed) - 1;
   }
-  return acceptors.length;
+  return voters.length;
 }
 
 /**
- * Whether the quorums still do for other acceptors: each phase has one, and the phases meet. Where they did not meet
- * for the acceptors `before`, they need not now: that was chosen on purpose.
+ * Whether the quorums still do for other voters: each phase has one, and the phases meet. Where they did not meet
+ * for the voters `before`, they need not now: that was chosen on purpose.
  */
 export function holdsFor(
   system: QuorumSystem,
-  acceptors: readonly NodeId[],
+  voters: readonly NodeId[],
   before: readonly NodeId[] | null = null,
 ): boolean {
-  if (!isSatisfiable(system, 1, acceptors) || !isSatisfiable(system, 2, acceptors)) return false;
-  return (before !== null && !isSafe(system, before)) || isSafe(system, acceptors);
+  if (!isSatisfiable(system, 1, voters) || !isSatisfiable(system, 2, voters)) return false;
+  return (before !== null && !isSafe(system, before)) || isSafe(system, voters);
 }
 
 /** What makes a quorum of the phase: `any 4 of 5`; `a full row, 3 of 6`; `a weight of 4 of 7`; `{n1, n2} or {n3}`. */
-export function describePhase(system: QuorumSystem, phase: Phase, acceptors: readonly NodeId[]): string {
-  const count = acceptors.length;
+export function describePhase(system: QuorumSystem, phase: Phase, voters: readonly NodeId[]): string {
+  const count = voters.length;
   switch (system.type) {
     case 'majority':
       return `any ${majorityOf(count)} of ${count}`;
@@ -215,7 +215,7 @@ export function describePhase(system: QuorumSystem, phase: Phase, acceptors: rea
     case 'grid':
       return phase === 1 ? `a full row, ${system.columns} of ${count}` : `a full column, ${system.rows} of ${count}`;
     case 'weighted': {
-      const total = weightIn(system.weights, acceptors, maskOf(acceptors));
+      const total = weightIn(system.weights, voters, maskOf(voters));
       return `a weight of ${phase === 1 ? system.phase1 : system.phase2} of ${total}`;
     }
     case 'sets': {
@@ -226,8 +226,8 @@ export function describePhase(system: QuorumSystem, phase: Phase, acceptors: rea
 }
 
 /** `any 3 of 5 in both phases`; `phase 1: any 4 of 5, phase 2: any 2 of 5`. */
-export function describeQuorums(system: QuorumSystem, acceptors: readonly NodeId[]): string {
-  const [phase1, phase2] = [describePhase(system, 1, acceptors), describePhase(system, 2, acceptors)];
+export function describeQuorums(system: QuorumSystem, voters: readonly NodeId[]): string {
+  const [phase1, phase2] = [describePhase(system, 1, voters), describePhase(system, 2, voters)];
   return phase1 === phase2 ? `${phase1} in both phases` : `phase 1: ${phase1}, phase 2: ${phase2}`;
 }
 
@@ -238,12 +238,13 @@ export function describeSet(nodes: readonly NodeId[]): string {
 
 /**
  * Checks a quorum system from a file or the window. Quorums that need not meet are let through on purpose (`isSafe`);
- * those that no set of acceptors can be are not. `acceptors` is `null` where they are not known: then only what no
- * acceptors at all could satisfy is refused.
+ * those that no set of voters can be are not. `voters` is `null` where they are not known: then only what no
+ * voters at all could satisfy is refused.
  * @param field path of the field that holds it, for the error: `config.quorum`.
+ * @param voter what the error calls one of them
  * @throws ProtocolError naming the field that is wrong.
  */
-export function checkQuorum(field: string, given: unknown, acceptors: readonly NodeId[] | null): QuorumSystem {
+export function checkQuorum(field: string, given: unknown, voters: readonly NodeId[] | null, voter = 'voter'): QuorumSystem {
   if (given === undefined) return { type: 'majority' };
   const { type } = objectField(field, given, null);
   switch (type) {
@@ -252,18 +253,18 @@ export function checkQuorum(field: string, given: unknown, acceptors: readonly N
       return { type };
     case 'counted': {
       const { phase1, phase2 } = objectField(field, given, ['type', 'phase1', 'phase2']);
-      return { type, ...checkThresholds(field, phase1, phase2, acceptors?.length ?? NODES_MAX, 'the number of acceptors') };
+      return { type, ...checkThresholds(field, phase1, phase2, voters?.length ?? NODES_MAX, `the number of ${voter}s`) };
     }
     case 'grid':
-      return checkGrid(field, given, acceptors);
+      return checkGrid(field, given, voters, voter);
     case 'weighted':
-      return checkWeighted(field, given, acceptors);
+      return checkWeighted(field, given, voters, voter);
     case 'sets': {
       const { phase1, phase2 } = objectField(field, given, ['type', 'phase1', 'phase2']);
       return {
         type,
-        phase1: checkSets(`${field}.phase1`, phase1, acceptors),
-        phase2: checkSets(`${field}.phase2`, phase2, acceptors),
+        phase1: checkSets(`${field}.phase1`, phase1, voters, voter),
+        phase2: checkSets(`${field}.phase2`, phase2, voters, voter),
       };
     }
     default:
@@ -287,72 +288,72 @@ function checkThresholds(
   };
 }
 
-function checkGrid(field: string, given: unknown, acceptors: readonly NodeId[] | null): QuorumSystem {
+function checkGrid(field: string, given: unknown, voters: readonly NodeId[] | null, voter: string): QuorumSystem {
   const fields = objectField(field, given, ['type', 'rows', 'columns']);
   const rows = integerField(`${field}.rows`, fields.rows, 1, NODES_MAX, '');
   const columns = integerField(`${field}.columns`, fields.columns, 1, NODES_MAX, '');
   const cells = rows * columns;
-  if (acceptors === null ? cells > NODES_MAX : cells !== acceptors.length) {
-    const there = acceptors === null ? `there are at most ${NODES_MAX}` : `there are ${acceptors.length}`;
-    throw new ProtocolError(field, `${rows} rows of ${columns} make ${cells} places for acceptors; ${there}`);
+  if (voters === null ? cells > NODES_MAX : cells !== voters.length) {
+    const there = voters === null ? `there are at most ${NODES_MAX}` : `there are ${voters.length}`;
+    throw new ProtocolError(field, `${rows} rows of ${columns} make ${cells} places for ${voter}s; ${there}`);
   }
   return { type: 'grid', rows, columns };
 }
 
-function checkWeighted(field: string, given: unknown, acceptors: readonly NodeId[] | null): QuorumSystem {
+function checkWeighted(field: string, given: unknown, voters: readonly NodeId[] | null, voter: string): QuorumSystem {
   const fields = objectField(field, given, ['type', 'weights', 'phase1', 'phase2']);
   const named = objectField(`${field}.weights`, fields.weights ?? {}, null);
   const weights: Record<NodeId, number> = {};
-  // Complete, and without who is no acceptor, so that equal systems are equal data.
-  for (const node of acceptors ?? []) weights[node] = 1;
+  // Complete, and without who is no voter, so that equal systems are equal data.
+  for (const node of voters ?? []) weights[node] = 1;
   for (const [name, weight] of Object.entries(named)) {
-    const node = checkNode(`${field}.weights.${name}`, /^\d+$/.test(name) ? Number(name) : name, acceptors);
+    const node = checkNode(`${field}.weights.${name}`, /^\d+$/.test(name) ? Number(name) : name, voters, voter);
     weights[node] = integerField(`${field}.weights.${name}`, weight, 0, WEIGHT_MAX, '');
   }
-  const total = acceptors === null ? NODES_MAX * WEIGHT_MAX : weightIn(weights, acceptors, maskOf(acceptors));
-  if (total === 0) throw new ProtocolError(`${field}.weights`, 'at least one acceptor must weigh something');
-  const thresholds = checkThresholds(field, fields.phase1, fields.phase2, total, 'the weight of all acceptors');
+  const total = voters === null ? NODES_MAX * WEIGHT_MAX : weightIn(weights, voters, maskOf(voters));
+  if (total === 0) throw new ProtocolError(`${field}.weights`, `at least one ${voter} must weigh something`);
+  const thresholds = checkThresholds(field, fields.phase1, fields.phase2, total, `the weight of all ${voter}s`);
   return { type: 'weighted', weights, ...thresholds };
 }
 
-function checkSets(field: string, given: unknown, acceptors: readonly NodeId[] | null): readonly (readonly NodeId[])[] {
+function checkSets(field: string, given: unknown, voters: readonly NodeId[] | null, voter: string): readonly (readonly NodeId[])[] {
   return listField(field, given, SETS_MAX).map((set, i) => {
-    const nodes = listField(`${field}.${i}`, set, NODES_MAX).map((node, j) => checkNode(`${field}.${i}.${j}`, node, acceptors));
+    const nodes = listField(`${field}.${i}`, set, NODES_MAX).map((node, j) => checkNode(`${field}.${i}.${j}`, node, voters, voter));
     return [...new Set(nodes)].sort((a, b) => a - b);
   });
 }
 
-function checkNode(field: string, given: unknown, acceptors: readonly NodeId[] | null): NodeId {
+function checkNode(field: string, given: unknown, voters: readonly NodeId[] | null, voter: string): NodeId {
   const node = integerField(field, given, 1, NODES_MAX, ' (a node)');
-  if (acceptors !== null && !acceptors.includes(node)) throw new ProtocolError(field, `n${node} is no acceptor`);
+  if (voters !== null && !voters.includes(node)) throw new ProtocolError(field, `n${node} is no ${voter}`);
   return node;
 }
 
 function hasLine(
   { rows, columns }: QuorumSystem & { type: 'grid' },
   phase: Phase,
-  acceptors: readonly NodeId[],
+  voters: readonly NodeId[],
   present: number,
 ): boolean {
-  if (acceptors.length !== rows * columns) return false;
+  if (voters.length !== rows * columns) return false;
   const lines = phase === 1 ? rows : columns;
   for (let line = 0; line < lines; line++) {
-    if (acceptors.every((node, at) => (phase === 1 ? Math.floor(at / columns) : at % columns) !== line || isIn(node, present))) {
+    if (voters.every((node, at) => (phase === 1 ? Math.floor(at / columns) : at % columns) !== line || isIn(node, present))) {
       return true;
     }
   }
   return false;
 }
 
-function countIn(acceptors: readonly NodeId[], mask: number): number {
+function countIn(voters: readonly NodeId[], mask: number): number {
   let count = 0;
-  for (const node of acceptors) if (isIn(node, mask)) count++;
+  for (const node of voters) if (isIn(node, mask)) count++;
   return count;
 }
 
-function weightIn(weights: { readonly [node: NodeId]: number }, acceptors: readonly NodeId[], mask: number): number {
+function weightIn(weights: { readonly [node: NodeId]: number }, voters: readonly NodeId[], mask: number): number {
   let weight = 0;
-  for (const node of acceptors) if (isIn(node, mask)) weight += weights[node] ?? 1;
+  for (const node of voters) if (isIn(node, mask)) weight += weights[node] ?? 1;
   return weight;
 }
 

@@ -21,7 +21,7 @@ function requestOf(change: Partial<ExploreRequest>): ExploreRequest {
     nodes: 3,
     proposers: 2,
     values: 2,
-    maxBallot: 2,
+    rounds: 2,
     crashes: 0,
     statesMax: 2_000_000,
     symmetry: true,

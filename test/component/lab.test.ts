@@ -138,7 +138,7 @@ describe('the search', () => {
     await type('Proposers', '1');
     await type('Values', '1');
     await start();
-    expect(asked('lab:explore')).toMatchObject([{ nodes: 2, proposers: 1, values: 1, maxBallot: 1, crashes: 0, here: false, symmetry: true, reduction: true }]);
+    expect(asked('lab:explore')).toMatchObject([{ nodes: 2, proposers: 1, values: 1, rounds: 1, crashes: 0, here: false, symmetry: true, reduction: true }]);
     await work();
     expect(verdict()).toMatch(/^No violationAll [\d,]+ states within this scope were searched: no violation\./);
     expect(Number(count('Distinct states').replaceAll(',', ''))).toBeGreaterThan(5);

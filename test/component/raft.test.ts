@@ -109,7 +109,7 @@ describe('entries', () => {
     await on.run.command({ type: 'partition', groups: [[...ALL, 16, 17]] });
     await until(on, 'it has the log of the leader', (world) => rowOf(world, old).applied > first + 12);
     const world = on.run.world!;
-    expect(replacedAt(world, rowOf(world, old), first)).toMatchObject({ ballot: before });
+    expect(replacedAt(world, rowOf(world, old), first)).toMatchObject({ rank: before });
     expect(replacedAt(world, rowOf(world, old === 1 ? 2 : 1), first)).toBeNull();
     const facts = factsOf(world, serverRows(world), first);
     const text = factsText(on.run.face, facts, 'Entry', rowOf(world, old), 'applied', entryFacts(world, rowOf(world, old), first));

@@ -4,7 +4,7 @@ import ChosenPanel from '../../renderer/panels/side/ChosenPanel.vue';
 import NodePanel from '../../renderer/panels/side/NodePanel.vue';
 import { latestSlot } from '../../renderer/model/slots.ts';
 import { changedPaths, leavesOf, treeRows } from '../../renderer/panels/side/json-rows.ts';
-import { acceptedBy, formatBallot } from '../../src/contract/index.ts';
+import { acceptedBy, formatRank } from '../../src/contract/index.ts';
 import type { PaxosSlot } from '../../src/protocols/paxos-family/view.ts';
 import { clear, one, play, scene, settled, show, waited } from './mounting.ts';
 
@@ -28,7 +28,7 @@ describe('chosen panel', () => {
     expect(entries.length).toBeGreaterThan(2);
     entries.forEach((entry, i) => {
       expect(entry.textContent).toContain(chosen[i]!.value);
-      expect(entry.textContent).toContain(formatBallot(chosen[i]!.ballot));
+      expect(entry.textContent).toContain(formatRank(chosen[i]!.rank));
       expect(entry.getAttribute('aria-label')).toContain(`Instance ${chosen[i]!.slot}: ${chosen[i]!.value}`);
       expect(entry.querySelectorAll('.decided .dot')).toHaveLength(chosen[i]!.quorum.length);
       expect(entry.querySelectorAll('.dots')[0]!.querySelectorAll('.dot')).toHaveLength(acceptedBy(on.run.world!.votes!, chosen[i]!.slot, chosen[i]!.value).length);
@@ -77,7 +77,7 @@ describe('ballots panel', () => {
     expect(document.body.textContent).toContain(`Instance ${slot}`);
     for (const [i, node] of [...on.run.world!.nodes.values()].entries()) {
       const view = node.view!.slots.find((each) => each.slot === slot) as PaxosSlot;
-      expect(rows[i]!.textContent).toContain(formatBallot(view.promised));
+      expect(rows[i]!.textContent).toContain(formatRank(view.promised));
       if (view.accepted !== null) expect(rows[i]!.textContent).toContain(view.accepted.value);
     }
   });

@@ -7,7 +7,7 @@ import { factsOf } from '../../renderer/panels/slots/slot-facts.ts';
 import { paintSlots } from '../../renderer/panels/slots/slots-painter.ts';
 import { endOf } from '../../renderer/chart/stretch.ts';
 import { boundsOf, type Viewport } from '../../renderer/panels/slots/viewport.ts';
-import { formatBallot, type World } from '../../src/contract/index.ts';
+import { formatRank, type World } from '../../src/contract/index.ts';
 import { clear, one, play, press, scene, settled, show, type Scene } from './mounting.ts';
 
 const SECOND = 1_000_000;
@@ -111,7 +111,7 @@ describe('facts of a slot', () => {
     const rows = serverRows(world);
     const chosen = [...world.chosen.values()].at(-5)!;
     const facts = factsOf(world, rows, chosen.slot);
-    expect(facts).toMatchObject({ value: chosen.value, rank: { text: formatBallot(chosen.ballot) }, chosen: true });
+    expect(facts).toMatchObject({ value: chosen.value, rank: { text: formatRank(chosen.rank) }, chosen: true });
     expect(facts.voters).toEqual(expect.arrayContaining([...chosen.quorum]));
     expect(facts.applied).toEqual(rows.filter(({ applied }) => applied >= chosen.slot).map(({ node }) => node));
   });
@@ -166,10 +166,10 @@ describe('panel of slots', () => {
     const on = await busy(60 * SECOND);
     show(SlotsPanel);
     await settled();
-    const { node, ballot } = on.run.world!.terms.at(-1)!;
+    const { node, rank } = on.run.world!.terms.at(-1)!;
     const { skipped } = on.run.world!.nodes.get(node)!.view!.replica!;
     expect(skipped).toBeGreaterThan(100);
-    expect(document.body.textContent).toContain(`n${node} leads with ${ballot.round}.${ballot.node} · phase 1 once, for ${skipped} slots`);
+    expect(document.body.textContent).toContain(`n${node} leads with ${rank.round}.${rank.node} · phase 1 once, for ${skipped} slots`);
   });
 
   it('has a sentence for each server, lagging ones too, and a document that does not grow with the log', async () => {

@@ -24,7 +24,7 @@ function sends(on: Scene, wanted: (event: RunEvent) => boolean = () => true): nu
   return counts;
 }
 
-const term = (node: number, seq: number, from: number, until: number | null): Term => ({ node, ballot: { round: seq, node }, seq, from, until });
+const term = (node: number, seq: number, from: number, until: number | null): Term => ({ node, rank: { round: seq, node }, seq, from, until });
 const leads = (node: number, seq: number, at: number): Mark => ({ seq, at, node, kind: 'leader', text: '' });
 
 describe('terms of office', () => {
@@ -72,7 +72,7 @@ describe('terms of office', () => {
     await settled();
     const told = () => one('.band .sr-only').textContent;
     const first = on.run.world!.terms.at(-1)!;
-    expect(told()).toMatch(new RegExp(`^Leaders: n${first.node} led with ${first.ballot.round}\\.${first.node} from [\\d.]+ s on$`));
+    expect(told()).toMatch(new RegExp(`^Leaders: n${first.node} led with ${first.rank.round}\\.${first.node} from [\\d.]+ s on$`));
     const rest = on.run.nodes.filter((node) => node !== first.node);
     await on.run.command({ type: 'partition', groups: [[first.node], [...rest, ...on.run.clients]] });
     await play(on, 20 * SECOND);

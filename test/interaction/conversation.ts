@@ -3,7 +3,7 @@
  * The commands are listed in `own`, those of one protocol in its dialect; the golden files are written in them.
  */
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
-import { formatBallot, type Ballot } from '../../src/protocol/ballot.ts';
+import { formatBallot, type Ballot } from '../../src/protocols/paxos-family/ballot.ts';
 import type { AnyChecker } from '../../src/protocol/checker.ts';
 import { CLIENT_FIRST, ProtocolError, actorNamed, isClient, nameOf } from '../../src/protocol/protocol.ts';
 import type { AnyProtocol, Effect, Input, NodeId, ReplicaView, Saved } from '../../src/protocol/protocol.ts';
@@ -247,12 +247,12 @@ export class Conversation {
         return true;
       case 'chosen': {
         const by = effect.quorum.length > 0 ? `by ${names(effect.quorum)}` : 'as it was told';
-        const where = `${this.slot(effect.slot)} at ${formatBallot(effect.ballot)}`;
+        const where = `${this.slot(effect.slot)} at ${formatBallot(effect.rank)}`;
         this.line(`${lead} learns that ${this.dialect.quote(effect.value)} is chosen in ${where}, ${by}`);
         return true;
       }
       case 'lead':
-        this.line(`${lead} ${effect.on ? 'takes office' : 'leaves office'} with ${formatBallot(effect.ballot)}`);
+        this.line(`${lead} ${effect.on ? 'takes office' : 'leaves office'} with ${formatBallot(effect.rank)}`);
         return true;
       case 'members':
         this.line(`${lead} learns that from ${this.slot(effect.slot)} on the members are ${names(effect.members)}`);

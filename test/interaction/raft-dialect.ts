@@ -37,8 +37,8 @@ export const raftDialect: Dialect = {
 
 function viewWithLog(seen: ReturnType<typeof raft.view>): ReturnType<typeof raft.view> {
   const log = (seen.slots as readonly RaftSlot[]).map(({ slot, entry, overwritten, chosen }) => {
-    const before = overwritten === null ? '' : `, instead of ${overwritten.value} of term ${overwritten.ballot.round}`;
-    return `\n  index ${slot}: ${entry!.value} of term ${entry!.ballot.round}${before}${chosen === null ? '' : ', committed'}`;
+    const before = overwritten === null ? '' : `, instead of ${overwritten.value} of term ${overwritten.rank.round}`;
+    return `\n  index ${slot}: ${entry!.value} of term ${entry!.rank.round}${before}${chosen === null ? '' : ', committed'}`;
   });
   return { ...seen, status: seen.status + log.join(''), slots: [] };
 }

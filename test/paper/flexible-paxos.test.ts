@@ -53,7 +53,7 @@ describe('FPaxos: only quorums of different phases must meet', () => {
     expect(proposals.map(({ message }) => message)).toEqual(Array(5).fill(accept(1, 5, 'red')));
     // … and n3 and n4, which had no part in the first choice, choose it again.
     expect([...n5.receives(3, accepted(1, 5, 'red')), ...n5.receives(4, accepted(1, 5, 'red'))]).toContainEqual({
-      type: 'chosen', slot: 1, value: 'red', ballot: b(1, 5), quorum: [3, 4],
+      type: 'chosen', slot: 1, value: 'red', rank: b(1, 5), quorum: [3, 4],
     });
   });
 

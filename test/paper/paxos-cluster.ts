@@ -1,5 +1,5 @@
 /** Nodes moved by hand for the paper tests: what goes in, what comes out, and a disk that outlives a crash. */
-import type { Ballot } from '../../src/protocol/ballot.ts';
+import type { Ballot } from '../../src/protocols/paxos-family/ballot.ts';
 import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
 import type { PaxosMessage, PaxosState } from '../../src/protocols/paxos/machine/paxos.ts';
 import type { Effect, NodeId, Saved } from '../../src/protocol/protocol.ts';

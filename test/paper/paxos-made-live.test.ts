@@ -172,7 +172,7 @@ describe('Ongaro, section 6.4, reads without the log', () => {
     n1.clientAsks(get);
     const effects = n1.receives(3, { type: 'refuse', ballot: b(1, 1), promised: b(2, 3) });
     expect(sent(effects, 'response')).toEqual([]);
-    expect(effects).toContainEqual({ type: 'lead', ballot: b(1, 1), on: false });
+    expect(effects).toContainEqual({ type: 'lead', rank: b(1, 1), on: false });
   });
 });
 
@@ -211,7 +211,7 @@ describe('Section 5.4, group membership; Reconfiguring a State Machine, method R
     n1.leads([2]);
     n1.asked({ type: 'change-members', add: [], remove: [1] });
     const effects = n1.receives(2, accepted(b(1, 1), 1));
-    expect(effects).toContainEqual({ type: 'lead', ballot: b(1, 1), on: false });
+    expect(effects).toContainEqual({ type: 'lead', rank: b(1, 1), on: false });
     expect(n1.replica().standing).toBe('removed');
     expect(n1.fires('election')).toEqual([]);
   });

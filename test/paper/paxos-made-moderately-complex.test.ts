@@ -104,7 +104,7 @@ describe('Section 2, scouts and commanders', () => {
     const n1 = new Server(1, 3);
     n1.leads([2]);
     const effects = n1.receives(2, { type: 'refuse', ballot: b(1, 1), promised: b(4, 3) });
-    expect(effects).toContainEqual({ type: 'lead', ballot: b(1, 1), on: false });
+    expect(effects).toContainEqual({ type: 'lead', rank: b(1, 1), on: false });
     expect(sent(n1.clientAsks({ type: 'begin' }), 'accept')).toEqual([]);
     // The next ballot is above the one that it met.
     expect(sent(n1.asked({ type: 'campaign' }), 'prepare')[0]!.message.ballot).toEqual(b(5, 1));

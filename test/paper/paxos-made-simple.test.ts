@@ -2,7 +2,7 @@
  * Lamport, *Paxos Made Simple* (2001), rule by rule. Each test names the section and says the rule in our own words.
  */
 import { describe, expect, it } from 'vitest';
-import { compareBallots } from '../../src/protocol/ballot.ts';
+import { compareBallots } from '../../src/protocols/paxos-family/ballot.ts';
 import { NO_VOTE, Subject, b, savedBefore, sent } from './paxos-cluster.ts';
 
 const prepare = (round: number, node: number) => ({ type: 'prepare', instance: 1, ballot: b(round, node) }) as const;
@@ -38,7 +38,7 @@ describe('Section 2.1, the problem', () => {
       expect(learner.receives(node, accepted(1, 1, 'red')).some(({ type }) => type === 'chosen')).toBe(false);
     }
     const effects = learner.receives(4, accepted(1, 1, 'red'));
-    expect(effects).toContainEqual({ type: 'chosen', slot: 1, value: 'red', ballot: b(1, 1), quorum: [2, 3, 4] });
+    expect(effects).toContainEqual({ type: 'chosen', slot: 1, value: 'red', rank: b(1, 1), quorum: [2, 3, 4] });
   });
 
   it('one process may play several roles, and each role may have a process of its own', () => {
@@ -203,7 +203,7 @@ describe('Section 2.3, learning a chosen value', () => {
     expect(told.map(({ to }) => to)).toEqual([2, 3]);
     const other = new Subject(3, 3);
     const effects = other.receives(1, told[0]!.message);
-    expect(effects).toEqual([{ type: 'chosen', slot: 1, value: 'red', ballot: b(1, 1), quorum: [] }]);
+    expect(effects).toEqual([{ type: 'chosen', slot: 1, value: 'red', rank: b(1, 1), quorum: [] }]);
   });
 
   it('messages can be lost, so a learner may have to ask', () => {

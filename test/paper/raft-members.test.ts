@@ -128,7 +128,7 @@ describe('Section 4.2.2, a leader removes itself', () => {
     expect(committed(n1.receives(2, appended(1, 2)))).toEqual([]);
     const effects = n1.receives(3, appended(1, 2));
     expect(committed(effects)).toEqual(['2 members n2 n3']);
-    expect(effects).toContainEqual({ type: 'lead', ballot: { round: 1, node: 1 }, on: false });
+    expect(effects).toContainEqual({ type: 'lead', rank: { round: 1, node: 1 }, on: false });
     expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([{ reply: { outcome: 'done' } }]);
     expect(n1.replica.standing).toBe('removed');
     expect(n1.fires('election')).toEqual([]);

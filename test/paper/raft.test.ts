@@ -56,7 +56,7 @@ describe('Section 3.4, leader election', () => {
     n1.receives(2, vote(1));
     expect(n1.replica.mode).toBe('candidate');
     const effects = n1.receives(3, vote(1));
-    expect(effects).toContainEqual({ type: 'lead', ballot: { round: 1, node: 1 }, on: true });
+    expect(effects).toContainEqual({ type: 'lead', rank: { round: 1, node: 1 }, on: true });
     expect(sent(effects, 'append-entries').map(({ to }) => to)).toEqual([2, 3, 4, 5]);
   });
 

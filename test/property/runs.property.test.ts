@@ -26,7 +26,7 @@ describe('in every run', () => {
       const learned = events.filter((event) => event.type === 'chosen');
       sometimes.instances += new Set(learned.map(({ slot }) => slot)).size;
       if (learned.length > 0) sometimes.chosen++;
-      if (learned.some(({ ballot }) => ballot.round > 1)) sometimes.several++;
+      if (learned.some(({ rank }) => rank.round > 1)) sometimes.several++;
       if (events.some((event) => event.type === 'start' && event.incarnation > 1)) sometimes.restarted++;
     }
   });

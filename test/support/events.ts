@@ -33,9 +33,9 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 12, type: 'cancelTimer', node: 1, name: 'retry/1' },
   { at: 13, type: 'timer', node: 1, name: 'learn' },
   { at: 14, type: 'reply', node: 1, request: 7, reply: { ok: true, text: 'chosen', slot: 1, value: 'red' } },
-  { at: 15, type: 'chosen', node: 3, slot: 1_000_000_000, value: 'red', ballot: { round: 70_000, node: 2 }, quorum: [1, 2, 3], sort: 'command' },
-  { at: 15, type: 'chosen', node: 2, slot: 1, value: '', ballot: { round: 1, node: 2 }, quorum: [], sort: 'no-op' },
-  { at: 15, type: 'chosen', node: 2, slot: 2, value: 'members n1', ballot: { round: 1, node: 2 }, quorum: [15], sort: 'members' },
+  { at: 15, type: 'chosen', node: 3, slot: 1_000_000_000, value: 'red', rank: { round: 70_000, node: 2 }, quorum: [1, 2, 3], sort: 'command' },
+  { at: 15, type: 'chosen', node: 2, slot: 1, value: '', rank: { round: 1, node: 2 }, quorum: [], sort: 'no-op' },
+  { at: 15, type: 'chosen', node: 2, slot: 2, value: 'members n1', rank: { round: 1, node: 2 }, quorum: [15], sort: 'members' },
   { at: 16, type: 'note', node: 1, text: 'x'.repeat(300) },
   { at: 20, type: 'lost', packet: 200, cause: 'loss', progress: 0.1235 },
   { at: 20, type: 'lost', packet: 201, cause: 'cut', progress: 0 },
@@ -66,8 +66,8 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 2 ** 40 + 2, type: 'violation', check: 'Agreement', slot: 3, text: 'two facts', events: [7, 2 ** 33] },
   { at: 2 ** 40 + 3, type: 'apply', node: 15, from: 1, to: 1, by: 'log' },
   { at: 2 ** 40 + 3, type: 'apply', node: 1, from: 2, to: 1_000_000_000, by: 'snapshot' },
-  { at: 2 ** 40 + 3, type: 'lead', node: 3, ballot: { round: 70_000, node: 3 }, on: true },
-  { at: 2 ** 40 + 3, type: 'lead', node: 3, ballot: { round: 1, node: 15 }, on: false },
+  { at: 2 ** 40 + 3, type: 'lead', node: 3, rank: { round: 70_000, node: 3 }, on: true },
+  { at: 2 ** 40 + 3, type: 'lead', node: 3, rank: { round: 1, node: 15 }, on: false },
   { at: 2 ** 40 + 3, type: 'members', node: 1, slot: 300, members: [1, 2, 15] },
   { at: 2 ** 40 + 3, type: 'invoke', node: 16, session: 23_001, sequence: 1, operation: '{"type":"begin"}' },
   { at: 2 ** 40 + 3, type: 'return', node: 23, session: 23_001, sequence: 70_000, result: '{"type":"begun","transaction":7}' },
@@ -125,8 +125,8 @@ export function writeEvent(log: EventLog, event: UnnumberedEvent): void {
     case 'chosen':
       fields.uint(event.slot);
       fields.text(event.value);
-      fields.uint(event.ballot.round);
-      fields.byte(event.ballot.node);
+      fields.uint(event.rank.round);
+      fields.byte(event.rank.node);
       fields.uint(event.quorum.length);
       for (const node of event.quorum) fields.byte(node);
       fields.byte(valueSorts.indexOf(event.sort));
@@ -137,8 +137,8 @@ export function writeEvent(log: EventLog, event: UnnumberedEvent): void {
       fields.byte(event.by === 'log' ? 0 : 1);
       break;
     case 'lead':
-      fields.uint(event.ballot.round);
-      fields.byte(event.ballot.node);
+      fields.uint(event.rank.round);
+      fields.byte(event.rank.node);
       fields.byte(event.on ? 1 : 0);
       break;
     case 'members':

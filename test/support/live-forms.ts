@@ -13,7 +13,7 @@ import { ballotRecord, logRecord } from '../../src/protocols/multipaxos/machine/
 import type { PaxosMessage } from '../../src/protocols/paxos/machine/messages.ts';
 import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
 import { slotRecord } from '../../src/protocols/paxos/machine/state.ts';
-import { NO_BALLOT, type Ballot } from '../../src/protocol/ballot.ts';
+import { NO_BALLOT, type Ballot } from '../../src/protocols/paxos-family/ballot.ts';
 import type { Saved } from '../../src/protocol/protocol.ts';
 import type { QuorumSystem } from '../../src/protocol/quorum.ts';
 

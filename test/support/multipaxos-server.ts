@@ -1,6 +1,6 @@
 /** A server of Multi-Paxos moved by hand: what goes in, what comes out, and a disk that outlives a crash. */
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
-import type { Ballot } from '../../src/protocol/ballot.ts';
+import type { Ballot } from '../../src/protocols/paxos-family/ballot.ts';
 import type { LogCommand } from '../../src/service/command.ts';
 import type { SlotItem } from '../../src/protocols/multipaxos/machine/messages.ts';
 import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';

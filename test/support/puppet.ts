@@ -138,11 +138,11 @@ function one(state: PuppetState, action: Action, id: number): Effect<PuppetMessa
     case 'cancel':
       return [{ type: 'cancelTimer', name: action[1] }];
     case 'chosen':
-      return [{ type: 'chosen', slot: action[1], value: action[2], ballot: { round: 1, node: state.node }, quorum: [1] }];
+      return [{ type: 'chosen', slot: action[1], value: action[2], rank: { round: 1, node: state.node }, quorum: [1] }];
     case 'apply':
       return [{ type: 'apply', from: action[1], to: action[2], by: 'log' }];
     case 'lead':
-      return [{ type: 'lead', ballot: { round: action[1], node: state.node }, on: action[2] }];
+      return [{ type: 'lead', rank: { round: action[1], node: state.node }, on: action[2] }];
     case 'members':
       return [{ type: 'members', slot: action[1], members: action[2] }];
     case 'invoke':

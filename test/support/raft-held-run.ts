@@ -121,7 +121,7 @@ export class HeldRun {
 
   /** Who began to lead, in which term: `n1 1`. */
   get leaders(): string[] {
-    return eventsOf(this.cluster.scheduler.log).flatMap((event) => (event.type === 'lead' && event.on ? [`n${event.node} ${event.ballot.round}`] : []));
+    return eventsOf(this.cluster.scheduler.log).flatMap((event) => (event.type === 'lead' && event.on ? [`n${event.node} ${event.rank.round}`] : []));
   }
 
   private carries(which: (packet: Packet) => boolean): this {

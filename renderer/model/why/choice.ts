@@ -2,7 +2,7 @@
  * Why a value is chosen, from the votes and packets of the run: who voted last, who had asked for it, and what bound the
  * proposer. A protocol without votes is told by what its nodes said to one another. Pure.
  */
-import { causesOf, compareBallots, coneOf, nameOf, sameBallot, type AnyProtocol, type Ballot, type ChosenWorld, type Flight, type Sign, type Trace, type World } from '../../../src/contract/index.ts';
+import { causesOf, compareRanks, coneOf, nameOf, sameRank, type AnyProtocol, type Rank, type ChosenWorld, type Flight, type Sign, type Trace, type World } from '../../../src/contract/index.ts';
 import { faceIn } from '../cluster.ts';
 import { isDecided } from '../chosen.ts';
 import { votersOf } from '../voters.ts';
@@ -29,50 +29,50 @@ export function whyChosen(known: Known): Explanation {
   if (!isDecided(chosen)) return { ...none, title: `Is ${value} ${words.chosen}?`, summary: `No: no quorum has ${words.held} it. ${namesOf(chosen.knownTo.keys())} only took it to be.` };
   const decided = trace.signs.find((sign) => sign.seq === chosen.seq && (sign.type === 'voted' || sign.type === 'knows'));
   if (decided === undefined) return { ...none, summary: 'It was so long ago that its packets are no longer kept here. Go to its moment to see them.' };
-  if (chosen.ballot === null) return { ...none, summary: `Because ${nameOf(decided.node)} had heard all that it takes.`, reasons: heard(known, decided) };
+  if (chosen.rank === null) return { ...none, summary: `Because ${nameOf(decided.node)} had heard all that it takes.`, reasons: heard(known, decided) };
   if (face.entries !== undefined) return { ...none, ...whyEntry(known, value) };
   const all = votersOf(world).length;
   const summary = `Because ${numberText(chosen.quorum.length)} of ${numberText(all)} ${words.held} it at one ${words.rank}.`;
-  return { ...none, summary, reasons: voted(known, decided, chosen.ballot) };
+  return { ...none, summary, reasons: voted(known, decided, chosen.rank) };
 }
 
-function voted(known: Known, last: Sign, ballot: Ballot): Reason[] {
+function voted(known: Known, last: Sign, rank: Rank): Reason[] {
   const { trace, world, chosen } = known;
-  const { words, rank, readableValue } = faceIn(world);
+  const { words, rank: shown, readableValue } = faceIn(world);
   const value = readableValue?.(chosen.value) ?? chosen.value;
-  const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === chosen.slot && sign.ballot !== null);
-  const quorum = votes.filter((sign) => sameBallot(sign.ballot!, ballot) && chosen.quorum.includes(sign.node));
+  const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === chosen.slot && sign.rank !== null);
+  const quorum = votes.filter((sign) => sameRank(sign.rank!, rank) && chosen.quorum.includes(sign.node));
   const others = quorum.filter((sign) => sign !== last).map(({ node }) => node);
   const asked = quorum.flatMap(({ step }) => step?.took ?? []);
   const after = others.length === 0 ? '' : `, after ${namesOf(others)}`;
-  const decision = `${nameOf(last.node)} ${words.held} ${value} at ${rank(ballot).text}${after}: that made ${numberText(chosen.quorum.length)}.`;
+  const decision = `${nameOf(last.node)} ${words.held} ${value} at ${shown(rank).text}${after}: that made ${numberText(chosen.quorum.length)}.`;
   const reasons = [reasonOf(last, decision, quorum.map(({ step }) => step), asked)];
 
   const call = asked.find(({ sentBy }) => sentBy !== null)?.sentBy ?? null;
   if (call === null) return reasons;
-  const proposer = nameOf(ballot.node);
-  const wish = latest(trace.signs.filter((sign) => sign.type === 'asked' && sign.node === ballot.node && sign.seq < call.seq && (sign.slot === 0 || sign.slot === chosen.slot) && sign.text !== ''));
+  const proposer = nameOf(rank.node);
+  const wish = latest(trace.signs.filter((sign) => sign.type === 'asked' && sign.node === rank.node && sign.seq < call.seq && (sign.slot === 0 || sign.slot === chosen.slot) && sign.text !== ''));
   const gaveUp = wish !== null && wish.text !== chosen.value;
-  const earlier = votes.filter((sign) => compareBallots(sign.ballot!, ballot) < 0 && sign.seq < call.seq);
+  const earlier = votes.filter((sign) => compareRanks(sign.rank!, rank) < 0 && sign.seq < call.seq);
   const promises = causesOf(call);
-  const told = earlier.filter((sign) => sign.text === chosen.value && (promises.some(({ from, sentBy }) => from === sign.node && sign.seq < (sentBy?.seq ?? Infinity)) || sign.node === ballot.node));
-  const bound = told.length === 0 ? null : told.reduce((best, sign) => (compareBallots(sign.ballot!, best.ballot!) > 0 ? sign : best));
+  const told = earlier.filter((sign) => sign.text === chosen.value && (promises.some(({ from, sentBy }) => from === sign.node && sign.seq < (sentBy?.seq ?? Infinity)) || sign.node === rank.node));
+  const bound = told.length === 0 ? null : told.reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) > 0 ? sign : best));
   reasons.push(reasonOf(call, `${proposer} had asked for these votes${gaveUp ? `, though it wanted ${wish.text}` : wish === null ? '' : `: it wanted ${wish.text}`}.`, [call, wish?.step], promises));
 
   if (bound !== null) {
-    const own = bound.node === ballot.node;
+    const own = bound.node === rank.node;
     const said = own ? 'it' : nameOf(bound.node);
-    const why = `${gaveUp ? 'it had to' : 'it could ask for nothing else'}: ${said} had ${words.held} ${value} at ${rank(bound.ballot!).text}${own ? '' : ', and said so in its answer'}.`;
+    const why = `${gaveUp ? 'it had to' : 'it could ask for nothing else'}: ${said} had ${words.held} ${value} at ${shown(bound.rank!).text}${own ? '' : ', and said so in its answer'}.`;
     reasons.push(reasonOf(bound, why, [bound.step, ...promises.map(({ sentBy }) => sentBy)], promises));
-    const first = earlier.filter(({ text }) => text === chosen.value).reduce((best, sign) => (compareBallots(sign.ballot!, best.ballot!) < 0 ? sign : best));
-    const origin = latest(trace.signs.filter((sign) => sign.type === 'asked' && sign.node === first.ballot!.node && sign.seq < first.seq && sign.text === chosen.value));
+    const first = earlier.filter(({ text }) => text === chosen.value).reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) < 0 ? sign : best));
+    const origin = latest(trace.signs.filter((sign) => sign.type === 'asked' && sign.node === first.rank!.node && sign.seq < first.seq && sign.text === chosen.value));
     if (origin !== null && votes.every((sign) => sign.text === chosen.value || sign.seq > first.seq)) {
       reasons.push(reasonOf(origin, `${nameOf(origin.node)} was free to ask for ${value}: nobody had ${words.held} anything before.`, [origin.step]));
     }
     return reasons;
   }
-  const office = trace.spans.findLast(({ type, node, from }) => type === 'leads' && node === ballot.node && from <= call.at);
-  if (office !== undefined) reasons.push(reasonOf({ seq: office.seq, at: office.from }, `${proposer} leads with ${rank(ballot).text}: what it was promised then holds for every ${known.protocol.slotName} since.`, []));
+  const office = trace.spans.findLast(({ type, node, from }) => type === 'leads' && node === rank.node && from <= call.at);
+  if (office !== undefined) reasons.push(reasonOf({ seq: office.seq, at: office.from }, `${proposer} leads with ${shown(rank).text}: what it was promised then holds for every ${known.protocol.slotName} since.`, []));
   else if (promises.length > 0) reasons.push(reasonOf(latestOf(promises), `It was free to: none of ${namesOf(promises.map(({ from }) => from))} had ${words.held} anything before.`, promises.map(({ sentBy }) => sentBy), promises));
   return reasons;
 }

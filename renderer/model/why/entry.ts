@@ -2,7 +2,7 @@
  * Why an entry of a log is chosen that a leader copies to the others: who has it from the leader, or a later one, and who
  * voted for the leader. Pure.
  */
-import { causesOf, isClient, nameOf, sameBallot, type AnyProtocol, type ChosenWorld, type Flight, type NodeId, type Sign, type Trace, type World } from '../../../src/contract/index.ts';
+import { causesOf, isClient, nameOf, sameRank, type AnyProtocol, type ChosenWorld, type Flight, type NodeId, type Sign, type Trace, type World } from '../../../src/contract/index.ts';
 import { faceIn } from '../cluster.ts';
 import { carrierOf } from '../entries.ts';
 import { votersOf } from '../voters.ts';
@@ -18,21 +18,21 @@ interface Known {
 
 /** @param value as a person reads it */
 export function whyEntry({ trace, world, protocol, chosen }: Known, value: string): Pick<Explanation, 'summary' | 'reasons'> {
-  const { words, rank } = faceIn(world);
-  const ballot = chosen.ballot!;
+  const { words, rank: shown } = faceIn(world);
+  const rank = chosen.rank!;
   const carrier = carrierOf(world, chosen);
   const slot = carrier ?? chosen.slot;
-  const within = rankPhrase(rank(ballot), 'at');
+  const within = rankPhrase(shown(rank), 'at');
   const what = carrier === null ? value : `${slotWord(protocol)} ${carrier}`;
   const all = votersOf(world).length;
   const after = carrier === null ? '' : ', and this one stands before it in the same log';
   const summary = `Because ${numberText(chosen.quorum.length)} of ${numberText(all)} ${words.held} ${carrier === null ? 'it' : what} ${within}${after}.`;
 
-  const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === slot && sameBallot(sign.ballot!, ballot) && chosen.quorum.includes(sign.node) && sign.seq <= chosen.seq);
+  const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === slot && sameRank(sign.rank!, rank) && chosen.quorum.includes(sign.node) && sign.seq <= chosen.seq);
   const last = votes.at(-1);
   if (last === undefined) return { summary, reasons: [] };
   const others = votes.filter((sign) => sign !== last).map(({ node }) => node);
-  const sent = votes.flatMap(({ step }) => (step?.took?.from === ballot.node ? step.took : []));
+  const sent = votes.flatMap(({ step }) => (step?.took?.from === rank.node ? step.took : []));
   const text = `${nameOf(last.node)} ${words.held} ${what} ${within}${others.length === 0 ? '' : `, after ${namesOf(others)}`}: that made ${numberText(votes.length)}.`;
   const reasons = [reasonOf(last, text, votes.map(({ step }) => step), sent)];
   const call = sent.find(({ sentBy }) => sentBy !== null)?.sentBy;
@@ -41,7 +41,7 @@ export function whyEntry({ trace, world, protocol, chosen }: Known, value: strin
     const why = asked.length === 0 ? '' : ` when the request of ${namesOf(asked.map(({ from }) => from))} came`;
     reasons.push(reasonOf(call, `${nameOf(call.node)} had sent it to them${why}.`, [call], asked));
   }
-  return { summary, reasons: [...reasons, ...officeOf(trace, protocol, ballot.node, last, `${nameOf(ballot.node)} leads ${within}`)] };
+  return { summary, reasons: [...reasons, ...officeOf(trace, protocol, rank.node, last, `${nameOf(rank.node)} leads ${within}`)] };
 }
 
 /** Who voted for the leader. */

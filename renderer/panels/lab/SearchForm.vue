@@ -40,7 +40,7 @@ function begin(): void {
     <LabWanted v-model="wanted" :wishes="wishes" />
     <LabNumber :label="`${capital(words.proposer)}s`" meaning="How many of the nodes propose." :field="form.proposers" :complaint="tooMany" />
     <LabNumber label="Values" meaning="How many different values they can propose." :field="form.values" />
-    <LabNumber label="Highest round" :meaning="`The highest round of any ${words.rank}. This keeps the search finite.`" :field="form.maxBallot" />
+    <LabNumber label="Highest round" :meaning="`The highest round of any ${words.rank}. This keeps the search finite.`" :field="form.rounds" />
     <LabNumber label="Crashes" meaning="Total number of crashes. Nodes keep what they have saved." :field="form.crashes" />
     <LabNumber label="Maximum states" meaning="The search stops after this many distinct states." :field="form.statesMax" />
     <UiSwitch v-model="symmetry" label="Symmetry" meaning="Searches states that differ only in swapped nodes or values once." />

@@ -103,7 +103,7 @@ export function useSearchForm() {
   const here = computed(() => lab.here && explorableHere.includes(run.protocol.name));
   const proposers = numberField('proposers', labRanges.proposers);
   const values = numberField('values', labRanges.values);
-  const maxBallot = numberField('max-ballot', labRanges.maxBallot);
+  const rounds = numberField('max-ballot', labRanges.rounds);
   const crashes = numberField('crashes', labRanges.crashes);
   const statesMax = numberField('states-max', labRanges.statesMax);
   const symmetry = remembered<boolean>('lab.symmetry', true, isSwitch);
@@ -115,12 +115,12 @@ export function useSearchForm() {
   const request = computed<WindowArgument<'lab:explore'> | null>(() => {
     // In a search from here, main takes protocol and nodes from the run.
     const count = here.value ? labRanges.nodes.first : nodes.value.value;
-    const [p, v, b, c, s] = [proposers, values, maxBallot, crashes, statesMax].map(({ value }) => value.value);
+    const [p, v, b, c, s] = [proposers, values, rounds, crashes, statesMax].map(({ value }) => value.value);
     if (count === null || p == null || v == null || b == null || c == null || s == null || tooMany.value) return null;
-    const scope = { nodes: count, proposers: p, values: v, maxBallot: b, crashes: c, statesMax: s };
+    const scope = { nodes: count, proposers: p, values: v, rounds: b, crashes: c, statesMax: s };
     return { ...target.value, ...scope, symmetry: symmetry.value, reduction: reduction.value, here: here.value, ...only.value };
   });
-  return { ...fields, ...looked, nodes, proposers, values, maxBallot, crashes, statesMax, symmetry, reduction, here, tooMany, request };
+  return { ...fields, ...looked, nodes, proposers, values, rounds, crashes, statesMax, symmetry, reduction, here, tooMany, request };
 }
 
 export type FuzzForm = ReturnType<typeof useFuzzForm>;

@@ -20,12 +20,12 @@ function runsText({ runs, seed }: LabRequest & { readonly type: 'fuzz' }): strin
 }
 
 function scopeText(request: LabRequest & { readonly type: 'explore' }): string {
-  const { nodes, proposers, values, maxBallot, crashes, here } = request;
+  const { nodes, proposers, values, rounds, crashes, here } = request;
   const scope = [
     counted(nodes, 'node'),
     counted(proposers, faceOf({ name: request.protocol }).words.proposer),
     counted(values, 'value'),
-    `rounds up to ${maxBallot}`,
+    `rounds up to ${rounds}`,
     crashes === 0 ? 'no crash' : `up to ${counted(crashes, 'crash', 'crashes')}`,
   ];
   return `${scope.join(', ')}${here ? ', from where the run was' : ''}`;

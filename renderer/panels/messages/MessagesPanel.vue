@@ -44,7 +44,7 @@ const agreement = computed(() => counters.value?.purposes.find(({ purpose }) => 
 const since = computed(() => {
   const term = counters.value?.term ?? null;
   if (term === null) return 'since the run started';
-  return `since ${nameOf(term.node)} became leader ${rankPhrase(run.face.rank(term.ballot), 'with')}`;
+  return `since ${nameOf(term.node)} became leader ${rankPhrase(run.face.rank(term.rank), 'with')}`;
 });
 const none = computed(() => counters.value === null || counters.value.purposes.every(({ total }) => total === 0));
 </script>
@@ -55,7 +55,7 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
     <template v-else>
       <div class="figure">
         <p class="big"><strong>{{ eachText(agreement) }}</strong> messages per {{ slotName }}</p>
-        <p class="since" :data-explain="counters.term === null ? undefined : run.face.rank(counters.term.ballot).meaning">{{ countText(counters.recentlyChosen) }} {{ run.face.words.chosen }} {{ since }}</p>
+        <p class="since" :data-explain="counters.term === null ? undefined : run.face.rank(counters.term.rank).meaning">{{ countText(counters.recentlyChosen) }} {{ run.face.words.chosen }} {{ since }}</p>
         <RoundTrips :phase1="phases.phase1" :phase2="phases.phase2" :leaders="run.protocol.leaders" :lesson="run.face.costs.lesson" :labels="run.face.words.phases" />
       </div>
       <table :aria-label="`Messages by kind, and for each ${slotName} that is ${run.face.words.chosen}`">

@@ -114,7 +114,7 @@ function spoken(chosen: ChosenWorld): string {
   const known = nodeList(knownTo(run.world!, chosen));
   const isDecided = chosen.quorum.length > 0;
   const { held } = run.face.words;
-  if (chosen.ballot === null) return `${title.value} ${chosen.slot}: ${chosen.value} at ${latencyText(chosen.at)}; known to ${known === '' ? 'nobody' : known}`;
+  if (chosen.rank === null) return `${title.value} ${chosen.slot}: ${chosen.value} at ${latencyText(chosen.at)}; known to ${known === '' ? 'nobody' : known}`;
   const by = isDecided ? `, ${held} by ${nodeList(votersFor(run.world!, chosen))}` : `, ${held} by no quorum`;
   const decided = isDecided ? `. Decided by ${nodeList(chosen.quorum)}` : '';
   return `${title.value} ${chosen.slot}: ${chosen.value} at ${latencyText(chosen.at)}${by}; known to ${known === '' ? 'nobody' : known}${decided}`;
@@ -166,9 +166,9 @@ function spoken(chosen: ChosenWorld): string {
             @click="selection.selectSlot(selection.slot === chosen.slot ? null : chosen.slot)"
           >
             <span class="slot" :data-explain="run.face.slotMeaning(chosen.slot)">{{ chosen.slot }}</span>
-            <span class="head"><span class="value" :class="chosen.sort">{{ written(chosen.value) }}</span><RankTag v-if="chosen.ballot !== null" :rank="rankOf(run.face, chosen.ballot)" inside /></span>
-            <span v-if="chosen.ballot !== null" class="label">{{ run.face.words.held }} by</span>
-            <span v-if="chosen.ballot !== null" class="dots">
+            <span class="head"><span class="value" :class="chosen.sort">{{ written(chosen.value) }}</span><RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" inside /></span>
+            <span v-if="chosen.rank !== null" class="label">{{ run.face.words.held }} by</span>
+            <span v-if="chosen.rank !== null" class="dots">
               <span v-if="chosen.quorum.length > 0" class="decided" data-explain="The quorum that decided">
                 <NodeDot v-for="node in chosen.quorum" :key="node" :node="node" small />
               </span>

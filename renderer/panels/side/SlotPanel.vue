@@ -130,9 +130,9 @@ const attempts = stableList<Fact & { readonly node: NodeId }>(
       <p class="outcome">
         <span v-if="chosen !== null && own !== null">
           {{ capital(run.face.words.held) }} {{ beforeRank(own, 'in') }}<RankTag :rank="own" />, {{ run.face.words.chosen }}
-          {{ beforeRank(rankOf(run.face, chosen.ballot)!, 'in') }}<RankTag :rank="rankOf(run.face, chosen.ballot)" />. {{ knownText(run.world!, chosen) }}
+          {{ beforeRank(rankOf(run.face, chosen.rank)!, 'in') }}<RankTag :rank="rankOf(run.face, chosen.rank)" />. {{ knownText(run.world!, chosen) }}
         </span>
-        <template v-else-if="chosen !== null">{{ chosenText(run.world!, chosen) }} <RankTag v-if="chosen.ballot !== null" :rank="rankOf(run.face, chosen.ballot)" /></template>
+        <template v-else-if="chosen !== null">{{ chosenText(run.world!, chosen) }} <RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" /></template>
         <template v-else-if="!isShown">The servers no longer show {{ slotName }} {{ slot }}.</template>
         <template v-else>Nothing is {{ run.face.words.chosen }} yet.</template>
       </p>

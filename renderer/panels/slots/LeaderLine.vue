@@ -16,7 +16,7 @@ const leader = stableFacts(() => {
   const leads = world === null ? null : leaderOf(world);
   if (world === null || leads === null) return null;
   const { node } = leads;
-  const rank = run.face.rank(leads.ballot);
+  const rank = run.face.rank(leads.rank);
   return { node, rank: rank.text, how: beforeRank(rank, 'with'), meaning: rank.meaning, skipped: world.nodes.get(node)?.view?.replica?.skipped ?? 0 };
 });
 const why = computed(() => (leader.value === null ? '' : `${leader.value.meaning} ${run.face.leader?.lesson ?? ''}`));

@@ -1,5 +1,5 @@
 /** The head of the slots: their numbers, and with which rank each was chosen, where that is still known. */
-import { sameBallot, type Ballot } from '../../../src/contract/index.ts';
+import { sameRank, type Rank } from '../../../src/contract/index.ts';
 import type { SlotsPicture } from './slots-picture.ts';
 import { tickEvery } from '../../chart/stretch.ts';
 import { slotsIn, xOf } from './viewport.ts';
@@ -32,7 +32,7 @@ export function paintAxis(context: Context, picture: SlotsPicture): void {
 interface Stretch {
   readonly first: number;
   last: number;
-  readonly ballot: Ballot;
+  readonly rank: Rank;
 }
 
 /** Neighbouring slots that were chosen with the same rank. */
@@ -40,18 +40,18 @@ function rankStretches({ world }: Pick<SlotsPicture, 'world'>, first: number, la
   const stretches: Stretch[] = [];
   let open: Stretch | null = null;
   for (let slot = Math.max(first, world.chosenLetGo + 1); slot <= last; slot++) {
-    const ballot = world.chosen.get(slot)?.ballot ?? null;
-    if (ballot === null) open = null;
-    else if (open !== null && sameBallot(open.ballot, ballot)) open.last = slot;
-    else stretches.push((open = { first: slot, last: slot, ballot }));
+    const rank = world.chosen.get(slot)?.rank ?? null;
+    if (rank === null) open = null;
+    else if (open !== null && sameRank(open.rank, rank)) open.last = slot;
+    else stretches.push((open = { first: slot, last: slot, rank }));
   }
   return stretches;
 }
 
-function paintStretch(context: Context, { view, colour, rows, rowHeight }: SlotsPicture, { first, last, ballot }: Stretch): void {
+function paintStretch(context: Context, { view, colour, rows, rowHeight }: SlotsPicture, { first, last, rank }: Stretch): void {
   const left = Math.max(0, xOf(view, first));
   const right = xOf(view, last + 1);
-  context.fillStyle = colour(`--node-${ballot.node}`);
+  context.fillStyle = colour(`--node-${rank.node}`);
   context.fillRect(left + 0.5, AXIS_HEIGHT - STRIP - 2, Math.max(1, right - left - 1), STRIP);
   // Of slots that stand for themselves, nearly every one has a rank of its own.
   if (left <= 0 || view.scale < 1 || rows.every(({ standing }) => standing === null)) return;

@@ -2,7 +2,7 @@
  * What is drawn on the slots of a log whose entries can be overwritten: the rank with which each was appended, as a number
  * and in the colour of whose it is, and below it, struck out, that of an entry which stood there before.
  */
-import type { Ballot } from '../../../src/contract/index.ts';
+import type { Rank } from '../../../src/contract/index.ts';
 import { faceIn, rankOf } from '../../model/cluster.ts';
 import { entryAt, replacedAt } from '../../model/entries.ts';
 import type { ServerRow } from '../../model/server-rows.ts';
@@ -38,21 +38,21 @@ export function paintEntries(context: Context, picture: SlotsPicture, row: Serve
   context.textBaseline = 'middle';
   for (let slot = Math.max(first, row.snapshot + 1); slot <= Math.min(last, Math.max(row.highest, row.shown)); slot++) {
     const x = xOf(view, slot) + 0.5;
-    const ballot = entryAt(world, row, slot);
-    if (ballot !== null) {
-      context.fillStyle = colour(`--node-${ballot.node}`);
+    const rank = entryAt(world, row, slot);
+    if (rank !== null) {
+      context.fillStyle = colour(`--node-${rank.node}`);
       context.fillRect(x, top, view.scale - 1, EDGE_HIGH);
-      if (values) paintWhole(context, picture, ballot, valueAt(world, row, slot), 10.5, x, top + EDGE_HIGH + 6);
-      else if (numbers) paintNumber(context, picture, ballot, 10, x + (view.scale - 1) / 2, top + EDGE_HIGH + 6);
+      if (values) paintWhole(context, picture, rank, valueAt(world, row, slot), 10.5, x, top + EDGE_HIGH + 6);
+      else if (numbers) paintNumber(context, picture, rank, 10, x + (view.scale - 1) / 2, top + EDGE_HIGH + 6);
     }
     const before = replacedAt(world, row, slot);
     if (before === null) continue;
     const middle = top + high - STRUCK;
     let [from, to] = [x + 1, x + view.scale - 2];
-    if (values && high >= TWO_LINES) to = paintWhole(context, picture, before.ballot, briefly(world, before.value), 9.5, x, middle - 1);
+    if (values && high >= TWO_LINES) to = paintWhole(context, picture, before.rank, briefly(world, before.value), 9.5, x, middle - 1);
     else if (numbers) {
       if (values) from = to - NUMBER.width;
-      paintNumber(context, picture, before.ballot, 9, (from + to) / 2, middle + 0.5);
+      paintNumber(context, picture, before.rank, 9, (from + to) / 2, middle + 0.5);
     }
     context.strokeStyle = colour('--text');
     context.beginPath();
@@ -63,17 +63,17 @@ export function paintEntries(context: Context, picture: SlotsPicture, row: Serve
 }
 
 /** The number, and what stands there. @returns where that ends */
-function paintWhole(context: Context, picture: SlotsPicture, ballot: Ballot, value: string, size: number, x: number, middle: number): number {
-  const { text } = rankOf(faceIn(picture.world), ballot)!;
+function paintWhole(context: Context, picture: SlotsPicture, rank: Rank, value: string, size: number, x: number, middle: number): number {
+  const { text } = rankOf(faceIn(picture.world), rank)!;
   const width = text.length * NUMBER.digit;
-  paintNumber(context, picture, ballot, size, x + 3 + width / 2, middle);
+  paintNumber(context, picture, rank, size, x + 3 + width / 2, middle);
   const end = paintValue(context, picture, value, x, middle, size, width + 2);
   context.textAlign = 'center';
   return end;
 }
 
-function paintNumber(context: Context, { world, view, colour }: SlotsPicture, ballot: Ballot, size: number, x: number, y: number): void {
-  const { text } = rankOf(faceIn(world), ballot)!;
+function paintNumber(context: Context, { world, view, colour }: SlotsPicture, rank: Rank, size: number, x: number, y: number): void {
+  const { text } = rankOf(faceIn(world), rank)!;
   if (text.length * NUMBER.digit > view.scale) return;
   context.font = `600 ${size}px ${colour('--font-sans')}`;
   context.fillStyle = colour('--text');

@@ -1,11 +1,11 @@
 /** What there is to say about one slot, put together over the cluster. Pure. */
 import {
-  compareBallots,
+  compareRanks,
   nodeList,
   nameOf,
   type Face,
   type NodeId,
-  type Rank,
+  type ShownRank,
   type ValueSort,
   type World,
 } from '../../../src/contract/index.ts';
@@ -19,9 +19,9 @@ export interface SlotFacts {
   /** What is chosen there or, before that, what was voted for with the highest rank; `null` when nobody shows it. */
   readonly value: string | null;
   readonly sort: ValueSort | null;
-  readonly rank: Rank | null;
+  readonly rank: ShownRank | null;
   /** Of an entry that keeps it (`Face.entries`): the one with which it was appended. */
-  readonly own: Rank | null;
+  readonly own: ShownRank | null;
   readonly chosen: boolean;
   /** Who voted for it, as far as anybody still knows: those who show it, and the quorum that was counted; ascending. */
   readonly voters: readonly NodeId[];
@@ -55,9 +55,9 @@ export function factsOf(world: World, rows: readonly ServerRow[], slot: number):
     const view = row.slots.get(slot);
     const shown = view === undefined ? null : face.held(view);
     // Another entry than the chosen one is about to be overwritten.
-    if (shown === null || (face.entries !== undefined && chosenOne !== null && !isChosenEntry(world, shown.ballot, slot))) continue;
+    if (shown === null || (face.entries !== undefined && chosenOne !== null && !isChosenEntry(world, shown.rank, slot))) continue;
     voters.add(row.node);
-    if (vote === null || (vote.ballot !== null && shown.ballot !== null && compareBallots(shown.ballot, vote.ballot) > 0)) vote = shown;
+    if (vote === null || (vote.rank !== null && shown.rank !== null && compareRanks(shown.rank, vote.rank) > 0)) vote = shown;
   }
   if (face.entries !== undefined) for (const node of applied) voters.add(node);
   const value = known?.value ?? vote?.value;
@@ -65,8 +65,8 @@ export function factsOf(world: World, rows: readonly ServerRow[], slot: number):
     slot,
     value: value === undefined ? null : readable(face, value),
     sort: known?.sort ?? world.special.get(slot) ?? null,
-    rank: rankOf(face, known?.ballot ?? vote?.ballot ?? null),
-    own: face.entries === undefined ? null : rankOf(face, chosenOne ?? vote?.ballot ?? null),
+    rank: rankOf(face, known?.rank ?? vote?.rank ?? null),
+    own: face.entries === undefined ? null : rankOf(face, chosenOne ?? vote?.rank ?? null),
     chosen: known !== undefined || applied.length > 0,
     voters: [...voters].sort((a, b) => a - b),
     applied,
@@ -76,7 +76,7 @@ export function factsOf(world: World, rows: readonly ServerRow[], slot: number):
 /** Of an entry of one server. */
 export interface EntryFacts {
   readonly label: string;
-  readonly rank: Rank;
+  readonly rank: ShownRank;
   readonly value: string;
 }
 
@@ -87,9 +87,9 @@ export function entryFacts(world: World, row: ServerRow | undefined, slot: numbe
   const view = row.slots.get(slot);
   const own = view === undefined ? null : face.held(view);
   const before = replacedAt(world, row, slot);
-  const other = own !== null && chosenEntry(world, slot) !== null && !isChosenEntry(world, own.ballot, slot) ? own : null;
+  const other = own !== null && chosenEntry(world, slot) !== null && !isChosenEntry(world, own.rank, slot) ? own : null;
   const factsFor = (label: string, entry: typeof own): EntryFacts[] =>
-    entry?.ballot == null ? [] : [{ label, rank: face.rank(entry.ballot), value: readable(face, entry.value) }];
+    entry?.rank == null ? [] : [{ label, rank: face.rank(entry.rank), value: readable(face, entry.value) }];
   return [...factsFor('another entry', other), ...factsFor(face.entries.replaced, before)];
 }
 

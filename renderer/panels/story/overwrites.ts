@@ -1,13 +1,13 @@
 /** Which entries of its log a node has given up for those of another, seen in what it saves. */
-import type { AnyProtocol, Ballot, NodeId, RunEvent } from '../../../src/contract/index.ts';
-import { sameBallot } from '../../../src/contract/index.ts';
+import type { AnyProtocol, Rank, NodeId, RunEvent } from '../../../src/contract/index.ts';
+import { sameRank } from '../../../src/contract/index.ts';
 
 /** Entries remembered of each node, the latest. */
 const KEPT_MAX = 1000;
 
 export class Overwrites {
   private readonly reader: AnyProtocol['votes'];
-  private readonly logs = new Map<NodeId, Map<number, Ballot>>();
+  private readonly logs = new Map<NodeId, Map<number, Rank>>();
 
   constructor(protocol: Pick<AnyProtocol, 'votes'>) {
     this.reader = protocol.votes;
@@ -32,9 +32,9 @@ export class Overwrites {
       const before = log.get(slot);
       const vote = record.value === null ? null : reader.voteOf(record);
       if (before !== undefined) had.push(slot);
-      if (before !== undefined && vote !== null && !sameBallot(before, vote.ballot)) first = Math.min(first, slot);
+      if (before !== undefined && vote !== null && !sameRank(before, vote.rank)) first = Math.min(first, slot);
       log.delete(slot);
-      if (vote !== null) log.set(slot, vote.ballot);
+      if (vote !== null) log.set(slot, vote.rank);
       if (log.size > KEPT_MAX) log.delete(log.keys().next().value!);
     }
     // What is deleted below was put into a snapshot.

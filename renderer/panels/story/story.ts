@@ -2,7 +2,7 @@
  * The run as a story: what people asked for, what each node concluded, faults and decisions, in groups of sentences that
  * belong together. Made of the rows of the log, each read once.
  */
-import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, Reader, sentence, type AnyProtocol, type Ballot, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId } from '../../../src/contract/index.ts';
+import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId } from '../../../src/contract/index.ts';
 import { rankPhrase, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
 import { addLine, type OpenGroup, type StoryGroup } from './groups.ts';
@@ -65,7 +65,7 @@ export class Story {
         if (isClient(event.node)) return this.unanswered.miss(event.node);
         return this.say(event, event.node, event.text);
       case 'lead':
-        return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.at(event.ballot, 'with')}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.at(event.ballot, 'with')}`);
+        return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.at(event.rank, 'with')}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.at(event.rank, 'with')}`);
       case 'save':
         return this.face.entries === undefined ? undefined : this.giveUp(event, this.face.entries);
       case 'crash':
@@ -131,18 +131,18 @@ export class Story {
     return [...told.slice(0, -1), { seq, title, node, tone, lines: lines.slice(-LINES_IN_LOG) }];
   }
 
-  private decision({ seq, at, value, sort, slot, ballot, quorum, learnedFirst }: ChosenWorld, carrier: number | null): StoryGroup {
+  private decision({ seq, at, value, sort, slot, rank, quorum, learnedFirst }: ChosenWorld, carrier: number | null): StoryGroup {
     const { words } = this.face;
     const what = carrier === null ? 'it' : `${slotWord(this.protocol)} ${carrier}, which comes after it,`;
-    const by = ballot === null ? `In ${slotWord(this.protocol)} ${slot}` : `${nodeList(quorum) || 'No quorum'} ${words.held} ${what} ${this.at(ballot)}`;
+    const by = rank === null ? `In ${slotWord(this.protocol)} ${slot}` : `${nodeList(quorum) || 'No quorum'} ${words.held} ${what} ${this.at(rank)}`;
     const text = `${by}. ${learnedFirst === null ? 'Nobody knows it yet.' : `${nameOf(learnedFirst)} was the first to know.`}`;
     const name = nameOfValue(this.face, value);
     const title = sort === 'members' ? `${capital(name)} are ${words.chosen}` : `${name} is ${words.chosen}`;
     return { seq, title, node: null, tone: 'chosen', lines: [{ seq, at, text, slot }], brief: `${capital(slotWord(this.protocol))} ${slot} · ${name}` };
   }
 
-  private at(ballot: Ballot, before: 'with' | 'at' = 'at'): string {
-    return rankPhrase(this.face.rank(ballot), before);
+  private at(rank: Rank, before: 'with' | 'at' = 'at'): string {
+    return rankPhrase(this.face.rank(rank), before);
   }
 
   /** A log gives way to that of the leader. */

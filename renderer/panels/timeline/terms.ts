@@ -45,8 +45,8 @@ export class TermMemory {
 
   /** All terms, seen or marked, ascending, each in its lane. */
   spans(face: Face, marks: readonly Mark[]): TermSpan[] {
-    const spans = [...this.seen.values()].map(({ node, ballot, seq, from, until }) => {
-      const rank = face.rank(ballot);
+    const spans = [...this.seen.values()].map(({ node, rank: own, seq, from, until }) => {
+      const rank = face.rank(own);
       return { node, text: `${nameOf(node)} ${rank.name ?? rank.text}`, deed: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`, seq, from, until };
     });
     const marked = marks.flatMap((mark, index) => {

@@ -69,7 +69,7 @@ export class ConnectedLocals implements Labelled {
   /** The number of a local state. @param said by this server */
   add(core: Core, said: readonly Saying[]): number {
     const chosen = said.filter((saying) => saying.type === 'chosen').reduce(learned, []);
-    const facts = chosen.map(({ slot, value, ballot }) => `${slot} ${ballot.round} ${value}`).sort();
+    const facts = chosen.map(({ slot, value, rank }) => `${slot} ${rank.round} ${value}`).sort();
     const number = this.#names.number(`${canonical(core, this.model.words)} ${facts.join()}`);
     if (number < this.size) return number;
     this.#locals.push({ core, chosen });

@@ -44,7 +44,7 @@ export function afterRun(request: ExploreRequest, from: BegunRun): Scope {
     config: scheduler.config,
     values: [...known, ...VALUES.filter((value) => !known.includes(value))].slice(0, Math.max(request.values, known.length)),
     // At least one more than has been used.
-    rounds: Math.max(request.maxBallot, 1 + Math.max(0, ...rounds)),
+    rounds: Math.max(request.rounds, 1 + Math.max(0, ...rounds)),
     slot,
     symmetric: from.header.mutant === undefined,
     begun: true,
@@ -81,8 +81,8 @@ function sayingOf(event: RunEvent, open: ReadonlySet<number>, protocol: AnyProto
       return [{ type: 'message', from, to, kind, body, message, open: open.has(packet) }];
     }
     case 'chosen': {
-      const { node: from, slot: where, value, ballot, quorum } = event;
-      return [{ type: 'chosen', from, slot: where, value, ballot, quorum }];
+      const { node: from, slot: where, value, rank, quorum } = event;
+      return [{ type: 'chosen', from, slot: where, value, rank, quorum }];
     }
     case 'request': {
       const value = onward.asked(protocol.request(JSON.parse(event.body)), slot);

@@ -1,5 +1,5 @@
 /** What decides a slot, of all that nodes have on their disks: functions of the global state. */
-import type { Ballot } from '../../protocol/ballot.ts';
+import type { Rank } from '../../protocol/rank.ts';
 import type { Properties } from '../../protocol/model.ts';
 import type { Outlook } from '../../protocol/outlook.ts';
 import type { AnyProtocol, NodeId, Saved, VoteReader } from '../../protocol/protocol.ts';
@@ -12,7 +12,7 @@ interface Telling {
   readonly known: string | null;
 }
 
-type History = { readonly ballot: Ballot; readonly slot: number } | null;
+type History = { readonly rank: Rank; readonly slot: number } | null;
 
 export class SlotVotes {
   readonly #reader: VoteReader<unknown> | null;
@@ -88,7 +88,7 @@ export class SlotVotes {
     const value = reader.valueOf(own.command);
     const taken = records.flatMap((record) => this.#historyIn(record) ?? []).filter(({ slot }) => slot >= this.#slot);
     // A vote for a later entry is one for all that stands before it.
-    return [...votes.filter(({ counts = true }) => counts), ...taken].map(({ ballot: { round, node } }) => `${round}.${node} ${value}`);
+    return [...votes.filter(({ counts = true }) => counts), ...taken].map(({ rank: { round, node } }) => `${round}.${node} ${value}`);
   }
 
   /** The history that a record says to be taken over. */

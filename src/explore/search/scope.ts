@@ -15,7 +15,7 @@ const LATENCY_US = 100_000;
 /** @throws ProtocolError when the protocol or the mutant cannot be searched, or the scope makes no sense. */
 export function scopeOf(request: ExploreRequest): Scope {
   if (request.from !== null) return afterRun(request, request.from);
-  const { protocol: name, mutant, nodes: count, proposers, values, maxBallot, config: given } = request;
+  const { protocol: name, mutant, nodes: count, proposers, values, rounds, config: given } = request;
   const search = searchOf(name);
   const broken = mutant === null ? {} : { mutant: mutantNamed(name, mutant).name };
   const protocol = protocolOf({ protocol: name, ...broken });
@@ -36,7 +36,7 @@ export function scopeOf(request: ExploreRequest): Scope {
     proposers,
     config: header.config,
     values: VALUES.slice(0, values),
-    rounds: maxBallot,
+    rounds,
     slot: 1,
     symmetric: mutant === null,
     selected: selectedChecks(search.checks, request.only),

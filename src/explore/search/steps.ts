@@ -166,8 +166,8 @@ function perform(
         work.timers.delete(effect.name);
         break;
       case 'chosen': {
-        const { slot, value, ballot, quorum } = effect;
-        work.moments.push({ type: 'said', saying: { type: 'chosen', from: work.node, slot, value, ballot, quorum } });
+        const { slot, value, rank, quorum } = effect;
+        work.moments.push({ type: 'said', saying: { type: 'chosen', from: work.node, slot, value, rank, quorum } });
         break;
       }
       case 'apply':

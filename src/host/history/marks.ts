@@ -33,7 +33,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ma
       return known.value !== event.value && known.conflict === null ? mark('conflict', event.node, bothText(protocol, known, event.value)) : null;
     }
     case 'lead':
-      return event.on ? mark('leader', event.node, `${nameOf(event.node)} leads ${rankPhrase(rank(event.ballot), 'with')}`) : null;
+      return event.on ? mark('leader', event.node, `${nameOf(event.node)} leads ${rankPhrase(rank(event.rank), 'with')}`) : null;
     case 'members': {
       // Whoever learns of it first.
       if (world.members !== null && event.slot <= world.members.slot) return null;

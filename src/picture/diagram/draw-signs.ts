@@ -88,14 +88,14 @@ function numberShapes({ view, numbers }: DiagramDrawn): Shape[] {
   });
 }
 
-function signOf({ view, pointed }: DiagramDrawn, { type, seq, at, node, ballot }: Sign, decides: boolean, small: boolean, isCrowded: boolean, opacity: number): Shape[] {
+function signOf({ view, pointed }: DiagramDrawn, { type, seq, at, node, rank }: Sign, decides: boolean, small: boolean, isCrowded: boolean, opacity: number): Shape[] {
   const [x, y] = [xOf(view, at), yOf(view, node)!];
   const radius = Math.min(5.5, view.laneHeight / 3);
   const shapes: Shape[] = pointed?.seq === seq ? [{ type: 'dot', x, y, radius: radius + 5, fill: '--accent-soft', stroke: '--text-2' }] : [];
   switch (type) {
     case 'voted':
       if (decides) shapes.push({ type: 'dot', x, y, radius: radius + 4.5, fill: '--surface', stroke: '--chosen', opacity });
-      return [...shapes, { type: 'dot', x, y, radius, fill: decides ? '--chosen' : inkOf(ballot?.node ?? node), stroke: '--surface', opacity }];
+      return [...shapes, { type: 'dot', x, y, radius, fill: decides ? '--chosen' : inkOf(rank?.node ?? node), stroke: '--surface', opacity }];
     case 'knows':
       if (isCrowded) return shapes;
       return [...shapes, { type: 'dot', x, y, radius: radius + 0.5, fill: '--surface', stroke: '--chosen', opacity }, { type: 'path', path: CHECK, x, y, stroke: '--chosen', strokeWidth: 1.5, opacity }];
@@ -111,9 +111,9 @@ function signOf({ view, pointed }: DiagramDrawn, { type, seq, at, node, ballot }
 }
 
 /** The votes that decided belong together. */
-function quorumLine({ view }: DiagramDrawn, { slot, quorum, ballot }: ChosenWorld, signs: readonly Sign[], opacity: number): Shape[] {
+function quorumLine({ view }: DiagramDrawn, { slot, quorum, rank }: ChosenWorld, signs: readonly Sign[], opacity: number): Shape[] {
   const votes = quorum
-    .flatMap((node) => signs.find((sign) => sign.type === 'voted' && sign.node === node && sign.slot === slot && sign.ballot?.round === ballot?.round && sign.ballot?.node === ballot?.node) ?? [])
+    .flatMap((node) => signs.find((sign) => sign.type === 'voted' && sign.node === node && sign.slot === slot && sign.rank?.round === rank?.round && sign.rank?.node === rank?.node) ?? [])
     .sort((a, b) => yOf(view, a.node)! - yOf(view, b.node)!);
   if (votes.length < 2) return [];
   return [{ type: 'line', points: votes.map(({ at, node }) => [xOf(view, at), yOf(view, node)!] as const), stroke: '--chosen', width: 14, opacity: 0.14 * opacity }];

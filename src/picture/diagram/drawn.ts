@@ -40,7 +40,7 @@ export interface DiagramDrawn {
   readonly overview: Overview | null;
 }
 
-/** Whose colour something has that is about the ballot of `owner`. */
+/** Whose colour something has that is about the rank of `owner`. */
 export function inkOf(owner: NodeId): string {
   return owner > 0 ? `--node-${owner}` : owner === 0 ? '--text-3' : '--text-2';
 }

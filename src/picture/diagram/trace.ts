@@ -6,7 +6,7 @@ import type { RunEvent } from '../../cluster/events.ts';
 import type { PacketWorld } from '../../cluster/world.ts';
 import type { LossCause } from '../../network/packet.ts';
 import type { Groups } from '../../network/topology.ts';
-import { sameBallot, type Ballot } from '../../protocol/ballot.ts';
+import { sameRank, type Rank } from '../../protocol/rank.ts';
 import type { Face } from '../../protocol/face.ts';
 import type { AnyProtocol, NodeId, VoteReader } from '../../protocol/protocol.ts';
 import { ownersOf } from '../owners.ts';
@@ -18,7 +18,7 @@ export interface Flight {
   readonly to: NodeId;
   /** Index into the protocol's messages. */
   readonly kind: number;
-  /** Whose ballot it is about; 0: it is gossip (owners.ts). */
+  /** Whose rank it is about; 0: it is gossip (owners.ts). */
   readonly owner: NodeId;
   readonly body: Uint8Array;
   readonly sentAt: number;
@@ -61,7 +61,7 @@ export interface Sign {
   readonly text: string;
   readonly slot: number;
   /** Of a vote. */
-  readonly ballot: Ballot | null;
+  readonly rank: Rank | null;
 }
 
 /** A node was down, or led. */
@@ -93,7 +93,7 @@ export class Trace {
   /** Of the first event taken, and of the last, µs. */
   from: number | null = null;
   until = 0;
-  /** Kinds of messages that answer: others than the node send them whose ballot they are about. */
+  /** Kinds of messages that answer: others than the node send them whose rank they are about. */
   readonly answers = new Set<number>();
   /** Of all packets, the longest time under way, µs. */
   longest = 0;
@@ -104,7 +104,7 @@ export class Trace {
   private readonly flying = new Map<number, Flight>();
   private readonly steps = new Map<NodeId, Step>();
   /** By node and slot: records are saved over and over, and a vote is cast once. */
-  private readonly votes = new Map<string, Ballot>();
+  private readonly votes = new Map<string, Rank>();
 
   constructor(protocol: AnyProtocol, face: Face) {
     this.ownerOf = ownersOf(protocol, face);
@@ -233,17 +233,17 @@ export class Trace {
       if (vote === null) continue;
       const key = `${event.node} ${slot}`;
       const before = this.votes.get(key);
-      if (before !== undefined && sameBallot(before, vote.ballot)) continue;
+      if (before !== undefined && sameRank(before, vote.rank)) continue;
       if (this.votes.size > KEPT_MAX) this.votes.clear();
-      this.votes.set(key, vote.ballot);
-      this.sign('voted', event, event.node, reader!.valueOf(vote.command), slot, vote.ballot);
+      this.votes.set(key, vote.rank);
+      this.sign('voted', event, event.node, reader!.valueOf(vote.command), slot, vote.rank);
       voted = true;
     }
     if (!voted) this.sign('saved', event, event.node, '');
   }
 
-  private sign(type: Sign['type'], { seq, at }: RunEvent, node: NodeId, text: string, slot = 0, ballot: Ballot | null = null): void {
-    this.signs.push({ type, seq, at, node, step: this.steps.get(node) ?? null, text, slot, ballot });
+  private sign(type: Sign['type'], { seq, at }: RunEvent, node: NodeId, text: string, slot = 0, rank: Rank | null = null): void {
+    this.signs.push({ type, seq, at, node, step: this.steps.get(node) ?? null, text, slot, rank });
     if (this.signs.length > 2 * KEPT_MAX) this.signs.splice(0, KEPT_MAX);
   }
 

@@ -2,7 +2,7 @@
 import type { Cluster, Face, Headline, Server } from '../../protocol/face.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type ReplicaView } from '../../protocol/protocol.ts';
-import { compareBallots } from '../../protocol/ballot.ts';
+import { compareBallots } from '../paxos-family/ballot.ts';
 import { commandOfClient, progressText } from '../../service/log-face.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';

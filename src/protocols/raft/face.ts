@@ -1,6 +1,6 @@
 /** Raft in its own words: terms, votes, a log that a leader copies, and entries that can be overwritten. */
-import type { Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, Rank, Server } from '../../protocol/face.ts';
-import type { Ballot } from '../../protocol/ballot.ts';
+import type { Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
+import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
@@ -13,19 +13,19 @@ const replicaOf = ({ view }: Pick<Server, 'view'>): RaftReplica | undefined => v
 const at = (view: Server['view'], slot: number): RaftSlot | undefined => view?.slots.find((one) => one.slot === slot) as RaftSlot | undefined;
 
 /** A term, in the colour of its leader. */
-function rankOf({ round, node }: Ballot): Rank {
+function rankOf({ round, node }: Rank): ShownRank {
   const whose = node === 0 ? 'nobody has been heard to lead' : `${nameOf(node)} leads, or wants to`;
   return { text: String(round), order: round, node, meaning: `Term ${round}: ${whose}. A term has one leader at most.`, name: `term ${round}` };
 }
 
-function fact(what: string, ballot: Ballot | null, text = ''): Fact {
-  return { what, rank: ballot === null || ballot.round === 0 ? null : rankOf(ballot), text };
+function fact(what: string, rank: Rank | null, text = ''): Fact {
+  return { what, rank: rank === null || rank.round === 0 ? null : rankOf(rank), text };
 }
 
-const cellOf = (entry: EntryView | null | undefined): Pick<Fact, 'rank' | 'text'> => fact('', entry?.ballot ?? null, entry ? commandOfClient(entry.value) : undefined);
+const cellOf = (entry: EntryView | null | undefined): Pick<Fact, 'rank' | 'text'> => fact('', entry?.rank ?? null, entry ? commandOfClient(entry.value) : undefined);
 
 /** The term, in the colour of whoever leads in it or has this server's vote. */
-function termOf({ term, leader, vote }: RaftReplica): Ballot {
+function termOf({ term, leader, vote }: RaftReplica): Rank {
   return { round: term, node: leader ?? vote ?? 0 };
 }
 
@@ -65,7 +65,7 @@ const FAILED_FROM = 3;
 /** Whether terms pass without a leader: each that there is begins its term with an entry. */
 function electionsFail(servers: readonly Server[]): boolean {
   if (servers.some(({ leads }) => leads !== null)) return false;
-  const led = servers.map(({ view }) => view?.slots.map((slot) => (slot as RaftSlot).entry?.ballot.round ?? 0) ?? []);
+  const led = servers.map(({ view }) => view?.slots.map((slot) => (slot as RaftSlot).entry?.rank.round ?? 0) ?? []);
   // Where a snapshot covers the whole log, nothing tells of the last leader.
   if (servers.some((server, i) => led[i]!.length === 0 && (replicaOf(server)?.highest ?? 0) > 0)) return false;
   return Math.max(0, ...servers.map((server) => replicaOf(server)?.term ?? 0)) >= Math.max(0, ...led.flat()) + FAILED_FROM;

@@ -63,7 +63,7 @@ export const twophaseFace: Face = {
   },
   slotMeaning: (slot) => `Transaction ${slot}: all servers commit it, or none does.`,
   isBegun: () => true,
-  held: (slot) => (at(slot)!.stage === 'ready' ? { ballot: null, value: at(slot)!.value } : null),
+  held: (slot) => (at(slot)!.stage === 'ready' ? { rank: null, value: at(slot)!.value } : null),
   attempt: ({ servers }, slot) => fact(waitText(at(slot)!, servers[0]!.node)),
   trying: (slot) => waitText(at(slot)!, 1) || null,
   slotRows: (_, slot) => [fact(said(slot), 'said'), fact(slot?.chosen?.value ?? '', 'knows')],

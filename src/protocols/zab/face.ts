@@ -1,6 +1,6 @@
 /** ZAB in its own words: epochs, a history that a leader adds to, and servers that look, follow or lead. */
-import type { Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, Rank, Server } from '../../protocol/face.ts';
-import type { Ballot } from '../../protocol/ballot.ts';
+import type { Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
+import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
@@ -14,7 +14,7 @@ const replicaOf = ({ view }: Pick<Server, 'view'>): ZabReplica | undefined => vi
 const at = (view: Server['view'], slot: number): ZabSlot | undefined => view?.slots.find((one) => one.slot === slot) as ZabSlot | undefined;
 
 /** An epoch, in the colour of its leader. */
-function rankOf({ round, node }: Ballot): Rank {
+function rankOf({ round, node }: Rank): ShownRank {
   const whose = node === 0 ? 'nobody has been heard to lead' : `led by ${nameOf(node)}`;
   return { text: String(round), order: round, node, meaning: `Epoch ${round}: ${whose}. An epoch has one leader at most.`, name: `epoch ${round}` };
 }
@@ -22,17 +22,17 @@ function rankOf({ round, node }: Ballot): Rank {
 /** The last transaction of a history. */
 const lastText = (last: Zxid): string => (last.epoch === 0 ? 'none' : zxidText(last));
 
-function fact(what: string, ballot: Ballot | null, text = ''): Fact {
-  return { what, rank: ballot === null || ballot.round === 0 ? null : rankOf(ballot), text };
+function fact(what: string, rank: Rank | null, text = ''): Fact {
+  return { what, rank: rank === null || rank.round === 0 ? null : rankOf(rank), text };
 }
 
 /** Of a change of members, which group takes whose place. */
 const readable = (value: string): string => commandOfClient(value).replace(/^(members .*) and (.*)$/, '$1 instead of $2');
 const cellOf = (entry: EntryView | null | undefined): Pick<Fact, 'rank' | 'text'> =>
-  fact('', entry?.ballot ?? null, entry ? `${zxidText(entry.zxid)} ${readable(entry.value)}` : undefined);
+  fact('', entry?.rank ?? null, entry ? `${zxidText(entry.zxid)} ${readable(entry.value)}` : undefined);
 
 /** The epoch whose history the server has, in the colour of its leader. */
-function epochOf({ current, accepted, leader, phase }: ZabReplica): Ballot {
+function epochOf({ current, accepted, leader, phase }: ZabReplica): Rank {
   return { round: phase === 'broadcast' ? current : accepted, node: leader ?? 0 };
 }
 
@@ -53,12 +53,12 @@ function election(view: ReplicaView): Election | null {
 }
 
 /** A vote in an election promises nothing; who accepts an epoch takes nothing from earlier leaders any more. */
-function promises({ servers }: Cluster): { readonly ballot: Ballot; readonly given: readonly NodeId[] } | null {
+function promises({ servers }: Cluster): { readonly rank: Rank; readonly given: readonly NodeId[] } | null {
   const known = servers.flatMap((server) => (server.answers ? (replicaOf(server) ?? []) : []));
   const epoch = Math.max(0, ...known.map(({ accepted }) => accepted));
   if (epoch === 0 || known.some(({ current }) => current === epoch)) return null;
   const given = servers.filter((server) => replicaOf(server)?.accepted === epoch).map(({ node }) => node);
-  return { ballot: { round: epoch, node: 0 }, given };
+  return { rank: { round: epoch, node: 0 }, given };
 }
 
 /** What a transaction still lacks at the leader. */

@@ -16,7 +16,7 @@ const STATES_MAX = 30_000;
 
 /** Three servers, two of which propose a value each, at ballots up to round 2; once, one of them may crash. */
 const SCOPE = {
-  ...{ nodes: 3, proposers: 2, values: 2, maxBallot: 2, crashes: 1, statesMax: STATES_MAX },
+  ...{ nodes: 3, proposers: 2, values: 2, rounds: 2, crashes: 1, statesMax: STATES_MAX },
   ...{ symmetry: true, reduction: true, from: null },
 } as const;
 

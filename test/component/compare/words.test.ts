@@ -5,7 +5,7 @@ import { createHeader } from '../../../src/cluster/run.ts';
 import type { Command } from '../../../src/cluster/commands.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { latestVotes } from '../../../renderer/compare/ballot.ts';
+import { latestVotes } from '../../../renderer/compare/latest-votes.ts';
 import { brokenIn, deedText, headline, isAble } from '../../../renderer/compare/headline.ts';
 import { fromFor, latestFrom, lineOf, SPAN_US, ticksFrom } from '../../../renderer/compare/lines.ts';
 

@@ -160,7 +160,7 @@ describe('an island of a replicated log', () => {
   it('needs only phase 2 where somebody leads whom it follows', () => {
     const world = worldOf(5, { quorum: { type: 'counted', phase1: 4, phase2: 2 } });
     for (const node of [1, 2, 3]) world.nodes.get(node)!.view = shown(node === 1, 3);
-    world.terms = [{ node: 1, ballot: { round: 3, node: 1 }, from: 0, seq: 0, until: null }];
+    world.terms = [{ node: 1, rank: { round: 3, node: 1 }, from: 0, seq: 0, until: null }];
     expect(verdict(world, [1, 2])).toBe('2 of 5 acceptors · phase 2, n1 leads');
     expect(islandStatus(world, [1, 2]).able).toBe(true);
     expect(verdict(world, [2, 3])).toBe('2 of 5 acceptors · phase 2 only');
@@ -196,7 +196,7 @@ describe('an island of Raft', () => {
     roles: ['follower'],
     leading: false,
     status: '',
-    slots: entries.map((round, i) => ({ slot: i + 1, entry: { ballot: { round, node: 1 }, value: '' }, overwritten: null, copies: null, chosen: null }) as RaftSlot),
+    slots: entries.map((round, i) => ({ slot: i + 1, entry: { rank: { round, node: 1 }, value: '' }, overwritten: null, copies: null, chosen: null }) as RaftSlot),
     replica: { standing: 'member', term, vote: null, mode: 'follower', votes: [], preVotes: false, goal: 2, leader: null, highest, applied: highest } as unknown as RaftReplica,
   });
 

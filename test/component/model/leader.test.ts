@@ -5,7 +5,7 @@ import { leadingOf } from '../../../renderer/model/leader.ts';
 import { serverRows } from '../../../renderer/model/server-rows.ts';
 import { tablesOf } from '../../../renderer/panels/database/tables.ts';
 
-const term = (node: NodeId, round: number, until: number | null = null): Term => ({ node, ballot: { round, node }, from: 0, seq: 0, until });
+const term = (node: NodeId, round: number, until: number | null = null): Term => ({ node, rank: { round, node }, from: 0, seq: 0, until });
 
 function worldWith(...terms: Term[]): World {
   const world = createWorld(createHeader(protocolNamed('multipaxos'), { nodes: 3, clients: 1, seed: 1 }));

@@ -21,7 +21,7 @@ function worldAfter(...bodies: readonly EventBody[]): World {
   return world;
 }
 
-const leads = (node: number, round: number): EventBody => ({ type: 'lead', node, ballot: { round, node }, on: true });
+const leads = (node: number, round: number): EventBody => ({ type: 'lead', node, rank: { round, node }, on: true });
 const decided: EventBody = { type: 'members', node: 1, slot: 12, members: [1, 2, 3, 4] };
 const applied = (to: number): EventBody => ({ type: 'apply', node: 1, from: 1, to, by: 'log' });
 const focus = { slot: 0, picked: false, now: 0, leaving: new Map([[3, 'waits for a leader']]) };
@@ -93,7 +93,7 @@ describe('leaders', () => {
     const apart: EventBody = { type: 'partition', groups: [[1], [2, 3, 16]] };
     // Late promises, which were held back, make n2 believe that it leads after n1 has begun with a higher ballot.
     const world = worldAfter(leads(1, 4), leads(2, 3), apart);
-    expect(leaderOf(world)).toMatchObject({ node: 1, ballot: { round: 4, node: 1 } });
+    expect(leaderOf(world)).toMatchObject({ node: 1, rank: { round: 4, node: 1 } });
     // Every panel names the same one.
     expect(tablesOf(world).servers.map(({ leads, deposed }) => [leads, deposed])).toEqual([[true, false], [false, true], [false, false]]);
     expect(cardOf(world, world.nodes.get(2)!, focus).outdated).toBe('n1 leads with 4.1');

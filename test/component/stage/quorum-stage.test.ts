@@ -18,7 +18,7 @@ const shown = (world: World, node: NodeId | null = null, slot: number | null = n
   quorumsShown(quorumFacts(world, node, slot), steps);
 
 function chosen(world: World, quorum: readonly NodeId[]): void {
-  const facts = { slot: 3, value: 'plum', ballot: { round: 1, node: 1 }, quorum, at: 9, seq: 9, learnedFirst: null, knownTo: new Map(), conflict: null };
+  const facts = { slot: 3, value: 'plum', rank: { round: 1, node: 1 }, quorum, at: 9, seq: 9, learnedFirst: null, knownTo: new Map(), conflict: null };
   world.chosen.set(3, { ...facts, sort: 'command' } as ChosenWorld);
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { multipaxosConformance } from '../../../src/protocols/multipaxos/checks/conformance.ts';
 import type { LogConformance } from '../../../src/protocols/multipaxos/checks/conformance-state.ts';
 import { ENGINE_VERSION } from '../../../src/protocol/engine.ts';
-import type { Ballot } from '../../../src/protocol/ballot.ts';
+import type { Ballot } from '../../../src/protocols/paxos-family/ballot.ts';
 import type { Violation } from '../../../src/protocol/checker.ts';
 import { NO_OP, type LogCommand, type Member } from '../../../src/service/command.ts';
 import type { MultiPaxosMessage } from '../../../src/protocols/multipaxos/machine/messages.ts';

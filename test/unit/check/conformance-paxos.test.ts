@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { checks } from '../../../src/protocols/paxos-family/conformance/actions.ts';
 import { paxosConformance, type PaxosConformance } from '../../../src/protocols/paxos/checks/conformance.ts';
 import { ENGINE_VERSION } from '../../../src/protocol/engine.ts';
-import { NO_BALLOT, type Ballot } from '../../../src/protocol/ballot.ts';
+import { NO_BALLOT, type Ballot } from '../../../src/protocols/paxos-family/ballot.ts';
 import type { Violation } from '../../../src/protocol/checker.ts';
 import type { PaxosMessage } from '../../../src/protocols/paxos/machine/messages.ts';
 import { paxos } from '../../../src/protocols/paxos/machine/paxos.ts';

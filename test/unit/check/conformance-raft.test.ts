@@ -36,7 +36,7 @@ class Told {
   }
 
   lead(node: number, term: number, on = true): this {
-    return this.note(raftConformance.observe(this.all, { seq: this.seq++, node, effect: { type: 'lead', ballot: { round: term, node }, on } }));
+    return this.note(raftConformance.observe(this.all, { seq: this.seq++, node, effect: { type: 'lead', rank: { round: term, node }, on } }));
   }
 
   /** Votes of two, and the leader's first entry. */

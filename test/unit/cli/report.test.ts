@@ -79,6 +79,9 @@ test('JSON Lines: the run, its events, the summary', async () => {
     text: expect.stringContaining('→'),
   });
   expect(events.find((event) => event.type === 'request')).toMatchObject({ body: { type: 'propose', value: 'red' } });
+  const chosen = events.find((event) => event.type === 'chosen');
+  expect(JSON.stringify(chosen)).toContain('"value":"red","ballot":{"round":1,"node":1},"quorum":');
+  expect(chosen).not.toHaveProperty('rank');
   expect(objects.at(-1)).toMatchObject({
     type: 'summary',
     at: 1_000_000,

@@ -1,6 +1,7 @@
 /** What the world knows of a log, its leaders and its clients. */
 import { describe, expect, it } from 'vitest';
 import { createHeader } from '../../../src/cluster/run.ts';
+import { differencesOf } from '../../../src/cluster/world-differences.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
 import {
   applyEvent,
@@ -26,11 +27,11 @@ function goOn(world: World, ...events: UnnumberedEvent[]): World {
 
 const fold = (...events: UnnumberedEvent[]): World => goOn(createWorld(header), ...events);
 
-const lead = (at: number, node: number, round: number, on = true): UnnumberedEvent => ({ at, type: 'lead', node, ballot: { round, node }, on });
+const lead = (at: number, node: number, round: number, on = true): UnnumberedEvent => ({ at, type: 'lead', node, rank: { round, node }, on });
 const crash = (at: number, node: number): UnnumberedEvent => ({ at, type: 'crash', node, point: 'now', error: '' });
 const send = (packet: number, kind: number): UnnumberedEvent => ({ at: 1, type: 'send', node: 1, packet, to: 2, due: 9, kind, body: new Uint8Array() });
 const learned = (slot: number, sort: 'command' | 'no-op' | 'members' = 'command'): UnnumberedEvent => ({
-  at: 5, type: 'chosen', node: 1, slot, value: `value ${slot}`, ballot: { round: 1, node: 1 }, quorum: [1, 2], sort,
+  at: 5, type: 'chosen', node: 1, slot, value: `value ${slot}`, rank: { round: 1, node: 1 }, quorum: [1, 2], sort,
 });
 const invoke = (at: number, sequence: number, client = C1): UnnumberedEvent => ({ at, type: 'invoke', node: client, session: 7, sequence, operation: '{"type":"begin"}' });
 const answer = (at: number, sequence: number, client = C1): UnnumberedEvent => ({ at, type: 'return', node: client, session: 7, sequence, result: '{"type":"done"}' });
@@ -64,11 +65,16 @@ describe('terms of office', () => {
   it('begin, and end by word, by another of the same node, or by a crash; nobody else ends them', () => {
     const world = fold(lead(10, 1, 1), lead(20, 2, 2), lead(30, 1, 1, false), lead(40, 2, 4), crash(50, 2), crash(60, 3));
     expect(world.terms).toEqual([
-      { node: 1, ballot: { round: 1, node: 1 }, from: 10, seq: 0, until: 30 },
-      { node: 2, ballot: { round: 2, node: 2 }, from: 20, seq: 1, until: 40 },
-      { node: 2, ballot: { round: 4, node: 2 }, from: 40, seq: 3, until: 50 },
+      { node: 1, rank: { round: 1, node: 1 }, from: 10, seq: 0, until: 30 },
+      { node: 2, rank: { round: 2, node: 2 }, from: 20, seq: 1, until: 40 },
+      { node: 2, rank: { round: 4, node: 2 }, from: 40, seq: 3, until: 50 },
     ]);
     expect(goOn(world, lead(70, 3, 9, false)).terms).toHaveLength(3);
+  });
+
+  it.each([['multipaxos', 'n2 with 3.2'], ['raft', 'n2 in term 3'], ['zab', 'n2 in epoch 3']])('differ between branches in the words of %s', (protocol, b) => {
+    const start = (): World => createWorld(createHeader(protocolNamed(protocol), { nodes: 3, seed: 1 }));
+    expect(differencesOf(start(), goOn(start(), lead(10, 2, 3)))).toEqual([{ what: 'Leader', a: 'nobody', b }]);
   });
 
   it('count from what had been sent and chosen when the latest began', () => {

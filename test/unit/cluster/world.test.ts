@@ -27,7 +27,7 @@ function fold(...events: UnnumberedEvent[]): World {
 const start = (node: number, incarnation = 1): UnnumberedEvent => ({ at: 0, type: 'start', node, incarnation, disk: 'new' });
 const send = (packet: number, due: number): UnnumberedEvent => ({ at: 1, type: 'send', node: 1, packet, to: 2, due, kind: 2, body: new Uint8Array([packet]) });
 const chosen = (node: number, value = 'red', quorum = [1, 2], slot = 1): UnnumberedEvent => ({
-  at: 9, type: 'chosen', node, slot, value, ballot: { round: 1, node: 1 }, quorum, sort: 'command',
+  at: 9, type: 'chosen', node, slot, value, rank: { round: 1, node: 1 }, quorum, sort: 'command',
 });
 /** An acceptor saves its vote, in a ballot of n1. */
 const vote = (node: number, value = 'red', slot = 1, round = 1): UnnumberedEvent => {

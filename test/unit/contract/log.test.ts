@@ -17,9 +17,9 @@ const header = createHeader(protocol, { nodes: 3, clients: 2, seed: 1 });
 const C1 = 16;
 
 const valueOf = (command: Json): string => protocol.votes!.valueOf(command);
-const ballot = { round: 3, node: 2 };
+const rank = { round: 3, node: 2 };
 const learned = (slot: number, value = `value ${slot}`, node = 1): UnnumberedEvent => ({
-  at: 1, type: 'chosen', node, slot, value, ballot, quorum: [1, 3], sort: 'command',
+  at: 1, type: 'chosen', node, slot, value, rank, quorum: [1, 3], sort: 'command',
 });
 
 describe('the sentence of', () => {
@@ -27,8 +27,8 @@ describe('the sentence of', () => {
     [{ at: 1, type: 'apply', node: 2, from: 4, to: 4, by: 'log' }, 'n2 applied slot 4', 'decisions'],
     [{ at: 1, type: 'apply', node: 2, from: 4, to: 9, by: 'log' }, 'n2 applied slots 4 to 9', 'decisions'],
     [{ at: 1, type: 'apply', node: 2, from: 1, to: 200, by: 'snapshot' }, 'n2 installed a snapshot up to slot 200', 'decisions'],
-    [{ at: 1, type: 'lead', node: 2, ballot, on: true }, 'n2 leads with 3.2', 'decisions'],
-    [{ at: 1, type: 'lead', node: 2, ballot, on: false }, 'n2 no longer leads with 3.2', 'decisions'],
+    [{ at: 1, type: 'lead', node: 2, rank, on: true }, 'n2 leads with 3.2', 'decisions'],
+    [{ at: 1, type: 'lead', node: 2, rank, on: false }, 'n2 no longer leads with 3.2', 'decisions'],
     [{ at: 1, type: 'members', node: 1, slot: 12, members: [1, 2, 4] }, 'n1 learned that from slot 12 on the acceptors are n1, n2 and n4', 'decisions'],
     [{ at: 1, type: 'invoke', node: C1, session: 1001, sequence: 4, operation: '{"type":"put","key":"x","value":"3"}' }, 'c1 requested (1001#4): put x = 3', 'requests'],
     [{ at: 1, type: 'return', node: C1, session: 1001, sequence: 4, result: '{"type":"begun","transaction":7}' }, 'c1 got a reply (1001#4): #7', 'requests'],
@@ -79,7 +79,7 @@ describe('marks', () => {
     const told = (node: number, slot: number): UnnumberedEvent => ({ at: 1, type: 'members', node, slot, members: [1, 2] });
     expect(
       marksOf([
-        { at: 1, type: 'lead', node: 2, ballot, on: true }, { at: 1, type: 'lead', node: 2, ballot, on: false },
+        { at: 1, type: 'lead', node: 2, rank, on: true }, { at: 1, type: 'lead', node: 2, rank, on: false },
         told(1, 9), told(2, 9), told(2, 5), told(3, 12),
       ]),
     ).toEqual([
@@ -94,7 +94,7 @@ describe('marks', () => {
       at: 1, type: 'save', node, records: [{ key: `log.${slot}`, value: { ballot: [3, 2], command: what } }],
     });
     const chosen = (slot: number, what?: Json): UnnumberedEvent[] => [voted(1, slot, what), voted(2, slot, what)];
-    const lead = { at: 1, type: 'lead', node: 2, ballot, on: true } as const;
+    const lead = { at: 1, type: 'lead', node: 2, rank, on: true } as const;
     const kinds = (events: readonly UnnumberedEvent[]): (string | undefined)[] => marksOf(events).map((mark) => mark?.split(':')[0]);
     expect(kinds([...chosen(1), lead, ...chosen(2), ...chosen(3), ...chosen(4, null)])).toEqual([
       undefined, undefined, 'leader', undefined, 'chosen', undefined, undefined, undefined, 'chosen',

@@ -20,7 +20,7 @@ import { appInfo, testService } from './cluster.ts';
 const SECOND = 1_000_000;
 const wanted = { protocol: 'paxos', mutant: null, runs: 1000, seed: 7, shrink: true };
 const scope = {
-  ...{ protocol: 'paxos', mutant: null, nodes: 3, proposers: 2, values: 2, maxBallot: 1, crashes: 0 },
+  ...{ protocol: 'paxos', mutant: null, nodes: 3, proposers: 2, values: 2, rounds: 1, crashes: 0 },
   ...{ statesMax: 1000, symmetry: true, reduction: true, here: false },
 };
 

@@ -16,7 +16,7 @@ const usual: ExploreRequest = {
   nodes: 3,
   proposers: 2,
   values: 2,
-  maxBallot: 2,
+  rounds: 2,
   crashes: 1,
   statesMax: 300_000,
   symmetry: true,
@@ -78,7 +78,7 @@ describe('what is broken is found, and seen by the live checks in a run', () => 
   });
 
   test.each(mutantsOf('paxos').filter(({ control }) => control === true).map(({ name }) => name))('not %s, which is harmless', (mutant) => {
-    const harmless = explored({ mutant, maxBallot: 1, values: 1 });
+    const harmless = explored({ mutant, rounds: 1, values: 1 });
     expect(harmless.complete).toBe(true);
     expect(harmless.counterexample).toBeNull();
   });

@@ -12,7 +12,7 @@ const usual: ExploreRequest = {
   nodes: 3,
   proposers: 2,
   values: 2,
-  maxBallot: 1,
+  rounds: 1,
   crashes: 0,
   statesMax: 100_000,
   symmetry: true,
@@ -28,9 +28,9 @@ function never({ sometimes }: Exploration): readonly string[] {
 
 test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
   // A leader that has only one other to ask is told of all that there is.
-  ['two servers, two commands, every takeover', { nodes: 2, maxBallot: 2, statesMax: 1_000_000 }, ['fills a gap']],
-  ['two servers that crash', { nodes: 2, maxBallot: 2, values: 1, crashes: 1, statesMax: 1_000_000 }, ['fills a gap']],
-  ['how far all is chosen is told at once', { nodes: 2, values: 1, maxBallot: 2, config: { tellAtOnce: true } }, ['two slots', 'fills a gap']],
+  ['two servers, two commands, every takeover', { nodes: 2, rounds: 2, statesMax: 1_000_000 }, ['fills a gap']],
+  ['two servers that crash', { nodes: 2, rounds: 2, values: 1, crashes: 1, statesMax: 1_000_000 }, ['fills a gap']],
+  ['how far all is chosen is told at once', { nodes: 2, values: 1, rounds: 2, config: { tellAtOnce: true } }, ['two slots', 'fills a gap']],
 ])('all of a scope, and nothing is broken: %s', (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);

@@ -14,7 +14,7 @@ const usual: ExploreRequest = {
   nodes: 3,
   proposers: 2,
   values: 1,
-  maxBallot: 2,
+  rounds: 2,
   crashes: 0,
   statesMax: 300_000,
   symmetry: true,
@@ -31,7 +31,7 @@ function never({ sometimes }: Exploration): readonly string[] {
 test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
   ['three servers, two that can lead, two terms', {}, []],
   ['two servers that crash', { nodes: 2, crashes: 1 }, []],
-  ['three servers that crash, one term', { crashes: 1, maxBallot: 1 }, ['two leaders', 'another log', 'finishes']],
+  ['three servers that crash, one term', { crashes: 1, rounds: 1 }, ['two leaders', 'another log', 'finishes']],
 ])('all of a scope, and nothing is broken: %s', (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);

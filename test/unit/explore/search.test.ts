@@ -14,7 +14,7 @@ const usual: ExploreRequest = {
   nodes: 3,
   proposers: 2,
   values: 2,
-  maxBallot: 1,
+  rounds: 1,
   crashes: 0,
   statesMax: 1_000_000,
   symmetry: false,
@@ -31,16 +31,16 @@ function searched(change: Partial<ExploreRequest>): Search {
 
 describe('as many states as a search that clones everything', () => {
   test.each([
-    { proposers: 1, values: 1, maxBallot: 2, crashes: 0 },
-    { proposers: 1, values: 1, maxBallot: 1, crashes: 1 },
-    { nodes: 2, proposers: 2, values: 2, maxBallot: 1, crashes: 0, config: { nacks: true } },
-    { nodes: 2, proposers: 1, values: 1, maxBallot: 2, crashes: 1 },
+    { proposers: 1, values: 1, rounds: 2, crashes: 0 },
+    { proposers: 1, values: 1, rounds: 1, crashes: 1 },
+    { nodes: 2, proposers: 2, values: 2, rounds: 1, crashes: 0, config: { nacks: true } },
+    { nodes: 2, proposers: 1, values: 1, rounds: 2, crashes: 1 },
   ])('%o', (change) => {
     const { progress, complete } = searched(change);
     expect(complete).toBe(true);
     const { model } = scopeOf({ ...usual, ...change });
     const { nodes, values, config } = model;
-    const { proposers, maxBallot: rounds, crashes } = { ...usual, ...change };
+    const { proposers, rounds, crashes } = { ...usual, ...change };
     const naive = exploreNaively({ nodes, values, config: config as PaxosConfig, proposers: nodes.slice(0, proposers), rounds, crashes });
     expect({ distinct: progress.distinct, depth: progress.depth }).toEqual(naive);
   });
@@ -48,10 +48,10 @@ describe('as many states as a search that clones everything', () => {
 
 describe('what makes it smaller leaves nothing out', () => {
   const scopes = [
-    { nodes: 4, proposers: 1, values: 2, maxBallot: 1, crashes: 0 },
-    { nodes: 3, proposers: 2, values: 2, maxBallot: 1, crashes: 0 },
-    { nodes: 2, proposers: 2, values: 2, maxBallot: 1, crashes: 1 },
-    { nodes: 3, proposers: 1, values: 2, maxBallot: 2, crashes: 0, config: { nacks: true } },
+    { nodes: 4, proposers: 1, values: 2, rounds: 1, crashes: 0 },
+    { nodes: 3, proposers: 2, values: 2, rounds: 1, crashes: 0 },
+    { nodes: 2, proposers: 2, values: 2, rounds: 1, crashes: 1 },
+    { nodes: 3, proposers: 1, values: 2, rounds: 2, crashes: 0, config: { nacks: true } },
   ];
   test.each(scopes)('%o', (scope) => {
     const plain = searched(scope);
@@ -72,7 +72,7 @@ describe('what makes it smaller leaves nothing out', () => {
 });
 
 test('the counts of the usual scope', () => {
-  const search = searched({ maxBallot: 2, symmetry: true, reduction: true });
+  const search = searched({ rounds: 2, symmetry: true, reduction: true });
   expect(search.complete).toBe(true);
   expect(search.progress).toMatchObject({ distinct: 175_499, generated: 476_567, depth: 23 });
   expect(search.sometimes).not.toContain(false);
@@ -82,7 +82,7 @@ test('the counts of the usual scope', () => {
 });
 
 test('it gives up after so many states', () => {
-  const search = searched({ maxBallot: 2, statesMax: 500 });
+  const search = searched({ rounds: 2, statesMax: 500 });
   expect(search.complete).toBe(false);
   expect(search.progress.distinct).toBe(500);
   expect(search.progress.frontier).toBeGreaterThan(0);

@@ -15,7 +15,7 @@ const usual: ExploreRequest = {
   nodes: 3,
   proposers: 2,
   values: 1,
-  maxBallot: 1,
+  rounds: 1,
   crashes: 0,
   statesMax: 400_000,
   symmetry: true,
@@ -31,7 +31,7 @@ function never({ sometimes }: Exploration): readonly string[] {
 
 test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
   ['three servers in one epoch, with a crash or a broken connection', { crashes: 1 }, ['two leaders', 'another history', 'handed on']],
-  ['two servers in two epochs, and two requests', { nodes: 2, values: 2, maxBallot: 2, crashes: 1 }, ['two leaders', 'another history']],
+  ['two servers in two epochs, and two requests', { nodes: 2, values: 2, rounds: 2, crashes: 1 }, ['two leaders', 'another history']],
 ])('all of a scope, and nothing is broken: %s', (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);
@@ -60,7 +60,7 @@ describe('what is broken is found, and seen by the live checks in a run', () => 
     ['truncates-too-much', 'CommittedHistory', {}],
     ['established-without-a-quorum', 'CommittedByQuorum', { crashes: 1 }],
   ])('%s, which takes two epochs', (mutant, check, change) => {
-    expect(explored({ mutant, nodes: 2, maxBallot: 2, ...change }).counterexample!.finding.violation.check).toBe(check);
+    expect(explored({ mutant, nodes: 2, rounds: 2, ...change }).counterexample!.finding.violation.check).toBe(check);
   });
 });
 

@@ -41,7 +41,7 @@ describe('a trace', () => {
 
   it('counts a vote once, however often its record is saved', () => {
     const votes = run.trace.signs.filter(({ type, slot }) => type === 'voted' && slot === 1);
-    expect(new Set(votes.map(({ node, ballot }) => `${node} ${ballot!.round}.${ballot!.node}`)).size).toBe(votes.length);
+    expect(new Set(votes.map(({ node, rank }) => `${node} ${rank!.round}.${rank!.node}`)).size).toBe(votes.length);
     expect(votes.map(({ seq }) => seq)).toContain(run.world.chosen.get(1)!.seq);
   });
 

@@ -8,7 +8,7 @@ import { NO_OP, type Member } from '../../../src/service/command.ts';
 
 const log = (index: number, epoch: number, by: number): Saved => entryRecord(index, { epoch, counter: index, leader: epoch, command: NO_OP }, by);
 const count = (facts: LogVotes, node: NodeId, ...records: readonly Saved[]): string[] =>
-  countLogVotes(facts, votes as VoteReader<unknown>, { type: 'majority' }, node, records).map(({ slot, ballot, quorum }) => `${slot} in ${ballot.round} by ${quorum.join()}`);
+  countLogVotes(facts, votes as VoteReader<unknown>, { type: 'majority' }, node, records).map(({ slot, rank, quorum }) => `${slot} in ${rank.round} by ${quorum.join()}`);
 
 it('copies of an older entry choose nothing, and a quorum that takes over the whole history does', () => {
   const facts = createLogVotes([1, 2, 3]);

@@ -161,7 +161,7 @@ describe('a leader', () => {
     const n1 = new Server(1, 3);
     n1.leads([2]);
     const effects = n1.receives(3, { type: 'learned', items: [{ slot: 1, ballot: b(4, 3), command: NO_OP }], more: false });
-    expect(effects).toContainEqual({ type: 'lead', ballot: b(1, 1), on: false });
+    expect(effects).toContainEqual({ type: 'lead', rank: b(1, 1), on: false });
   });
 
   it('says why it is not there to change the members', () => {

@@ -181,7 +181,7 @@ describe('checking', () => {
     for (const system of [counted(9, 2), grid(2, 3), heavy, listed]) {
       expect(checkQuorum('quorum', system, null)).toEqual(system);
     }
-    expect(() => checkQuorum('quorum', grid(4, 4), null)).toThrow('4 rows of 4 make 16 places for acceptors; there are at most 15');
+    expect(() => checkQuorum('quorum', grid(4, 4), null, 'acceptor')).toThrow('4 rows of 4 make 16 places for acceptors; there are at most 15');
     expect(() => checkQuorum('quorum', counted(16, 1), null)).toThrow(ProtocolError);
   });
 

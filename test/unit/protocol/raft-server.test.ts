@@ -139,7 +139,7 @@ describe('a follower', () => {
   it('shows what was cut off its log at once, and not only when the places are filled again', () => {
     const n2 = new Server(2, 3).takes(1, 1, 1, 1);
     n2.receives(3, append(2, 1, 1, [entry(2)]));
-    const slots = () => (raft.view(n2.state).slots as readonly RaftSlot[]).map(({ slot, entry: now, overwritten: before }) => [slot, now?.ballot.round, before?.ballot.round]);
+    const slots = () => (raft.view(n2.state).slots as readonly RaftSlot[]).map(({ slot, entry: now, overwritten: before }) => [slot, now?.rank.round, before?.rank.round]);
     expect(slots()).toEqual([[1, 1, undefined], [2, 2, 1], [3, undefined, 1]]);
     expect(n2.replica.highest).toBe(2);
     n2.receives(3, append(2, 2, 2, [entry(2)]));

@@ -1,29 +1,29 @@
 import { describe, expect, it } from 'vitest';
-import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '../../../src/protocol/ballot.ts';
+import { NO_RANK, compareRanks, formatRank, isRank, sameRank } from '../../../src/protocol/rank.ts';
 import { ProtocolError } from '../../../src/protocol/protocol.ts';
 import { createRandom, mix, nextFloat, nextInteger, nextItem, nextUint32 } from '../../../src/protocol/random.ts';
 import { protocolNamed, protocols } from '../../../src/protocols/kits.ts';
 
-describe('ballots', () => {
+describe('ranks', () => {
   it('are ordered by round, then by node', () => {
-    expect(compareBallots({ round: 2, node: 1 }, { round: 1, node: 9 })).toBeGreaterThan(0);
-    expect(compareBallots({ round: 2, node: 1 }, { round: 2, node: 3 })).toBeLessThan(0);
-    expect(compareBallots({ round: 2, node: 3 }, { round: 2, node: 3 })).toBe(0);
-    expect(compareBallots(NO_BALLOT, { round: 1, node: 1 })).toBeLessThan(0);
+    expect(compareRanks({ round: 2, node: 1 }, { round: 1, node: 9 })).toBeGreaterThan(0);
+    expect(compareRanks({ round: 2, node: 1 }, { round: 2, node: 3 })).toBeLessThan(0);
+    expect(compareRanks({ round: 2, node: 3 }, { round: 2, node: 3 })).toBe(0);
+    expect(compareRanks(NO_RANK, { round: 1, node: 1 })).toBeLessThan(0);
   });
 
   it('are the same only if both agree', () => {
-    expect(sameBallot({ round: 2, node: 3 }, { round: 2, node: 3 })).toBe(true);
-    expect(sameBallot({ round: 2, node: 3 }, { round: 2, node: 2 })).toBe(false);
-    expect(sameBallot({ round: 2, node: 3 }, { round: 3, node: 3 })).toBe(false);
+    expect(sameRank({ round: 2, node: 3 }, { round: 2, node: 3 })).toBe(true);
+    expect(sameRank({ round: 2, node: 3 }, { round: 2, node: 2 })).toBe(false);
+    expect(sameRank({ round: 2, node: 3 }, { round: 3, node: 3 })).toBe(false);
   });
 
   it('are written round.node', () => {
-    expect(formatBallot({ round: 12, node: 3 })).toBe('12.3');
-    expect(formatBallot(NO_BALLOT)).toBe('–');
-    expect(formatBallot(null)).toBe('–');
-    expect(isBallot(NO_BALLOT)).toBe(false);
-    expect(isBallot({ round: 1, node: 1 })).toBe(true);
+    expect(formatRank({ round: 12, node: 3 })).toBe('12.3');
+    expect(formatRank(NO_RANK)).toBe('–');
+    expect(formatRank(null)).toBe('–');
+    expect(isRank(NO_RANK)).toBe(false);
+    expect(isRank({ round: 1, node: 1 })).toBe(true);
   });
 });
 

@@ -29,7 +29,7 @@ function stands(
 }
 
 const chosen = (node: number, slot: number, value: string): EventBody => {
-  return { type: 'chosen', node, slot, value, ballot: { round: 1, node: 1 }, quorum: [], sort: 'command' };
+  return { type: 'chosen', node, slot, value, rank: { round: 1, node: 1 }, quorum: [], sort: 'command' };
 };
 const voted = (node: number, slot: number, value: string): EventBody => {
   const ballot = { round: 1, node: 1 };

@@ -1,5 +1,5 @@
 /** What the disks of servers tell: promises and votes as they are saved, and whether a restart finds them. */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../protocol/checker.ts';
 import type { LogCommand } from '../../../service/command.ts';
 import { readRecord, slotOfRecord } from '../machine/records.ts';

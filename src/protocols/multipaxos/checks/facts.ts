@@ -3,8 +3,8 @@
  * chosen, and of operations long answered, nothing is kept but what the log has made of them. With each fact goes the
  * number of the event that told of it. A fork shares what neither side changes (`owner`).
  */
-import { NO_BALLOT, formatBallot, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { createBounded, forkBounded } from '../../../protocol/bounded.ts';
 import type { Bounded } from '../../../protocol/bounded.ts';
 import { forkClientFacts, noClientFacts, type ClientFacts } from '../../../service/client-checks.ts';

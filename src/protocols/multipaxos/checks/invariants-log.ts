@@ -1,5 +1,5 @@
 /** What must hold of the log, and of what servers make of it. */
-import { compareBallots } from '../../../protocol/ballot.ts';
+import { compareBallots } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../protocol/checker.ts';
 import { ENGINE_VOTES } from '../../../protocol/engine.ts';
 import { getPaged } from '../../../protocol/paged.ts';
@@ -56,7 +56,7 @@ export function chosenText(chosen: ChosenFact): string {
 
 /** ChosenByQuorum, of a server that says what is chosen. */
 export function onChosen(facts: MultiPaxosFacts, seq: number, node: NodeId, effect: Of<'chosen'>): Violation | null {
-  const { slot, ballot, value, quorum } = effect;
+  const { slot, rank: ballot, value, quorum } = effect;
   const record = getPaged(facts.slots, slot);
   // Long chosen, and forgotten.
   if (record === undefined && slot <= facts.reference.applied) return null;

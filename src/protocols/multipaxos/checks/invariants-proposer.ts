@@ -1,6 +1,6 @@
 /** What must hold of proposers: their ballots, and what they propose. */
-import { compareBallots, formatBallot, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getBounded, setBounded } from '../../../protocol/bounded.ts';
 import type { Violation } from '../../../protocol/checker.ts';
 import { createPaged, getPaged, setPaged } from '../../../protocol/paged.ts';

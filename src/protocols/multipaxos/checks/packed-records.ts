@@ -1,5 +1,5 @@
 /** Recognizes the record of a vote by its bytes, exactly as machine/records.ts writes it; no other spelling. */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Reader } from '../../../protocol/codec.ts';
 import { digitsIn, literal, skip, skipJsonString } from '../../../protocol/packed.ts';
 import type { LogCommand } from '../../../service/command.ts';

@@ -3,8 +3,8 @@
  * section 3; *Paxos Made Moderately Complex*, invariants A1 to A5.) A server whose disk was lost is no acceptor before a
  * command of the log has made it one again (joining.ts).
  */
-import { compareBallots, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, pagedEntries, setPaged } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { tellChosen } from './catchup.ts';

@@ -81,7 +81,7 @@ export function checkConfig(given: unknown, nodes: readonly NodeId[] | null): Mu
   const slots = (name: 'snapshotEvery' | 'snapshotKeep'): number =>
     integerField(`config.${name}`, fields[name] ?? DEFAULTS[name], 0, SNAPSHOT_SLOTS_MAX, ' slots');
   const config: MultiPaxosConfig = {
-    quorum: checkQuorum('config.quorum', fields.quorum, nodes),
+    quorum: checkQuorum('config.quorum', fields.quorum, nodes, 'acceptor'),
     window: integerField('config.window', fields.window ?? DEFAULTS.window, 1, WINDOW_MAX, ' slots'),
     heartbeat: timeOf('heartbeat'),
     electionMin: timeOf('electionMin'),

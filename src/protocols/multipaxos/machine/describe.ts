@@ -1,5 +1,5 @@
 /** What messages, requests and timers say, as sentences. */
-import { formatBallot } from '../../../protocol/ballot.ts';
+import { formatBallot } from '../../paxos-family/ballot.ts';
 import { textOf } from '../../../service/command.ts';
 import { describeAsking } from '../../../service/describe.ts';
 import { describeLogRequest } from '../../../service/log-request.ts';

@@ -8,8 +8,8 @@
  * lives of a server with different disks never propose in the same slot, whatever rounds they use.
  */
 import { assert } from '../../../protocol/assert.ts';
-import { compareBallots, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { pagedEntries } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { nextInteger } from '../../../protocol/random.ts';
@@ -159,7 +159,7 @@ export function overtake(state: ServerState, by: Ballot, out: Out): void {
 export function stepDown(state: ServerState, out: Out, missing = false): void {
   const { term, pending } = state;
   if (term === null) return;
-  if (state.mode === 'leader') out.push({ type: 'lead', ballot: term.ballot, on: false });
+  if (state.mode === 'leader') out.push({ type: 'lead', rank: term.ballot, on: false });
   state.mode = 'follower';
   state.leader = null;
   state.term = null;

@@ -49,7 +49,7 @@ export function settle(state: ServerState, out: Out): void {
 function takeOffice(state: ServerState, term: Term, out: Out): void {
   state.mode = 'leader';
   state.leader = term.ballot;
-  out.push({ type: 'lead', ballot: term.ballot, on: true });
+  out.push({ type: 'lead', rank: term.ballot, on: true });
   const first = state.applied + 1;
   if (term.reportedUpTo >= first) note(sentencesOf(state).openSlots(term.reportedUpTo), out);
   if (state.config.preVote) out.push({ type: 'cancelTimer', name: ELECTION });

@@ -7,8 +7,8 @@
  * higher ballot, or it would not lead; a vote at another ballot says nothing, and it has to ask.
  */
 import { assert } from '../../../protocol/assert.ts';
-import { compareBallots, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { applyOperation } from '../../../service/database.ts';
 import { getPaged, setPaged } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
@@ -29,7 +29,7 @@ export function know(state: ServerState, { slot, ballot, command }: SlotItem, qu
   setPaged(state.chosen, slot, { ballot, command });
   if (slot > state.highest) state.highest = slot;
   state.term?.proposals.delete(slot);
-  out.push({ type: 'chosen', slot, value: textOf(command), ballot, quorum });
+  out.push({ type: 'chosen', slot, value: textOf(command), rank: ballot, quorum });
 }
 
 /**

@@ -2,7 +2,7 @@
  * The messages of Multi-Paxos and how they look. Phase 1 and phase 2 are those of *Paxos Made Simple*, with one ballot
  * for all slots (section 3); the rest lets servers learn, clients ask, and members change. wire.ts writes them.
  */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { ClientMessage } from '../../../service/client-messages.ts';
 import { askingKinds } from '../../../service/kinds.ts';
 import type { MemberMessage } from '../../../service/member-messages.ts';

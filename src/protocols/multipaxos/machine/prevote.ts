@@ -8,7 +8,7 @@
  *
  * Nothing here is durable or binds anybody. Safety is the business of ballots alone.
  */
-import { sameBallot } from '../../../protocol/ballot.ts';
+import { sameBallot } from '../../paxos-family/ballot.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { nextInteger } from '../../../protocol/random.ts';
 import { behind, tellChosen } from './catchup.ts';

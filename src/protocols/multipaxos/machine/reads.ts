@@ -12,7 +12,7 @@
  * two clocks may differ; if they differ by more, a stale value can be read.
  */
 import { readKey } from '../../../service/database.ts';
-import { compareBallots } from '../../../protocol/ballot.ts';
+import { compareBallots } from '../../paxos-family/ballot.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { grant } from './acceptor.ts';
 import { covers } from './election.ts';

@@ -1,5 +1,5 @@
 /** What a server keeps on its disk: its promise, its rounds, its votes, its snapshot, and which disk this is. */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { damagedRecord } from '../../../protocol/protocol.ts';
 import type { Json, Saved } from '../../../protocol/protocol.ts';
 import { commandJson, count, fieldsOf, listOf, membersJson, readCommand, readMembers } from '../../../service/command-json.ts';

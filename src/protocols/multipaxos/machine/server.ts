@@ -1,5 +1,5 @@
 /** Which part of a server gets which input; the rules are in the files named here. */
-import { compareBallots } from '../../../protocol/ballot.ts';
+import { compareBallots } from '../../paxos-family/ballot.ts';
 import { deletePaged, setPaged } from '../../../protocol/paged.ts';
 import { nameOf } from '../../../protocol/protocol.ts';
 import type { Input, NodeId, Saved } from '../../../protocol/protocol.ts';

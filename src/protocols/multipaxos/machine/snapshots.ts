@@ -8,7 +8,7 @@
  */
 import { assert } from '../../../protocol/assert.ts';
 import { loadDatabase, saveDatabase } from '../../../service/database.ts';
-import { compareBallots } from '../../../protocol/ballot.ts';
+import { compareBallots } from '../../paxos-family/ballot.ts';
 import { deletePaged, getPaged, pagedEntries } from '../../../protocol/paged.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
 import { behind } from './catchup.ts';

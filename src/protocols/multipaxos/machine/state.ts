@@ -2,8 +2,8 @@
  * The state of one server: plain data, changed in place. A server is proposer, acceptor and learner in one; what it
  * keeps for each slot is replaced as a whole, for a fork may hold the same (paged.ts).
  */
-import { NO_BALLOT } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { createDatabase, forkDatabase } from '../../../service/database.ts';
 import type { Database } from '../../../service/database.ts';
 import { createPaged, forkPaged } from '../../../protocol/paged.ts';

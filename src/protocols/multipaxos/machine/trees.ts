@@ -1,5 +1,5 @@
 /** Memory and disk of a server as trees of the same shape, and its records as sentences. */
-import { formatBallot } from '../../../protocol/ballot.ts';
+import { formatBallot } from '../../paxos-family/ballot.ts';
 import { loadDatabase, viewDatabase } from '../../../service/database.ts';
 import type { Database } from '../../../service/database.ts';
 import { getPaged, latestPaged } from '../../../protocol/paged.ts';

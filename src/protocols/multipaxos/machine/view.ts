@@ -1,5 +1,5 @@
 /** What a person sees of a server. */
-import { formatBallot, isBallot } from '../../../protocol/ballot.ts';
+import { formatBallot, isBallot } from '../../paxos-family/ballot.ts';
 import { viewDatabase } from '../../../service/database.ts';
 import { getPaged } from '../../../protocol/paged.ts';
 import { nameOf, type View } from '../../../protocol/protocol.ts';

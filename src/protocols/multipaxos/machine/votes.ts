@@ -15,7 +15,7 @@ export const votes: VoteReader<MultiPaxosConfig> = {
 
 function voteOf({ value }: Saved): StoredVote | null {
   const { ballot, command } = value as { readonly ballot: readonly [number, number]; readonly command: Json };
-  return { ballot: { round: ballot[0], node: ballot[1] }, command };
+  return { rank: { round: ballot[0], node: ballot[1] }, command };
 }
 
 /** Of a command that a server has written; it is not checked again, since this is asked in every slot. */

@@ -1,6 +1,6 @@
 /** How the messages of Multi-Paxos are written: the body only, for the kind travels beside it. */
-import { NO_BALLOT } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { CodecError } from '../../../protocol/codec.ts';
 import type { Reader, Writer } from '../../../protocol/codec.ts';
 import { decodeAsking, encodeAsking, readCommand, readMany, readMembers, writeCommand, writeMembers } from '../../../service/log-wire.ts';

@@ -1,5 +1,5 @@
 /** The acceptor of Multi-Paxos broken on purpose, and its disk. */
-import { compareBallots, NO_BALLOT } from '../../../protocol/ballot.ts';
+import { compareBallots, NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { MultiPaxosMessage } from '../machine/messages.ts';
 import { bornRecord, slotOfRecord } from '../machine/records.ts';
 import type { ServerState } from '../machine/state.ts';

@@ -1,5 +1,5 @@
 /** Multi-Paxos broken on purpose: its quorums, its leader, its log and its answers. (Its acceptor: multipaxos-acceptor.ts.) */
-import { compareBallots } from '../../../protocol/ballot.ts';
+import { compareBallots } from '../../paxos-family/ballot.ts';
 import { createSessions } from '../../../service/sessions.ts';
 import { NO_OP } from '../../../service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';

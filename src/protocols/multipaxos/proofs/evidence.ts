@@ -1,5 +1,5 @@
 /** What of all that a server has said, and has saved, the properties of Multi-Paxos are about. */
-import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { textOf } from '../../../service/command.ts';
 import type { MultiPaxosMessage, Promised } from '../machine/messages.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
@@ -52,8 +52,8 @@ export function logEvidenceOf(node: NodeId, said: readonly Saying[], numbers: Sl
   let [highest, upTo, voteBits, proposalBits] = [NO_BALLOT, 0, 0, 0];
   for (const saying of said) {
     if (saying.type === 'asked') asked.push(saying.value);
-    else if (saying.type === 'found') voteBits |= numbers.bit(saying);
-    else if (saying.type === 'chosen') chosen.push({ slot: saying.slot, ballot: saying.ballot, value: saying.value, quorum: saying.quorum });
+    else if (saying.type === 'found') voteBits |= numbers.bit({ slot: saying.slot, ballot: saying.rank, value: saying.value });
+    else if (saying.type === 'chosen') chosen.push({ slot: saying.slot, ballot: saying.rank, value: saying.value, quorum: saying.quorum });
     else if (saying.type === 'applied') applied.push({ first: saying.first, last: saying.last });
     else {
       const message = saying.message as MultiPaxosMessage;

@@ -90,7 +90,7 @@ export function multipaxosModel(scope: SearchScope): Model {
       return records.flatMap((record): Saying[] => {
         const fact = readRecord(record);
         if (fact?.type !== 'vote') return [];
-        return [{ type: 'found', from: node, slot: fact.slot, ballot: fact.vote.ballot, value: textOf(fact.vote.command) }];
+        return [{ type: 'found', from: node, slot: fact.slot, rank: fact.vote.ballot, value: textOf(fact.vote.command) }];
       });
     },
     renamedDisk: (disk) => disk,

@@ -2,7 +2,7 @@
  * The invariants of Multi-Paxos (protocol/multipaxos/invariants.ts, by the same names) as functions of the global state:
  * of what every server has said so far, and saved. What is said is never taken back.
  */
-import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { sortOf, textOf } from '../../../service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import type { Promised } from '../machine/messages.ts';

@@ -1,5 +1,5 @@
 /** The invariants of Multi-Paxos that one server alone can break: what it says now against what it said before. */
-import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { textOf } from '../../../service/command.ts';
 import { formatVote } from '../../paxos/machine/messages.ts';
 import type { Accepted, MultiPaxosMessage, Prepare, Promised } from '../machine/messages.ts';

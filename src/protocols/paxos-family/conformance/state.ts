@@ -6,8 +6,8 @@
  * the search of the specification shows (*LastVote*). So what it reports with a promise is its highest vote below that
  * ballot, and need not be copied when it promises.
  */
-import { isBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { isBallot } from '../ballot.ts';
+import type { Ballot } from '../ballot.ts';
 import { nameOf, NODES_MAX } from '../../../protocol/protocol.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { NO_EVENT } from '../../../protocol/violation.ts';

@@ -1,5 +1,5 @@
 /** What an island can do: whether its proposers get through both phases with the acceptors that answer. */
-import { compareBallots } from '../../../protocol/ballot.ts';
+import { compareBallots } from '../ballot.ts';
 import type { Cluster, IslandStatus, Server } from '../../../protocol/face.ts';
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { isQuorum, majorityOf, quorumsIn, smallestQuorum, type Phase, type QuorumSystem } from '../../../protocol/quorum.ts';

@@ -1,5 +1,5 @@
 /** What happens now, and what each proposer wants: the sentences on the stage. */
-import { compareBallots, formatBallot, type Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, formatBallot, type Ballot } from '../ballot.ts';
 import type { Cluster, Headline, Server, Wish } from '../../../protocol/face.ts';
 import { nodeList } from '../../../protocol/listing.ts';
 import { nameOf, type NodeId, type SlotView } from '../../../protocol/protocol.ts';

@@ -1,10 +1,10 @@
 /** Ballots as they are shown, and found again in sentences of the log. */
-import { formatBallot, type Ballot } from '../../../protocol/ballot.ts';
-import type { Explained, Rank } from '../../../protocol/face.ts';
+import { formatBallot, type Ballot } from '../ballot.ts';
+import type { Explained, ShownRank } from '../../../protocol/face.ts';
 import { ACTORS_MAX, nameOf, type NodeId } from '../../../protocol/protocol.ts';
 
 /** `Ballot 1.4: round 1 of n4.`, and which of two is higher. */
-export function rankOf(ballot: Ballot): Rank {
+export function rankOf(ballot: Ballot): ShownRank {
   const text = formatBallot(ballot);
   const { round, node } = ballot;
   return {

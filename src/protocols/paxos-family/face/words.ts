@@ -1,6 +1,6 @@
 /** The words of Paxos, which Multi-Paxos shares. */
-import type { Ballot } from '../../../protocol/ballot.ts';
-import type { Fact, RoleWords, Words } from '../../../protocol/face.ts';
+import type { Ballot } from '../ballot.ts';
+import type { Face, Fact, RoleWords, Words } from '../../../protocol/face.ts';
 import type { SlotView } from '../../../protocol/protocol.ts';
 import type { PaxosSlot, Role } from '../view.ts';
 import { rankOf } from './ranks.ts';
@@ -36,8 +36,9 @@ export function isBegun(slot: SlotView): boolean {
   return promised !== null || accepted !== null || proposing !== null || chosen !== null;
 }
 
-export function held(slot: SlotView): PaxosSlot['accepted'] {
-  return (slot as PaxosSlot).accepted;
+export function held(slot: SlotView): ReturnType<Face['held']> {
+  const { accepted } = slot as PaxosSlot;
+  return accepted && { rank: accepted.ballot, value: accepted.value };
 }
 
 export function trying(slot: SlotView): string | null {

@@ -2,8 +2,8 @@
  * What the invariants remember of everything the nodes said and did: plain data, a bounded number of instances. With
  * each fact goes the number of the event that told of it. A fork shares what neither side changes (`owner`).
  */
-import { NO_BALLOT, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { createBounded, forkBounded, getBounded, setBounded } from '../../../protocol/bounded.ts';
 import type { Bounded } from '../../../protocol/bounded.ts';
 import { createPaged, forkPaged, getPaged, setPaged } from '../../../protocol/paged.ts';

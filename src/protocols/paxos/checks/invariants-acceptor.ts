@@ -1,6 +1,6 @@
 /** What must hold of acceptors: their promises, their votes, and what their disks keep of them. */
-import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../protocol/checker.ts';
 import { ENGINE_VOTES } from '../../../protocol/engine.ts';
 import { pagedEntries } from '../../../protocol/paged.ts';

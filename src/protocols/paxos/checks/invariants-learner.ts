@@ -1,5 +1,5 @@
 /** What must hold of what is chosen, and of who says so. */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../protocol/checker.ts';
 import type { Effect, NodeId } from '../../../protocol/protocol.ts';
 import { isQuorum } from '../../../protocol/quorum.ts';
@@ -13,11 +13,11 @@ type Chosen = Extract<Effect<PaxosMessage>, { type: 'chosen' }>;
 
 /** A learner says that a value is chosen: it must be, it must be the only one, and somebody must have wanted it. */
 export function onChosen(facts: PaxosFacts, seq: number, node: NodeId, effect: Chosen): Violation | null {
-  const { slot: instance } = effect;
+  const { slot: instance, rank: ballot, value } = effect;
   const record = instanceOf(facts, instance);
   if (record === null) return null;
   return (
-    checkAgreement(record, seq, instance, effect, node, [seq]) ??
+    checkAgreement(record, seq, instance, { ballot, value }, node, [seq]) ??
     checkQuorum(facts, record, seq, node, effect) ??
     checkWanted(record, seq, node, effect)
   );
@@ -25,7 +25,7 @@ export function onChosen(facts: PaxosFacts, seq: number, node: NodeId, effect: C
 
 /** ChosenByQuorum. */
 function checkQuorum(facts: PaxosFacts, record: InstanceFacts, seq: number, node: NodeId, effect: Chosen): Violation | null {
-  const { slot: instance, ballot, value, quorum } = effect;
+  const { slot: instance, rank: ballot, value, quorum } = effect;
   const { voters, seqs } = tallyFor(record, ballot, value);
   const absent = quorum.find((member) => !voters.includes(member));
   if (absent !== undefined) {
@@ -53,7 +53,7 @@ function checkWanted({ wanted }: InstanceFacts, seq: number, node: NodeId, effec
   return violationOf('Validity', effect.slot, text, [...wanted.map((one) => one.seq), seq], ofEngine3);
 }
 
-function learnedName(node: NodeId, { slot, ballot, value }: Chosen): string {
+function learnedName(node: NodeId, { slot, rank: ballot, value }: Chosen): string {
   return `n${node} learned ${formatVote(ballot, value)} in instance ${slot}`;
 }
 

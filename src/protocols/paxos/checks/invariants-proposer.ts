@@ -1,6 +1,6 @@
 /** What must hold of proposers: their ballots, and what they propose. */
-import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../protocol/checker.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { isQuorum } from '../../../protocol/quorum.ts';

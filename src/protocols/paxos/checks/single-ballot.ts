@@ -6,7 +6,7 @@
  *
  * A fact is accepted only if both checkers would accept it; test/property/shortcuts.property.test.ts compares the two ways.
  */
-import { NO_BALLOT } from '../../../protocol/ballot.ts';
+import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import { getBounded } from '../../../protocol/bounded.ts';
 import type { Fact, Shortcut } from '../../../protocol/checker.ts';
 import type { Reader } from '../../../protocol/codec.ts';

@@ -2,8 +2,8 @@
  * The acceptor: two rules and nothing else. (*Paxos Made Simple*, section 2.2, phases 1b and 2b; what it must remember
  * over a crash: section 2.5.)
  */
-import { NO_BALLOT, compareBallots } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, compareBallots } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, setPaged } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import type { Accept, Prepare } from './messages.ts';

@@ -59,7 +59,7 @@ export function checkConfig(given: unknown, nodes: readonly NodeId[]): PaxosConf
   const acceptors = nodes.filter((_, i) => roles[i]!.includes('acceptor'));
   const config: PaxosConfig = {
     roles,
-    quorum: checkQuorum('config.quorum', fields.quorum, acceptors),
+    quorum: checkQuorum('config.quorum', fields.quorum, acceptors, 'acceptor'),
     backoff: flagField('config.backoff', fields.backoff ?? DEFAULTS.backoff),
     nacks: flagField('config.nacks', fields.nacks ?? DEFAULTS.nacks),
     retryAfter: time('config.retryAfter', fields.retryAfter ?? DEFAULTS.retryAfter),

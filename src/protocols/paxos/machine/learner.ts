@@ -3,8 +3,8 @@
  * Acceptors tell every learner of their votes; a learner that has counted a quorum tells the other learners; one that
  * may have missed something asks. Nothing here is stored: see `PaxosState.learner`.
  */
-import { NO_BALLOT, compareBallots, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { clearPaged, deletePaged, getPaged, pagedEntries, setPaged } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { isQuorum } from '../../../protocol/quorum.ts';
@@ -137,7 +137,7 @@ function know(
   deletePaged(state.learner.tallies, instance);
   removeFrom(state.learner.missing, instance);
   // A proposer that is no learner is told as well, and keeps it to itself.
-  if (state.isLearner) out.push({ type: 'chosen', slot: instance, value, ballot, quorum });
+  if (state.isLearner) out.push({ type: 'chosen', slot: instance, value, rank: ballot, quorum });
   onChosen(state, instance, value, out);
 }
 

@@ -2,8 +2,8 @@
  * The messages of single-decree Paxos, how they look and how they are written. Every message names the *instance* it
  * belongs to: instances are independent runs of the one-value protocol, one after another in the same session.
  */
-import { NO_BALLOT, formatBallot, isBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, formatBallot, isBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { CodecError } from '../../../protocol/codec.ts';
 import type { Reader, Writer } from '../../../protocol/codec.ts';
 import { oneLine } from '../../../protocol/one-line.ts';

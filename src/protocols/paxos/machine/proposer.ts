@@ -3,8 +3,8 @@
  * twice: section 2.5.)
  */
 import { assert } from '../../../protocol/assert.ts';
-import { NO_BALLOT, compareBallots, isBallot, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT, compareBallots, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { isQuorum } from '../../../protocol/quorum.ts';

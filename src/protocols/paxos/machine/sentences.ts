@@ -2,8 +2,8 @@
  * Sentences of notes and replies that changed. They stand inside events, so a run keeps those of its engine
  * (../engine.ts); sentences that never changed stand where they are said.
  */
-import type { Ballot } from '../../../protocol/ballot.ts';
-import { formatBallot } from '../../../protocol/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
+import { formatBallot } from '../../paxos-family/ballot.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { quote } from './messages.ts';
 

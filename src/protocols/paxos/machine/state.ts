@@ -2,8 +2,8 @@
  * The state of one node: plain data, changed in place by acceptor.ts, proposer.ts and learner.ts. What is kept for each
  * instance is replaced as a whole instead, for a fork may hold the same (paged.ts).
  */
-import { NO_BALLOT } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { NO_BALLOT } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { damagedRecord } from '../../../protocol/protocol.ts';
 import type { Effect, Json, NodeId, NodeSetup, Saved } from '../../../protocol/protocol.ts';
 import type { Role } from '../../paxos-family/view.ts';

@@ -1,6 +1,6 @@
 /** What a person sees of a node: its state in short, its memory and disk as trees, its records as sentences. */
-import { formatBallot, isBallot, sameBallot } from '../../../protocol/ballot.ts';
-import type { Ballot } from '../../../protocol/ballot.ts';
+import { formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
+import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, latestPaged } from '../../../protocol/paged.ts';
 import type { Json, NodeId, Saved, View } from '../../../protocol/protocol.ts';
 import type { PaxosSlot } from '../../paxos-family/view.ts';

@@ -13,5 +13,5 @@ export const votes: VoteReader<PaxosConfig> = {
 
 function voteOf({ value }: Saved): StoredVote | null {
   const { accepted } = value as { readonly accepted: readonly [number, number, Json] | null };
-  return accepted && { ballot: { round: accepted[0], node: accepted[1] }, command: accepted[2] };
+  return accepted && { rank: { round: accepted[0], node: accepted[1] }, command: accepted[2] };
 }

@@ -1,5 +1,5 @@
 /** The acceptor of single-decree Paxos broken on purpose, and its disk. */
-import { compareBallots, NO_BALLOT, sameBallot } from '../../../protocol/ballot.ts';
+import { compareBallots, NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
 import { deletePaged, getPaged, setPaged } from '../../../protocol/paged.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 import type { PaxosState } from '../machine/paxos.ts';

@@ -1,5 +1,5 @@
 /** Single-decree Paxos broken on purpose: its proposer, its learner and its quorums. (Its acceptor: paxos-acceptor.ts.) */
-import { compareBallots, isBallot, NO_BALLOT, sameBallot } from '../../../protocol/ballot.ts';
+import { compareBallots, isBallot, NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
 import { getPaged, setPaged } from '../../../protocol/paged.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import type { Accepted, PaxosMessage } from '../machine/messages.ts';

@@ -1,5 +1,5 @@
 /** What of all that a node has said, and has on its disk, the properties of single-decree Paxos are about. */
-import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosMessage, Promised } from '../machine/messages.ts';
 import { readRecord, type AcceptorSlot } from '../machine/state.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
@@ -64,9 +64,9 @@ export function evidenceOf(node: NodeId, said: readonly Saying[], disk: readonly
   let highest = NO_BALLOT;
   for (const saying of said) {
     if (saying.type === 'asked') asked.push(saying.value);
-    else if (saying.type === 'found') addOnce(votes, saying, sameVote);
+    else if (saying.type === 'found') addOnce(votes, { ballot: saying.rank, value: saying.value }, sameVote);
     else if (saying.type === 'chosen') {
-      if (saying.slot === instance) chosen.push(saying);
+      if (saying.slot === instance) chosen.push({ ballot: saying.rank, value: saying.value, quorum: saying.quorum });
     } else if (saying.type === 'message') {
       const message = saying.message as PaxosMessage;
       if (message.instance !== instance) continue;

@@ -1,5 +1,5 @@
 /** Single-decree Paxos, one instance, as the exhaustive search looks at it. */
-import { isBallot } from '../../../protocol/ballot.ts';
+import { isBallot } from '../../paxos-family/ballot.ts';
 import { getPaged } from '../../../protocol/paged.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import { invariants } from '../checks/invariants.ts';
@@ -80,7 +80,7 @@ export function paxosModel(scope: SearchScope): Model {
     found(node, stored): readonly Saying[] {
       const slot = slotOf(stored, instance);
       if (slot === null || !isBallot(slot.acceptedBallot)) return [];
-      return [{ type: 'found', from: node, slot: instance, ballot: slot.acceptedBallot, value: slot.acceptedValue }];
+      return [{ type: 'found', from: node, slot: instance, rank: slot.acceptedBallot, value: slot.acceptedValue }];
     },
     renamedDisk,
   };

@@ -3,7 +3,7 @@
  * state: of what every node has said so far, and of the disks. What is said is never taken back, so a contradiction that
  * has come about stays, and it does not matter in which order things were said.
  */
-import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import { formatVote } from '../machine/messages.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';

@@ -1,8 +1,8 @@
 /** The invariants of single-decree Paxos that one node alone can break: what it says now against what it said before. */
-import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from '../../../protocol/ballot.ts';
+import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { formatVote, type PaxosMessage, type Prepare, type Promised, type Accepted } from '../machine/messages.ts';
 import type { AcceptorSlot } from '../machine/state.ts';
-import { NO_BALLOT } from '../../../protocol/ballot.ts';
+import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
 import type { Broken, Moment, CheckFilter } from '../../../protocol/model.ts';
 import { roundOf, slotOf, type Evidence, type Vote } from './evidence.ts';

@@ -17,12 +17,12 @@ type Of<Type extends Effect<RaftMessage>['type']> = Extract<Effect<RaftMessage>,
 /** StateMachineSafety, LeaderCompleteness and Validity, of what is committed by what a server has saved. */
 export function commitVotes(facts: RaftFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   let violation: Violation | null = null;
-  for (const { slot: index, ballot, entry: own = ballot, value: text, quorum } of countLogVotes(facts.votes, votes as VoteReader<unknown>, { type: 'majority' }, node, records)) {
+  for (const { slot: index, rank, entry: own = rank, value: text, quorum } of countLogVotes(facts.votes, votes as VoteReader<unknown>, { type: 'majority' }, node, records)) {
     const term = own.round;
     const known = getPaged(facts.entries, index)?.find((entry) => entry.term === term && entry.text === text);
     const seqs = quorum.flatMap((voter) => getPaged(serverOf(facts, voter).log, index)?.seq ?? []);
     const before = getPaged(facts.committed, index);
-    const entry: CommittedFact = { term, text, by: ballot.round, seqs: [...seqs, seq] };
+    const entry: CommittedFact = { term, text, by: rank.round, seqs: [...seqs, seq] };
     if (before !== undefined) {
       violation ??= before.text === text ? null : twoCommitted(index, before, entry);
       continue;

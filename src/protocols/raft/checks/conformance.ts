@@ -38,7 +38,7 @@ function observe(all: RaftConformance, { seq, node, ...fact }: Fact<RaftMessage,
   if ('input' in fact) return fact.input.type === 'start' ? onStart(all, seq, node, fact.input.stored) : null;
   const { effect } = fact;
   if (effect.type === 'save') return onSave(all, seq, node, effect.records);
-  if (effect.type === 'lead') return onLead(all, seq, node, effect.ballot.round, effect.on);
+  if (effect.type === 'lead') return onLead(all, seq, node, effect.rank.round, effect.on);
   if (effect.type === 'send' && effect.message.type === 'append-entries') onSent(all, effect.message);
   return null;
 }

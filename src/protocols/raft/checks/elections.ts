@@ -38,9 +38,9 @@ export function onVoteGiven(facts: RaftFacts, seq: number, node: NodeId, to: Nod
 }
 
 /** ElectionSafety and LeaderCompleteness, of a leader that begins. */
-export function onLead(facts: RaftFacts, seq: number, node: NodeId, { ballot, on }: Extract<Effect<RaftMessage>, { type: 'lead' }>): Violation | null {
+export function onLead(facts: RaftFacts, seq: number, node: NodeId, { rank, on }: Extract<Effect<RaftMessage>, { type: 'lead' }>): Violation | null {
   const server = serverOf(facts, node);
-  const { round: term } = ballot;
+  const { round: term } = rank;
   server.leads = on ? term : 0;
   if (!on) return null;
   const first = getBounded(facts.leaders, term);

@@ -121,7 +121,7 @@ function lead(state: ServerState, out: Out): void {
     reads: [],
   };
   for (const member of everybody(latestConfig(state))) if (member.node !== node) state.reign.followers.set(member.node, newProgress(member.epoch, last));
-  out.push({ type: 'cancelTimer', name: ELECTION }, { type: 'lead', ballot: { round: term, node }, on: true });
+  out.push({ type: 'cancelTimer', name: ELECTION }, { type: 'lead', rank: { round: term, node }, on: true });
   out.push({ type: 'setTimer', name: HEARTBEAT, after: state.config.heartbeat }, { type: 'setTimer', name: RETRY, after: state.config.retryAfter });
   appendOwn(state, NO_OP);
 }

@@ -1,5 +1,5 @@
 /** What a person sees of a server. */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Rank } from '../../../protocol/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView, type View } from '../../../protocol/protocol.ts';
 import { textOf } from '../../../service/command.ts';
 import { viewDatabase } from '../../../service/database.ts';
@@ -15,7 +15,7 @@ const OPEN_SHOWN_MAX = 256;
 
 /** An entry with the term in which it was appended, and the leader of that. */
 export interface EntryView {
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   readonly value: string;
 }
 
@@ -107,5 +107,5 @@ function slotView(state: ServerState, slot: number): RaftSlot {
 }
 
 function entryView({ term, leader, command }: Entry): EntryView {
-  return { ballot: { round: term, node: leader }, value: textOf(command) };
+  return { rank: { round: term, node: leader }, value: textOf(command) };
 }

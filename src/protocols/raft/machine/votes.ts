@@ -17,7 +17,7 @@ export const votes: VoteReader<RaftConfig> = {
 /** An entry that a later leader has passed on is in the log, and no vote: that is how figure 8 of the paper goes wrong. */
 function voteOf({ value }: Saved): StoredVote {
   const { term, leader, by, command } = value as { readonly term: number; readonly leader: number; readonly by: number; readonly command: Json };
-  return { ballot: { round: term, node: leader }, command, counts: by === term };
+  return { rank: { round: term, node: leader }, command, counts: by === term };
 }
 
 /** Of a command that a server has written; it is not checked again, since this is asked for every entry. */

@@ -37,8 +37,8 @@ export function raftEvidenceOf(node: NodeId, said: readonly Saying[]): RaftEvide
   let [term, differed] = [0, false];
   for (const saying of said) {
     if (saying.type === 'chosen') {
-      const { slot: index, value, ballot, quorum } = saying;
-      committed.set(`${index} ${value} ${ballot.round} ${quorum.join()}`, { index, value, term: ballot.round, quorum });
+      const { slot: index, value, rank, quorum } = saying;
+      committed.set(`${index} ${value} ${rank.round} ${quorum.join()}`, { index, value, term: rank.round, quorum });
     }
     if (saying.type !== 'message') continue;
     const message = saying.message as RaftMessage;

@@ -15,11 +15,11 @@ type Of<Type extends Effect<ZabMessage>['type']> = Extract<Effect<ZabMessage>, {
 /** CommittedHistory and Integrity, of what is committed by what a server has saved. */
 export function commitVotes(facts: ZabFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   let violation: Violation | null = null;
-  for (const { slot: index, ballot, value: text, quorum } of countLogVotes(facts.votes, votes as VoteReader<unknown>, { type: 'majority' }, node, records)) {
+  for (const { slot: index, rank, value: text, quorum } of countLogVotes(facts.votes, votes as VoteReader<unknown>, { type: 'majority' }, node, records)) {
     const own = getPaged(serverOf(facts, node).log, index);
     const seqs = quorum.flatMap((voter) => getPaged(serverOf(facts, voter).log, index)?.seq ?? []);
     const before = getPaged(facts.committed, index);
-    const entry: CommittedFact = { epoch: own?.epoch ?? 0, counter: own?.counter ?? 0, text, by: ballot.round, seqs: [...seqs, seq] };
+    const entry: CommittedFact = { epoch: own?.epoch ?? 0, counter: own?.counter ?? 0, text, by: rank.round, seqs: [...seqs, seq] };
     if (before !== undefined) {
       violation ??= before.text === text ? null : twoCommitted(index, before, entry);
       continue;
@@ -62,9 +62,9 @@ function advance(facts: ZabFacts, seq: number): void {
 }
 
 /** PrimaryIntegrity, of a leader that is established. */
-export function onLead(facts: ZabFacts, seq: number, node: NodeId, { ballot, on }: Of<'lead'>): Violation | null {
+export function onLead(facts: ZabFacts, seq: number, node: NodeId, { rank, on }: Of<'lead'>): Violation | null {
   const server = serverOf(facts, node);
-  const { round: epoch } = ballot;
+  const { round: epoch } = rank;
   server.leads = on ? epoch : 0;
   if (!on) return null;
   const { applied: index } = facts.reference;

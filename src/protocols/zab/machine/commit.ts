@@ -1,5 +1,5 @@
 /** What is committed is delivered to the state machine, in order, at every server. */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Rank } from '../../../protocol/rank.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { textOf } from '../../../service/command.ts';
 import { applyOperation } from '../../../service/database.ts';
@@ -14,11 +14,11 @@ import { sessionKey, type Out, type ServerState } from './state.ts';
  * @param by the epoch in which that came about, and its leader
  * @param quorum who has them; empty: the leader has said so
  */
-export function commitTo(state: ServerState, upTo: number, by: Ballot, quorum: readonly NodeId[], out: Out): void {
+export function commitTo(state: ServerState, upTo: number, by: Rank, quorum: readonly NodeId[], out: Out): void {
   const from = state.commit + 1;
   if (upTo < from) return;
   for (let index = from; index <= upTo; index++) {
-    out.push({ type: 'chosen', slot: index, value: textOf(entryAt(state, index)!.command), ballot: by, quorum });
+    out.push({ type: 'chosen', slot: index, value: textOf(entryAt(state, index)!.command), rank: by, quorum });
   }
   out.push({ type: 'apply', from, to: upTo, by: 'log' });
   for (let index = from; index <= upTo; index++) deliver(state, index, out);

@@ -29,7 +29,7 @@ export function look(state: ServerState, why: string, out: Out, fired = ''): voi
   state.sync = null;
   state.reign = null;
   if (reign !== null && phase === 'broadcast') {
-    out.push({ type: 'lead', ballot: { round: reign.epoch, node }, on: false });
+    out.push({ type: 'lead', rank: { round: reign.epoch, node }, on: false });
     refuseChange(state, reign, out);
     for (const { request } of reign.reads) passOn(state, request, out);
   }

@@ -2,7 +2,7 @@
  * The leader: discovery, synchronization and broadcast as it sees them. (Paper, section 4.) In the paper it takes over the best
  * history that it finds among its followers; here, as in ZooKeeper, it has to have that itself, or there is another election.
  */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Rank } from '../../../protocol/rank.ts';
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { majorityOf } from '../../../protocol/quorum.ts';
 import type { Member } from '../../../service/command.ts';
@@ -135,15 +135,15 @@ export function onAck({ reign }: ServerState, from: NodeId, { epoch, upTo }: Ack
 
 /** Commits what has got far enough. With the first quorum, the whole history has, and the leader is established. */
 function commit(state: ServerState, reign: Reign, out: Out): void {
-  const ballot = { round: reign.epoch, node: state.node };
+  const rank = { round: reign.epoch, node: state.node };
   if (!isQuorum(state, (member) => isHere(state, member) || followerOf(reign, member)?.stage === 'synced')) return;
   if (state.phase === 'synchronization') {
     state.phase = 'broadcast';
     cancel(PATIENCE, out);
-    out.push({ type: 'lead', ballot, on: true });
+    out.push({ type: 'lead', rank, on: true });
     arm(PING, state.config.heartbeat, out);
   }
-  while (commitMore(state, reign, ballot, out));
+  while (commitMore(state, reign, rank, out));
   for (const [other, follower] of reign.followers) {
     if (follower.stage !== 'synced' || follower.told === state.commit) continue;
     const type = follower.told === null ? 'up-to-date' : 'commit';
@@ -157,7 +157,7 @@ function commit(state: ServerState, reign: Reign, out: Out): void {
  * Commits what a quorum of the members has on disk: up to a change of members, which takes a quorum of both groups. From then on
  * those after it decide alone. @returns whether there may be more
  */
-function commitMore(state: ServerState, reign: Reign, ballot: Ballot, out: Out): boolean {
+function commitMore(state: ServerState, reign: Reign, rank: Rank, out: Out): boolean {
   const [active, next] = state.configs;
   let upTo = reachedBy(state, reign, active!);
   const isChange = next !== undefined && upTo >= next.index && reachedBy(state, reign, next) >= next.index;
@@ -165,7 +165,7 @@ function commitMore(state: ServerState, reign: Reign, ballot: Ballot, out: Out):
   if (upTo <= state.commit) return false;
   const members = isChange ? [...active!.members, ...next.members] : active!.members;
   const quorum = new Set(members.flatMap((member) => (matchOf(state, reign, member) >= upTo ? [member.node] : [])));
-  commitTo(state, upTo, ballot, [...quorum].sort((a, b) => a - b), out);
+  commitTo(state, upTo, rank, [...quorum].sort((a, b) => a - b), out);
   return true;
 }
 

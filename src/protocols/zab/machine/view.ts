@@ -1,5 +1,5 @@
 /** What a person sees of a server. */
-import type { Ballot } from '../../../protocol/ballot.ts';
+import type { Rank } from '../../../protocol/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView, type View } from '../../../protocol/protocol.ts';
 import { majorityOf } from '../../../protocol/quorum.ts';
 import { textOf } from '../../../service/command.ts';
@@ -16,7 +16,7 @@ const OPEN_SHOWN_MAX = 256;
 
 /** A transaction with its epoch, and the leader of that. */
 export interface EntryView {
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   readonly value: string;
   readonly zxid: Zxid;
 }
@@ -111,5 +111,5 @@ function slotView(state: ServerState, slot: number): ZabSlot {
 }
 
 function entryView({ epoch, counter, leader, command }: Entry): EntryView {
-  return { ballot: { round: epoch, node: leader }, value: textOf(command), zxid: { epoch, counter } };
+  return { rank: { round: epoch, node: leader }, value: textOf(command), zxid: { epoch, counter } };
 }

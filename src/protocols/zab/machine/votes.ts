@@ -17,7 +17,7 @@ export const votes: VoteReader<ZabConfig> = {
 /** A transaction of an earlier epoch came with a history, and counts with that alone. */
 function voteOf({ value }: Saved): StoredVote {
   const { epoch, leader, by, command } = value as { readonly epoch: number; readonly leader: number; readonly by: number; readonly command: Json };
-  return { ballot: { round: epoch, node: leader }, command, counts: by === epoch };
+  return { rank: { round: epoch, node: leader }, command, counts: by === epoch };
 }
 
 /** Of a command that a server has written; it is not checked again, since this is asked for every transaction. */
@@ -28,7 +28,7 @@ function valueOf(command: Json): string {
 
 function historyOf(record: Saved): ReturnType<NonNullable<NonNullable<VoteReader<ZabConfig>['log']>['historyOf']>> {
   const found = historyIn(record);
-  return found && { ballot: { round: found.epoch, node: found.leader }, slot: found.base };
+  return found && { rank: { round: found.epoch, node: found.leader }, slot: found.base };
 }
 
 /** Until a change of members is committed, those before it decide as well. */

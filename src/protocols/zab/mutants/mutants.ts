@@ -23,12 +23,12 @@ const leadsAtOnce: BrokenStep = (state, input, step) => {
   const effects = step(input);
   const { reign, phase, node, last, config } = state;
   if (reign === null || phase !== 'synchronization') return effects;
-  const ballot = { round: reign.epoch, node };
+  const rank = { round: reign.epoch, node };
   state.phase = 'broadcast';
   cancel(PATIENCE, effects);
-  effects.push({ type: 'lead', ballot, on: true });
+  effects.push({ type: 'lead', rank, on: true });
   arm(PING, config.heartbeat, effects);
-  commitTo(state, last, ballot, [node], effects);
+  commitTo(state, last, rank, [node], effects);
   return effects;
 };
 

@@ -52,7 +52,7 @@ export function lastOf({ log, edge }: DiskFacts): number {
 export function zabEvidenceOf(node: NodeId, said: readonly Saying[], stored: readonly Saved[]): ZabEvidence {
   const disk = emptyDisk();
   readInto(disk, stored);
-  const delivered = said.flatMap((saying) => (saying.type === 'chosen' ? [{ index: saying.slot, value: saying.value, epoch: saying.ballot.round }] : []));
+  const delivered = said.flatMap((saying) => (saying.type === 'chosen' ? [{ index: saying.slot, value: saying.value, epoch: saying.rank.round }] : []));
   return { node, disk, delivered: delivered.sort((a, b) => a.index - b.index || (a.value < b.value ? -1 : 1)) };
 }
 

@@ -1,13 +1,13 @@
 /**
- * The votes of the latest ballot in one language for all protocols, that of Lamport's *Voting*: a ballot, who has accepted, how
- * many are needed. A leader's term or epoch is a ballot, and an entry that a server has taken from it is a vote. Pure.
+ * The votes of the latest rank in one language for all protocols, that of Lamport's *Voting*: a rank, who has accepted, how
+ * many are needed. An entry that a server has taken from a leader is a vote at that leader's rank. Pure.
  */
-import { compareBallots, isQuorum, smallestQuorum, type Ballot, type Face, type NodeId, type World } from '../../src/contract/index.ts';
+import { compareRanks, isQuorum, smallestQuorum, type Rank, type Face, type NodeId, type World } from '../../src/contract/index.ts';
 import { clusterOf, faceIn } from '../model/cluster.ts';
 import { islandStatus } from '../model/islands.ts';
 import { quorumsOf, votersOf } from '../model/voters.ts';
 
-export interface BallotVotes {
+export interface LatestVotes {
   readonly voters: readonly NodeId[];
   readonly given: readonly NodeId[];
   /** `promised`: a candidate asks for them, and there is no value yet. */
@@ -19,15 +19,15 @@ export interface BallotVotes {
 }
 
 interface Votes {
-  readonly ballot: Ballot;
+  readonly rank: Rank;
   /** A bit for each, 1 << node. */
   readonly mask: number;
   readonly decided: boolean;
   readonly slot: number;
 }
 
-/** `null`: nobody has voted, or the protocol has no ballots. */
-export function latestVotes(world: World): BallotVotes | null {
+/** `null`: nobody has voted, or the protocol has no ranks. */
+export function latestVotes(world: World): LatestVotes | null {
   const face = faceIn(world);
   const voters = votersOf(world);
   const quorums = quorumsOf(world);
@@ -38,22 +38,22 @@ export function latestVotes(world: World): BallotVotes | null {
   if (votes === null) return null;
   const given = voters.filter((node) => (votes.mask & (1 << node)) !== 0);
   const stage = votes.decided || isQuorum(quorums, 2, voters, given) ? 'chosen' : 'accepted';
-  return { voters, given, stage, rank: rankText(face, votes.ballot), slot: votes.slot, needed };
+  return { voters, given, stage, rank: rankText(face, votes.rank), slot: votes.slot, needed };
 }
 
-/** Votes in the latest slot, and of those the highest ballot. */
+/** Votes in the latest slot, and of those the highest rank. */
 function votesIn({ votes }: World): Votes | null {
   if (votes === null) return null;
   if (votes.log !== null) {
     const slot = Math.max(0, ...votes.log.slots.keys());
-    const entries = [...(votes.log.slots.get(slot) ?? [])].sort((a, b) => compareBallots(b.ballot, a.ballot));
+    const entries = [...(votes.log.slots.get(slot) ?? [])].sort((a, b) => compareRanks(b.rank, a.rank));
     const [latest] = entries;
-    return latest === undefined ? null : { ballot: latest.ballot, mask: latest.voters, decided: latest.decided, slot };
+    return latest === undefined ? null : { rank: latest.rank, mask: latest.voters, decided: latest.decided, slot };
   }
   const slot = Math.max(0, ...votes.slots.keys());
   let best: Votes | null = null;
   for (let tally = votes.slots.get(slot) ?? null; tally !== null; tally = tally.next) {
-    if (best === null || compareBallots(tally.ballot, best.ballot) > 0) best = { ballot: tally.ballot, mask: tally.voters, decided: tally.decided, slot };
+    if (best === null || compareRanks(tally.rank, best.rank) > 0) best = { rank: tally.rank, mask: tally.voters, decided: tally.decided, slot };
   }
   return best;
 }
@@ -62,11 +62,11 @@ function votesIn({ votes }: World): Votes | null {
  * The candidate with the highest round, and who has promised it their vote; `null`: nobody asks. One that is cut off from those that
  * can decide is passed over.
  */
-function candidacy(world: World): Pick<BallotVotes, 'given' | 'rank'> | null {
+function candidacy(world: World): Pick<LatestVotes, 'given' | 'rank'> | null {
   const face = faceIn(world);
   if (face.promises !== undefined) {
     const asked = face.promises(clusterOf(world));
-    return asked && { given: asked.given, rank: rankText(face, asked.ballot) };
+    return asked && { given: asked.given, rank: rankText(face, asked.rank) };
   }
   if (face.election === undefined) return null;
   const able = world.groups.filter((nodes) => islandStatus(world, nodes).able);
@@ -82,7 +82,7 @@ function candidacy(world: World): Pick<BallotVotes, 'given' | 'rank'> | null {
   return { given, rank: rankText(face, { round: candidate.round, node: candidate.node }) };
 }
 
-function rankText(face: Face, ballot: Ballot): string {
-  const { name, text } = face.rank(ballot);
+function rankText(face: Face, rank: Rank): string {
+  const { name, text } = face.rank(rank);
   return name ?? `${face.words.rank} ${text}`;
 }

@@ -1,0 +1,12 @@
+/**
+ * Ballots: the ranks of Paxos, under the name that its papers give them. Two proposers never share one. (*Paxos Made Simple*,
+ * section 2.2: "different proposers choose their numbers from disjoint sets of numbers".)
+ */
+export {
+  compareRanks as compareBallots,
+  formatRank as formatBallot,
+  isRank as isBallot,
+  NO_RANK as NO_BALLOT,
+  sameRank as sameBallot,
+  type Rank as Ballot,
+} from '../../protocol/rank.ts';
