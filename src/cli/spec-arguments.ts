@@ -1,9 +1,9 @@
 /** What `synod spec` takes. */
 import * as z from 'zod';
-import { mutantsOf, specNames, specOf, type SpecName } from '../protocols/specifications.ts';
-import { quorumsOf } from '../protocols/paxos-family/spec/quorums.ts';
-import { checkScope, ScopeError, type Specification } from '../protocol/specification.ts';
-import type { LogScope } from '../protocols/multipaxos/proofs/specification.ts';
+import { mutantsOf, specKitOf, specNames, specOf, type SpecName } from '../protocols/specifications.ts';
+import type { SizeOption, SpecKit, SpecScope } from '../protocol/spec-kit.ts';
+import { quorumsOf } from '../protocol/spec-quorums.ts';
+import { ScopeError, type Specification } from '../protocol/specification.ts';
 import { ProtocolError } from '../protocol/protocol.ts';
 import { checkQuorum, type QuorumSystem } from '../protocol/quorum.ts';
 import { splitArguments, UsageError, wholeNumber } from './argument-values.ts';
@@ -11,7 +11,7 @@ import { splitArguments, UsageError, wholeNumber } from './argument-values.ts';
 export interface SpecOptions {
   readonly type: 'spec';
   readonly name: SpecName;
-  readonly scope: LogScope;
+  readonly scope: SpecScope;
   /** Where the quorums of the scope come from. */
   readonly system: QuorumSystem;
   /** What is broken in it; null: nothing. */
@@ -29,14 +29,14 @@ export interface SpecOptions {
 const STATES_DEFAULT = 50_000_000;
 const STATES_MAX = 1_000_000_000;
 
+const sizesOf = (name: SpecName): readonly SizeOption[] => Object.values(specKitOf(name).sizes);
+const takes = (name: SpecName, option: string): boolean => sizesOf(name).some((size) => size.name === option);
+
+/** The options that set a scope, of all specifications; of several with one name, the first. */
+const sizes = specNames.flatMap(sizesOf).filter((size, index, all) => all.findIndex(({ name }) => name === size.name) === index);
+
 const options = {
-  acceptors: { type: 'string' },
-  values: { type: 'string' },
-  'max-ballot': { type: 'string' },
-  slots: { type: 'string' },
-  servers: { type: 'string' },
-  'max-term': { type: 'string' },
-  entries: { type: 'string' },
+  ...Object.fromEntries(sizes.map(({ name }) => [name, { type: 'string' } as const])),
   symmetry: { type: 'boolean' },
   q1: { type: 'string' },
   q2: { type: 'string' },
@@ -55,25 +55,23 @@ export function readSpecArguments(args: readonly string[]): SpecOptions {
   if (name === undefined || more.length > 0) {
     throw new UsageError(`synod spec takes one of ${specNames.join(', ')}, not ${positionals.join(' ') || 'nothing'}`);
   }
-  /** Its servers elect a leader, who has a log. */
-  const isRaft = name === 'raft' || name === 'zab';
-  if (given.slots !== undefined && name !== 'multipaxos') throw new UsageError('--slots is for multipaxos: the others have no log');
-  const ofRaft = (['servers', 'max-term', 'entries'] as const).find((option) => given[option] !== undefined);
-  if (ofRaft !== undefined && !isRaft) throw new UsageError(`--${ofRaft} is for raft and zab`);
-  const ofPaxos = (['acceptors', 'max-ballot'] as const).find((option) => given[option] !== undefined);
-  if (ofPaxos !== undefined && isRaft) throw new UsageError(`${name} has --servers, --max-term and --entries, and no --${ofPaxos}`);
-  const acceptors = isRaft ? number('servers', given.servers, 3, 1, 7) : number('acceptors', given.acceptors, 3, 1, 8);
-  const system = systemOf(given, acceptors);
-  const scope: LogScope = {
-    acceptors,
-    values: number('values', given.values, isRaft ? 1 : 2, 1, 30),
-    maxBallot: isRaft ? number('max-term', given['max-term'], 2, 1, 7) : number('max-ballot', given['max-ballot'], 1, 0, 29),
-    slots: isRaft ? number('entries', given.entries, 2, 1, 6) : number('slots', given.slots, 2, 1, 8),
-    quorums: quorumsOf(system, acceptors),
+  const kit = specKitOf(name);
+  const texts = given as { readonly [option: string]: string | undefined };
+  const foreign = sizes.find((size) => texts[size.name] !== undefined && !takes(name, size.name));
+  if (foreign !== undefined) throw new UsageError(refusalOf(name, foreign));
+  const size = ({ name: option, usual, min, max }: SizeOption): number => number(option, texts[option], usual, min, max);
+  const voters = size(kit.sizes.voters);
+  const system = systemOf(given, voters, kit.voter);
+  const scope: SpecScope = {
+    voters,
+    values: size(kit.sizes.values),
+    rankMax: size(kit.sizes.rankMax),
+    slots: kit.sizes.slots === undefined ? 1 : size(kit.sizes.slots),
+    quorums: quorumsOf(system, voters),
   };
-  if (!isRaft) checkSize(scope);
+  checkSize(kit, scope);
   const mutant = given.mutant === undefined ? null : mutantOf(name, given.mutant);
-  if (given.symmetry === true && name !== 'raft') throw new UsageError('--symmetry is for raft');
+  if (given.symmetry === true && kit.symmetric !== true) throw new UsageError(`--symmetry is for ${symmetric}`);
   return {
     type: 'spec',
     name,
@@ -91,17 +89,27 @@ function number(name: string, text: string | undefined, usual: number, min: numb
   return text === undefined ? usual : wholeNumber(`--${name}`, text, z.int().min(min).max(max));
 }
 
+function refusalOf(name: SpecName, option: SizeOption): string {
+  const own = specKitOf(name).refusal?.(option.name);
+  if (own !== undefined) return `${name} ${own}`;
+  return `--${option.name} is for ${takersOf(option)}${option.only === undefined ? '' : `: ${option.only}`}`;
+}
+
+function takersOf(option: SizeOption): string {
+  return namesWith((name) => takes(name, option.name));
+}
+
+function namesWith(test: (name: SpecName) => boolean): string {
+  return specNames.filter(test).join(', ').replace(/, (?=[^,]*$)/, ' and ');
+}
+
+const symmetric = namesWith((name) => specKitOf(name).symmetric === true);
+
 export const SPEC_HELP = `spec searches a specification exhaustively: every reachable state, and every step. It
 prints their number, and the shortest path to a violation, if there is one.
 
   NAME             ${specNames.join(', ')}
-  --acceptors N    1 to 8; by default 3
-  --values N       by default 2; values times ballots can be up to 30
-  --max-ballot N   the highest ballot; the lowest is 0; by default 1
-  --slots N        slots of the log of multipaxos, 1 to 8; by default 2
-  --servers N      for raft and zab, instead of acceptors: 1 to 7; by default 3
-  --max-term N     for raft and zab: the highest term or epoch, 1 to 7; by default 2
-  --entries N      for raft and zab: entries that a log can have, 1 to 6; by default 2
+${sizes.map((size) => `  ${`--${size.name} N`.padEnd(17)}${size.help(takersOf(size))}`).join('\n')}
   --q1 N --q2 N    size of a quorum in phase 1 and 2; by default majorities
   --quorum JSON    any quorum system, as in a scenario:
                    {"type":"grid","rows":2,"columns":2}
@@ -109,7 +117,7 @@ prints their number, and the shortest path to a violation, if there is one.
                    ${wrap([...new Set(specNames.flatMap((name) => mutantsOf(name).map((mutant) => mutant.name)))])}
   --only NAMES     checks only these properties, separated by commas, as in Agreement
   --symmetry       counts states that differ only in the names of servers and
-                   values as one; raft only
+                   values as one; ${symmetric} only
   --states N       gives up after this many states; by default 50000000
   --json           one line of JSON: distinct, generated, depth, violation, and more
 `;
@@ -127,18 +135,18 @@ interface QuorumOptions {
   readonly quorum?: string | undefined;
 }
 
-function systemOf({ q1, q2, quorum }: QuorumOptions, acceptors: number): QuorumSystem {
+function systemOf({ q1, q2, quorum }: QuorumOptions, voters: number, voter: string): QuorumSystem {
   if (quorum !== undefined && (q1 ?? q2) !== undefined) throw new UsageError('--quorum cannot be given together with --q1 and --q2');
-  if (quorum !== undefined) return readSystem(quorum, acceptors);
+  if (quorum !== undefined) return readSystem(quorum, voters, voter);
   if (q1 === undefined && q2 === undefined) return { type: 'majority' };
   if (q1 === undefined || q2 === undefined) throw new UsageError('--q1 and --q2 must be given together');
-  return { type: 'counted', phase1: number('q1', q1, 1, 1, acceptors), phase2: number('q2', q2, 1, 1, acceptors) };
+  return { type: 'counted', phase1: number('q1', q1, 1, 1, voters), phase2: number('q2', q2, 1, 1, voters) };
 }
 
-function readSystem(text: string, acceptors: number): QuorumSystem {
-  const nodes = Array.from({ length: acceptors }, (_, index) => index + 1);
+function readSystem(text: string, voters: number, voter: string): QuorumSystem {
+  const nodes = Array.from({ length: voters }, (_, index) => index + 1);
   try {
-    return checkQuorum('--quorum', JSON.parse(text), nodes, 'acceptor');
+    return checkQuorum('--quorum', JSON.parse(text), nodes, voter);
   } catch (error) {
     if (error instanceof ProtocolError) throw new UsageError(error.message);
     if (error instanceof SyntaxError) throw new UsageError(`--quorum must be a quorum system as JSON, not ${JSON.stringify(text)}`);
@@ -146,9 +154,9 @@ function readSystem(text: string, acceptors: number): QuorumSystem {
   }
 }
 
-function checkSize(scope: LogScope): void {
+function checkSize(kit: SpecKit, scope: SpecScope): void {
   try {
-    checkScope(scope);
+    kit.check?.(scope);
   } catch (error) {
     if (error instanceof ScopeError) throw new UsageError(error.message);
     throw error;

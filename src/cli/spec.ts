@@ -1,9 +1,8 @@
 /** `synod spec`: searches a specification exhaustively. */
 import { setImmediate } from 'node:timers/promises';
-import { specOf } from '../protocols/specifications.ts';
+import { specKitOf, specOf } from '../protocols/specifications.ts';
 import { Search, type Outcome, type Progress } from '../check/spec/search.ts';
 import type { Inspected, Specification } from '../protocol/specification.ts';
-import { describeQuorums, isSafe } from '../protocol/quorum.ts';
 import { interrupted } from './command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from './exit-codes.ts';
 import { write } from './output.ts';
@@ -41,25 +40,11 @@ function summary({ name, mutant }: SpecOptions, outcome: Outcome, seconds: numbe
   return { distinct, generated, depth, violation, complete, frontier, bytes, seconds: Number(seconds.toFixed(3)), spec: name, mutant };
 }
 
-/** `paxos: 3 acceptors, 2 values, ballots 0 to 1, quorums: any 2 of 3 in both phases`. */
+/** The name, and what is searched. */
 function headline({ name, scope, system, symmetry, mutant }: SpecOptions): string {
-  const values = plural(scope.values, 'value');
-  if (name === 'consensus') return `consensus: ${values}`;
-  const nodes = Array.from({ length: scope.acceptors }, (_, index) => index + 1);
-  if (name === 'raft' || name === 'zab') {
-    const [term, log, entries] = name === 'raft' ? ['term', 'logs', ['entry', 'entries']] : ['epoch', 'histories', ['transaction', 'transactions']];
-    const terms = scope.maxBallot === 1 ? `${term} 1` : `${term}s 1 to ${scope.maxBallot}`;
-    const length = `${log} of up to ${scope.slots === 1 ? `1 ${entries[0]}` : `${scope.slots} ${entries[1]}`}`;
-    const same = symmetry ? ['states that differ only in names count as one'] : [];
-    return `${name}: ${[plural(scope.acceptors, 'server'), values, terms, length, ...same, ...(mutant === null ? [] : [`broken: ${mutant}`])].join(', ')}`;
-  }
-  const ballots = scope.maxBallot === 0 ? 'ballot 0' : `ballots 0 to ${scope.maxBallot}`;
   const parts = [
-    plural(scope.acceptors, 'acceptor'),
-    values,
-    ballots,
-    ...(name === 'multipaxos' ? [plural(scope.slots, 'slot')] : []),
-    `quorums: ${describeQuorums(system, nodes)}${isSafe(system, nodes) ? '' : ' (unsafe: they need not meet)'}`,
+    ...specKitOf(name).describe(scope, system),
+    ...(symmetry ? ['states that differ only in names count as one'] : []),
     ...(mutant === null ? [] : [`broken: ${mutant}`]),
   ];
   return `${name}: ${parts.join(', ')}`;
@@ -88,10 +73,6 @@ function report({ invariants, steps }: Specification, only: SpecOptions['only'],
 
 function describeState(state: Inspected): string[] {
   return Object.entries(state).map(([name, value]) => `      ${name}: ${Array.isArray(value) ? value.join('; ') : String(value)}`);
-}
-
-function plural(many: number, what: string): string {
-  return `${many} ${what}${many === 1 ? '' : 's'}`;
 }
 
 function count(value: number): string {

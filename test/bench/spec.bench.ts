@@ -5,8 +5,8 @@
  */
 import { loadavg } from 'node:os';
 import { specOf, type SpecName } from '../../src/protocols/specifications.ts';
-import type { LogScope } from '../../src/protocols/multipaxos/proofs/specification.ts';
-import { quorumsOf } from '../../src/protocols/paxos-family/spec/quorums.ts';
+import type { SpecScope } from '../../src/protocol/spec-kit.ts';
+import { quorumsOf } from '../../src/protocol/spec-quorums.ts';
 import { search, type SearchOptions } from '../../src/check/spec/search.ts';
 import { bitsOf } from '../../src/protocol/specification.ts';
 import { searchNaively } from '../support/naive-paxos.ts';
@@ -15,8 +15,8 @@ import { median, type Row } from './row.ts';
 const ROUNDS = 3;
 const bench = 'spec';
 
-function scopeOf(maxBallot: number, slots = 1): LogScope {
-  return { acceptors: 3, values: 2, maxBallot, slots, quorums: quorumsOf({ type: 'majority' }, 3) };
+function scopeOf(maxBallot: number, slots = 1): SpecScope {
+  return { voters: 3, values: 2, rankMax: maxBallot, slots, quorums: quorumsOf({ type: 'majority' }, 3) };
 }
 
 /** @returns processor time, s */
@@ -27,7 +27,7 @@ function timed(work: () => void): number {
   return (user + system) / 1e6;
 }
 
-function measure(name: SpecName, scope: LogScope, options: SearchOptions) {
+function measure(name: SpecName, scope: SpecScope, options: SearchOptions) {
   const rates: number[] = [];
   let bytes = 0;
   for (let round = 0; round < ROUNDS; round++) {
@@ -42,9 +42,9 @@ function measure(name: SpecName, scope: LogScope, options: SearchOptions) {
   return { rate: median(rates), bytes };
 }
 
-function naive(scope: LogScope): number {
+function naive(scope: SpecScope): number {
   let distinct = 0;
-  const seconds = timed(() => (distinct = searchNaively({ ...scope, quorums: scope.quorums.phase1.map(bitsOf) }).distinct));
+  const seconds = timed(() => (distinct = searchNaively({ ...scope, acceptors: scope.voters, maxBallot: scope.rankMax, quorums: scope.quorums.phase1.map(bitsOf) }).distinct));
   return distinct / seconds;
 }
 

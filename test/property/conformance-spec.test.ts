@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { specOf, type SpecName } from '../../src/protocols/specifications.ts';
-import { quorumsOf } from '../../src/protocols/paxos-family/spec/quorums.ts';
+import { quorumsOf } from '../../src/protocol/spec-quorums.ts';
 import type { Specification, State } from '../../src/protocol/specification.ts';
 import type { Violation } from '../../src/protocol/checker.ts';
 import type { QuorumSystem } from '../../src/protocol/quorum.ts';
@@ -113,7 +113,7 @@ function observe(form: LiveForm, facts: unknown, action: PackedAction): Violatio
 describe('what the specification allows, and only that, is let pass', () => {
   it.each(cases)('%s', (_, given) => {
     const quorums = quorumsOf(given.quorum, given.acceptors);
-    const spec = specOf(given.name, { ...given, quorums }, null);
+    const spec = specOf(given.name, { ...given, voters: given.acceptors, rankMax: given.maxBallot, quorums }, null);
     const { form } = given;
     const wrong: string[] = [];
     let [allowed, refused, twice] = [0, 0, 0];

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { search, type SearchOptions } from '../../../src/check/spec/search.ts';
 import type { Specification, State } from '../../../src/protocol/specification.ts';
-import { quorumsOf } from '../../../src/protocols/paxos-family/spec/quorums.ts';
+import { quorumsOf } from '../../../src/protocol/spec-quorums.ts';
 import type { RaftScope } from '../../../src/protocols/raft/spec/layout.ts';
 import { raftSpecMutants } from '../../../src/protocols/raft/spec/mutants.ts';
 import { raftSpec } from '../../../src/protocols/raft/spec/raft.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { specOf } from '../../../src/protocols/specifications.ts';
 import { add, Layout, read, write } from '../../../src/protocol/layout.ts';
-import { quorumsOf } from '../../../src/protocols/paxos-family/spec/quorums.ts';
+import { quorumsOf } from '../../../src/protocol/spec-quorums.ts';
 import { Search, search, type Progress } from '../../../src/check/spec/search.ts';
 import { bitsOf, countBits, ScopeError, type Specification } from '../../../src/protocol/specification.ts';
 import { isConsensusStep } from '../../../src/protocols/paxos-family/spec/consensus.ts';
@@ -104,7 +104,7 @@ describe('visited set', () => {
   test('takes less than 100 bytes a state', () => {
     const { acceptors, values, maxBallot } = { acceptors: 3, values: 2, maxBallot: 2 };
     const quorums = quorumsOf({ type: 'majority' }, acceptors);
-    const outcome = search(specOf('paxos', { acceptors, values, maxBallot, quorums, slots: 1 }, null), { properties: [], states: 70_000 });
+    const outcome = search(specOf('paxos', { voters: acceptors, values, rankMax: maxBallot, quorums, slots: 1 }, null), { properties: [], states: 70_000 });
     expect(outcome.bytes / outcome.distinct).toBeLessThan(100);
   });
 });
@@ -178,9 +178,9 @@ describe('steps of the abstract specifications', () => {
 
 test('what is too large is refused', () => {
   const quorums = quorumsOf({ type: 'majority' }, 3);
-  const scope = { acceptors: 3, values: 2, maxBallot: 1, slots: 1, quorums };
-  expect(() => specOf('paxos', { ...scope, maxBallot: 15 }, null)).toThrow(ScopeError);
-  expect(() => specOf('paxos', { ...scope, acceptors: 9 }, null)).toThrow(ScopeError);
+  const scope = { voters: 3, values: 2, rankMax: 1, slots: 1, quorums };
+  expect(() => specOf('paxos', { ...scope, rankMax: 15 }, null)).toThrow(ScopeError);
+  expect(() => specOf('paxos', { ...scope, voters: 9 }, null)).toThrow(ScopeError);
   expect(() => specOf('multipaxos', { ...scope, slots: 9 }, null)).toThrow(ScopeError);
   expect(() => specOf('consensus', { ...scope, values: 31 }, null)).toThrow(ScopeError);
   expect(() => specOf('voting', scope, 'quorum-of-one')).toThrow('there is no mutant quorum-of-one of voting');

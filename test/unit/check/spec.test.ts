@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { mutantsOf, specOf, type SpecName } from '../../../src/protocols/specifications.ts';
-import type { LogScope } from '../../../src/protocols/multipaxos/proofs/specification.ts';
-import { quorumsOf } from '../../../src/protocols/paxos-family/spec/quorums.ts';
+import type { SpecScope } from '../../../src/protocol/spec-kit.ts';
+import { quorumsOf } from '../../../src/protocol/spec-quorums.ts';
 import { search, type Outcome, type SearchOptions } from '../../../src/check/spec/search.ts';
 import { bitsOf, type Specification } from '../../../src/protocol/specification.ts';
 import type { QuorumSystem } from '../../../src/protocol/quorum.ts';
 import { searchNaively } from '../../support/naive-paxos.ts';
 
-function scope(acceptors: number, values: number, maxBallot: number, slots = 1, system: QuorumSystem = { type: 'majority' }): LogScope {
-  return { acceptors, values, maxBallot, slots, quorums: quorumsOf(system, acceptors) };
+function scope(acceptors: number, values: number, maxBallot: number, slots = 1, system: QuorumSystem = { type: 'majority' }): SpecScope {
+  return { voters: acceptors, values, rankMax: maxBallot, slots, quorums: quorumsOf(system, acceptors) };
 }
 
 const counted = (phase1: number, phase2: number): QuorumSystem => ({ type: 'counted', phase1, phase2 });
@@ -18,13 +18,13 @@ function counts({ distinct, generated, depth }: Outcome): readonly number[] {
   return [distinct, generated, depth];
 }
 
-function found(name: SpecName, where: LogScope, mutant: string, options: SearchOptions = {}): readonly [string, number] | null {
+function found(name: SpecName, where: SpecScope, mutant: string, options: SearchOptions = {}): readonly [string, number] | null {
   const { violation } = search(specOf(name, where, mutant), options);
   return violation && [violation.property, violation.trace.length];
 }
 
 describe('the published models (tlaplus/Examples, PaxosHowToWinATuringAward)', () => {
-  test.each<[string, SpecName, LogScope, readonly number[]]>([
+  test.each<[string, SpecName, SpecScope, readonly number[]]>([
     ['MCConsensus', 'consensus', scope(3, 3, 0), [4, 4, 2]],
     ['MCVoting', 'voting', scope(3, 2, 2), [6752, 41_017, 16]],
     ['MCPaxosTiny', 'paxos', scope(3, 2, 1), [3921, 23_563, 17]],
@@ -37,7 +37,7 @@ describe('the published models (tlaplus/Examples, PaxosHowToWinATuringAward)', (
 });
 
 describe('counts of other scopes, and nothing broken there', () => {
-  test.each<[SpecName, string, LogScope, readonly number[]]>([
+  test.each<[SpecName, string, SpecScope, readonly number[]]>([
     ['paxos', '3 acceptors, 2 values, ballots 0 to 2', scope(3, 2, 2), [185_369, 1_361_380, 25]],
     ['paxos', '4 acceptors, q1 3, q2 2', scope(4, 2, 1, 1, counted(3, 2)), [20_609, 142_947, 21]],
     ['paxos', '4 acceptors, a grid', scope(4, 2, 1, 1, grid), [39_937, 296_131, 21]],
@@ -52,7 +52,7 @@ describe('counts of other scopes, and nothing broken there', () => {
 });
 
 describe('a naive search counts the same', () => {
-  test.each<[string, LogScope]>([
+  test.each<[string, SpecScope]>([
     ['3 acceptors, 2 values, ballots 0 to 1', scope(3, 2, 1)],
     ['2 acceptors, 2 values, ballots 0 to 2', scope(2, 2, 2)],
     ['3 acceptors, 3 values, ballot 0', scope(3, 3, 0)],
@@ -64,7 +64,7 @@ describe('a naive search counts the same', () => {
     ['3 acceptors, 2 slots, ballot 0', scope(3, 2, 0, 2)],
     ['2 acceptors, 3 slots, ballot 0', scope(2, 1, 0, 3)],
   ])('%s', (_, where) => {
-    const { distinct, generated, depth } = searchNaively({ ...where, quorums: where.quorums.phase1.map(bitsOf) });
+    const { distinct, generated, depth } = searchNaively({ ...where, acceptors: where.voters, maxBallot: where.rankMax, quorums: where.quorums.phase1.map(bitsOf) });
     const specs = [specOf('multipaxos', where, null), ...(where.slots === 1 ? [specOf('paxos', where, null)] : [])];
     for (const spec of specs) expect(counts(search(spec))).toEqual([distinct, generated, depth]);
   });

@@ -9,7 +9,7 @@ const majorities = [0b011, 0b101, 0b110];
 const usual = {
   type: 'spec',
   name: 'paxos',
-  scope: { acceptors: 3, values: 2, maxBallot: 1, slots: 2, quorums: { phase1: majorities, phase2: majorities } },
+  scope: { voters: 3, values: 2, rankMax: 1, slots: 1, quorums: { phase1: majorities, phase2: majorities } },
   system: { type: 'majority' },
   mutant: null,
   only: null,
@@ -26,7 +26,7 @@ test('options', () => {
   expect(readSpecArguments([...given, ...rest])).toEqual({
     type: 'spec',
     name: 'multipaxos',
-    scope: { acceptors: 2, values: 1, maxBallot: 0, slots: 3, quorums: { phase1: [0b01, 0b10], phase2: [0b11] } },
+    scope: { voters: 2, values: 1, rankMax: 0, slots: 3, quorums: { phase1: [0b01, 0b10], phase2: [0b11] } },
     system: { type: 'counted', phase1: 1, phase2: 2 },
     mutant: 'accept-without-check',
     only: ['Agreement', 'Paxos'],
@@ -43,7 +43,7 @@ test('the help text names every option', () => {
 
 test('Raft has words of its own', () => {
   const { scope, symmetry } = readSpecArguments(['raft', '--servers', '5', '--max-term', '3', '--entries', '1', '--symmetry']);
-  expect(scope).toMatchObject({ acceptors: 5, values: 1, maxBallot: 3, slots: 1 });
+  expect(scope).toMatchObject({ voters: 5, values: 1, rankMax: 3, slots: 1 });
   expect(symmetry).toBe(true);
 });
 
@@ -62,12 +62,14 @@ test.each([
   [['paxos', '--entries', '2'], '--entries is for raft and zab'],
   [['paxos', '--symmetry'], '--symmetry is for raft'],
   [['raft', '--acceptors', '3'], 'raft has --servers, --max-term and --entries, and no --acceptors'],
+  [['zab', '--slots', '2'], 'zab has --servers, --max-term and --entries, and no --slots'],
+  [['raft', '--quorum', '{"type":"grid","rows":2,"columns":2}'], '--quorum: 2 rows of 2 make 4 places for servers'],
   [['raft', '--max-term', '8'], '--max-term must be a whole number from 1 to 7, not "8"'],
   [['paxos', '--q1', '2'], '--q1 and --q2 must be given together'],
   [['paxos', '--q1', '4', '--q2', '1'], '--q1 must be a whole number from 1 to 3, not "4"'],
   [['paxos', '--q1', '2', '--q2', '2', '--quorum', '{}'], '--quorum cannot be given together with'],
   [['paxos', '--quorum', 'grid'], '--quorum must be a quorum system as JSON, not "grid"'],
-  [['paxos', '--quorum', '{"type":"grid","rows":2,"columns":2}'], '--quorum: 2 rows of 2 make 4 places'],
+  [['paxos', '--quorum', '{"type":"grid","rows":2,"columns":2}'], '--quorum: 2 rows of 2 make 4 places for acceptors'],
   [['paxos', '--mutant', 'zap'], 'there is no mutant "zap" of paxos; there are quorum-of-one, '],
   [['voting', '--mutant', 'zap'], 'it has none'],
   [['paxos', '--only', 'Zap'], '--only: paxos has no property "Zap"; it has Agreement, '],
@@ -123,6 +125,12 @@ describe('synod spec', () => {
     expect(whole.text).toContain('(unsafe: they need not meet)');
     expect(whole.text).toMatch(/All states were searched. In all of them:\n {2}At most one value is chosen.\n$/);
   });
+
+  test.each([
+    ['raft', 'raft: 3 servers, 1 value, terms 1 to 2, logs of up to 2 entries\n'],
+    ['zab', 'zab: 3 servers, 1 value, epochs 1 to 2, histories of up to 2 transactions\n'],
+    ['consensus', 'consensus: 2 values\n'],
+  ])('says what it searches in the words of %s', async (name, first) => expect((await run(name, '--states', '1')).text).toContain(first));
 
   test('an interruption ends it with what it has', async () => {
     const running = run('paxos', '--max-ballot', '5', '--json');

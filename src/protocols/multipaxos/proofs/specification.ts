@@ -18,12 +18,13 @@ import { add, copy, Layout, read, times, write, type Field } from '../../../prot
 import { paxosLayout, type PaxosLayout } from '../../paxos-family/spec/paxos-layout.ts';
 import { LAMPORTS_RULES, LOG_RULES, type MultiPaxosRules } from '../../paxos-family/spec/rules.ts';
 import { paxosSpec } from '../../paxos-family/spec/paxos.ts';
-import { checkScope, countVotes, listVotes, nameVote, ScopeError } from '../../../protocol/specification.ts';
-import type { Inspected, Scope, Sink, Specification, State, StepProperty } from '../../../protocol/specification.ts';
+import { ScopeError } from '../../../protocol/specification.ts';
+import type { Inspected, Sink, Specification, State, StepProperty } from '../../../protocol/specification.ts';
+import { checkScope, countVotes, listVotes, nameVote, type Scope } from '../../paxos-family/spec/scope.ts';
 import { chosenValues } from '../../paxos-family/spec/voting.ts';
 import { waysOf } from '../../paxos-family/spec/ways.ts';
 
-export interface LogScope extends Scope {
+interface LogScope extends Scope {
   /** Slots of the log, 1 or more. */
   readonly slots: number;
 }

@@ -1,19 +1,8 @@
 /** The specifications with one thing broken on purpose each, and controls that change something harmless. */
 import type { MultiPaxosRules, PaxosRules } from './rules.ts';
-import type { Scope } from '../../../protocol/specification.ts';
+import type { SpecMutant, SpecScope } from '../../../protocol/spec-kit.ts';
 
-/** A specification with one thing changed. */
-export interface SpecMutant<Rules> {
-  readonly name: string;
-  readonly meaning: string;
-  /** It must be caught; else it is a control, which must not be. */
-  readonly broken: boolean;
-  readonly rules: Partial<Rules>;
-  /** Quorums instead of those of the scope. */
-  readonly quorums?: (scope: Scope) => Scope['quorums'];
-}
-
-const singles = ({ acceptors }: Scope): number[] => Array.from({ length: acceptors }, (_, acceptor) => 1 << acceptor);
+const singles = ({ voters }: SpecScope): number[] => Array.from({ length: voters }, (_, acceptor) => 1 << acceptor);
 
 export const paxosMutants: readonly SpecMutant<PaxosRules>[] = [
   {

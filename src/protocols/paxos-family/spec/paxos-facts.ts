@@ -4,7 +4,8 @@
  */
 import { read } from '../../../protocol/layout.ts';
 import { votingOf, type PaxosLayout } from './paxos-layout.ts';
-import type { Invariant, Scope, State } from '../../../protocol/specification.ts';
+import type { Invariant, State } from '../../../protocol/specification.ts';
+import type { Scope } from './scope.ts';
 import { countShowing, emptyBallots, isOneValuePerBallot, votingInvariants } from './voting.ts';
 
 export function paxosInvariants(scope: Scope, layout: PaxosLayout): readonly Invariant[] {

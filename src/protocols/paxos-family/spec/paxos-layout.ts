@@ -1,6 +1,7 @@
 /** How a state of Paxos is packed, and how it is read as one of Voting. */
 import { Layout, read, times, type Field } from '../../../protocol/layout.ts';
-import { checkScope, countVotes, type Scope, type State } from '../../../protocol/specification.ts';
+import { type State } from '../../../protocol/specification.ts';
+import { checkScope, countVotes, type Scope } from './scope.ts';
 import type { Ballots } from './voting.ts';
 
 /** Where the variables stand. */

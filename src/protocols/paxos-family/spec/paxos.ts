@@ -17,8 +17,9 @@ import { add, copy, read, write } from '../../../protocol/layout.ts';
 import { paxosInvariants } from './paxos-facts.ts';
 import { paxosLayout, votingOf, type PaxosLayout } from './paxos-layout.ts';
 import { LAMPORTS_RULES, type PaxosRules } from './rules.ts';
-import { bitsOf, listVotes, nameVote } from '../../../protocol/specification.ts';
-import type { Inspected, Scope, Sink, Specification, State } from '../../../protocol/specification.ts';
+import { bitsOf } from '../../../protocol/specification.ts';
+import type { Inspected, Sink, Specification, State } from '../../../protocol/specification.ts';
+import { listVotes, nameVote, type Scope } from './scope.ts';
 import { chosenValues, emptyBallots, refinesVoting } from './voting.ts';
 import { waysOf } from './ways.ts';
 

@@ -8,8 +8,9 @@
  */
 import { agreement, isConsensusStep } from './consensus.ts';
 import { copy, Layout, read, times, write } from '../../../protocol/layout.ts';
-import { bitsOf, checkScope, countVotes, listVotes } from '../../../protocol/specification.ts';
-import type { Invariant, Scope, Sink, Specification, State, StepProperty } from '../../../protocol/specification.ts';
+import { bitsOf } from '../../../protocol/specification.ts';
+import type { Invariant, Sink, Specification, State, StepProperty } from '../../../protocol/specification.ts';
+import { checkScope, countVotes, listVotes, type Scope } from './scope.ts';
 
 /** A state of Voting, unpacked. */
 export interface Ballots {

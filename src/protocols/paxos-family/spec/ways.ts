@@ -1,7 +1,7 @@
 /** Phase2a as it is counted: which values can be proposed at a ballot, and in how many ways. */
 import { proposesAny, proposesFrom } from './actions.ts';
 import type { PaxosRules } from './rules.ts';
-import type { Scope } from '../../../protocol/specification.ts';
+import type { Scope } from './scope.ts';
 
 export interface Ways {
   /**

@@ -1,0 +1,13 @@
+/** The specification of Raft, as `synod spec` offers it. */
+import type { SpecKit } from '../../../protocol/spec-kit.ts';
+import { withLeaders } from '../../../protocol/spec-leaders.ts';
+import { raftSpecMutants } from './mutants.ts';
+import { raftSpec } from './raft.ts';
+import type { RaftRules } from './rules.ts';
+
+export const raftSpecKit: SpecKit<RaftRules> = {
+  ...withLeaders({ rank: 'term', logs: 'logs', entry: 'entry' }),
+  symmetric: true,
+  mutants: raftSpecMutants,
+  build: ({ voters, values, rankMax, slots, quorums }, rules) => raftSpec({ servers: voters, values, terms: rankMax, entries: slots, quorums }, rules),
+};

@@ -1,0 +1,12 @@
+/** The specification of ZAB, as `synod spec` offers it. */
+import type { SpecKit } from '../../../protocol/spec-kit.ts';
+import { withLeaders } from '../../../protocol/spec-leaders.ts';
+import { zabSpecMutants } from './mutants.ts';
+import { zabSpec } from './zab.ts';
+import type { ZabRules } from './rules.ts';
+
+export const zabSpecKit: SpecKit<ZabRules> = {
+  ...withLeaders({ rank: 'epoch', logs: 'histories', entry: 'transaction' }),
+  mutants: zabSpecMutants,
+  build: ({ voters, values, rankMax, slots, quorums }, rules) => zabSpec({ servers: voters, values, epochs: rankMax, entries: slots, quorums }, rules),
+};
