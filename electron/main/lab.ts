@@ -193,7 +193,7 @@ function checkMutant({ protocol, mutant }: { readonly protocol: string; readonly
   if (mutant !== null) mutantNamed(protocol, mutant);
 }
 
-/** `Agreement violated: paxos, promise-not-stored, seed 12`. */
+/** The check, the protocol, its mutant and the seed: `Agreement violated: …, seed 12`. */
 function titleOf({ violation, run, seed }: Finding): string {
   const { protocol, mutant } = run.header;
   const parts = [protocolNamed(protocol).title, mutant ?? '', seed === null ? '' : `seed ${seed}`];

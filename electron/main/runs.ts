@@ -13,6 +13,7 @@ import type { Recovered } from '../../src/host/recent-runs.ts';
 import { readRunText } from '../../src/host/run-file.ts';
 import { completeNetwork } from '../../src/network/settings.ts';
 import type { AnyProtocol } from '../../src/protocol/protocol.ts';
+import { PROTOCOL_DEFAULT } from '../../src/protocols/default.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { library, libraryFile, libraryText } from '../../src/scenario/library.ts';
 import { comparesIn, parseComparison } from '../../src/scenario/comparison.ts';
@@ -34,7 +35,6 @@ export type Opened =
   | { readonly type: 'run'; readonly earlier: EarlierRun };
 
 const SEED_COUNT = 2 ** 32;
-const PROTOCOL_DEFAULT = 'paxos';
 
 /** A seed that nobody chose. */
 export function drawSeed(): number {

@@ -29,7 +29,7 @@ export function toStart({ protocol, mutant, config }: ClusterChoice): WindowArgu
   return { protocol, ...(title !== null && { title }), ...(mutant !== '' && { mutant }), ...(Object.keys(config).length > 0 && { config }) };
 }
 
-/** `Raft, PreVote off`: what tells it from another of the same protocol; `null`: the protocol's own title will do. */
+/** The protocol's title and what tells it from another of the same protocol; `null`: the protocol's own title will do. */
 function titleOf({ protocol: name, mutant, config }: ClusterChoice): string | null {
   const protocol = protocolNamed(name);
   const words = settingsOf(protocol).flatMap(([field, setting]) => (field in config ? [wordFor(setting, config[field])] : []));

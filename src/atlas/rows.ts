@@ -1,40 +1,16 @@
 /** The rows of the atlas: protocols with a leader, each in the variants that are compared. */
+import type { Variant } from '../protocol/kit.ts';
 import { kits } from '../protocols/kits.ts';
 import { ProtocolError } from '../protocol/protocol.ts';
 
-export interface Row {
-  /** `raft-prevote`: on the command line and in the names of files. */
-  readonly name: string;
-  readonly title: string;
+export interface Row extends Variant {
   readonly protocol: string;
-  /** What makes the variant. The rest is as the protocol has it. */
-  readonly config: { readonly [field: string]: unknown };
-  /** Whether its leader steps down when it hears no majority. */
-  readonly checksQuorum: boolean;
 }
 
-type Variant = Omit<Row, 'protocol'>;
-
-const polite = { preVote: true, checkQuorum: true };
-const classic = { preVote: false, checkQuorum: false };
-
-/** A protocol that is not here has one row: as it is without settings. */
-const variants: { readonly [protocol: string]: readonly Variant[] } = {
-  multipaxos: [
-    { name: 'multipaxos-classic', title: 'Multi-Paxos, classic', config: classic, checksQuorum: false },
-    { name: 'multipaxos-checked', title: 'Multi-Paxos, preVote + checkQuorum', config: polite, checksQuorum: true },
-  ],
-  raft: [
-    { name: 'raft-basic', title: 'Raft, basic', config: classic, checksQuorum: false },
-    { name: 'raft-prevote', title: 'Raft, PreVote', config: { preVote: true, checkQuorum: false }, checksQuorum: false },
-    { name: 'raft-checked', title: 'Raft, PreVote + CheckQuorum', config: polite, checksQuorum: true },
-  ],
-};
-
 /** Every row there is, by protocol. */
-export const allRows: readonly Row[] = kits.flatMap(({ machine: { name: protocol, title, leaders, clients } }) => {
+export const allRows: readonly Row[] = kits.flatMap(({ machine: { name: protocol, title, leaders, clients }, variants }) => {
   if (!leaders || clients === 0) return [];
-  const own = variants[protocol] ?? [{ name: protocol, title, config: {}, checksQuorum: true }];
+  const own = variants ?? [{ name: protocol, title, config: {}, checksQuorum: true }];
   return own.map((variant) => ({ ...variant, protocol }));
 });
 

@@ -20,9 +20,6 @@ export class UsageError extends Refusal {
 
 export type HostKind = 'threads' | 'inline';
 
-/** What runs unless it is said. */
-export const PROTOCOL_DEFAULT = 'paxos';
-
 /** Longest run, virtual seconds. */
 const UNTIL_MAX_S = 1_000_000;
 

@@ -2,10 +2,11 @@
 import * as z from 'zod';
 import type { ExploreRequest } from '../explore/job.ts';
 import { protocolNamed } from '../protocols/kits.ts';
-import { explorable } from '../protocols/proofs.ts';
+import { explorable, searchOf } from '../protocols/proofs.ts';
 import { configFromUnits } from '../scenario/units.ts';
 import { VALUES } from '../explore/search/values.ts';
-import { mutantOf, PROTOCOL_DEFAULT, splitArguments, UsageError, wholeNumber } from './argument-values.ts';
+import { PROTOCOL_DEFAULT } from '../protocols/default.ts';
+import { mutantOf, splitArguments, UsageError, wholeNumber } from './argument-values.ts';
 
 export interface ExploreOptions {
   readonly type: 'explore';
@@ -24,12 +25,15 @@ export interface ExploreOptions {
 const STATES_DEFAULT = 10_000_000;
 const STATES_MAX = 500_000_000;
 
+/** Sets the highest round of a rank. It was released under this name, which is the same for every protocol. */
+const ROUNDS = 'max-ballot';
+
 const options = {
   protocol: { type: 'string' },
   nodes: { type: 'string' },
   proposers: { type: 'string' },
   values: { type: 'string' },
-  'max-ballot': { type: 'string' },
+  [ROUNDS]: { type: 'string' },
   crashes: { type: 'string' },
   mutant: { type: 'string' },
   config: { type: 'string' },
@@ -62,7 +66,7 @@ export function readExploreArguments(args: readonly string[]): ExploreOptions {
       nodes,
       proposers,
       values: number('values', given.values, proposers, 1, VALUES.length),
-      rounds: number('max-ballot', given['max-ballot'], 2, 1, 4),
+      rounds: number(ROUNDS, given[ROUNDS], 2, 1, 4),
       crashes: number('crashes', given.crashes, 1, 0, 3),
       statesMax: number('states', given.states, STATES_DEFAULT, 1, STATES_MAX),
       symmetry: given['no-symmetry'] !== true,
@@ -77,6 +81,8 @@ export function readExploreArguments(args: readonly string[]): ExploreOptions {
   };
 }
 
+const configHelp = searchOf(PROTOCOL_DEFAULT).configHelp?.join(`\n${' '.repeat(19)}`) ?? 'as in a scenario';
+
 export const EXPLORE_HELP = `explore searches a small cluster exhaustively: the protocol's own code, with every order
 of messages, late, twice or never, every timer at any moment, and every crash. It prints
 the number of states, and the shortest path to a violation, if there is one.
@@ -88,8 +94,7 @@ the number of states, and the shortest path to a violation, if there is one.
   --max-ballot N   the highest round of a ballot, 1 to 4; by default 2
   --crashes N      crashes of all nodes together, 0 to 3; by default 1
   --mutant NAME    a deliberately broken protocol (fuzz --list-mutants lists them)
-  --config JSON    settings of the protocol, such as {"nacks":true}; by default only the
-                   first node learns, and acceptors refuse silently
+  --config JSON    settings of the protocol, ${configHelp}
   --only NAMES     checks only these properties, separated by commas, as in Agreement
   --states N       gives up after this many states; by default 10000000
   --no-symmetry    treats interchangeable nodes and values as different

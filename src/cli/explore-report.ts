@@ -1,5 +1,7 @@
 /** What `synod explore` prints. */
 import type { Exploration } from '../explore/search/explore-job.ts';
+import { plural } from '../protocol/plural.ts';
+import { faceOf } from '../protocols/kits.ts';
 import type { ExploreOptions } from './explore-arguments.ts';
 
 /** Files that were written. */
@@ -56,16 +58,16 @@ export function exploreText(exploration: Exploration, seconds: number, written: 
   return `${lines.join('\n')}\n`;
 }
 
-/** `paxos: 3 nodes, 2 proposers, 2 values, rounds 1 to 2, at most 1 crash`. */
+/** The protocol, and what is searched: `3 nodes, 2 leaders, 2 values, rounds 1 to 2, at most 1 crash`. */
 export function exploreHeadline({ request, from }: ExploreOptions): string {
   const { protocol, mutant, nodes, proposers, values, rounds, crashes, only } = request;
   const where = from === null ? [plural(nodes, 'node')] : [`from the end of ${from}`];
   const parts = [
     ...where,
-    plural(proposers, 'proposer'),
+    plural(proposers, faceOf({ name: protocol }).words.proposer),
     plural(values, 'value'),
     rounds === 1 ? 'round 1' : `rounds 1 to ${rounds}`,
-    crashes === 0 ? 'no crash' : `at most ${plural(crashes, 'crash', 'es')}`,
+    crashes === 0 ? 'no crash' : `at most ${plural(crashes, 'crash')}`,
     ...(only === undefined ? [] : [`only ${only.join(', ')}`]),
     ...(mutant === null ? [] : [`broken: ${mutant}`]),
   ];
@@ -74,10 +76,6 @@ export function exploreHeadline({ request, from }: ExploreOptions): string {
 
 export function describeProgress({ progress: { distinct, generated, depth, frontier } }: Exploration): string {
   return `${count(distinct)} distinct states, ${count(generated)} generated, depth ${depth}, ${count(frontier)} to go`;
-}
-
-function plural(many: number, what: string, ending = 's'): string {
-  return `${many} ${what}${many === 1 ? '' : ending}`;
 }
 
 function count(value: number): string {

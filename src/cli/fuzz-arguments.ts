@@ -4,7 +4,8 @@ import { nodeCountSchema, seedSchema } from '../cluster/run.ts';
 import { SEED_MAX } from '../explore/fuzz/fuzz-job.ts';
 import { fuzzPlanOf } from '../protocols/proofs.ts';
 import { mutantNamed } from '../protocols/kits.ts';
-import { PROTOCOL_DEFAULT, protocolOf, splitArguments, UsageError, wholeNumber } from './argument-values.ts';
+import { PROTOCOL_DEFAULT } from '../protocols/default.ts';
+import { protocolOf, splitArguments, UsageError, wholeNumber } from './argument-values.ts';
 import { named, numberOr, shardOf, threadsOf, type Shard } from './job-arguments.ts';
 
 export interface FuzzOptions {

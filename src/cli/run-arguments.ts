@@ -2,7 +2,8 @@
 import type { Speed } from '../cluster/frames.ts';
 import { clientCountSchema, nodeCountSchema, seedSchema } from '../cluster/run.ts';
 import { logGroups, type LogGroup } from '../contract/log.ts';
-import { groupsOf, hostOf, mutantOf, PROTOCOL_DEFAULT, protocolOf, speedOf, splitArguments, untilOf, UsageError, wholeNumber, type HostKind } from './argument-values.ts';
+import { PROTOCOL_DEFAULT } from '../protocols/default.ts';
+import { groupsOf, hostOf, mutantOf, protocolOf, speedOf, splitArguments, untilOf, UsageError, wholeNumber, type HostKind } from './argument-values.ts';
 
 export interface RunOptions {
   readonly type: 'run';

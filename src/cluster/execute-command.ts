@@ -3,6 +3,7 @@ import { nameOf, type NodeId } from '../protocol/protocol.ts';
 import { completeFault, conditionsOf, nodeFaultNamed } from '../network/faults/conditions.ts';
 import { defaultsOf } from '../network/faults/fault.ts';
 import { nodeFaults } from '../network/faults/registry.ts';
+import { faceOf } from '../protocols/kits.ts';
 import { checked, CommandError } from './command-error.ts';
 import type { Command } from './commands.ts';
 import { executeOnNetwork, isNetworkCommand } from './network-commands.ts';
@@ -92,7 +93,7 @@ function propose(cluster: Cluster, node: NodeId, value: string | undefined, want
   if (!state.up) throw new CommandError(`${nameOf(node)} is down; restart it, or ask another node`);
   const proposers = cluster.protocol.proposers(cluster.config, cluster.servers);
   if (!proposers.includes(node)) {
-    throw new CommandError(`${nameOf(node)} is not a proposer; ask ${proposers.map(nameOf).join(', ')}`);
+    throw new CommandError(`${nameOf(node)} is not a ${faceOf(cluster.protocol).words.proposer}; ask ${proposers.map(nameOf).join(', ')}`);
   }
   const { propose: requestOf } = cluster.protocol;
   if (requestOf === null) throw new CommandError(`servers of ${cluster.protocol.title} take requests from clients; ask a client`);

@@ -5,6 +5,6 @@ export function pluralOf(noun: string): string {
 }
 
 /** `1 entry`, `2 entries`. */
-export function countOf(count: number, noun: string): string {
+export function plural(count: number, noun: string): string {
   return `${count} ${count === 1 ? noun : pluralOf(noun)}`;
 }

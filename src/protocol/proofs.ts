@@ -5,7 +5,7 @@ import type { Model, CheckFilter } from './model.ts';
 import type { Outlook } from './outlook.ts';
 import type { AnyProtocol, NodeId } from './protocol.ts';
 
-/** What a protocol does not have, in the sentence that is shown: `Raft has no search model yet`. */
+/** What a protocol does not have, in the sentence that is shown: `It has no search model yet`. */
 export interface Missing {
   readonly missing: string;
 }
@@ -55,6 +55,8 @@ export interface Searchable {
   readonly clients: boolean;
   /** The settings of a search, unless it is asked for others: nothing happens by itself, for time is not looked at. */
   config(nodes: readonly NodeId[], proposers: number, broken: boolean): object;
+  /** What the help of `synod explore` says of those settings, line by line, if this is the default protocol. @default nothing */
+  readonly configHelp?: readonly string[];
   model(scope: SearchScope): Model;
   /** What a search that continues a run takes from it; `null`: it can only begin where a run begins. */
   readonly onward: {

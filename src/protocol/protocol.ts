@@ -114,7 +114,7 @@ export interface SlotView {
 export interface View {
   /** By the names that its face explains (face.ts). */
   readonly roles: readonly string[];
-  /** Whether this node presently leads (in single-decree Paxos: has passed phase 1 and is in phase 2). */
+  /** Whether this node presently leads (in a protocol without `leaders`: has passed phase 1 and is in phase 2). */
   readonly leading: boolean;
   /** What it is doing, in a few words (`phase 1 of 3.1`, `idle`). */
   readonly status: string;
@@ -222,7 +222,7 @@ export interface VoteReader<Config> {
 }
 
 export interface Protocol<State, Message, Config, Request> {
-  /** Name in files and on the command line, e.g. `paxos`. */
+  /** Name in files and on the command line, in lower case. */
   readonly name: string;
   /** Name on the screen. */
   readonly title: string;

@@ -25,7 +25,7 @@ export type QuorumSystem =
    */
   | { readonly type: 'grid'; readonly rows: number; readonly columns: number }
   /**
-   * Acceptors whose weights sum up to `phase1`, resp. `phase2`, or more (Gifford, *Weighted Voting for Replicated Data*).
+   * Voters whose weights sum up to `phase1`, resp. `phase2`, or more (Gifford, *Weighted Voting for Replicated Data*).
    * One that is not named weighs 1.
    */
   | {

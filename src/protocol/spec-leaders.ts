@@ -1,5 +1,5 @@
 /** What the kits of all specifications share whose servers elect a leader, who has a log. */
-import { countOf } from './plural.ts';
+import { plural } from './plural.ts';
 import type { SpecKit } from './spec-kit.ts';
 
 /** What it calls a rank, the logs of its servers, and one entry of them: `term`, `logs`, `entry`. */
@@ -22,10 +22,10 @@ export function withLeaders({ rank, logs, entry }: LogWords): Pick<SpecKit, 'vot
     sizes,
     refusal: (option) => `has --servers, --max-term and --entries, and no --${option}`,
     describe: ({ voters, values, rankMax, slots }) => [
-      countOf(voters, 'server'),
-      countOf(values, 'value'),
+      plural(voters, 'server'),
+      plural(values, 'value'),
       rankMax === 1 ? `${rank} 1` : `${rank}s 1 to ${rankMax}`,
-      `${logs} of up to ${countOf(slots, entry)}`,
+      `${logs} of up to ${plural(slots, entry)}`,
     ],
   };
 }

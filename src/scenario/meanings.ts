@@ -18,7 +18,7 @@ export const fieldMeanings: { readonly [field: string]: string } = {
   config: 'Settings of the protocol, by name. Those left out keep their defaults.',
   network: 'The name of a preset, or settings by fault. Those left out keep their defaults.',
   links: 'Directions of links that differ from the network, as a list of `{ from, to, settings }`.',
-  client: 'Single-decree Paxos only: the built-in client that keeps proposing. Without this field there is none.',
+  client: 'Only for protocols without clients: the built-in client that keeps proposing. Without this field there is none.',
   notes: 'What is written on the timeline, as a list of `{ at, text }`. With 2 to 4 `answers` it is a question, and playing pauses there.',
   commands: 'What happens to the cluster, up to 10,000 commands.',
   until: 'Virtual time at which the scenario ends, up to 24 h. Required with `expect`.',
@@ -41,7 +41,7 @@ interface CommandMeaning {
 
 export const commandMeanings: { readonly [type in Exclude<CommandType, 'died'>]: CommandMeaning } = {
   propose: {
-    meaning: 'Asks a server to propose a value. Single-decree Paxos only.',
+    meaning: 'Asks a server to propose a value. Only for protocols without clients.',
     fields: {
       value: '1 to 256 characters; without it, the next word of a list.',
       slot: 'Instance; without it, the one after the highest that is known to be chosen.',
@@ -110,13 +110,13 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died'>]:
     },
   },
   fire: { meaning: 'Fires a timer of a node now.', fields: { timer: 'Its name; the page of the protocol lists them.' } },
-  client: { meaning: 'Changes the built-in client of single-decree Paxos.', fields: { settings: 'As in the field `client`; the rest stays.' } },
+  client: { meaning: 'Changes the built-in client of a protocol without clients of its own.', fields: { settings: 'As in the field `client`; the rest stays.' } },
   configure: { meaning: 'Changes the protocol’s settings in all nodes.', fields: { config: 'As in the field `config`; the rest stays.' } },
 };
 
 /** Conditions by their form (conditions.ts): when each comes true. */
 export const conditionMeanings: { readonly [form: string]: string } = {
-  chosen: 'A value is chosen: a phase-2 quorum has saved its votes for it in one ballot, whether or not anybody knows.',
+  chosen: 'A value is chosen: a phase-2 quorum has saved its votes for the same proposal of it, whether or not anybody knows.',
   'VALUE chosen [in instance N]': 'The same, for this value: `red chosen`. Put several words in quotation marks, and in YAML the whole condition in apostrophes: `\'"two words" chosen\'`.',
   'instance N chosen': 'The same, for this instance.',
   'instance N chooses VALUE': 'The same, for this instance and value.',
@@ -125,7 +125,7 @@ export const conditionMeanings: { readonly [form: string]: string } = {
   'CHECK violated': 'The check of this name fails: `Agreement violated`. Expectations can also name `Linearizability`, which is checked when the run is over.',
   'a check violated': 'Any check fails.',
   'n1 learns [VALUE] [in instance N]': 'n1 learns what is chosen, first or not.',
-  'n1 leads': 'n1 becomes leader and was not the previous one. In single-decree Paxos: n1 sends its first `accept`.',
+  'n1 leads': 'n1 becomes leader and was not the previous one. In a protocol without leaders: n1 begins phase 2, as with its first `accept`.',
   'a node leads': 'The same, for any node.',
   'leader changes': 'A node becomes leader after another.',
   'n1 crashes': 'n1 crashes.',

@@ -44,7 +44,7 @@ export function givenTo(protocol: AnyProtocol, shared: Plain): Translated {
 export function commandFor(protocol: AnyProtocol, command: Plain): Plain | string {
   switch (command.type) {
     case 'propose':
-      return protocol.propose === null ? operationFor(command) : command;
+      return protocol.propose === null ? operationFor(protocol, command) : command;
     case 'request': {
       const { request } = command;
       if (protocol.clients > 0 || !isPlain(request) || request.type !== 'operate') return command;
@@ -57,8 +57,8 @@ export function commandFor(protocol: AnyProtocol, command: Plain): Plain | strin
   }
 }
 
-function operationFor({ node, value, slot, type: _, ...when }: Plain): Plain | string {
-  if (value === undefined) return 'must have a value: only single-decree Paxos has words of its own';
+function operationFor({ title }: AnyProtocol, { node, value, slot, type: _, ...when }: Plain): Plain | string {
+  if (value === undefined) return `must have a value: ${title} makes up none of its own`;
   if (slot !== undefined) return 'must leave the slot out: in a log the leader decides where a value goes';
   const server = typeof node === 'string' ? (actorNamed(node) ?? node) : node;
   // Clients find the leader themselves.

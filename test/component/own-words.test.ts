@@ -19,8 +19,8 @@ const SAID_IN = ['aria-label', 'aria-description', 'title', 'placeholder', 'data
 
 /** Words of other protocols. */
 const foreign: { readonly [protocol: string]: RegExp } = {
-  raft: /\b(?:ballots?|acceptors?|accepted|proposers?|propos\w+|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|epochs?|zxids?)\b/i,
-  zab: /\b(?:ballots?|acceptors?|proposers?|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|terms?)\b/i,
+  raft: /\b(?:paxos|ballots?|acceptors?|accepted|proposers?|propos\w+|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|epochs?|zxids?)\b/i,
+  zab: /\b(?:paxos|ballots?|acceptors?|proposers?|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|terms?)\b/i,
 };
 
 /** Tooltips that open at a control only are put beside it. */

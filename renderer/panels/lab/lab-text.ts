@@ -9,7 +9,7 @@ export interface Verdict {
   readonly text: string;
 }
 
-/** `Paxos, promise-not-stored: 2,000 runs from seed 1`. */
+/** The protocol and its mutant, then `2,000 runs from seed 1`. */
 export function requestText(request: LabRequest): string {
   const broken = request.mutant === null ? '' : `, ${request.mutant}`;
   return `${protocolNamed(request.protocol).title}${broken}: ${request.type === 'fuzz' ? runsText(request) : scopeText(request)}`;

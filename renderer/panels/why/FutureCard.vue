@@ -50,7 +50,7 @@ const basis = computed(() => {
     const where = { all: `all ${looked} states that can follow`, found: '', settled: `the ${looked} states that were looked at`, sample: `${looked} futures that were played` }[answer.basis];
     const { entries, words } = run.face;
     const who = namesOf(settled.value.quorum).replace(/ and /, ' or ');
-    const why = entries === undefined ? `A proposer of another value needs an answer from ${who}, and learns of this one.` : `The next ${words.proposer} needs the vote of ${who}, which ${entries.kept ?? 'has it'}.`;
+    const why = entries === undefined ? `A ${words.proposer} of another value needs an answer from ${who}, and learns of this one.` : `The next ${words.proposer} needs the vote of ${who}, which ${entries.kept ?? 'has it'}.`;
     return `${why} So it was in ${where}.`;
   }
   if (answer.basis === 'sample') return `This is a sample of ${looked} futures, and not every one: ${answer.why}.`;

@@ -3,7 +3,7 @@ import type { NodeFault } from './fault.ts';
 
 /**
  * The disk says that it has synced what is only in its cache, as drives with a volatile write cache have been caught
- * doing. A crash loses it, and with it promises that others rely on: Paxos is not safe on such a disk.
+ * doing. A crash loses it, and with it promises that others rely on: consensus is not safe on such a disk.
  */
 export const lyingDisk: NodeFault = {
   kind: 'node',
@@ -11,7 +11,7 @@ export const lyingDisk: NodeFault = {
   name: 'lying-disk',
   label: 'Lying disk',
   letter: 'LD',
-  meaning: 'The disk reports syncs that it has not done, and a crash loses what was saved. Paxos is not safe on such a disk.',
+  meaning: 'The disk reports syncs that it has not done, and a crash loses what was saved. Consensus is not safe on such a disk.',
   fields: {
     lies: {
       type: 'choice',

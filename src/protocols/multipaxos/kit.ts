@@ -11,4 +11,8 @@ export const multipaxosKit: Kit = {
   face: multipaxosFace,
   mutants: [...logMutants, ...logAcceptorMutants],
   stories: multipaxosStories,
+  variants: [
+    { name: 'multipaxos-classic', title: 'Multi-Paxos, classic', config: { preVote: false, checkQuorum: false }, checksQuorum: false },
+    { name: 'multipaxos-checked', title: 'Multi-Paxos, preVote + checkQuorum', config: { preVote: true, checkQuorum: true }, checksQuorum: true },
+  ],
 };

@@ -5,4 +5,14 @@ import { raft } from './machine/raft.ts';
 import { raftMutants } from './mutants/mutants.ts';
 import { raftStories } from './stories/stories.ts';
 
-export const raftKit: Kit = { machine: raft, face: raftFace, mutants: raftMutants, stories: raftStories };
+export const raftKit: Kit = {
+  machine: raft,
+  face: raftFace,
+  mutants: raftMutants,
+  stories: raftStories,
+  variants: [
+    { name: 'raft-basic', title: 'Raft, basic', config: { preVote: false, checkQuorum: false }, checksQuorum: false },
+    { name: 'raft-prevote', title: 'Raft, PreVote', config: { preVote: true, checkQuorum: false }, checksQuorum: false },
+    { name: 'raft-checked', title: 'Raft, PreVote + CheckQuorum', config: { preVote: true, checkQuorum: true }, checksQuorum: true },
+  ],
+};

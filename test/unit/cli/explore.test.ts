@@ -83,6 +83,7 @@ test.each([
 });
 
 test('the help text names every option', () => {
+  expect(HELP).toContain('by default only the\n                   first node learns, and acceptors refuse silently\n');
   const names = ['proposers', 'values', 'max-ballot', 'crashes', 'config', 'states', 'no-symmetry', 'no-reduction', 'from'];
   for (const name of names) expect(HELP).toContain(`--${name} `);
 });
@@ -113,6 +114,11 @@ test('for people', async () => {
   expect(text).toContain('paxos: 3 nodes, 2 proposers, 2 values, rounds 1 to 2, no crash, broken: quorum-of-one');
   expect(text).toMatch(/Agreement is broken: .*\n {3}1 {2}n\d is asked for "/);
   expect(text).toContain('In a run of the app the checks say: Agreement');
+});
+
+test.each([['multipaxos', '2 proposers'], ['raft', '2 leaders'], ['zab', '2 leaders']])('in the words of %s', async (protocol, who) => {
+  const { text } = await outcome('--protocol', protocol, '--states', '1');
+  expect(text).toContain(`${protocol}: 3 nodes, ${who}, 2 values, rounds 1 to 2, at most 1 crash\n`);
 });
 
 test('an interruption ends it with what was counted so far', async () => {

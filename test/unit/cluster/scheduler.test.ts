@@ -37,6 +37,11 @@ describe('a command that cannot be carried out', () => {
     ['is about the death of a node that is not there', { type: 'died', node: 8, error: '' }, /there is no n8/],
   ];
 
+  it('is refused in the words of its protocol', () => {
+    const cluster = new InlineCluster(createHeader(protocolNamed('twophase'), { nodes: 3, seed: 5 }));
+    expect(() => cluster.command({ type: 'propose', node: 2 })).toThrow('n2 is not a coordinator; ask n1');
+  });
+
   it.each(refused)('because it %s is refused and changes nothing', (_, command, reason) => {
     const [tried, other] = [new InlineCluster(paxos), new InlineCluster(paxos)];
     for (const cluster of [tried, other]) {

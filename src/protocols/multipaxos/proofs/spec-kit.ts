@@ -1,5 +1,5 @@
 /** The specification of Multi-Paxos, as `synod spec` offers it. */
-import { countOf } from '../../../protocol/plural.ts';
+import { plural } from '../../../protocol/plural.ts';
 import type { SizeOption, SpecKit } from '../../../protocol/spec-kit.ts';
 import { describeScope, scopeOf, withBallots } from '../../paxos-family/spec/kits.ts';
 import { multipaxosMutants } from '../../paxos-family/spec/mutants.ts';
@@ -19,6 +19,6 @@ export const multipaxosSpecKit: SpecKit<MultiPaxosRules> = {
   ...withBallots,
   sizes: { ...withBallots.sizes, slots },
   mutants: multipaxosMutants,
-  describe: (scope, system) => describeScope(scope, system, countOf(scope.slots, 'slot')),
+  describe: (scope, system) => describeScope(scope, system, plural(scope.slots, 'slot')),
   build: (scope, rules) => multipaxosSpec({ ...scopeOf(scope), slots: scope.slots }, rules),
 };

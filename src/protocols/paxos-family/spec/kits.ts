@@ -1,5 +1,5 @@
 /** The specifications of Paxos and those that it refines, as `synod spec` offers them. */
-import { countOf } from '../../../protocol/plural.ts';
+import { plural } from '../../../protocol/plural.ts';
 import { describeQuorums, isSafe, type QuorumSystem } from '../../../protocol/quorum.ts';
 import type { SpecKit, SpecScope } from '../../../protocol/spec-kit.ts';
 import { consensusSpec } from './consensus.ts';
@@ -18,8 +18,8 @@ export function scopeOf({ voters, values, rankMax, quorums }: SpecScope): Scope 
 export function describeScope({ voters, values, rankMax }: SpecScope, system: QuorumSystem, ...more: readonly string[]): readonly string[] {
   const nodes = Array.from({ length: voters }, (_, index) => index + 1);
   return [
-    countOf(voters, 'acceptor'),
-    countOf(values, 'value'),
+    plural(voters, 'acceptor'),
+    plural(values, 'value'),
     rankMax === 0 ? 'ballot 0' : `ballots 0 to ${rankMax}`,
     ...more,
     `quorums: ${describeQuorums(system, nodes)}${isSafe(system, nodes) ? '' : ' (unsafe: they need not meet)'}`,
@@ -42,4 +42,4 @@ export const paxosSpecKit: SpecKit<PaxosRules> = { ...withBallots, mutants: paxo
 
 export const votingSpecKit: SpecKit = { ...withBallots, mutants: [], build: (scope) => votingSpec(scopeOf(scope)) };
 
-export const consensusSpecKit: SpecKit = { ...withBallots, mutants: [], describe: ({ values }) => [countOf(values, 'value')], build: consensusSpec };
+export const consensusSpecKit: SpecKit = { ...withBallots, mutants: [], describe: ({ values }) => [plural(values, 'value')], build: consensusSpec };

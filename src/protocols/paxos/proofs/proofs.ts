@@ -26,6 +26,7 @@ const search: Searchable = {
     learnEvery: NEVER_US,
     nacks: broken,
   }),
+  configHelp: ['such as {"nacks":true}; by default only the', 'first node learns, and acceptors refuse silently'],
   model: paxosModel,
   onward: {
     round: (state) => (state as PaxosState).proposer.round,

@@ -1,0 +1,41 @@
+/** One protocol, one folder: outside src/protocols, no source names a protocol or uses the words that only Paxos has. */
+import { expect, it } from 'vitest';
+import { read, repositoryFiles } from './files.ts';
+
+/** Also inside longer names. Shared code says rank and voter; a majority is a kind of quorum that several protocols have. */
+const WORDS = /ballot|acceptor|paxos|(?<!d)raft|zab(?!le|ility)|two-?phase/i;
+
+/** The texts that have to stay, each as often as it is listed. */
+const kept: readonly (readonly [file: string, text: string, reason: string])[] = [
+  ['src/cli/event-line.ts', "RANK_FIELD = 'ballot'", 'a released field of --json'],
+  ['src/cli/explore-arguments.ts', "ROUNDS = 'max-ballot'", 'a released option'],
+  ['src/cli/explore-arguments.ts', '--max-ballot N   the highest round of a ballot', 'the help of that option'],
+  ['renderer/panels/lab/lab-form.ts', "numberField('max-ballot'", 'the key under which windows have stored this field'],
+  ['src/protocol/quorum.ts', '*Flexible Paxos: Quorum Intersection Revisited*', 'the title of a source'],
+  ['src/protocol/quorum.ts', '*Flexible Paxos*', 'the title of a source'],
+  ['src/service/client.ts', '*Paxos Made Moderately Complex*', 'the title of a source'],
+  ['src/service/sessions.ts', '*Paxos Made Moderately Complex*', 'the title of a source'],
+];
+
+/** Scenarios that compare several protocols have to name them, and belong to none. */
+const COMPARISONS = /^src\/atlas\/stories\/[\w-]+\.yaml$/;
+
+it('the names of protocols and the words of Paxos stay in src/protocols', () => {
+  const files = repositoryFiles(/^(?:src(?!\/protocols\/)|electron|renderer)\/.*\.(?:ts|vue|css|html|json|yaml)$/).filter((name) => !COMPARISONS.test(name));
+  expect(files.length).toBeGreaterThan(500);
+  expect(files.filter((name) => WORDS.test(name))).toEqual([]);
+  const found = files.flatMap((name) => {
+    const rest = kept.reduce((text, [file, cut]) => (file === name ? text.replace(cut, '') : text), read(name));
+    return rest.split('\n').flatMap((line, i) => (WORDS.test(line) ? [`${name}:${i + 1}: ${line.trim()}`] : []));
+  });
+  expect(found).toEqual([]);
+});
+
+it('every exception is still needed', () => {
+  expect(kept.filter(([file, text]) => !read(file).includes(text))).toEqual([]);
+});
+
+it('the words are found inside names, and not inside other words', () => {
+  expect(['maxBallot', 'ACCEPTORS_MAX', 'multipaxos', 'isRaft', "'zab'", 'Two-phase commit'].filter((text) => !WORDS.test(text))).toEqual([]);
+  expect(['draft', 'linearizable', 'fuzzable', 'majority'].filter((text) => WORDS.test(text))).toEqual([]);
+});
