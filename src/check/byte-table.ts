@@ -13,12 +13,12 @@ const SALTS = 256;
 
 export class ByteTable<T> {
   private bytes: Uint8Array = new Uint8Array(0);
+  /** The same bytes, to be read four at a time. */
+  private words = new DataView(this.bytes.buffer);
   private readonly starts = new Int32Array(ROWS);
   /** Length and salt of the stretch in a row; -1: there is none. */
   private readonly shapes = new Int32Array(ROWS).fill(-1);
   private readonly values = new Array<T | undefined>(ROWS).fill(undefined);
-  /** The row of the stretch that was looked for last. */
-  private row = 0;
 
   /**
    * What `bytes[from … to)` was read as; undefined: not known, and `put` may say it.
@@ -26,43 +26,46 @@ export class ByteTable<T> {
    */
   get(salt: number, bytes: Uint8Array, from: number, to: number): T | undefined {
     if (bytes !== this.bytes) this.begin(bytes);
+    const { words } = this;
     const shape = (to - from) * SALTS + salt;
-    const row = rowOf(shape, bytes, from, to);
-    this.row = row;
+    const row = rowOf(shape, words, from, to);
     if (this.shapes[row] !== shape) return undefined;
-    for (let i = from, at = this.starts[row]!; i < to; i++, at++) if (bytes[at] !== bytes[i]) return undefined;
+    let at = this.starts[row]!;
+    let own = from;
+    for (; own + 4 <= to; own += 4, at += 4) if (words.getInt32(at, true) !== words.getInt32(own, true)) return undefined;
+    for (; own < to; own++, at++) if (bytes[at] !== bytes[own]) return undefined;
     return this.values[row];
   }
 
-  /** Remembers what a stretch was read as, right after `get` did not know it. */
+  /** Remembers what a stretch was read as, of the bytes that `get` was given last. */
   put(salt: number, from: number, to: number, value: T): T {
-    const { row } = this;
+    const shape = (to - from) * SALTS + salt;
+    const row = rowOf(shape, this.words, from, to);
     this.starts[row] = from;
-    this.shapes[row] = (to - from) * SALTS + salt;
+    this.shapes[row] = shape;
     this.values[row] = value;
     return value;
   }
 
   private begin(bytes: Uint8Array): void {
     this.bytes = bytes;
+    this.words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     this.shapes.fill(-1);
   }
 }
 
 /** Numbers stand at the beginning, and what is long is much the same in the middle. */
-function rowOf(shape: number, bytes: Uint8Array, from: number, to: number): number {
+function rowOf(shape: number, words: DataView, from: number, to: number): number {
   let hash = shape;
   const head = Math.min(to, from + HASHED_BYTES);
   let at = from;
-  for (; at + 4 <= head; at += 4) hash = mixed(hash, bytes, at);
-  for (; at < head; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
-  for (at = Math.max(head, to - HASHED_BYTES); at + 4 <= to; at += 4) hash = mixed(hash, bytes, at);
-  for (; at < to; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
-  return (hash ^ (hash >>> 9) ^ (hash >>> 18)) & (ROWS - 1);
+  for (; at + 4 <= head; at += 4) hash = mixed(hash, words.getInt32(at, true));
+  for (at = Math.max(at, to - HASHED_BYTES); at + 4 <= to; at += 4) hash = mixed(hash, words.getInt32(at, true));
+  for (; at < to; at++) hash = mixed(hash, words.getUint8(at));
+  return hash & (ROWS - 1);
 }
 
-function mixed(hash: number, bytes: Uint8Array, at: number): number {
-  const word = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
+function mixed(hash: number, word: number): number {
   const product = Math.imul(hash ^ word, 0x9e3779b1);
   return product ^ (product >>> 15);
 }

@@ -7,6 +7,7 @@ import { ByteTable } from './byte-table.ts';
 /** A message or a request of so many bytes is read sooner than it is looked up. */
 const SHORT_MAX = 64;
 /** What bytes are read as, beside the kinds of message. */
+const RECORD = 252;
 const REQUEST = 253;
 const TEXT = 254;
 const SAVE = 255;
@@ -14,7 +15,7 @@ const SAVE = 255;
 export class FactReader {
   private readonly protocol: AnyProtocol;
   private readonly reader = new Reader(new Uint8Array(0));
-  /** Messages by their kinds, saves, requests and texts. */
+  /** Messages by their kinds, saves, records, requests and texts. */
   private readonly known = new ByteTable<unknown>();
 
   constructor(protocol: AnyProtocol) {
@@ -24,13 +25,35 @@ export class FactReader {
   /** The message of this kind in `bytes[from … to)`. */
   message(kind: number, bytes: Uint8Array, from: number, to: number): unknown {
     const reader = this.reader.reset(bytes, from, to);
-    if (to - from <= SHORT_MAX || kind >= REQUEST) return this.protocol.decode(kind, reader);
+    if (to - from <= SHORT_MAX || kind >= RECORD) return this.protocol.decode(kind, reader);
     return this.known.get(kind, bytes, from, to) ?? this.known.put(kind, from, to, this.protocol.decode(kind, reader));
   }
 
   /** The records of a save, as its event has them in `bytes[from … to)`. */
   records(bytes: Uint8Array, from: number, to: number): readonly Saved[] {
-    return (this.known.get(SAVE, bytes, from, to) ?? this.known.put(SAVE, from, to, recordsIn(this.reader.reset(bytes, from, to)))) as Saved[];
+    const known = this.known.get(SAVE, bytes, from, to);
+    if (known !== undefined) return known as Saved[];
+    const reader = this.reader.reset(bytes, from, to);
+    const records: Saved[] = [];
+    for (let count = reader.uint(); count > 0; count--) records.push(this.record(reader));
+    return this.known.put(SAVE, from, to, records) as Saved[];
+  }
+
+  /** The record that comes next. Servers save the same entries of a log in batches of their own. */
+  private record(reader: Reader): Saved {
+    const { bytes, at: from } = reader;
+    reader.skip(reader.uint());
+    // A snapshot deletes many records, which would crowd out the others.
+    const isDeleted = skipDeletion(reader);
+    if (!isDeleted) reader.skip(reader.uint());
+    const to = reader.at;
+    const known = isDeleted ? undefined : this.known.get(RECORD, bytes, from, to);
+    if (known !== undefined) return known as Saved;
+    reader.at = from;
+    const key = textIn(reader);
+    if (!isDeleted) return this.known.put(RECORD, from, to, { key, value: JSON.parse(textIn(reader)) }) as Saved;
+    reader.at = to;
+    return { key, value: null };
   }
 
   /** The request whose text is `bytes[from … to)`. A new configuration is told to every node. */
@@ -48,15 +71,4 @@ export class FactReader {
     const to = reader.at;
     return (this.known.get(TEXT, bytes, from, to) ?? this.known.put(TEXT, from, to, textIn(this.reader.reset(bytes, from, to)))) as string;
   }
-}
-
-/** The records of a save, from their number on. */
-export function recordsIn(reader: Reader): Saved[] {
-  const records: Saved[] = [];
-  for (let count = reader.uint(); count > 0; count--) {
-    const key = textIn(reader);
-    // A snapshot deletes many records.
-    records.push({ key, value: skipDeletion(reader) ? null : JSON.parse(textIn(reader)) });
-  }
-  return records;
 }

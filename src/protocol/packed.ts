@@ -1,4 +1,7 @@
-/** Compares the fields of an event with what they should be, where they stand: nothing is allocated for a fact that is as expected. */
+/**
+ * Reading for checkers. Fields of an event are compared with what they should be where they stand, so that nothing is allocated
+ * for a fact that is as expected; and what has to be read is read once.
+ */
 import type { Reader } from './codec.ts';
 
 /** Longer texts are read piece by piece: a call takes only so many arguments. */
@@ -120,4 +123,14 @@ export function textIn(reader: Reader): string {
   const own = (characters[length] ??= new Array<number>(length).fill(0));
   for (let i = 0; i < length; i++) own[i] = bytes[from + i]!;
   return String.fromCharCode.apply(null, own);
+}
+
+/**
+ * As `read`, which depends on its argument alone; what it gives is remembered with that. The monitor makes one object of the
+ * same record, or save, of many servers. (A `WeakMap` would do, but takes longer than much of what is read, and the garbage
+ * collector goes through it.)
+ */
+export function readOnce<Given extends object, Read extends object>(read: (given: Given) => Read): (given: Given) => Read {
+  const found = Symbol('read');
+  return (given) => ((given as { [found]?: Read })[found] ??= read(given));
 }

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ByteTable } from '../../../src/check/byte-table.ts';
 import { EventDisks } from '../../../src/check/event-disks.ts';
+import { FactReader } from '../../../src/check/fact-reader.ts';
 import { createMonitor, VIOLATIONS_MAX } from '../../../src/check/monitor.ts';
 import type { Layer } from '../../../src/cluster/disk/layers.ts';
 import type { Monitor } from '../../../src/cluster/monitor.ts';
@@ -83,6 +84,30 @@ describe('what was read from bytes', () => {
       const text = other.join();
       expect(table.get(3, other, 0, other.length) ?? table.put(3, 0, other.length, text)).toBe(text);
     }
+  });
+
+  it('is forgotten for bytes that differ anywhere', () => {
+    for (let length = 1; length < 50; length++) {
+      for (let at = 0; at < length; at++) {
+        // A view that does not begin where its buffer does.
+        const bytes = new Uint8Array(2 * length + 3).subarray(3);
+        bytes[length + at] = 1;
+        const table = new ByteTable<string>();
+        table.get(1, bytes, 0, length);
+        table.put(1, 0, length, 'zeros');
+        expect(table.get(1, bytes, length, 2 * length), `byte ${at} of ${length}`).toBeUndefined();
+      }
+    }
+  });
+
+  it('is one record, in whichever saves it stands', () => {
+    const [one, other, gone] = [{ key: 'log.1', value: { text: 'é' } }, { key: 'log.2', value: 'null' }, { key: 'log.1', value: null }];
+    const [[first], [second]] = [packedSave([one, other]), packedSave([gone, other])];
+    const bytes = Uint8Array.from([...first, ...second]);
+    const read = new FactReader(protocolNamed('raft'));
+    const saves = [read.records(bytes, 0, first.length), read.records(bytes, first.length, bytes.length)];
+    expect(saves).toEqual([[one, other], [gone, other]]);
+    expect(saves[1]![1]).toBe(saves[0]![1]);
   });
 });
 

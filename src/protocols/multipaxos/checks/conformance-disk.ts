@@ -1,13 +1,13 @@
 /** What the disks of servers tell: promises and votes as they are saved, and whether a restart finds them. */
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../protocol/checker.ts';
+import { readOnce } from '../../../protocol/packed.ts';
 import type { LogCommand } from '../../../service/command.ts';
 import { readRecord, slotOfRecord } from '../machine/records.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
 import { violationOf } from '../../../protocol/violation.ts';
 import { isSame, nameVote, notStep, phase1a, phase1b, phase2b } from '../../paxos-family/conformance/actions.ts';
 import { advance, language, lookAt, membersAt, propose, serverOf, slotOf, type LogConformance, type Server } from './conformance-state.ts';
-import { readOnce } from '../../paxos-family/conformance/reading.ts';
 import { acceptorOf, lastVote, maxBalOf, nameOfAcceptor, nameOfBallot, NONE, numberOf, proposerOf } from '../../paxos-family/conformance/state.ts';
 import type { Phase2 } from '../../paxos-family/conformance/state.ts';
 
@@ -83,7 +83,7 @@ interface Save {
   readonly edge: number;
 }
 
-export const readSave = readOnce((records): Save => {
+export const readSave = readOnce((records: readonly Saved[]): Save => {
   const votes: SavedVote[] = [];
   const gone: number[] = [];
   let [promised, epoch, edge]: [number | null, number | null, number] = [null, null, 0];

@@ -3,6 +3,7 @@ import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '.
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../protocol/checker.ts';
 import { ENGINE_VOTES } from '../../../protocol/engine.ts';
+import { readOnce } from '../../../protocol/packed.ts';
 import { clearPaged, deletePaged, forkPaged, getPaged, pagedEntries, setPaged } from '../../../protocol/paged.ts';
 import { nameOf } from '../../../protocol/protocol.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
@@ -35,7 +36,7 @@ export function onStart(facts: MultiPaxosFacts, seq: number, node: NodeId, store
   let epoch = server.incarnation;
   let edge = 0;
   for (const record of stored) {
-    const read = readOnce(record);
+    const read = readStored(record);
     const { fact } = read;
     if (fact?.type === 'born') epoch = fact.epoch;
     else if (fact?.type === 'snapshot') edge = fact.snapshot.upTo;
@@ -79,18 +80,10 @@ interface Read {
   readonly text: string;
 }
 
-/** By the record: many acceptors save the same, and whoever tells of it gives the same object. */
-const lately = new WeakMap<Saved, Read>();
-
-function readOnce(record: Saved): Read {
-  let read = lately.get(record);
-  if (read === undefined) {
-    const fact = readRecord(record);
-    read = { fact, text: fact?.type === 'vote' ? textOf(fact.vote.command) : '' };
-    lately.set(record, read);
-  }
-  return read;
-}
+const readStored = readOnce((record: Saved): Read => {
+  const fact = readRecord(record);
+  return { fact, text: fact?.type === 'vote' ? textOf(fact.vote.command) : '' };
+});
 
 /** Takes what a record says into what is known of the disk. */
 function note(server: ServerFacts, seq: number, { fact, text }: Read): void {
@@ -119,7 +112,7 @@ export function onSave(facts: MultiPaxosFacts, seq: number, node: NodeId, record
       deletePaged(server.cast, slotOfRecord(record));
       continue;
     }
-    const read = readOnce(record);
+    const read = readStored(record);
     const { fact } = read;
     note(server, seq, read);
     if (fact?.type === 'vote') {

@@ -7,6 +7,7 @@
  */
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '../../../protocol/bounded.ts';
 import type { Checker, Fact, Violation } from '../../../protocol/checker.ts';
+import { readOnce } from '../../../protocol/packed.ts';
 import { createPaged, forkPaged, getPaged, pagedEntries, setPaged, type Paged } from '../../../protocol/paged.ts';
 import type { PaxosConfig, PaxosRequest } from '../machine/config.ts';
 import { quote, type PaxosMessage, type Promised } from '../machine/messages.ts';
@@ -16,7 +17,6 @@ import type { QuorumSystem } from '../../../protocol/quorum.ts';
 import { violationOf } from '../../../protocol/violation.ts';
 import { checks, falseReport, isTrueReport, nameVote, phase1a, phase1b, phase2a, phase2b, sent1b, sent2b } from '../../paxos-family/conformance/actions.ts';
 import type { Electorate, Language } from '../../paxos-family/conformance/actions.ts';
-import { readOnce } from '../../paxos-family/conformance/reading.ts';
 import { acceptorOf, copyPhase1, copyPhase2, knowsAcceptor, lastVote, maxBalOf, nameOfBallot, NONE, noPhase1, noPhase2, numberOf, proposerOf } from '../../paxos-family/conformance/state.ts';
 import type { Phase1, Phase2 } from '../../paxos-family/conformance/state.ts';
 
@@ -154,7 +154,7 @@ export interface SavedSlot {
   readonly value: string;
 }
 
-export const readSlots = readOnce((records): readonly SavedSlot[] => {
+export const readSlots = readOnce((records: readonly Saved[]): readonly SavedSlot[] => {
   const slots: SavedSlot[] = [];
   for (const record of records) {
     const fact = record.value === null ? null : readRecord(record);
