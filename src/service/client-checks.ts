@@ -13,19 +13,28 @@ export const NAMES_MAX = 20_000;
 /** Snapshots are compared with the first of the same slot, for so many slots with one. */
 const SNAPSHOTS_MAX = 8;
 
+/** An operation that a client has asked for. */
+interface Asked {
+  readonly sequence: number;
+  readonly operation: Operation;
+  /** The highest ID that its client had been given before. */
+  readonly highestId: number;
+  readonly seq: number;
+}
+
 /** What was asked for in a session of a client. Replaced, never changed. */
 interface SessionFacts {
   /** The last operations, oldest first. */
-  readonly asked: readonly { readonly sequence: number; readonly text: string; readonly seq: number }[];
-  /** The last of them, as JSON, if it has no answer; the highest ID that its client had been given before. */
-  readonly waiting: { readonly sequence: number; readonly operation: string; readonly highestId: number; readonly seq: number } | null;
+  readonly asked: readonly Asked[];
+  /** The last of them, if it has no answer. */
+  readonly waiting: Asked | null;
 }
 
 /** A database as a server saved it. */
 interface SnapshotFact {
   readonly upTo: number;
   readonly node: NodeId;
-  readonly database: string;
+  readonly database: Json;
   readonly seq: number;
 }
 
@@ -72,23 +81,47 @@ export function sessionKey(client: NodeId, session: number): number {
   return client * (SESSION_NUMBER_MAX + 1) + session;
 }
 
-/** Whether a client asked for it, or may have: the last operations of each session are known. */
-export function wasAsked({ sessions }: Pick<ClientFacts, 'sessions'>, command: LogCommand, wanted: string): boolean {
+/**
+ * Whether a client asked for it, or may have: the last operations of each session are known.
+ * @param text of what is looked for in the command's session. @default the command itself
+ */
+export function wasAsked({ sessions }: Pick<ClientFacts, 'sessions'>, command: LogCommand, text?: string): boolean {
   if (command.type !== 'operation') return false;
   const { client, session, sequence } = command;
   const known = getBounded(sessions, sessionKey(client, session));
   if (known === undefined) return sessions.first > 0;
-  return sequence < known.asked[0]!.sequence || known.asked.findLast(({ text }) => text === wanted) !== undefined;
+  const { asked } = known;
+  if (sequence < asked[0]!.sequence) return true;
+  if (text !== undefined) return asked.some((one) => textOf({ ...command, sequence: one.sequence, operation: one.operation }) === text);
+  for (let i = asked.length - 1; i >= 0; i--) if (asked[i]!.sequence === sequence && isSameOperation(asked[i]!.operation, command.operation)) return true;
+  return false;
 }
 
-export function onInvoke(facts: ClientFacts, seq: number, node: NodeId, effect: Of<'invoke'>): null {
-  const { session, sequence, operation } = effect;
-  const command = { type: 'operation', client: node, session, sequence, operation: JSON.parse(operation) as Operation } as const;
+/** The fields of any kind of operation. */
+export interface Fields extends Pick<Operation, 'type'> {
+  readonly transaction?: number;
+  readonly key?: string;
+  readonly expected?: string | null;
+  readonly value?: string;
+}
+
+/** As by their texts, which need not be made for it. */
+export function isSameOperation(one: Fields, other: Fields): boolean {
+  return (
+    one.type === other.type &&
+    one.key === other.key &&
+    one.value === other.value &&
+    one.transaction === other.transaction &&
+    one.expected === other.expected
+  );
+}
+
+export function onInvoke(facts: ClientFacts, seq: number, node: NodeId, { session, sequence, operation }: Of<'invoke'>): null {
+  const waiting = { sequence, operation: JSON.parse(operation) as Operation, highestId: facts.highestId.get(node)?.id ?? 0, seq };
   const key = sessionKey(node, session);
   const asked = getBounded(facts.sessions, key)?.asked.slice(1 - ASKED_MAX) ?? [];
-  asked.push({ sequence, text: textOf(command), seq });
-  const highestId = facts.highestId.get(node)?.id ?? 0;
-  setBounded(facts.sessions, key, { asked, waiting: { sequence, operation, highestId, seq } }, NAMES_MAX);
+  asked.push(waiting);
+  setBounded(facts.sessions, key, { asked, waiting }, NAMES_MAX);
   return null;
 }
 
@@ -113,7 +146,7 @@ export function onReturn(facts: ClientFacts, seq: number, node: NodeId, effect: 
     return wrong(`${nameOf(node)} was not waiting for the response to ${name}: ${answer}`, `${name} was answered ${answer}, but was not waited for`);
   }
   setBounded(facts.sessions, key, { asked: known.asked, waiting: null }, NAMES_MAX);
-  const operation = JSON.parse(waiting.operation) as Operation;
+  const { operation } = waiting;
   const violation = result.type === 'begun' ? checkId(facts, seq, node, name, result.transaction, waiting.highestId) : null;
   if (violation !== null || operation.type === 'get') return violation;
   if (expected !== null && describeResult(expected) === describeResult(result)) return null;
@@ -145,14 +178,16 @@ function checkId(facts: ClientFacts, seq: number, node: NodeId, name: string, id
 
 /** SameState: a snapshot holds the same as the first one of the same slots. */
 export function checkSnapshot(facts: ClientFacts, seq: number, node: NodeId, { upTo, database }: { readonly upTo: number; readonly database: Json }): Violation | null {
-  const own = { upTo, node, database: JSON.stringify(database), seq };
   const first = facts.snapshots.find((snapshot) => snapshot.upTo === upTo);
   if (first === undefined) {
-    facts.snapshots = [...facts.snapshots, own].slice(-SNAPSHOTS_MAX);
+    facts.snapshots = [...facts.snapshots, { upTo, node, database, seq }].slice(-SNAPSHOTS_MAX);
     return null;
   }
-  if (first.database === own.database) return null;
-  const saved = `saved ${own.database}, but ${nameOf(first.node)} saved ${first.database}`;
+  // The monitor makes one object of the same bytes.
+  if (first.database === database) return null;
+  const [own, other] = [JSON.stringify(database), JSON.stringify(first.database)];
+  if (own === other) return null;
+  const saved = `saved ${own}, but ${nameOf(first.node)} saved ${other}`;
   const text = `with the log applied up to ${upTo}, ${nameOf(node)} ${saved}`;
   return violationOf('SameState', upTo, text, [first.seq, seq], `${nameOf(node)} has applied the slots up to ${upTo} and ${saved}`);
 }

@@ -1,6 +1,6 @@
 /** What multipaxos.ts knows of the log: the variables of each slot, who its acceptors are, and which disks there are. */
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '../../../protocol/bounded.ts';
-import type { Operation } from '../../../service/operation.ts';
+import { isSameOperation } from '../../../service/client-checks.ts';
 import { textOf, type LogCommand, type Member } from '../../../service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import type { Violation } from '../../../protocol/checker.ts';
@@ -22,24 +22,6 @@ function isSameCommand(one: LogCommand, other: LogCommand): boolean {
   if (one.type !== 'operation' || other.type !== 'operation') return one.type === other.type && textOf(one) === textOf(other);
   const { client, session, sequence } = one;
   return client === other.client && session === other.session && sequence === other.sequence && isSameOperation(one.operation, other.operation);
-}
-
-/** Whatever fields there are, of any kind of operation: it is asked for every vote. */
-export function isSameOperation(one: Fields, other: Fields): boolean {
-  return (
-    one.type === other.type &&
-    one.key === other.key &&
-    one.value === other.value &&
-    one.transaction === other.transaction &&
-    one.expected === other.expected
-  );
-}
-
-export interface Fields extends Pick<Operation, 'type'> {
-  readonly transaction?: number;
-  readonly key?: string;
-  readonly expected?: string | null;
-  readonly value?: string;
 }
 
 /** One slot. Changed in place by whoever owns it (`Paged.owner`); others copy it first. */

@@ -36,12 +36,12 @@ export function markChosen(
   }
   record.chosen = own;
   const other = record.proposals.find(({ ballot, text }) => compareBallots(ballot, vote.ballot) > 0 && text !== vote.text);
-  const command = proposalAt(record, vote.ballot)?.command;
+  const proposal = proposalAt(record, vote.ballot);
   advance(facts);
   if (other) {
     return violationOf('ChosenStays', slot, `${name()}, but ${formatVote(other)} is proposed there`, [other.seq, ...seqs, seq]);
   }
-  if (sortOf(vote.text) !== 'command' || (command && wasAsked(facts, command, vote.text))) return null;
+  if (sortOf(vote.text) !== 'command' || (proposal && wasAsked(facts, proposal.command, proposal.text === vote.text ? undefined : vote.text))) return null;
   return violationOf('Validity', slot, `${name()}, but no client asked for that`, [...seqs, seq]);
 }
 

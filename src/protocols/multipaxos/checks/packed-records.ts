@@ -2,9 +2,9 @@
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Reader } from '../../../protocol/codec.ts';
 import { digitsIn, literal, skip, skipJsonString } from '../../../protocol/packed.ts';
+import { isSameOperation, type Fields } from '../../../service/client-checks.ts';
 import type { LogCommand } from '../../../service/command.ts';
 import { checkOperation } from '../../../service/database.ts';
-import { isSameOperation, type Fields } from './conformance-state.ts';
 
 const BALLOT = literal('{"ballot":[');
 const COMMA = literal(',');

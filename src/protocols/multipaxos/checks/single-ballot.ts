@@ -216,7 +216,7 @@ function mayVote(both: Both, node: NodeId, slot: number, single: SingleBallot): 
   const isChosen = isQuorum(both, single, slot, single.voted | (1 << node));
   const leader = conformance.serverOf(log, single.ballot.node);
   if (isQuorumMask(leader.quorum, 2, electorate.nodes, single.voted | (1 << node)) !== isChosen) return false;
-  return !isChosen || command.type !== 'operation' || wasAsked(facts, command, single.text);
+  return !isChosen || command.type !== 'operation' || wasAsked(facts, command);
 }
 
 /** Whether these servers, as bits, are a quorum. */
