@@ -11,9 +11,9 @@ import { textOfMember, type Member } from '../../../service/command.ts';
 import type { RaftConfig, RaftRequest } from '../machine/config.ts';
 import { isMajority } from '../machine/members.ts';
 import type { Append, RaftMessage } from '../machine/messages.ts';
-import { indexOf, readRecord } from '../machine/records.ts';
 import { mayFollow, mayVoteFor, RAFTS_RULES } from '../spec/rules.ts';
 import { emptyServer, endOf, endText, entryTerm, forkConformance, noConformance, serverOf, termAt, type RaftConformance, type Server } from './conformance-state.ts';
+import { readStored } from './stored.ts';
 
 const rules = RAFTS_RULES;
 
@@ -27,13 +27,15 @@ export const raftConformance: Checker<RaftConformance, RaftMessage, RaftConfig, 
     { name: 'Append', meaning: 'What a follower adds is the action Append: an entry of the leader after one that both have; it removes only what conflicts.' },
     { name: 'Stutter', meaning: 'Whatever else happens changes nothing: a restart finds the term, the vote and the log that were there.' },
   ],
+  reads: ['append-entries'],
   sees: ['lead'],
   create: noConformance,
   observe,
   fork: forkConformance,
 };
 
-function observe(all: RaftConformance, { seq, node, ...fact }: Fact<RaftMessage, RaftRequest>): Violation | null {
+function observe(all: RaftConformance, fact: Fact<RaftMessage, RaftRequest>): Violation | null {
+  const { seq, node } = fact;
   if (isClient(node)) return null;
   if ('input' in fact) return fact.input.type === 'start' ? onStart(all, seq, node, fact.input.stored) : null;
   const { effect } = fact;
@@ -71,7 +73,7 @@ function onLead(all: RaftConformance, seq: number, node: NodeId, term: number, o
 /** Stutter: the disk is what it was; but for a new one, which is another server. */
 function onStart(all: RaftConformance, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
   const before = serverOf(all, node);
-  const facts = stored.map(readRecord);
+  const facts = stored.map((record) => readStored(record).fact);
   const born = facts.find((fact) => fact?.type === 'born');
   if (born?.type !== 'born') {
     all.servers.set(node, emptyServer(all, node, before.seq === NO_EVENT ? 1 : before.epoch + 1));
@@ -99,15 +101,15 @@ function onSave(all: RaftConformance, seq: number, node: NodeId, records: readon
   const gone: number[] = [];
   const fresh: { readonly index: number; readonly term: number; readonly by: number; readonly before: number | null }[] = [];
   for (const record of records) {
-    const fact = readRecord(record);
+    const { fact, index } = readStored(record);
     if (fact === null) {
-      if (indexOf(record) > 0) gone.push(indexOf(record));
+      if (index > 0) gone.push(index);
     } else if (fact.type === 'born') {
       if (fact.epoch !== server.epoch) all.servers.set(node, Object.assign(server, emptyServer(all, node, fact.epoch)));
     } else if (fact.type === 'term') violation ??= onTermSaved(all, server, node, fact.term, fact.vote === null ? '' : textOfMember(fact.vote), seq);
     else if (fact.type === 'snapshot') onSnapshotSaved(server, fact.snapshot.upTo, fact.snapshot.term, fact.snapshot.config);
     else {
-      const { index, entry, by } = fact;
+      const { entry, by } = fact;
       fresh.push({ index, term: entry.term, by, before: getPaged(server.log, index) ?? null });
       if (entry.command.type !== 'members') continue;
       const config = { index, members: entry.command.members, old: entry.command.old ?? null };
@@ -178,7 +180,7 @@ function onEntrySaved(
 ): Violation | null {
   const spoken = termAt(all, by);
   const previous = entryTerm(server, index - 1);
-  const text = `${nameOf(node)} saved entry ${index} of term ${term}`;
+  const text = (): string => `${nameOf(node)} saved entry ${index} of term ${term}`;
   setPaged(server.log, index, term);
   if (spoken === null) return null;
   if (server.leads === by) {
@@ -186,15 +188,15 @@ function onEntrySaved(
     const { last } = server;
     server.last = Math.max(last, index);
     if (term === by && previous !== null && index > last) return null;
-    return notStep('ClientRequest', text, `it leads in term ${by}, and its log ended with entry ${last}`, [server.seq, seq]);
+    return notStep('ClientRequest', text(), `it leads in term ${by}, and its log ended with entry ${last}`, [server.seq, seq]);
   }
   server.last = index;
   const sent = getPaged(spoken.sent, index);
-  if (sent !== term) return notStep('Append', text, `the leader of term ${by} ${sent === undefined ? 'has sent none there' : `has one of term ${sent} there`}`, [seq]);
+  if (sent !== term) return notStep('Append', text(), `the leader of term ${by} ${sent === undefined ? 'has sent none there' : `has one of term ${sent} there`}`, [seq]);
   const before = index === 1 ? 0 : getPaged(spoken.sent, index - 1);
   // What a snapshot holds was committed, and is in every log.
   if (before === undefined || index - 1 <= server.edge || mayFollow(rules, previous, before)) return null;
-  return notStep('Append', text, `before it, the leader of term ${by} has an entry of term ${before}, and this server ${previous === null ? 'none' : `one of term ${previous}`}`, [server.seq, seq]);
+  return notStep('Append', text(), `before it, the leader of term ${by} has an entry of term ${before}, and this server ${previous === null ? 'none' : `one of term ${previous}`}`, [server.seq, seq]);
 }
 
 /** The log ends where its first gap is. */

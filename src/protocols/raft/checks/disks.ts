@@ -5,30 +5,12 @@ import { clearPaged, deletePaged, getPaged, setPaged } from '../../../protocol/p
 import { nameOf, type NodeId, type Saved } from '../../../protocol/protocol.ts';
 import { NO_EVENT, firstOf, violationOf } from '../../../protocol/violation.ts';
 import { checkSnapshot } from '../../../service/client-checks.ts';
-import { textOf } from '../../../service/command.ts';
+import type { LogCommand } from '../../../service/command.ts';
 import type { Appended, Entry } from '../machine/messages.ts';
-import { indexOf, readRecord, type StoredFact } from '../machine/records.ts';
 import { commitVotes } from './commits.ts';
 import { voteText } from './elections.ts';
-import { nameEntry, NOTHING_ACKNOWLEDGED, serverOf, type EntryFact, type KnownEntry, type RaftFacts, type ServerFacts } from './facts.ts';
-
-/** What a record says, and the text of the command in it. By the record: many servers save the same. */
-interface Read {
-  readonly fact: StoredFact | null;
-  readonly text: string;
-}
-
-const lately = new WeakMap<Saved, Read>();
-
-function readOnce(record: Saved): Read {
-  let read = lately.get(record);
-  if (read === undefined) {
-    const fact = readRecord(record);
-    read = { fact, text: fact?.type === 'entry' ? textOf(fact.entry.command) : '' };
-    lately.set(record, read);
-  }
-  return read;
-}
+import { nameEntry, NOTHING_ACKNOWLEDGED, serverOf, type EntryFact, type RaftFacts, type ServerFacts } from './facts.ts';
+import { readStored } from './stored.ts';
 
 /** A server comes up. With the disk it had, that must hold what others were told; with a new one it is another server. */
 export function onStart(facts: RaftFacts, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
@@ -41,7 +23,7 @@ export function onStart(facts: RaftFacts, seq: number, node: NodeId, stored: rea
   [server.applied, server.appliedSeq] = [0, seq];
   clearPaged(server.log);
   for (const record of stored) {
-    const { fact, text } = readOnce(record);
+    const { fact, text } = readStored(record);
     if (fact?.type === 'born') server.epoch = fact.epoch;
     else if (fact?.type === 'term') [server.term, server.vote] = [fact.term, voteText(fact.vote)];
     else if (fact?.type === 'snapshot') server.edge = fact.snapshot.upTo;
@@ -74,9 +56,8 @@ export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: rea
   const fresh: number[] = [];
   const gone: number[] = [];
   for (const record of records) {
-    const { fact, text } = readOnce(record);
+    const { fact, index, text } = readStored(record);
     if (fact === null) {
-      const index = indexOf(record);
       if (index > 0) gone.push(index);
     } else if (fact.type === 'term') {
       violation ??= checkTerm(server, node, fact.term, voteText(fact.vote), seq);
@@ -87,13 +68,14 @@ export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: rea
       server.edge = Math.max(server.edge, upTo);
       violation ??= checkSnapshot(facts, seq, node, fact.snapshot);
     } else {
-      const { index, entry } = fact;
-      violation ??= checkOverwrite(server, node, index, { term: entry.term, text, seq });
-      setPaged(server.log, index, { term: entry.term, text, seq });
+      const { entry } = fact;
+      const own = { term: entry.term, text, seq };
+      violation ??= checkOverwrite(server, node, index, own);
+      setPaged(server.log, index, own);
       server.last = Math.max(server.last, index);
       fresh.push(index);
       violation ??= checkChange(facts, server, node, index, entry, seq);
-      violation ??= checkMatching(facts, server, node, index, { term: entry.term, text, seq, node, command: entry.command, prevTerm: null });
+      violation ??= checkMatching(facts, server, node, index, own, entry.command);
     }
   }
   for (const index of gone) {
@@ -125,10 +107,9 @@ function checkOverwrite({ log, leads }: ServerFacts, node: NodeId, index: number
 /** LeaderAppendOnly and EntriesDurable: only an entry that a later leader has replaced, or one after it, may go. */
 function checkDeleted({ log, leads, acknowledged }: ServerFacts, node: NodeId, index: number, fresh: readonly number[], seq: number): Violation | null {
   const before = getPaged(log, index);
-  if (before === undefined) return null;
+  if (before === undefined || (leads === 0 && (index > acknowledged.upTo || fresh.some((one) => one <= index)))) return null;
   const what = `${nameOf(node)} deleted entry ${index}, ${nameEntry(before)}`;
   if (leads > 0) return violationOf('LeaderAppendOnly', index, `${what}, while it leads in term ${leads}`, [before.seq, seq]);
-  if (index > acknowledged.upTo || fresh.some((one) => one <= index)) return null;
   return violationOf('EntriesDurable', index, `${what}, which it had acknowledged, and put nothing in its place`, [before.seq, acknowledged.seq, seq]);
 }
 
@@ -140,20 +121,22 @@ function checkChange({ reference, settled }: RaftFacts, { leads }: ServerFacts, 
 }
 
 /** LogMatching: what stands before an entry is the same wherever that entry is. */
-function checkMatching(facts: RaftFacts, { log }: ServerFacts, node: NodeId, index: number, entry: KnownEntry): Violation | null {
+function checkMatching(facts: RaftFacts, { log }: ServerFacts, node: NodeId, index: number, entry: EntryFact, command: LogCommand): Violation | null {
   const prevTerm = index === 1 ? 0 : (getPaged(log, index - 1)?.term ?? null);
   const known = getPaged(facts.entries, index) ?? [];
   const same = known.find(({ term }) => term === entry.term);
   if (same === undefined || (same.prevTerm === null && prevTerm !== null)) {
-    setPaged(facts.entries, index, [...known.filter((one) => one !== same), { ...(same ?? entry), prevTerm }]);
+    const first = same === undefined ? { term: entry.term, text: entry.text, seq: entry.seq, node, command, prevTerm } : { ...same, prevTerm };
+    setPaged(facts.entries, index, [...known.filter((one) => one !== same), first]);
   }
   if (same === undefined) return null;
+  const follows = prevTerm === null || same.prevTerm === null || same.prevTerm === prevTerm;
+  if (same.text === entry.text && follows) return null;
   const [own, other] = [nameOf(node), nameOf(same.node)];
   if (same.text !== entry.text) {
     const text = `entry ${index} of term ${entry.term} is ${JSON.stringify(same.text)} in the log of ${other}, and ${JSON.stringify(entry.text)} in that of ${own}`;
     return violationOf('LogMatching', index, text, [same.seq, entry.seq]);
   }
-  if (prevTerm === null || same.prevTerm === null || same.prevTerm === prevTerm) return null;
   const text = `${own} and ${other} have the same entry ${index} of term ${entry.term}, but before it one of term ${prevTerm} and one of term ${same.prevTerm}`;
   return violationOf('LogMatching', index, text, [same.seq, entry.seq]);
 }

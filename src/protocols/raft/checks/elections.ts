@@ -16,9 +16,9 @@ export function onTerm(facts: RaftFacts, seq: number, node: NodeId, term: number
     server.told = term;
     server.toldSeq = seq;
   }
+  if (term <= saved && term >= told) return null;
   const name = `${nameOf(node)} announced term ${term}`;
   if (term > saved) return violationOf('TermNeverFalls', 0, `${name}, but had saved only term ${saved}`, [termSeq, seq]);
-  if (term >= told) return null;
   return violationOf('TermNeverFalls', 0, `${name} after it had announced term ${told}`, [toldSeq, seq]);
 }
 

@@ -33,6 +33,8 @@ export const invariants: readonly Check[] = [
 
 export const raftInvariants: Checker<RaftFacts, RaftMessage, RaftConfig, RaftRequest> = {
   checks: invariants,
+  reads: ['pre-voted', 'request-vote', 'vote', 'refuse', 'append-entries', 'appended', 'mismatch', 'heartbeat', 'alive', 'install-snapshot'],
+  sees: ['lead', 'chosen', 'apply', 'invoke', 'return'],
   create: noFacts,
   observe,
   fork: forkFacts,

@@ -3,21 +3,24 @@ import type { Violation } from '../../../protocol/checker.ts';
 import { countLogVotes } from '../../../protocol/log-votes.ts';
 import { deletePaged, getPaged, setPaged } from '../../../protocol/paged.ts';
 import { nameOf, type Effect, type NodeId, type Saved, type VoteReader } from '../../../protocol/protocol.ts';
-import { firstOf, violationOf } from '../../../protocol/violation.ts';
+import { firstOf, NO_EVENT, violationOf } from '../../../protocol/violation.ts';
 import { wasAsked } from '../../../service/client-checks.ts';
 import { applyOperation } from '../../../service/database.ts';
 import type { ZabMessage } from '../machine/messages.ts';
 import { votes } from '../machine/votes.ts';
 import { ENTRIES_KEPT, holds, nameEntry, serverOf, type CommittedFact, type ZabFacts } from './facts.ts';
+import { readStored } from './stored.ts';
 
 type Of<Type extends Effect<ZabMessage>['type']> = Extract<Effect<ZabMessage>, { type: Type }>;
+
+const reader = { ...votes, slotOf: (record) => readStored(record).index } as VoteReader<unknown>;
 
 /** CommittedHistory and Integrity, of what is committed by what a server has saved. */
 export function commitVotes(facts: ZabFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   let violation: Violation | null = null;
-  for (const { slot: index, rank, value: text, quorum } of countLogVotes(facts.votes, votes as VoteReader<unknown>, { type: 'majority' }, node, records)) {
+  for (const { slot: index, rank, value: text, quorum } of countLogVotes(facts.votes, reader, { type: 'majority' }, node, records)) {
     const own = getPaged(serverOf(facts, node).log, index);
-    const seqs = quorum.flatMap((voter) => getPaged(serverOf(facts, voter).log, index)?.seq ?? []);
+    const seqs = quorum.map((voter) => getPaged(serverOf(facts, voter).log, index)?.seq ?? NO_EVENT);
     const before = getPaged(facts.committed, index);
     const entry: CommittedFact = { epoch: own?.epoch ?? 0, counter: own?.counter ?? 0, text, by: rank.round, seqs: [...seqs, seq] };
     if (before !== undefined) {
@@ -27,7 +30,7 @@ export function commitVotes(facts: ZabFacts, seq: number, node: NodeId, records:
     if (index <= facts.reference.applied) continue;
     setPaged(facts.committed, index, entry);
     const known = getPaged(facts.entries, index)?.find((one) => one.text === text);
-    const isMeant = known?.command.type !== 'operation' || wasAsked(facts, known.command, text);
+    const isMeant = known?.command.type !== 'operation' || wasAsked(facts, known.command);
     violation ??= isMeant ? null : violationOf('Integrity', index, `transaction ${index}, ${nameEntry(entry)}, is committed, but no client asked for that`, entry.seqs);
     advance(facts, seq);
     violation ??= checkLeaders(facts, seq, index);
@@ -106,6 +109,7 @@ export function onApply(facts: ZabFacts, seq: number, node: NodeId, { from, to }
   server.applied = Math.max(before, to);
   server.appliedSeq = seq;
   const { applied, appliedSeq: committedSeq } = facts.reference;
+  if (from === before + 1 && to <= applied) return null;
   const name = `${nameOf(node)} delivered transactions ${from} to ${to}, but`;
   return firstOf(
     from === before + 1 ? null : violationOf('TotalOrder', from, `${name} before that only those up to ${before}`, [appliedSeq, seq]),

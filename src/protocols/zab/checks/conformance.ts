@@ -11,9 +11,10 @@ import type { Member } from '../../../service/command.ts';
 import type { ZabConfig, ZabRequest } from '../machine/config.ts';
 import { isQuorum } from '../machine/members.ts';
 import type { AckEpoch, ZabMessage } from '../machine/messages.ts';
-import { indexOf, readRecord, type StoredFact } from '../machine/records.ts';
+import type { StoredFact } from '../machine/records.ts';
 import { isAheadOf } from '../spec/rules.ts';
 import { emptyServer, epochAt, forkConformance, nameOfNumber, noConformance, numberOf, serverOf, standingOf, takeMembers, type EpochState, type Server, type ZabConformance } from './conformance-state.ts';
+import { readStored } from './stored.ts';
 
 export const zabConformance: Checker<ZabConformance, ZabMessage, ZabConfig, ZabRequest> = {
   checks: [
@@ -24,13 +25,15 @@ export const zabConformance: Checker<ZabConformance, ZabMessage, ZabConfig, ZabR
     { name: 'Log', meaning: 'What a follower adds is the action Log: the next transaction of the leader whose history it has.' },
     { name: 'Stutter', meaning: 'Whatever else happens changes nothing: a restart finds the epochs and the history that were there.' },
   ],
+  reads: ['new-epoch', 'ack-epoch', 'ack', 'propose'],
   sees: [],
   create: noConformance,
   observe,
   fork: forkConformance,
 };
 
-function observe(all: ZabConformance, { seq, node, ...fact }: Fact<ZabMessage, ZabRequest>): Violation | null {
+function observe(all: ZabConformance, fact: Fact<ZabMessage, ZabRequest>): Violation | null {
+  const { seq, node } = fact;
   if (isClient(node)) return null;
   if ('input' in fact) return fact.input.type === 'start' ? onStart(all, seq, node, fact.input.stored) : null;
   const { effect } = fact;
@@ -82,7 +85,7 @@ function onVote(all: ZabConformance, seq: number, node: NodeId, candidate: NodeI
 /** Stutter: the disk is what it was; but for a new one, which is another server. */
 function onStart(all: ZabConformance, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
   const before = serverOf(all, node);
-  const facts = stored.map(readRecord);
+  const facts = stored.map((record) => readStored(record).fact);
   const born = facts.find((fact) => fact?.type === 'born');
   // Which disk it is the server says right away.
   const server = { ...emptyServer(all.nodes, born?.type === 'born' ? born.disk : 0), seq };
@@ -100,13 +103,17 @@ function take(server: Server, fact: StoredFact | null): void {
   if (fact?.type === 'born') server.disk = fact.disk;
   else if (fact?.type === 'accepted') server.accepted = fact.epoch;
   else if (fact?.type === 'current') server.current = fact.epoch;
-  else if (fact?.type === 'snapshot') [server.edge, server.edgeNumber] = [fact.snapshot.upTo, numberOf(fact.snapshot.zxid)];
+  else if (fact?.type === 'snapshot') [server.edge, server.edgeNumber, server.last] = [fact.snapshot.upTo, numberOf(fact.snapshot.zxid), fact.snapshot.upTo];
   else if (fact?.type === 'entry') setPaged(server.log, fact.index, numberOf(fact.entry));
 }
 
-/** The history ends where its first gap is. */
+function remove(server: Server, index: number): void {
+  deletePaged(server.log, index);
+  if (index > server.edge) server.last = Math.min(server.last, index - 1);
+}
+
+/** The history ends where its first gap is; there is none up to `last`. */
 function settleEnd(server: Server): void {
-  server.last = server.edge;
   while (getPaged(server.log, server.last + 1) !== undefined) server.last++;
   server.configs = server.configs.filter(({ index }, at) => at === 0 || index <= server.last);
 }
@@ -115,11 +122,12 @@ function onSave(all: ZabConformance, seq: number, node: NodeId, records: readonl
   const server = serverOf(all, node);
   const { accepted, last, seq: since } = server;
   const before = standingOf(server);
-  const facts = records.map(readRecord);
-  facts.forEach((fact, at) => {
-    if (fact === null) deletePaged(server.log, indexOf(records[at]!));
+  const read = records.map(readStored);
+  const facts = read.map(({ fact }) => fact);
+  for (const { fact, index } of read) {
+    if (fact === null) remove(server, index);
     else take(server, fact);
-  });
+  }
   settleEnd(server);
   server.seq = seq;
   if (server.accepted < accepted || (server.accepted === accepted && facts.some((fact) => fact?.type === 'accepted'))) {
@@ -182,12 +190,12 @@ function onPropose(all: ZabConformance, seq: number, node: NodeId, index: number
   if (spoken === null || getPaged(spoken.sent, index) === number) return null;
   const before = getPaged(spoken.sent, index);
   setPaged(spoken.sent, index, number);
-  const done = `${nameOf(node)} proposed ${nameOfNumber(number)} at index ${index}`;
+  const done = (): string => `${nameOf(node)} proposed ${nameOfNumber(number)} at index ${index}`;
   const events = [spoken.beganSeq, seq];
-  if (spoken.leader !== node) return notStep('Propose', done, `it has not begun epoch ${epoch}`, events);
-  if (before !== undefined || index <= spoken.base) return notStep('Propose', done, 'its history has another transaction there', events);
+  if (spoken.leader !== node) return notStep('Propose', done(), `it has not begun epoch ${epoch}`, events);
+  if (before !== undefined || index <= spoken.base) return notStep('Propose', done(), 'its history has another transaction there', events);
   if (isQuorum(serverOf(all, node), (member) => spoken.acknowledged.get(member.node)?.disk === member.epoch)) return null;
-  return notStep('Propose', done, `only ${spoken.acknowledged.size} servers had its history`, events);
+  return notStep('Propose', done(), `only ${spoken.acknowledged.size} servers had its history`, events);
 }
 
 /** Log; or the leader saves what it has proposed, or proposes to nobody. */
@@ -196,9 +204,10 @@ function onLogged(all: ZabConformance, { log, current, accepted }: Server, node:
   const own = getPaged(log, index);
   if (spoken === null || own === undefined) return null;
   if (spoken.leader === node) return onPropose(all, seq, node, index, own, current);
-  const done = `${nameOf(node)} logged ${nameOfNumber(own)} at index ${index}`;
   const sent = getPaged(spoken.sent, index);
+  if (accepted === current && index > last && sent === own) return null;
+  const done = `${nameOf(node)} logged ${nameOfNumber(own)} at index ${index}`;
   if (accepted !== current) return notStep('Log', done, `it has accepted epoch ${accepted}`, [seq]);
   if (index <= last) return notStep('Log', done, `its history ended with ${last}`, [seq]);
-  return sent === own ? null : notStep('Log', done, `the leader of epoch ${current} has ${sent === undefined ? 'nothing' : nameOfNumber(sent)} there`, [spoken.beganSeq, seq]);
+  return notStep('Log', done, `the leader of epoch ${current} has ${sent === undefined ? 'nothing' : nameOfNumber(sent)} there`, [spoken.beganSeq, seq]);
 }

@@ -5,30 +5,13 @@ import { clearPaged, deletePaged, getPaged, setPaged } from '../../../protocol/p
 import { nameOf, type NodeId, type Saved } from '../../../protocol/protocol.ts';
 import { firstOf, violationOf } from '../../../protocol/violation.ts';
 import { checkSnapshot } from '../../../service/client-checks.ts';
-import { sortOf, textOf } from '../../../service/command.ts';
+import { sortOf } from '../../../service/command.ts';
 import type { Ack, Zxid } from '../machine/messages.ts';
-import { indexOf, readRecord, type StoredFact } from '../machine/records.ts';
+import type { StoredFact } from '../machine/records.ts';
 import { compare, zxidText } from '../machine/zxid.ts';
 import { commitVotes } from './commits.ts';
 import { EPOCHS_MAX, isSameZxid, nameEntry, NOTHING_ACKNOWLEDGED, serverOf, type KnownEntry, type ServerFacts, type ZabFacts } from './facts.ts';
-
-/** What a record says, and the text of the command in it. By the record: many servers save the same. */
-interface Read {
-  readonly fact: StoredFact | null;
-  readonly text: string;
-}
-
-const lately = new WeakMap<Saved, Read>();
-
-function readOnce(record: Saved): Read {
-  let read = lately.get(record);
-  if (read === undefined) {
-    const fact = readRecord(record);
-    read = { fact, text: fact?.type === 'entry' ? textOf(fact.entry.command) : '' };
-    lately.set(record, read);
-  }
-  return read;
-}
+import { readStored } from './stored.ts';
 
 /** A server comes up. With the disk it had, that must hold what others were told; with a new one it is another server. */
 export function onStart(facts: ZabFacts, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
@@ -39,7 +22,7 @@ export function onStart(facts: ZabFacts, seq: number, node: NodeId, stored: read
   [server.applied, server.appliedSeq] = [0, seq];
   clearPaged(server.log);
   for (const record of stored) {
-    const { fact, text } = readOnce(record);
+    const { fact, text } = readStored(record);
     if (fact?.type === 'accepted') server.accepted = fact.epoch;
     else if (fact?.type === 'current') server.current = fact.epoch;
     else if (fact?.type === 'snapshot') server.edge = fact.snapshot.upTo;
@@ -47,7 +30,7 @@ export function onStart(facts: ZabFacts, seq: number, node: NodeId, stored: read
   }
   server.last = server.edge;
   while (getPaged(server.log, server.last + 1) !== undefined) server.last++;
-  if (!stored.some((record) => readOnce(record).fact?.type === 'born')) {
+  if (!stored.some((record) => readStored(record).fact?.type === 'born')) {
     [server.told, server.toldSeq, server.acknowledged] = [0, seq, NOTHING_ACKNOWLEDGED];
     return null;
   }
@@ -69,31 +52,30 @@ export function onStart(facts: ZabFacts, seq: number, node: NodeId, stored: read
 export function onSave(facts: ZabFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   const server = serverOf(facts, node);
   let violation: Violation | null = null;
-  const read = records.map(readOnce);
+  const read = records.map(readStored);
   const has = (type: StoredFact['type']): boolean => read.some(({ fact }) => fact?.type === type);
   const takesOver = has('current');
-  records.forEach((record, i) => {
-    const { fact, text } = read[i]!;
+  for (const { fact, index, text } of read) {
     if (fact === null) {
-      const index = indexOf(record);
       if (index > 0 && index > server.edge && !has('snapshot')) violation ??= checkRemoved(facts, server, node, index, takesOver, seq);
       deletePaged(server.log, index);
+      if (index > server.edge) server.last = Math.min(server.last, index - 1);
     } else if (fact.type === 'snapshot') {
       server.edge = Math.max(server.edge, fact.snapshot.upTo);
       violation ??= checkSnapshot(facts, seq, node, fact.snapshot);
     } else if (fact.type === 'entry') {
-      const { index, entry } = fact;
+      const { entry } = fact;
       const before = getPaged(server.log, index);
       if (before !== undefined && !isSameZxid(before, entry)) violation ??= checkRemoved(facts, server, node, index, takesOver, seq);
       setPaged(server.log, index, { epoch: entry.epoch, counter: entry.counter, text, seq });
-      violation ??= checkOrder(facts, server, node, index, { ...entry, text, seq, node });
+      violation ??= checkOrder(facts, server, node, index, { epoch: entry.epoch, counter: entry.counter, text, seq, node, command: entry.command });
     } else if (fact.type === 'accepted') {
       if (fact.epoch < server.accepted) violation ??= violationOf('EpochNeverFalls', 0, `${nameOf(node)} went back from accepted epoch ${server.accepted} to ${fact.epoch}`, [server.acceptedSeq, seq]);
       [server.accepted, server.acceptedSeq] = [fact.epoch, seq];
     }
-  });
+  }
   // The end, as it is when all of the save is there.
-  server.last = server.edge;
+  server.last = Math.max(server.edge, server.last);
   while (getPaged(server.log, server.last + 1) !== undefined) server.last++;
   const { acknowledged } = server;
   if (takesOver && acknowledged.upTo > server.last) server.acknowledged = { ...acknowledged, upTo: 0, entry: null };
@@ -119,19 +101,16 @@ function checkOrder(facts: ZabFacts, { log, edge }: ServerFacts, node: NodeId, i
   const same = known.find((one) => isSameZxid(one, entry));
   if (same === undefined) setPaged(facts.entries, index, [...known, entry]);
   const open = same === undefined && entry.command.type === 'members' ? openChange(facts, log, index) : null;
-  if (open !== null) {
-    const text = `${nameOf(node)} has ${nameEntry(entry)} at index ${index}, and the change at index ${open.index} is not committed`;
-    return violationOf('OneChangeAtATime', index, text, [open.seq, entry.seq]);
-  }
-  const text = `${nameOf(node)} has ${nameEntry(entry)} at index ${index}`;
+  const text = (): string => `${nameOf(node)} has ${nameEntry(entry)} at index ${index}`;
+  if (open !== null) return violationOf('OneChangeAtATime', index, `${text()}, and the change at index ${open.index} is not committed`, [open.seq, entry.seq]);
   if (same !== undefined && same.text !== entry.text) {
-    return violationOf('LocalPrimaryOrder', index, `${text}, and ${nameOf(same.node)} has ${nameEntry(same)}`, [same.seq, entry.seq]);
+    return violationOf('LocalPrimaryOrder', index, `${text()}, and ${nameOf(same.node)} has ${nameEntry(same)}`, [same.seq, entry.seq]);
   }
   const before = index - 1 > edge ? getPaged(log, index - 1) : undefined;
   if (before === undefined) return null;
-  if (compare(before, entry) >= 0) return violationOf('GlobalPrimaryOrder', index, `${text}, after ${nameEntry(before)}`, [before.seq, entry.seq]);
+  if (compare(before, entry) >= 0) return violationOf('GlobalPrimaryOrder', index, `${text()}, after ${nameEntry(before)}`, [before.seq, entry.seq]);
   if (before.epoch === entry.epoch ? entry.counter === before.counter + 1 : entry.counter === 1) return null;
-  return violationOf('LocalPrimaryOrder', index, `${text}, right after ${nameEntry(before)}: something is left out`, [before.seq, entry.seq]);
+  return violationOf('LocalPrimaryOrder', index, `${text()}, right after ${nameEntry(before)}: something is left out`, [before.seq, entry.seq]);
 }
 
 /** A change of members before an index that is not committed. */

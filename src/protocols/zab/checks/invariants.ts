@@ -33,6 +33,8 @@ export const invariants: readonly Check[] = [
 
 export const zabInvariants: Checker<ZabFacts, ZabMessage, ZabConfig, ZabRequest> = {
   checks: invariants,
+  reads: ['new-epoch', 'ack-epoch', 'ack'],
+  sees: ['lead', 'chosen', 'apply', 'invoke', 'return'],
   create: noFacts,
   observe,
   fork: forkFacts,

@@ -1,0 +1,54 @@
+/** What a checker does not ask to be told of, it would not have looked at. */
+import { describe, expect, it } from 'vitest';
+import { readEvents } from '../../src/cluster/event-log.ts';
+import type { RunEvent } from '../../src/cluster/events.ts';
+import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '../../src/host/inline.ts';
+import type { AnyChecker } from '../../src/protocol/checker.ts';
+import { Reader } from '../../src/protocol/codec.ts';
+import { recordedEffects } from '../../src/protocol/effects.ts';
+import type { AnyProtocol, Effect } from '../../src/protocol/protocol.ts';
+import { protocols } from '../../src/protocols/kits.ts';
+import { checkersOf } from '../../src/protocols/proofs.ts';
+
+const RUNS = 25;
+/** µs of each run. */
+const UNTIL_MAX = 10_000_000;
+
+/** Facts that nobody may look at. */
+const { proxy: untouchable, revoke } = Proxy.revocable({}, {});
+revoke();
+
+/** The effect of which an event tells, if the checker is not told of it. */
+function withheld(protocol: AnyProtocol, { reads, sees }: AnyChecker, event: RunEvent): Effect<unknown> | null {
+  if (event.type === 'send') {
+    if (reads?.includes(protocol.messages[event.kind]!.name) ?? true) return null;
+    return { type: 'send', to: event.to, message: protocol.decode(event.kind, new Reader(event.body)) };
+  }
+  const effect = event as Effect<unknown>;
+  return event.type in recordedEffects && sees?.includes(effect.type) === false ? effect : null;
+}
+
+describe.each(protocols)('the checkers of $name', (protocol) => {
+  it('ask for kinds of message that there are', () => {
+    const asked = checkersOf(protocol.name).flatMap(({ reads = [], hears = [] }) => [...reads, ...hears]);
+    expect(protocol.messages.map(({ name }) => name)).toEqual(expect.arrayContaining(asked));
+  });
+
+  it('make nothing of what they have not asked for', () => {
+    const verdicts = new Set<unknown>();
+    for (let seed = 1; seed <= RUNS; seed++) {
+      const { header, until } = drawFuzzRun({ protocol: protocol.name, mutant: null }, seed);
+      const cluster = new InlineCluster(header, { checks: false });
+      const beginning = cluster.scheduler.log.mark();
+      cluster.runUntil(Math.min(until, UNTIL_MAX));
+      for (const event of readEvents(cluster.scheduler.log.since(beginning)!)) {
+        for (const checker of checkersOf(protocol.name)) {
+          const effect = withheld(protocol, checker, event);
+          if (effect !== null && 'node' in event) verdicts.add(checker.observe(untouchable, { seq: event.seq, node: event.node, effect }));
+        }
+      }
+    }
+    expect([...verdicts]).toEqual([null]);
+  });
+});
