@@ -4,7 +4,7 @@ import { eventTypes } from '../../cluster/events.ts';
 import { readEvent } from '../../cluster/packed-events.ts';
 import { Reader } from '../../protocol/codec.ts';
 import { valueSorts } from '../../protocol/effects.ts';
-import { textIn } from '../../protocol/packed.ts';
+import { skipText, textIn } from '../../protocol/packed.ts';
 import { HistoryRecorder } from './history.ts';
 
 const [INVOKE, RETURN, CHOSEN, CRASH] = (['invoke', 'return', 'chosen', 'crash'] as const).map((type) => eventTypes.indexOf(type));
@@ -20,6 +20,8 @@ class HistoryWatch {
   readonly recorder = new HistoryRecorder();
   private readonly log: EventLog;
   private readonly other: EventLog['reader'];
+  /** By slot, the command that was learned last: every server says the same. */
+  private readonly learned = new Map<number, string>();
 
   constructor(log: EventLog) {
     this.log = log;
@@ -40,11 +42,19 @@ class HistoryWatch {
     const node = reader.byte();
     if (type === CHOSEN) {
       // Its sort is the last of its fields.
-      if (valueSorts[reader.bytes[reader.end - 1]!] === 'command') recorder.chosen(reader.uint(), textIn(reader));
+      if (valueSorts[reader.bytes[reader.end - 1]!] === 'command') this.chosen(reader.uint(), reader);
       return;
     }
     const [seq, at, session, sequence, text] = [log.seq - 1, log.at, reader.uint(), reader.uint(), textIn(reader)];
     if (type === INVOKE) recorder.take({ seq, at, type: 'invoke', node, session, sequence, operation: text });
     else recorder.take({ seq, at, type: 'return', node, session, sequence, result: text });
+  }
+
+  private chosen(slot: number, reader: Reader): void {
+    const known = this.learned.get(slot);
+    if (known !== undefined && skipText(reader, known)) return;
+    const command = textIn(reader);
+    this.learned.set(slot, command);
+    this.recorder.chosen(slot, command);
   }
 }

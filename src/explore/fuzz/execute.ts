@@ -104,7 +104,7 @@ class Execution {
   }
 
   owes({ core }: LivenessPhase): Unfinished | null {
-    this.cluster.show();
+    this.cluster.show(new Set(core));
     return unfinishedIn(faceOf(this.cluster.scheduler.protocol), this.cluster.views, core);
   }
 

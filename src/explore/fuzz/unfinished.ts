@@ -57,12 +57,10 @@ function unappliedIn(face: Face, views: ReadonlyMap<NodeId, View>, core: readonl
 /** Of single decisions: everybody who learns knows what any knows. */
 function unlearnedIn(face: Face, views: ReadonlyMap<NodeId, View>, core: readonly NodeId[]): Unfinished | null {
   const learners = core.filter((node) => learns(face, views.get(node)!.roles) && views.get(node)!.replica === undefined);
-  const known = (node: NodeId): number[] => views.get(node)!.slots.flatMap(({ slot, chosen }) => (chosen === null ? [] : [slot]));
-  const slots = new Set(learners.flatMap(known));
-  for (const node of learners) {
-    const own = known(node);
-    const missing = [...slots].sort((a, b) => a - b).find((slot) => !own.includes(slot));
-    if (missing !== undefined) return { slot: missing, text: `${nameOf(node)} has not learned what slot ${missing} chose` };
-  }
-  return null;
+  const known = learners.map((node) => views.get(node)!.slots.filter(({ chosen }) => chosen !== null).map(({ slot }) => slot));
+  const slots = [...new Set(([] as number[]).concat(...known))].sort((a, b) => a - b);
+  const at = known.findIndex((own) => own.length < slots.length);
+  if (at < 0) return null;
+  const missing = slots.find((slot) => !known[at]!.includes(slot))!;
+  return { slot: missing, text: `${nameOf(learners[at]!)} has not learned what slot ${missing} chose` };
 }
