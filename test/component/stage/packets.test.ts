@@ -3,18 +3,20 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Lanes } from '../../../renderer/stage/flight.ts';
 import { Packets } from '../../../renderer/stage/packets.ts';
 import { readPalette } from '../../../renderer/stage/palette.ts';
-import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { protocolNamed, type PacketWorld, type World } from '../../../src/contract/index.ts';
 
-const packet = { packet: 1, kind: 0, from: 1, to: 2, gone: 0, goneAt: 0, due: 400_000, held: false, duplicateOf: null };
-let movements = [];
+const packet = { packet: 1, kind: 0, from: 1, to: 2, gone: 0, goneAt: 0, due: 400_000, held: false, duplicateOf: null } as PacketWorld;
+let movements: { steps: Keyframe[]; duration: number; startTime: number | null; running: boolean }[] = [];
+
+const worldOf = (...packets: PacketWorld[]) => ({ nodes: new Map([[1, {}], [2, {}]]), packets: new Map(packets.map((one) => [one.packet, one])) }) as unknown as World;
 
 beforeEach(() => {
   movements = [];
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
-  HTMLCanvasElement.prototype.animate = (steps, { duration }) => {
+  HTMLCanvasElement.prototype.animate = (steps: Keyframe[], { duration }: { duration: number }) => {
     const movement = { steps, duration, startTime: null, running: true, cancel: () => (movement.running = false) };
     movements.push(movement);
-    return movement;
+    return movement as unknown as Animation;
   };
 });
 afterEach(() => vi.restoreAllMocks());
@@ -25,20 +27,19 @@ function stage() {
   const lanes = new Lanes(2);
   lanes.set(1, 2, [0, 100, 500], [0, 100, 300], 40, 40);
   const packets = new Packets(air, protocolNamed('paxos').messages, readPalette(document.body), lanes, () => 1);
-  return (now, wall, rate, shown = packet) => {
-    const world = { nodes: new Map([[1, {}], [2, {}]]), packets: new Map([[1, shown]]) };
-    const scene = { world, now, wall, rate, marked: null, hidden: new Set() };
+  return (now: number, wall: number, rate: number, shown = packet) => {
+    const scene = { world: worldOf(shown), now, wall, rate, marked: null, hidden: new Set<number>() };
     packets.paint(packets.seen(scene).seen, scene, null);
-    return air.querySelector('canvas').style.transform;
+    return air.querySelector('canvas')!.style.transform;
   };
 }
 
 it('passes each point of its way when a packet that is put there would', () => {
   stage()(100_000, 5000, 500);
-  const [{ steps, duration, startTime }] = movements;
+  const { steps, duration, startTime } = movements[0]!;
   expect(startTime).toBe(5000);
   const way = steps.slice(0, -2);
-  expect(way.map(({ offset }) => Math.round(offset * duration))).toEqual([0, 150, 300, 450]);
+  expect(way.map(({ offset }) => Math.round(offset! * duration))).toEqual([0, 150, 300, 450]);
   expect(way.map(({ transform }) => transform)).toEqual([100_000, 175_000, 250_000, 325_000].map((now) => stage()(now, 0, 0)));
 });
 
@@ -64,15 +65,15 @@ it.each([
 });
 
 /** How far apart two packets on one lane are drawn halfway, px. */
-function apart(second) {
+function apart(second: Partial<PacketWorld>) {
   const lanes = new Lanes(2);
   lanes.set(1, 2, [0, 100, 500], [0, 100, 300], 40, 40);
   const packets = new Packets(document.createElement('div'), [], readPalette(document.body), lanes, () => 1);
   packets.radius = 10;
-  const world = { nodes: new Map([[1, {}], [2, {}]]), packets: new Map([[1, packet], [2, { ...packet, packet: 2, ...second }]]) };
+  const world = worldOf(packet, { ...packet, packet: 2, ...second });
   const { x, y } = packets.seen({ world, now: 200_000, hidden: new Set() }).seen;
-  expect(packets.at(world, 200_000, { x: x[1], y: y[1] }, new Set()).packet.packet).toBe(2);
-  return Math.round(Math.hypot(x[1] - x[0], y[1] - y[0]));
+  expect(packets.at(world, 200_000, { x: x[1]!, y: y[1]! }, new Set())!.packet.packet).toBe(2);
+  return Math.round(Math.hypot(x[1]! - x[0]!, y[1]! - y[0]!));
 }
 
 it('puts packets that travel together side by side, where each can be pressed', () => {
