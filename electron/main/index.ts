@@ -46,6 +46,8 @@ function prepare(): void {
   // Root can have no sandbox; whoever passes the switch knows.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
   app.commandLine.appendSwitch('disable-http-cache');
+  // The page keeps little and throws much away. Left to itself, V8 lets that pile up to several times what is kept.
+  if (!app.commandLine.hasSwitch('js-flags')) app.commandLine.appendSwitch('js-flags', '--optimize-for-size');
   lockCommandLine(app);
   declareAppScheme();
   // Or Electron makes a menu of its own first.
