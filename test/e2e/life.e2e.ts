@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, programArguments, test } from './app.ts';
 
-const library = resolve(import.meta.dirname, '../../src/protocols/paxos/stories');
+const library = resolve(import.meta.dirname, '../../src/scenario/library');
 const duel = join(library, 'duelling-proposers.yaml');
 
 test('it opens on a cluster of five that agrees on something by itself', async ({ launch }) => {

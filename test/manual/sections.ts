@@ -19,6 +19,7 @@ import { library, libraryText } from '../../src/scenario/library.ts';
 import { commandMeanings, conditionMeanings, fieldMeanings, timingMeanings } from '../../src/scenario/meanings.ts';
 import { nodesOf, scenarioSchema } from '../../src/scenario/schema.ts';
 import { inUnits } from '../../src/scenario/units.ts';
+import { repositoryFiles } from '../tidy/files.ts';
 import { partOf } from './source-parts.ts';
 import { code, table } from './table.ts';
 
@@ -42,7 +43,7 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
   help: () => fenced(HELP),
   library: (protocol) => {
     const entries = library().filter(({ name }) => libraryText(name).includes(`\nprotocol: ${protocol}\n`));
-    return table(['File', 'Title', 'What it shows'], entries.map(({ name, title }) => [`[${code(name)}](../src/protocols/${protocol}/stories/${name}.yaml)`, title, lesson(name)]));
+    return table(['File', 'Title', 'What it shows'], entries.map(({ name, title }) => [`[${code(name)}](../${fileOf(protocol, name)})`, title, lesson(name)]));
   },
   messages: (protocol) => table(['Message', 'On the stage', 'Meaning'], protocolNamed(protocol).messages.map((kind) => [code(kind.name), lookOf(kind), kind.meaning])),
   'node-faults': () => table(['Badge', 'Fault', 'Meaning'], nodeFaults.map(({ letter, label, meaning }) => [letter, label, meaning])),
@@ -122,6 +123,12 @@ function rangeOf(field: Field): string {
 function defaultText({ default: value }: Field): string {
   if (Array.isArray(value)) return `[${value.join(', ')}]`;
   return typeof value === 'number' ? value.toLocaleString('en') : code(String(value));
+}
+
+/** Stories lie in the library or, of the younger protocols, in their own folders. */
+function fileOf(protocol: string, name: string): string {
+  const own = `src/protocols/${protocol}/stories/${name}.yaml`;
+  return repositoryFiles(/\/stories\//).includes(own) ? own : `src/scenario/library/${name}.yaml`;
 }
 
 /** The first line of a scenario of the library says what it teaches. */

@@ -19,9 +19,11 @@ const kept: readonly (readonly [file: string, text: string, reason: string])[] =
 
 /** Scenarios that compare several protocols have to name them, and belong to none. */
 const COMPARISONS = /^src\/atlas\/stories\/[\w-]+\.yaml$/;
+/** Released commands name these scenarios by their paths. */
+const RELEASED = /^src\/scenario\/library\/[\w-]+\.yaml$/;
 
 it('the names of protocols and the words of Paxos stay in src/protocols', () => {
-  const files = repositoryFiles(/^(?:src(?!\/protocols\/)|electron|renderer)\/.*\.(?:ts|vue|css|html|json|yaml)$/).filter((name) => !COMPARISONS.test(name));
+  const files = repositoryFiles(/^(?:src(?!\/protocols\/)|electron|renderer)\/.*\.(?:ts|vue|css|html|json|yaml)$/).filter((name) => !COMPARISONS.test(name) && !RELEASED.test(name));
   expect(files.length).toBeGreaterThan(500);
   expect(files.filter((name) => WORDS.test(name))).toEqual([]);
   const found = files.flatMap((name) => {

@@ -4,13 +4,11 @@ import { multipaxosFace } from './face.ts';
 import { multipaxos } from './machine/multipaxos.ts';
 import { logAcceptorMutants } from './mutants/acceptor.ts';
 import { logMutants } from './mutants/log.ts';
-import { multipaxosStories } from './stories/stories.ts';
 
 export const multipaxosKit: Kit = {
   machine: multipaxos,
   face: multipaxosFace,
   mutants: [...logMutants, ...logAcceptorMutants],
-  stories: multipaxosStories,
   variants: [
     { name: 'multipaxos-classic', title: 'Multi-Paxos, classic', config: { preVote: false, checkQuorum: false }, checksQuorum: false },
     { name: 'multipaxos-checked', title: 'Multi-Paxos, preVote + checkQuorum', config: { preVote: true, checkQuorum: true }, checksQuorum: true },

@@ -4,11 +4,5 @@ import { paxosFace } from './face.ts';
 import { paxos } from './machine/paxos.ts';
 import { paxosAcceptorMutants } from './mutants/acceptor.ts';
 import { paxosMutants } from './mutants/proposer.ts';
-import { paxosStories } from './stories/stories.ts';
 
-export const paxosKit: Kit = {
-  machine: paxos,
-  face: paxosFace,
-  mutants: [...paxosMutants, ...paxosAcceptorMutants],
-  stories: paxosStories,
-};
+export const paxosKit: Kit = { machine: paxos, face: paxosFace, mutants: [...paxosMutants, ...paxosAcceptorMutants] };

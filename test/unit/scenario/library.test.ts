@@ -5,7 +5,8 @@ import { library, libraryText } from '../../../src/scenario/library.ts';
 import { libraryRun, outcome, played, runOf } from '../../support/scenarios.ts';
 
 const source = join(import.meta.dirname, '../../../src');
-const folders = readdirSync(join(source, 'protocols')).map((name) => join(source, 'protocols', name, 'stories'));
+/** Stories lie in the library or, of the younger protocols, in their own folders. */
+const folders = [join(source, 'scenario/library'), ...readdirSync(join(source, 'protocols')).map((name) => join(source, 'protocols', name, 'stories'))];
 const names = library().map(({ name }) => name);
 
 test('the library offers every file of its folder, each with a title of its own and what it teaches', () => {
@@ -17,11 +18,6 @@ test('the library offers every file of its folder, each with a title of its own 
     expect(description.length, description).toBeLessThan(350);
   }
   expect(() => libraryText('nothing')).toThrow('the library has no scenario "nothing"; it has majority, ');
-});
-
-test('it offers the stories of a protocol together, and those that are broken on purpose too', () => {
-  const groups = library().map(({ group }) => group);
-  expect(groups.filter((group, i) => group !== groups[i - 1])).toEqual(['Single-decree Paxos', 'Multi-Paxos', 'Broken on purpose', 'Raft', 'ZAB', 'Two-phase commit']);
 });
 
 test.each(names)('%s: all that is expected comes true, and every command can be carried out', (name) => {
