@@ -43,7 +43,7 @@ const BREAKS_MS = 25;
 const HALOS_MS = 60;
 /** What the compositor moves is looked after so often, wall ms: time may have stopped without a word. */
 const LOOK_MS = 150;
-/** Links are looked at so often while nobody moves anything, wall ms. */
+/** Links are looked at so often while the run plays and nobody moves anything, wall ms. */
 const GROUND_MS = 100;
 
 export class Painter {
@@ -79,6 +79,8 @@ export class Painter {
 
   /** Takes all that it has painted off the page. */
   remove(): void {
+    // Movements of stickers would go on off the page.
+    this.reset();
     for (const layer of this.layers) layer.remove();
     this.places.ground.innerHTML = '';
     this.places.crowd.hidden = true;
@@ -128,7 +130,7 @@ export class Painter {
    */
   paint(scene: Scene, changed: boolean): Again {
     const { wall } = scene;
-    if (changed || wall - this.groundAt >= GROUND_MS) {
+    if (changed || !scene.playing || wall - this.groundAt >= GROUND_MS) {
       this.groundAt = wall;
       this.paintGround(scene);
     }
