@@ -10,11 +10,12 @@ const ROWS = 512;
 const HASHED_BYTES = 16;
 /** Room for the salt beside the length of a stretch. */
 const SALTS = 256;
+const NO_WORDS = new DataView(new ArrayBuffer(0));
 
 export class ByteTable<T> {
   private bytes: Uint8Array = new Uint8Array(0);
   /** The same bytes, to be read four at a time. */
-  private words = new DataView(this.bytes.buffer);
+  private words: DataView = NO_WORDS;
   private readonly starts = new Int32Array(ROWS);
   /** Length and salt of the stretch in a row; -1: there is none. */
   private readonly shapes = new Int32Array(ROWS).fill(-1);

@@ -44,16 +44,10 @@ export class FactReader {
     const { bytes, at: from } = reader;
     reader.skip(reader.uint());
     // A snapshot deletes many records, which would crowd out the others.
-    const isDeleted = skipDeletion(reader);
-    if (!isDeleted) reader.skip(reader.uint());
+    if (skipDeletion(reader)) return recordIn(reader.reset(bytes, from, reader.end));
+    reader.skip(reader.uint());
     const to = reader.at;
-    const known = isDeleted ? undefined : this.known.get(RECORD, bytes, from, to);
-    if (known !== undefined) return known as Saved;
-    reader.at = from;
-    const key = textIn(reader);
-    if (!isDeleted) return this.known.put(RECORD, from, to, { key, value: JSON.parse(textIn(reader)) }) as Saved;
-    reader.at = to;
-    return { key, value: null };
+    return (this.known.get(RECORD, bytes, from, to) ?? this.known.put(RECORD, from, to, recordIn(reader.reset(bytes, from, reader.end)))) as Saved;
   }
 
   /** The request whose text is `bytes[from … to)`. A new configuration is told to every node. */
@@ -71,4 +65,15 @@ export class FactReader {
     const to = reader.at;
     return (this.known.get(TEXT, bytes, from, to) ?? this.known.put(TEXT, from, to, textIn(this.reader.reset(bytes, from, to)))) as string;
   }
+}
+
+/** The records of a save that has bytes of its own, for which the table would forget all it knows. */
+export function recordsIn(reader: Reader): Saved[] {
+  const records: Saved[] = [];
+  for (let count = reader.uint(); count > 0; count--) records.push(recordIn(reader));
+  return records;
+}
+
+function recordIn(reader: Reader): Saved {
+  return { key: textIn(reader), value: skipDeletion(reader) ? null : JSON.parse(textIn(reader)) };
 }

@@ -17,7 +17,7 @@ import { messageOf } from '../protocol/protocol.ts';
 import type { AnyProtocol, NodeId } from '../protocol/protocol.ts';
 import { checkersOf, shortcutOf, wellFormed } from '../protocols/proofs.ts';
 import { EventDisks, type EventDisksData } from './event-disks.ts';
-import { FactReader } from './fact-reader.ts';
+import { FactReader, recordsIn } from './fact-reader.ts';
 import { APPLY, CHOSEN, DELIVER, NOTE, PACKET, PASS, REQUEST, SAVE, SEND, STEP, treatmentsFor } from './subscriptions.ts';
 
 /** More are not told of in one run. */
@@ -246,7 +246,7 @@ class RunMonitor implements Monitor {
       case 'synced': {
         const { node } = event;
         const saved = this.disks.synced(node);
-        if (saved !== null) this.observe({ seq, node, effect: { type: 'save', records: this.read.records(saved, 0, saved.length) } });
+        if (saved !== null) this.observe({ seq, node, effect: { type: 'save', records: recordsIn(new Reader(saved)) } });
         return;
       }
       case 'duplicate': {
