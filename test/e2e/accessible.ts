@@ -1,6 +1,7 @@
 /** The automated accessibility checks of axe. */
 import { expect, type Page } from '@playwright/test';
 import axe from 'axe-core';
+import { loaded } from './loaded.ts';
 
 /** What is found on a page that never holds still counts after so many looks. */
 const LOOKS_MAX = 3;
@@ -12,6 +13,7 @@ export async function expectAccessible({ page }: { page: Page }, what: string, p
 
 /** Axe takes many turns to read a page. If that changes meanwhile, it may hold a text of now against a ground of before. */
 export async function violationsOn(page: Page, parts?: string) {
+  await loaded(page);
   // Once for a page: it is a megabyte of script.
   if (await page.evaluate(() => !('axe' in window))) await page.evaluate(axe.source);
   for (let looks = 1; ; looks++) {
@@ -34,8 +36,8 @@ async function look(selector: string | undefined) {
   });
   observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
   settle();
-  const loaded = (window as unknown as { axe: typeof axe }).axe;
-  const { violations } = await loaded.run(selector ?? document, { preload: false, resultTypes: ['violations'] });
+  const checker = (window as unknown as { axe: typeof axe }).axe;
+  const { violations } = await checker.run(selector ?? document, { preload: false, resultTypes: ['violations'] });
   observer.disconnect();
   const found = violations.map(({ id, help, nodes }) => ({ id, help, nodes: nodes.map(({ html, failureSummary }) => ({ html, failureSummary })) }));
   return { found, changed };

@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { _electron, expect, test as base, type ElectronApplication, type Locator, type Page } from '@playwright/test';
 import type { Answer, SynodBridge, WindowArgument, WindowChannel, WindowResults } from '../../src/contract/contract.ts';
 import { inMain, type MainFunction } from './main-process.ts';
+import { loaded } from './loaded.ts';
 
 declare global {
   interface Window {
@@ -96,8 +97,9 @@ export class SynodApp {
   }
 
   /** What stands around the stage comes after it, and the lower panel last. */
-  #whole(): Promise<void> {
-    return this.page.locator('#lower').waitFor({ state: 'attached' });
+  async #whole(): Promise<void> {
+    await this.page.locator('#lower').waitFor({ state: 'attached' });
+    await loaded(this.page);
   }
 
   /** Errors that a test provokes on purpose. */
@@ -222,6 +224,7 @@ export class SynodApp {
   async showChosen(): Promise<void> {
     await this.page.getByRole('tab', { selected: true }).first().waitFor();
     if ((await this.page.getByRole('tab', { name: 'Story', selected: true }).count()) > 0) await this.page.getByRole('tab', { name: 'Chosen' }).click();
+    await loaded(this.page);
   }
 
   /** Waits until some value is chosen in the instance, and known to these nodes, if any are named. */

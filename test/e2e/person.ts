@@ -9,6 +9,7 @@ import type { Locator, Page } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
 import type { MenuAction, Speed, WindowArgument } from '../../src/contract/index.ts';
 import { SynodApp, expect, test as base, type Point } from './app.ts';
+import { loaded } from './loaded.ts';
 
 type Client = NonNullable<WindowArgument<'session:new'>['client']>;
 type Network = NonNullable<WindowArgument<'session:new'>['network']>;
@@ -89,6 +90,7 @@ export class Person {
   /** Brings one of the panels on the right to the front. */
   async show(tab: 'Story' | 'Chosen' | 'Ballots' | 'Node' | 'Messages' | 'Checks'): Promise<void> {
     await this.page.getByRole('tab', { name: tab, exact: true }).click();
+    await loaded(this.page);
   }
 
   /** Does what an entry of a node's context menu says. */
@@ -143,6 +145,7 @@ export class Person {
 
   /** Waits until no node on the stage moves any more. */
   async stageIsStill(): Promise<void> {
+    await loaded(this.page);
     await this.page.evaluate(async () => {
       const places = () => [...document.querySelectorAll('[data-node] .disc')].map((disc) => {
         const { x, y } = disc.getBoundingClientRect();
