@@ -1,4 +1,5 @@
 /** Every key that the window advertises, pressed after a click with the mouse: the control that was clicked has the focus. */
+import { loaded } from './loaded.ts';
 import { expect, test, type Person } from './person.ts';
 
 /** What can be clicked, of every kind that has keys of its own. None of these changes the run. */
@@ -81,6 +82,7 @@ test('every key that the window lists does its work after a click', async ({ per
   };
 
   await page.keyboard.press('?');
+  await expect(dialog('Keyboard shortcuts')).toBeVisible();
   const rows = await dialog('Keyboard shortcuts').locator('dl > div:has(kbd)').evaluateAll((all) =>
     all.map((row) => ({ what: row.querySelector('dt')!.textContent, keys: [...row.querySelectorAll('kbd')].map((key) => key.textContent) })),
   );
@@ -99,6 +101,7 @@ test('every key that the window lists does its work after a click', async ({ per
     else await expect(page.locator('body'), what).toHaveAttribute('data-taken', 'true');
     // Closes what has opened, or opens a moment later.
     await expect(async () => {
+      await loaded(page);
       if ((await page.getByRole('dialog').count()) > 0) await page.keyboard.press('Escape');
       await expect(page.getByRole('dialog')).toHaveCount(0, { timeout: 500 });
     }).toPass();
