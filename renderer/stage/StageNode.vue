@@ -27,6 +27,10 @@ const BOTH_MAX = 10;
 /** Letters of a row on a medium plate, and of a label that is cut short there. */
 const ROW_MAX = 11;
 const LABEL_SHORT = 4;
+/** Letters of a value in a wish. */
+const WISH_MAX = 9;
+
+const cut = (text: string): string => ([...text].length <= WISH_MAX ? text : `${[...text].slice(0, WISH_MAX - 1).join('')}…`);
 
 /** A label, as long as there is room for beside what it names. */
 function label(what: string, named: string): string {
@@ -115,7 +119,7 @@ function colourOf(node: number): string {
     </template>
     <span v-else-if="!card.rows" v-show="card.wish !== '' && form !== 'tiny'" class="plate wish">
       <span class="wanted">
-        <template v-if="form === 'full'">wants </template><s v-if="card.instead !== ''">{{ card.wish }}</s><template v-if="card.instead !== ''"> → </template>{{ card.instead || card.wish }}
+        <template v-if="form === 'full'">wants </template><s v-if="card.instead !== ''">{{ cut(card.wish) }}</s><template v-if="card.instead !== ''"> → </template>{{ cut(card.instead || card.wish) }}
       </span>
       <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{ card.wishText }}</span>
     </span>

@@ -6,6 +6,9 @@ import { nameOf, type NodeId, type SlotView } from '../../../protocol/protocol.t
 import type { PaxosReplica, PaxosSlot, Proposing } from '../view.ts';
 import { tallyOf, tallyText } from './attempts.ts';
 
+/** Letters of a value that is said again in the reason below it: a longer one would reach the next node. */
+const REPEATED_MAX = 7;
+
 /** Proposers that were each overtaken so often are in a duel. */
 const DUEL_FROM = 2;
 const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'];
@@ -26,7 +29,8 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
   const { have, goal } = tallyOf(cluster, proposing);
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
-  const because = binding === null ? `because ${instead} may be chosen already` : `because ${nameOf(binding.node)} voted ${instead} at ${formatBallot(binding.accepted.ballot)}`;
+  const isLong = instead !== null && instead.length > REPEATED_MAX;
+  const because = binding === null ? `because ${isLong ? 'it' : instead} may be chosen already` : `because ${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
   const text = phase === 'waiting' ? 'waits to retry' : instead !== null ? because : cluster.isChosen(slot.slot) && phase === 'accept' ? `has heard of ${tallyText({ have, goal }, phase)}` : tallyText({ have, goal }, phase);
   return { value: wanted, instead, text, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
 }
