@@ -1,5 +1,6 @@
 /** Time, network, runs and the log, as they are controlled from the window; and all of it from the keyboard. */
-import { clockMs, expect, test, type Person } from './person.ts';
+import { clockMs } from './numbers.ts';
+import { expect, test, type Person } from './person.ts';
 
 /** What begins a row of the log that is a step of a node. */
 const STEPS = '/^n\\d+ (got|timer fired|started|restarted)|asked n\\d+/';

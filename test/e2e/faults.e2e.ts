@@ -2,7 +2,8 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clickHere, cutWithKnife, findPacket, onLink } from './hand.ts';
-import { expect, rank, test, type Person } from './person.ts';
+import { rank } from './numbers.ts';
+import { expect, test, type Person } from './person.ts';
 
 test('with three of ten packets lost, values are still chosen, and the log names what was lost', async ({ person }) => {
   const { app } = person;

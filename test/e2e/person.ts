@@ -10,6 +10,7 @@ import { ClassicLevel } from 'classic-level';
 import type { MenuAction, Speed, WindowArgument } from '../../src/contract/index.ts';
 import { SynodApp, expect, test as base, type Point } from './app.ts';
 import { loaded } from './loaded.ts';
+import { clockMs } from './numbers.ts';
 
 type Client = NonNullable<WindowArgument<'session:new'>['client']>;
 type Network = NonNullable<WindowArgument<'session:new'>['network']>;
@@ -387,15 +388,3 @@ export const test = base.extend<{ person: Person }, { shared: SynodApp }>({
 });
 
 export { expect };
-
-/** Round and node of a ballot written `3.1`, to compare: higher ballots have higher ranks. */
-export function rank(ballot: string): number {
-  const [round = 0, node = 0] = ballot.split('.').map(Number);
-  return round * 100 + node;
-}
-
-/** A time written `01:02.345`, in ms. */
-export function clockMs(text: string): number {
-  const [minutes, seconds] = text.split(':');
-  return Math.round(Number(minutes) * 60_000 + Number(seconds) * 1000);
-}
