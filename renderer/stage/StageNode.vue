@@ -49,8 +49,6 @@ const value = computed(() => {
   const both = value2.replace(' of ', '/');
   return goal > 0 || (props.form === 'full' && both.length <= BOTH_MAX) ? both : value2.split(/(?<!,) /)[0]!;
 });
-/** On a small plate, a tick stands for the label of how much of its log a server knows to be chosen. */
-const ticked = computed(() => props.card.counts && props.card.goal === 0 && /^\d/.test(value.value));
 /** What stands on a small plate: not what the badge on the rim says already. */
 const brief = computed(() => (value.value === '' || value.value === props.card.chosen ? props.card.value1 : value.value));
 const client = computed(() => isClient(props.card.node));
@@ -126,7 +124,7 @@ function colourOf(node: number): string {
     <span v-else-if="form === 'small'" class="plate">
       <span class="row">
         <b v-if="short.rank !== '' || brief === ''" class="rank" :style="{ '--of': colourOf(short.of) }">{{ short.rank || '–' }}</b>
-        <span class="text"><Check v-if="ticked" class="tick" />{{ brief }}</span>
+        <span class="text"><Check v-if="card.progress" class="tick" />{{ brief }}</span>
       </span>
     </span>
     <span v-else-if="form !== 'tiny'" class="plate">

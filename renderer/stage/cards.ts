@@ -58,6 +58,8 @@ export interface NodeCard {
   readonly rank2: string;
   readonly of2: NodeId;
   readonly value2: string;
+  /** That value says how far its log is known to be chosen. */
+  readonly progress: boolean;
   /** What it wants in the slot in focus, and what it has to ask for instead; empty for nothing. */
   readonly wish: string;
   readonly instead: string;
@@ -215,10 +217,10 @@ function badgeOf(fault: NodeFault, settings: FaultSettings): string {
   return factor === undefined ? fault.letter : `×${Number((settings[factor] as number).toPrecision(2))}`;
 }
 
-type Rows = Pick<NodeCard, 'what1' | 'rank1' | 'of1' | 'value1' | 'what2' | 'rank2' | 'of2' | 'value2'>;
+type Rows = Pick<NodeCard, 'what1' | 'rank1' | 'of1' | 'value1' | 'what2' | 'rank2' | 'of2' | 'value2' | 'progress'>;
 
 /** Of a client, and of one that has nothing to say. */
-const noRanks = { rank1: '', of1: 0, value1: '', rank2: '', of2: 0 };
+const noRanks = { rank1: '', of1: 0, value1: '', rank2: '', of2: 0, progress: false };
 
 function rowsOf([first, second]: readonly [Fact, Fact?]): Rows {
   return {
@@ -230,6 +232,7 @@ function rowsOf([first, second]: readonly [Fact, Fact?]): Rows {
     rank2: second?.rank?.text ?? '',
     of2: second?.rank?.node ?? 0,
     value2: second?.text ?? '',
+    progress: second?.progress === true,
   };
 }
 

@@ -96,6 +96,8 @@ export interface Fact {
   readonly what: string;
   readonly rank: ShownRank | null;
   readonly text: string;
+  /** The text says how far a log is known to be chosen. */
+  readonly progress?: true;
 }
 
 /** A line of the inspector; `more` is said after it, less loudly. */

@@ -1,11 +1,16 @@
 /** What the faces of all logs say alike: how far a log has got, and what a majority can do. */
-import type { Cluster, IslandStatus, Server } from '../protocol/face.ts';
+import type { Cluster, Fact, IslandStatus, Server } from '../protocol/face.ts';
 import { pluralOf } from '../protocol/plural.ts';
 import { majorityOf } from '../protocol/quorum.ts';
 
 /** A command with the client that asked for it, but without the numbers of its session. */
 export function commandOfClient(value: string): string {
   return value.replace(/^(c\d+)\.\d+#\d+ /, '$1: ');
+}
+
+/** How far one server has got with its log: `3`, or `3 of 5` while it has heard of more. */
+export function progressFact(what: string, { applied, highest }: { readonly applied: number; readonly highest: number }): Fact {
+  return { what, rank: null, text: highest > applied ? `${applied} of ${highest}` : String(applied), progress: true };
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Cluster, Face, Headline, Server } from '../../protocol/face.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type ReplicaView } from '../../protocol/protocol.ts';
 import { compareBallots } from '../paxos-family/ballot.ts';
-import { commandOfClient, progressText } from '../../service/log-face.ts';
+import { commandOfClient, progressFact, progressText } from '../../service/log-face.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDeeds, logDuel } from '../paxos-family/face/now.ts';
@@ -34,10 +34,7 @@ export const multipaxosFace: Face = {
   attempt: attemptOf,
   trying,
   slotRows,
-  logRows: (replica) => {
-    const { applied, highest } = replica;
-    return [fact('promised', promisedBy(replica)), fact('applied', null, highest > applied ? `${applied} of ${highest}` : String(applied))];
-  },
+  logRows: (replica) => [fact('promised', promisedBy(replica)), progressFact('applied', replica)],
   table: {
     title: 'Ballots',
     none: 'The promise and the vote of each node appear here when a value is proposed.',

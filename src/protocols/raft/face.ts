@@ -4,7 +4,7 @@ import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
-import { commandOfClient, majorityIsland, progressText } from '../../service/log-face.ts';
+import { commandOfClient, majorityIsland, progressFact, progressText } from '../../service/log-face.ts';
 import type { RaftMessage, RequestVote } from './machine/messages.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
 
@@ -31,11 +31,11 @@ function termOf({ term, leader, vote }: RaftReplica): Rank {
 
 function logRows(view: ReplicaView): readonly [Fact, Fact] {
   const replica = view as RaftReplica;
-  const { applied, highest, leader, vote, mode, votes, preVotes, goal } = replica;
+  const { leader, vote, mode, votes, preVotes, goal } = replica;
   const term = fact('term', termOf(replica));
   if (mode === 'candidate' || preVotes) return [term, fact(preVotes ? 'pre-votes' : 'votes', null, `${votes.length} of ${goal}`)];
   if (leader === null && vote !== null) return [term, fact('voted', null, nameOf(vote))];
-  return [term, fact('committed', null, highest > applied ? `${applied} of ${highest}` : String(applied))];
+  return [term, progressFact('committed', replica)];
 }
 
 /** Whoever knows a leader has no part in an election any more, but the leader itself: votes for it may still be on their way. */

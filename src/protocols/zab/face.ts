@@ -4,7 +4,7 @@ import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
-import { commandOfClient, majorityIsland, progressText } from '../../service/log-face.ts';
+import { commandOfClient, majorityIsland, progressFact, progressText } from '../../service/log-face.ts';
 import type { ZabMessage, Zxid } from './machine/messages.ts';
 import { zxidText } from './machine/zxid.ts';
 import type { EntryView, ZabReplica, ZabSlot } from './machine/view.ts';
@@ -38,12 +38,12 @@ function epochOf({ current, accepted, leader, phase }: ZabReplica): Rank {
 
 function logRows(view: ReplicaView, up: boolean): readonly [Fact, Fact] {
   const replica = view as ZabReplica;
-  const { applied, highest, mode, phase, choice, last } = replica;
+  const { mode, phase, choice, last } = replica;
   const epoch = fact('epoch', epochOf(replica));
   // A vote for a leader is on no disk.
   if (mode === 'looking') return [up ? fact('vote', null, choice === 0 ? 'none' : nameOf(choice)) : epoch, fact('last zxid', null, lastText(last))];
   if (phase !== 'broadcast') return [epoch, fact('phase', null, phase === 'synchronization' ? 'syncing' : phase)];
-  return [epoch, fact('committed', null, highest > applied ? `${applied} of ${highest}` : String(applied))];
+  return [epoch, progressFact('committed', replica)];
 }
 
 /** `null`: the server follows or leads. */

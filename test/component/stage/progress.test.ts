@@ -1,0 +1,21 @@
+import { afterEach, expect, it } from 'vitest';
+import { cardOf } from '../../../renderer/stage/cards.ts';
+import StageNode from '../../../renderer/stage/StageNode.vue';
+import { clear, scene, show } from '../mounting.ts';
+
+afterEach(clear);
+
+it.each([
+  ['zab', 100_000, 'last zxid', false],
+  ['zab', 20_000_000, 'committed', true],
+  ['raft', 20_000_000, 'committed', true],
+  ['multipaxos', 20_000_000, 'applied', true],
+])('a small plate of %s after %i µs ticks "%s" only if that is chosen', async (protocol, us, what, ticked) => {
+  const { run } = await scene({ protocol, us });
+  const card = cardOf(run.world!, run.world!.nodes.get(1)!, { slot: 1, picked: false, now: us, leaving: new Map() });
+  expect(card.what2).toBe(what);
+  // A number, as the last zxid of a server with a history is.
+  const shown = { ...card, goal: 0, value2: ticked ? card.value2 : '1:5' };
+  show(StageNode, { card: shown, form: 'small', side: 'below', selected: false, together: false, lit: false, held: false, quorums: '' });
+  expect(document.querySelector('.tick') !== null).toBe(ticked);
+});
