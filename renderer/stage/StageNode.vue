@@ -2,7 +2,7 @@
 /** A server: a disc with its name and roles, and beside it the plate with what it holds; or a client: a square, and what it waits for. */
 import { Check, Crown, RotateCw, Snowflake, X } from '@lucide/vue';
 import { computed } from 'vue';
-import { isClient, nameOf } from '../../src/contract/index.ts';
+import { fitted, isClient, nameOf } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
 import type { Form } from './look.ts';
 import type { Side } from './plate.ts';
@@ -27,15 +27,16 @@ const BOTH_MAX = 10;
 /** Letters of a row on a medium plate, and of a label that is cut short there. */
 const ROW_MAX = 11;
 const LABEL_SHORT = 4;
-/** Letters of a value in a wish. */
-const WISH_MAX = 9;
+/** Size of the type of a wish, and the room for each value in it, px. */
+const WISH = { size: 15, room: 78 };
 
-const cut = (text: string): string => ([...text].length <= WISH_MAX ? text : `${[...text].slice(0, WISH_MAX - 1).join('')}…`);
+const cut = (text: string): string => fitted(text, WISH.size, WISH.room);
 
 /** A label, as long as there is room for beside what it names. */
 function label(what: string, named: string): string {
   return props.form === 'full' || what.length <= Math.max(LABEL_SHORT + 1, ROW_MAX - named.length) ? what : `${what.slice(0, LABEL_SHORT)}.`;
 }
+
 /** One row: the second rank if there is one, else the first. */
 const short = computed(() => {
   const { rank1, of1, rank2, of2 } = props.card;

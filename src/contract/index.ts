@@ -91,7 +91,7 @@ export { historyBefore, type Call } from '../check/linearizability/history.ts';
 export type { Linearization } from '../check/linearizability/linearization.ts';
 export { drawPicture } from '../check/linearizability/picture/draw.ts';
 export { barAt, layOut, placeOrder, type Bar, type Lane, type Order, type Picture } from '../check/linearizability/picture/layout.ts';
-export { textWidth, type Shape } from '../picture/shapes.ts';
+export { fitted, textWidth, type Shape } from '../picture/shapes.ts';
 export { svgOf } from '../picture/svg.ts';
 export { NOBODY, ownersOf } from '../picture/owners.ts';
 export { drawStage } from '../picture/stage.ts';

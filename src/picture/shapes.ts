@@ -64,5 +64,5 @@ export function textWidth(text: string, size: number): number {
 export function fitted(text: string, size: number, room: number): string {
   if (textWidth(text, size) <= room) return text;
   const letters = Math.floor(room / (size * LETTER)) - 1;
-  return letters < 2 ? '' : `${text.slice(0, letters).trimEnd()}…`;
+  return letters < 2 ? '' : `${[...text].slice(0, letters).join('').trimEnd()}…`;
 }
