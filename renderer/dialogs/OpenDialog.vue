@@ -6,7 +6,7 @@ import FindDialog from './FindDialog.vue';
 import NoteDialog from './NoteDialog.vue';
 import ProposeDialog from './ProposeDialog.vue';
 
-// The three above are typed into at once: a letter that came before its field would be lost.
+// Find, Note and Propose are not loaded on demand: a letter typed before their field is there would be lost.
 const AboutDialog = onDemand(() => import('./AboutDialog.vue'));
 const CompareDialog = onDemand(() => import('./CompareDialog.vue'));
 const ExactnessDialog = onDemand(() => import('./ExactnessDialog.vue'));

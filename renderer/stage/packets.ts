@@ -15,7 +15,7 @@ export interface PacketScene {
   readonly now: number;
   /** Wall time, ms. */
   readonly wall: number;
-  /** Virtual µs in a wall ms, while time runs evenly and the nodes stand still; otherwise 0. */
+  /** Virtual µs in a wall ms, while time runs evenly and no node moves; otherwise 0. */
   readonly rate: number;
   /** Packet whose tooltip or menu is open. */
   readonly marked: number | null;

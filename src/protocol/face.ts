@@ -204,7 +204,7 @@ export interface Face {
   /** `null`: it follows somebody who has won. */
   election?(replica: ReplicaView): Election | null;
   /**
-   * Who has promised the latest rank to whoever wants to lead in it, before anything is voted on; `null`: it has begun. Without it,
+   * Who has promised the latest rank to its candidate, before anything is voted on; `null`: it has begun. Without it,
    * votes for a candidate are such promises.
    */
   promises?(cluster: Cluster): { readonly rank: Rank; readonly given: readonly NodeId[] } | null;

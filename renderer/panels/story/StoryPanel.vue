@@ -133,7 +133,7 @@ ol {
   padding: 0 var(--space-4) var(--space-5) var(--space-5);
 }
 
-/* What is out of sight is neither laid out nor painted. Not always: it makes the page draw a frame for each of a packet that glides. */
+/* What is out of sight is neither laid out nor painted. Only in a fast run: with it, a gliding packet costs the page every frame. */
 .fast li {
   content-visibility: auto;
 }
