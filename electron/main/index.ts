@@ -23,6 +23,13 @@ const FIRST_QUESTION: WindowChannel = 'session:info';
 /** The program begins without that question after so long, ms. */
 const ASKED_WITHIN_MS = 1000;
 
+/**
+ * The page keeps little and throws much away, which V8 would let pile up to several times what is kept. Not
+ * `--optimize-for-size`: with it, compiling threads wait for the page to collect garbage, and the page, which needs one of
+ * those threads to open a font, may wait for them for ever.
+ */
+const SMALL_HEAP = '--heap-growing-percent=20 --max-semi-space-size=4';
+
 const NO_HOME =
   'There is no folder for the data of Synod: your home folder does not exist, or cannot be written. Name another one: --user-data-dir DIR';
 
@@ -46,8 +53,7 @@ function prepare(): void {
   // Root can have no sandbox; whoever passes the switch knows.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
   app.commandLine.appendSwitch('disable-http-cache');
-  // The page keeps little and throws much away. Left to itself, V8 lets that pile up to several times what is kept.
-  if (!app.commandLine.hasSwitch('js-flags')) app.commandLine.appendSwitch('js-flags', '--optimize-for-size');
+  if (!app.commandLine.hasSwitch('js-flags')) app.commandLine.appendSwitch('js-flags', SMALL_HEAP);
   lockCommandLine(app);
   declareAppScheme();
   // Or Electron makes a menu of its own first.

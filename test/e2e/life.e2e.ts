@@ -16,6 +16,12 @@ test('it opens on a cluster of five that agrees on something by itself', async (
   expect((await app.waitForChosen(1)).quorum.length).toBeGreaterThanOrEqual(3);
 });
 
+test('the heap of the page is kept small, but not in a mode of V8 in which the page can wait for ever', async ({ synod }) => {
+  const flags = await synod.inMain(({ app }) => app.commandLine.getSwitchValue('js-flags'));
+  expect(flags).toContain('--heap-growing-percent');
+  expect(flags).not.toMatch(/optimize.for.size|lite.mode/);
+});
+
 test('seed and number of nodes come from the command line', async ({ launch }) => {
   const app = await launch({ args: ['--seed', '42', '--nodes=3'] });
   expect((await app.request('session:attach', undefined)).header).toMatchObject({ seed: 42, nodes: [1, 2, 3] });
