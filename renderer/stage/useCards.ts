@@ -8,9 +8,9 @@ import { isFrozen } from '../model/freeze.ts';
 
 /**
  * @param leaving the servers that are to go, each with what it waits for
- * @param learned is told when a node has helped to decide the slot in focus, or has come to know what is chosen there
+ * @param decided is told of each node that the wave of a decision goes through
  */
-export function useCards(leaving: () => ReadonlyMap<NodeId, string>, learned: (node: NodeId) => void) {
+export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (node: NodeId) => void) {
   const run = useRun();
   const selection = useSelection();
   const cards = shallowRef<readonly NodeCard[]>([]);
@@ -33,9 +33,9 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, learned: (n
       const old = before.get(node.node);
       if (old !== undefined && sameCard(old, card)) return old;
       changed = true;
-      if (shownSlot === slot.value && ((old?.chosen === '' && card.chosen !== '') || (old?.decider === false && card.decider))) learned(node.node);
       return card;
     });
+    if (shownSlot === slot.value) for (const node of newlyDecided(before, next)) decided(node);
     shownSlot = slot.value;
     if (changed) cards.value = next;
   }
@@ -46,6 +46,12 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, learned: (n
   watch([() => run.session?.run, () => run.world?.seq, slot, () => selection.slot, leaving, thawed], update, { immediate: true });
 
   return { cards, slot };
+}
+
+/** The quorum, when it has just decided. Where no quorum is named, those who have just learned of the decision. */
+function newlyDecided(before: ReadonlyMap<NodeId, NodeCard>, cards: readonly NodeCard[]): NodeId[] {
+  const has = cards.some(({ decider }) => decider) ? ({ decider }: NodeCard) => decider : ({ chosen }: NodeCard) => chosen !== '';
+  return cards.filter((card) => has(card) && !has(before.get(card.node) ?? card)).map(({ node }) => node);
 }
 
 function sameCard(a: NodeCard, b: NodeCard): boolean {

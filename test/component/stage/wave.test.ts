@@ -1,0 +1,35 @@
+/** Through which nodes the wave of a decision goes. */
+import { afterEach, expect, it } from 'vitest';
+import { defineComponent } from 'vue';
+import { useCards } from '../../../renderer/stage/useCards.ts';
+import { clear, play, scene, show, written } from '../mounting.ts';
+
+const NOBODY = new Map<number, string>();
+
+afterEach(clear);
+
+async function firstDecision(protocol: string) {
+  const on = await scene({ protocol, seed: 3 });
+  const waved: number[] = [];
+  show(
+    defineComponent(() => {
+      useCards(() => NOBODY, (node) => waved.push(node));
+      return () => null;
+    }),
+  );
+  for (let step = 0; step < 10; step++) {
+    await play(on, 500_000);
+    await written();
+  }
+  return { waved: waved.sort(), chosen: on.run.world!.chosen.get(1)! };
+}
+
+it('goes through the quorum, once, and not again through those who learn of it', async () => {
+  const { waved, chosen } = await firstDecision('paxos');
+  expect(waved).toHaveLength(3);
+  expect(waved).toEqual([...chosen.quorum].sort());
+});
+
+it('goes through those who learn of it where there are no quorums', async () => {
+  expect((await firstDecision('twophase')).waved).toEqual([1, 2, 3, 4, 5]);
+});
