@@ -1,5 +1,5 @@
 /**
- * The one way in for events. Frames are folded into the world and committed once per animation frame; nothing here is
+ * The one way in for events. Frames are folded into the world and committed when `schedule` says; nothing here is
  * reactive, `onCommit` tells whoever shows it. A hidden window does not commit, so it does not acknowledge either, and
  * main sends it a snapshot later instead of a queue without end.
  */
@@ -65,7 +65,7 @@ export interface FeedState {
 
 interface FeedOptions {
   readonly bridge: SynodBridge;
-  /** Something has changed: once per animation frame at most. */
+  /** Something has changed. */
   onCommit(state: FeedState): void;
   /** Another run has begun; its world is still the one before the first event. */
   onSession(state: FeedState): void;

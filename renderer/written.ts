@@ -1,5 +1,5 @@
 /** What is written about a run that plays follows what is painted of it. */
-import { isFast } from '../src/contract/index.ts';
+import { isFast, type Transport } from '../src/contract/index.ts';
 import type { FeedState } from './feed.ts';
 import { inStep } from './throttle.ts';
 
@@ -8,6 +8,12 @@ const EVERY_MS = 50;
 const EVERY_FAST_MS = 200;
 /** A busy run has sent another frame by then. */
 const NEXT_FRAME_MS = 20;
+
+/** Takes in news with the next animation frame. Those of a slow run at once: they are few, and most change nothing that is seen. */
+export function beforeShown({ playing, speed }: Transport, commit: () => void): void {
+  if (playing && speed !== 'max' && speed <= 1 && !document.hidden) queueMicrotask(commit);
+  else requestAnimationFrame(commit);
+}
 
 /** @returns what is to be told of every frame */
 export function writtenSoon(write: (state: FeedState) => void): (state: FeedState) => void {

@@ -39,8 +39,8 @@ export interface Places {
 
 /** Lost packets are painted so often, wall ms: every other frame of most screens. */
 const BREAKS_MS = 25;
-/** The same for what runs down around a node, which takes seconds. */
-const HALOS_MS = 60;
+/** The same for what runs down around a node, which takes seconds. It is painted when news come, and asks for no frame of its own. */
+const HALOS_MS = 80;
 /** What the compositor moves is looked after so often, wall ms: time may have stopped without a word. */
 const LOOK_MS = 150;
 /** Links are looked at so often while the run plays and nobody moves anything, wall ms. */
@@ -150,8 +150,7 @@ export class Painter {
     }
     const flying = scene.playing && seen.packets.length > 0;
     if (broken.breaks.length > 0 || (flying && (crowded || scene.rate === 0))) return 0;
-    if (scene.playing && !this.halos.empty) return Math.max(1, this.halosAt + HALOS_MS - wall);
-    return flying || pulsing ? LOOK_MS : null;
+    return flying || pulsing || (scene.playing && !this.halos.empty) ? LOOK_MS : null;
   }
 
   /** The packet nearest to a point at virtual time `now` (µs), if one is within reach. */

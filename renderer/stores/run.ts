@@ -32,7 +32,7 @@ import type { Past } from '../past.ts';
 import { sentence } from '../moment-text.ts';
 import { isSameInfo, isSameRun } from '../same-run.ts';
 import { stableList } from '../stable.ts';
-import { writtenSoon } from '../written.ts';
+import { beforeShown, writtenSoon } from '../written.ts';
 import { useUi } from './ui.ts';
 
 export const useRun = defineStore('run', () => {
@@ -71,6 +71,7 @@ export const useRun = defineStore('run', () => {
 
   const feed: Feed = createFeed({
     bridge,
+    schedule: (commit) => beforeShown(transport.value, commit),
     onCommit: (state) => {
       const first = changing || frameRun.value !== state.session?.run;
       if (changing) {

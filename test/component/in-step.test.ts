@@ -1,11 +1,13 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { inOwnFrame } from '../../renderer/frames.ts';
 import { inStep } from '../../renderer/throttle.ts';
+import { beforeShown } from '../../renderer/written.ts';
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => {
   vi.runAllTimers();
   vi.useRealTimers();
+  vi.restoreAllMocks();
 });
 
 it('writes the first at once, then once in a period, and always the last', () => {
@@ -44,4 +46,19 @@ it('gives each piece of work a frame of its own, once however often it was asked
   vi.advanceTimersToNextFrame();
   vi.advanceTimersToNextFrame();
   expect(done).toEqual(['story', 'timeline']);
+});
+
+it.each([
+  { playing: true, speed: 1, hidden: false, atOnce: true },
+  { playing: true, speed: 1, hidden: true, atOnce: false },
+  { playing: true, speed: 2, hidden: false, atOnce: false },
+  { playing: false, speed: 1, hidden: false, atOnce: false },
+] as const)('takes in news without a frame only in a slow run that is seen: %o', async ({ playing, speed, hidden, atOnce }) => {
+  vi.spyOn(document, 'hidden', 'get').mockReturnValue(hidden);
+  const commit = vi.fn<() => void>();
+  beforeShown({ playing, speed }, commit);
+  await Promise.resolve();
+  expect(commit).toHaveBeenCalledTimes(atOnce ? 1 : 0);
+  vi.advanceTimersToNextFrame();
+  expect(commit).toHaveBeenCalledOnce();
 });
