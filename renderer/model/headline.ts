@@ -66,9 +66,11 @@ function enoughText(world: World, count: number): string {
 /** `n1 and n2 know it.` */
 export function knownText(world: World, chosen: ChosenWorld): string {
   const known = knownTo(world, chosen);
-  const up = [...world.nodes.values()].filter((node) => node.up && node.view?.client === undefined);
+  const servers = [...world.nodes.values()].filter((node) => node.view?.client === undefined);
+  const others = servers.filter(({ node }) => !known.includes(node));
   if (known.length === 0) return chosen.learnedFirst === null ? 'Nobody knows it yet.' : 'Nobody that is up knows it.';
-  if (known.length >= up.length) return 'Everybody knows it.';
+  if (others.length === 0) return 'Everybody knows it.';
+  if (others.every(({ up }) => !up)) return 'All that are up know it.';
   return `${listOf(known)} ${known.length === 1 ? 'knows' : 'know'} it.`;
 }
 

@@ -220,6 +220,8 @@ export interface Face {
   readableValue?(value: string): string;
   /** By kind of message: what somebody who sends it does, `asks for promises at 1.1`, where that is part of the story. */
   readonly deeds: { readonly [kind: string]: (message: never) => string };
+  /** A note of a node as the story tells it. The note itself is part of the run, and cannot be changed. @default as it is */
+  retold?(note: string): string;
   /** Whose rank a message between these two is about, and whose colour it has; `null`: nobody's. */
   owner(message: unknown, from: NodeId, to: NodeId): NodeId | null;
   /** One or two rows on the plate beside a node, about a slot; `undefined`: it knows nothing of it. */

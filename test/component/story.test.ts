@@ -43,6 +43,14 @@ describe('what happens now', () => {
     expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are enough, for any other 3 include one of them\.$/);
   });
 
+  it('does not count a node that is down among those who know', async () => {
+    const on = await quiet();
+    await on.run.command({ type: 'crash', node: 5, point: 'now' });
+    await ask(on, 1, 'red');
+    await play(on, 8 * SECOND);
+    expect(headline(on)).toMatch(/^Red is chosen\. All that are up know it\./);
+  });
+
   it('says what the largest island lacks when none can choose', async () => {
     const on = await quiet();
     await on.run.command({ type: 'partition', groups: [[1, 2], [3, 4], [5]] });
@@ -88,6 +96,20 @@ describe('the story', () => {
     await eventually(() => expect(document.body.textContent).toContain('Agreement is violated'));
     expect(document.body.textContent).not.toMatch(/N\d/);
     expect(['n1 voted', 'c2 asks', 'nobody'].map(capital)).toEqual(['n1 voted', 'c2 asks', 'Nobody']);
+  });
+
+  it.each(['red', 'a "b", not its own "c"'])('says why a proposer gives up its wish for %s', async (value) => {
+    const on = await quiet();
+    show(StoryPanel);
+    await on.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await ask(on, 1, value);
+    for (let step = 0; step < 200 && !headline(on).includes('Nobody knows'); step++) await play(on, 20_000);
+    await on.run.command({ type: 'crash', node: 1, point: 'now' });
+    await on.run.command({ type: 'partition', groups: [[1], [2, 4, 5], [3]] });
+    await ask(on, 4, 'blue');
+    await play(on, 2 * SECOND);
+    await written();
+    expect(document.body.textContent).toContain(`It gives up blue: a promise reports a vote for ${value} at 1.1, so ${value} may be chosen already.`);
   });
 
   it('tells what was asked for, what each node did, faults, and what is chosen, and leads to the moment', async () => {

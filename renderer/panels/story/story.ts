@@ -63,7 +63,7 @@ export class Story {
       case 'note':
         // A client notes nothing but that no answer came, and asks again.
         if (isClient(event.node)) return this.unanswered.miss(event.node);
-        return this.say(event, event.node, event.text);
+        return this.say(event, event.node, this.face.retold?.(event.text) ?? event.text);
       case 'lead':
         return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.at(event.rank, 'with')}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.at(event.rank, 'with')}`);
       case 'save':

@@ -11,6 +11,9 @@ import { LATEST_SHOWN } from './machine/view.ts';
 
 const slotMeaning = (instance: number): string => `Instance ${instance}: one run of Paxos, which chooses one value.`;
 
+/** `mustPropose` of machine/sentences.ts, in every engine: the ballot, and the two values as JSON. */
+const FORCED = /^(?:must|had to) propose (\S+) = ("(?:[^"\\]|\\.)*"), not its own (".*") \(instance \d+\)$/s;
+
 export const paxosFace: Face = {
   words,
   roles,
@@ -22,6 +25,7 @@ export const paxosFace: Face = {
   slotMeaning,
   rank: rankOf,
   deeds,
+  retold,
   owner: ownerOf,
   wish: wishOf,
   now: nowOf,
@@ -49,6 +53,13 @@ export const paxosFace: Face = {
   island: islandOf,
   stuck: 'no island can choose',
 };
+
+function retold(note: string): string {
+  const [, ballot, ...values] = FORCED.exec(note) ?? [];
+  if (ballot === undefined) return note;
+  const [reported, wanted] = values.map((value) => JSON.parse(value) as string);
+  return `gives up ${wanted}: a promise reports a vote for ${reported} at ${ballot}, so ${reported} may be chosen already`;
+}
 
 function at({ view }: Pick<Server, 'view'>, slot: number): PaxosSlot | undefined {
   return view?.slots.find((one) => one.slot === slot) as PaxosSlot | undefined;
