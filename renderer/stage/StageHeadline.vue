@@ -151,6 +151,10 @@ strong {
     margin-right: 150px;
   }
 
+  .now {
+    font-size: 20px;
+  }
+
   .future {
     display: none;
   }
