@@ -103,6 +103,8 @@ test('the past, and a fork of it', async ({ launch }) => {
   await app.page.keyboard.press('c');
   await app.request('transport:set', { playing: true, speed: 4 });
   await expect(app.node(4)).toHaveAccessibleName(/crashed|down/);
+  // The click on the node has brought its own tab to the front.
+  await app.page.getByRole('tab', { name: 'Branches' }).click();
   await take('branches');
 });
 
