@@ -156,7 +156,6 @@ strong {
 @container (max-width: 700px) {
   .both {
     flex-wrap: wrap-reverse;
-    padding-bottom: var(--space-1);
   }
 
   .run {
