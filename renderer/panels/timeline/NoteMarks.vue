@@ -4,7 +4,10 @@ import { computed } from 'vue';
 import { preciseTime } from '../../moment-text.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useNotes } from '../../stores/notes.ts';
-import { placeOf } from './clusters.ts';
+import { placeOf, sideBySide } from './clusters.ts';
+
+/** From one mark to the next, px: as a run grows, its first notes would come to lie on each other. */
+const GAP = 15;
 
 const props = defineProps<{ total: number; width: number }>();
 
@@ -17,17 +20,18 @@ const marks = computed(() =>
     return { note, seq, x: placeOf(Math.min(seq, props.total), props.total, props.width), isAhead: seq >= props.total };
   }),
 );
+const places = computed(() => sideBySide(marks.value.map(({ x }) => x), GAP, props.width));
 </script>
 
 <template>
   <div v-if="marks.length > 0" class="notes" role="group" aria-label="Notes">
     <button
-      v-for="({ note, seq, x, isAhead }, i) in marks"
+      v-for="({ note, seq, isAhead }, i) in marks"
       :key="`${note.at} ${note.text}`"
       type="button"
       class="note"
       :class="{ question: note.answers !== undefined }"
-      :style="{ left: `${x}px` }"
+      :style="{ left: `${places[i]}px` }"
       :title="`${preciseTime(note.at)}: ${note.text}`"
       :aria-label="`${note.answers === undefined ? 'Note' : 'Question'} at ${preciseTime(note.at)}: ${note.text}`"
       @click="isAhead ? notes.show(note) : (history.seek(seq), notes.show(note))"

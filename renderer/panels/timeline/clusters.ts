@@ -23,6 +23,13 @@ export function placeOf(seq: number, total: number, width: number): number {
   return TRACK_PAD + (Math.max(0, width - 2 * TRACK_PAD) * seq) / Math.max(1, total);
 }
 
+/** Ascending places on the track, moved apart until each is `gap` from the next, as far as the track has room. */
+export function sideBySide(places: readonly number[], gap: number, width: number): number[] {
+  const step = Math.min(gap, Math.max(0, width - 2 * TRACK_PAD) / Math.max(1, places.length - 1));
+  let last = -Infinity;
+  return places.map((x, i) => (last = Math.min(Math.max(x, last + step), width - TRACK_PAD - (places.length - 1 - i) * step)));
+}
+
 /** The moment at a place on the track: a whole number of events from 0 to `total`. */
 export function momentAt(x: number, total: number, width: number): number {
   const share = (x - TRACK_PAD) / Math.max(1, width - 2 * TRACK_PAD);

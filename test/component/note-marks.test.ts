@@ -1,0 +1,15 @@
+/** Where the marks of notes stand on a track of 500 px, which has 12 px of room at each end. */
+import { expect, it } from 'vitest';
+import { sideBySide } from '../../renderer/panels/timeline/clusters.ts';
+
+it.each([
+  ['stay where they have room', [12, 100, 488], [12, 100, 488]],
+  ['move on where they would cover each other', [20, 22, 30, 200], [20, 35, 50, 200]],
+  ['stay on the track at its end', [100, 488, 488, 488], [100, 458, 473, 488]],
+])('marks of notes %s', (_name, wanted, places) => {
+  expect(sideBySide(wanted, 15, 500)).toEqual(places);
+});
+
+it('shares a track evenly among more notes than it has room for', () => {
+  expect(sideBySide([12, 12, 12], 15, 44)).toEqual([12, 22, 32]);
+});
