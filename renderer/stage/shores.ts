@@ -25,6 +25,7 @@ export class Shores {
   private readonly target = new Float64Array(DIRECTIONS);
   private nextId = 1;
   private settled = false;
+  private shown = false;
 
   /** The islands for these groups, in their order. Each goes on from the one it shares most nodes with. */
   regroup(groups: Groups): readonly ShownIsland[] {
@@ -74,12 +75,13 @@ export class Shores {
       );
       outline(residents, look, motion.radius, this.target);
       if (Number.isNaN(island.shore[0])) {
-        // A new island rises out of the sea from a little below its final size.
-        outline(residents, { ...look, pad: 0 }, motion.radius, island.shore);
+        // A new island rises out of the sea from a little below its final size. Not the first: the window is busy then.
+        outline(residents, this.shown ? { ...look, pad: 0 } : look, motion.radius, island.shore);
       }
       left = Math.max(left, blend(island.shore, this.target, atOnce ? 1 : 1 - Math.exp(-FLOW * seconds)));
     }
     this.settled = left < REST;
+    this.shown ||= this.islands.length > 0;
     return true;
   }
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { looks } from '../../../renderer/stage/look.ts';
 import { discRect, plateRect } from '../../../renderer/stage/plate.ts';
 import { blend, boxOf, contains, DIRECTIONS, footOf, outline, shorePath } from '../../../renderer/stage/shore.ts';
+import { Shores, type ShownIsland } from '../../../renderer/stage/shores.ts';
 import { advance, springAt } from '../../../renderer/stage/spring.ts';
 
 const coordinate = fc.double({ min: 0, max: 1000, noNaN: true });
@@ -57,6 +58,20 @@ describe('shore', () => {
     for (const side of ['left', 'top', 'right', 'bottom'] as const) expect(boxOf(full)[side]).toBeCloseTo(box[side], 6);
     const corner = { x: 0.75 * box.right, y: 0.75 * box.bottom };
     expect([contains(full, corner), contains(close, corner)]).toEqual([true, false]);
+  });
+
+  it('of the first island is there at once; a later one rises', () => {
+    const look = looks[0]!;
+    const motion = { x: [0, 100, 500], y: [0, 100, 100], radius: look.radius };
+    const shores = new Shores();
+    const flow = () => shores.flow(motion as never, look, () => 'below', 0.016, false, false);
+    shores.regroup([[1, 2]]);
+    expect([flow(), flow()]).toEqual([true, false]);
+    const [, { id }] = shores.regroup([[1], [2]]) as [ShownIsland, ShownIsland];
+    flow();
+    const low = boxOf(shores.shoreOf(id)!);
+    while (flow());
+    expect(boxOf(shores.shoreOf(id)!).left).toBeLessThan(low.left - 5);
   });
 
   it('flows into another shore', () => {
