@@ -14,6 +14,7 @@ import { useChecks } from './stores/checks.ts';
 import { useFiles } from './stores/files.ts';
 import { useRun } from './stores/run.ts';
 import { firstSizes, useUi } from './stores/ui.ts';
+import { monoLoaded } from './tokens.ts';
 
 const PresentLayer = onDemand(() => import('./stage/PresentLayer.vue'));
 const RecoveryCard = onDemand(() => import('./dialogs/RecoveryCard.vue'));
@@ -51,7 +52,7 @@ const has = (part: (typeof PARTS)[number]): boolean => parts.value > PARTS.index
 onMounted(async () => {
   await props.begun;
   await painted();
-  around.value = await import('./around.ts');
+  [around.value] = await Promise.all([import('./around.ts'), monoLoaded()]);
   for (; parts.value < PARTS.length; parts.value++) await painted();
   void files.lookForRuns();
 });

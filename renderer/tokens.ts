@@ -47,3 +47,9 @@ export function contextOf(canvas: HTMLCanvasElement | null, width: number, heigh
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
   return context;
 }
+
+/** Resolves when the font of numbers is there, or will not come. Text that is laid out before has the page wait for a stand-in. */
+export async function monoLoaded(): Promise<void> {
+  if (!('fonts' in document)) return;
+  await Promise.allSettled([document.fonts.load(`1em ${getComputedStyle(document.documentElement).getPropertyValue('--font-mono')}`)]);
+}
