@@ -1,5 +1,5 @@
 /** What is written about a run that plays follows what is painted of it. */
-import { isFast, type Transport } from '../src/contract/index.ts';
+import { isFast, isSlow, type Transport } from '../src/contract/index.ts';
 import type { FeedState } from './feed.ts';
 import { inStep } from './throttle.ts';
 
@@ -10,8 +10,8 @@ const EVERY_FAST_MS = 200;
 const NEXT_FRAME_MS = 20;
 
 /** Takes in news with the next animation frame. Those of a slow run at once: they are few, and most change nothing that is seen. */
-export function beforeShown({ playing, speed }: Transport, commit: () => void): void {
-  if (playing && speed !== 'max' && speed <= 1 && !document.hidden) queueMicrotask(commit);
+export function beforeShown(transport: Transport, commit: () => void): void {
+  if (isSlow(transport) && !document.hidden) queueMicrotask(commit);
   else requestAnimationFrame(commit);
 }
 

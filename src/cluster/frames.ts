@@ -29,6 +29,11 @@ export interface Transport {
   readonly speed: Speed;
 }
 
+/** Time runs, and no faster than that of the wall. */
+export function isSlow({ playing, speed }: Transport): boolean {
+  return playing && speed !== 'max' && speed <= 1;
+}
+
 /** Time runs so fast that nobody could read along. */
 export function isFast({ playing, speed }: Transport): boolean {
   return playing && (speed === 'max' || speed > 2);

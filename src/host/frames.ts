@@ -9,6 +9,7 @@ import {
   FRAME_EVENTS_MAX,
   FRAMES_UNACKNOWLEDGED_MAX,
   isFast,
+  isSlow,
   SNAPSHOT_TAIL_EVENTS,
   type Frame,
   type PackedEvents,
@@ -32,9 +33,9 @@ const WAITING_EVENTS_MAX = 20_000;
  * After how much wall time, ms, the next frame is due.
  * @param changed something has happened since the last one
  */
-export function frameEvery({ playing, speed }: Transport, changed: boolean): number {
-  if (!changed) return playing ? FRAME_QUIET_MS : Infinity;
-  return playing && speed !== 'max' && speed <= 1 ? FRAME_SLOW_MS : FRAME_MS;
+export function frameEvery(transport: Transport, changed: boolean): number {
+  if (!changed) return transport.playing ? FRAME_QUIET_MS : Infinity;
+  return isSlow(transport) ? FRAME_SLOW_MS : FRAME_MS;
 }
 
 export class FrameSource {
