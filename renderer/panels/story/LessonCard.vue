@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What the scenario is about, what happens next in it, and what it expects: beside the stage, as long as it runs. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
-import { computed, onMounted, shallowRef } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import { commandText, type LibraryEntry } from '../../../src/contract/index.ts';
 import NodeText from '../../components/NodeText.vue';
 import { capital, preciseTime } from '../../moment-text.ts';
@@ -18,21 +18,26 @@ const history = useHistory();
 const library = shallowRef<readonly LibraryEntry[]>([]);
 const icons = { met: CircleCheck, broken: CircleX, open: CircleDashed, 'not-evaluated': CircleQuestionMark };
 
-/** Of the library, or of a scenario that somebody has written. */
+/** A scenario has its text with it; a saved run has only the title, by which one of the library is found. */
 const lesson = computed<Pick<LibraryEntry, 'title' | 'description'> | null>(() => {
   const { title = '', about = '' } = run.session ?? {};
-  return library.value.find((entry) => entry.title === title) ?? (about === '' ? null : { title, description: about });
+  return about === '' ? (library.value.find((entry) => entry.title === title) ?? null) : { title, description: about };
 });
 /** In steps of 100 ms: the list is not drawn anew with every frame. */
 const now = computed(() => Math.floor(run.frameNow / 100_000) * 100_000);
 const next = computed(() =>
   (run.session?.header.script ?? [])
-    .flatMap((one) => ('at' in one && one.at > now.value ? [{ at: one.at, text: capital(commandText(one.command)).replace(/nleader/g, 'the leader') }] : []))
+    .flatMap((one) => ('at' in one && one.at > now.value ? [{ at: one.at, text: capital(commandText(one.command)).replace(/\bnleader\b/g, 'the leader') }] : []))
     .sort((a, b) => a.at - b.at)
     .slice(0, NEXT_MAX),
 );
 
-onMounted(async () => (library.value = await files.library()));
+// Only when it is needed: the main process reads every scenario for it, and passes on no frame meanwhile.
+watch(
+  () => Boolean(run.session?.title) && lesson.value === null,
+  async (isMissing) => isMissing && library.value.length === 0 && (library.value = await files.library()),
+  { immediate: true },
+);
 </script>
 
 <template>
