@@ -6,12 +6,16 @@ import { leaderOf } from '../../renderer/model/leader.ts';
 import { isStuck } from '../../renderer/model/why/stuck.ts';
 import { capital } from '../../renderer/moment-text.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
+import { faceOf } from '../../src/protocols/kits.ts';
+import { sentencesOf } from '../../src/protocols/paxos/machine/sentences.ts';
+import { library } from '../../src/scenario/library.ts';
 import { eventually } from '../support/eventually.ts';
-import { clear, one, play, scene, settled, show, written, type Scene } from './mounting.ts';
+import { one, play, scene, settled, show, written, type Scene } from './mounting.ts';
+import { clearStage, layStage } from './stage/stage-scene.ts';
 
 const SECOND = 1_000_000;
 
-afterEach(clear);
+afterEach(clearStage);
 
 /** Five nodes that nobody asks for anything. */
 async function quiet(): Promise<Scene> {
@@ -112,6 +116,11 @@ describe('the story', () => {
     expect(document.body.textContent).toContain(`It gives up blue: a promise reports a vote for ${value} at 1.1, so ${value} may be chosen already.`);
   });
 
+  it.each([3, 4])('says so of the note of engine %i too', (engine) => {
+    const note = sentencesOf(engine).mustPropose('1.1 = "red"', 'blue', 1);
+    expect(faceOf({ name: 'paxos' }).retold!(note)).toBe('gives up blue: a promise reports a vote for red at 1.1, so red may be chosen already');
+  });
+
   it('tells what was asked for, what each node did, faults, and what is chosen, and leads to the moment', async () => {
     const on = await quiet();
     show(StoryPanel);
@@ -128,6 +137,73 @@ describe('the story', () => {
     document.querySelector<HTMLButtonElement>('.story li .line')!.click();
     await settled();
     expect(on.run.past).not.toBeNull();
+  });
+});
+
+describe('a long story', () => {
+  const parts = () => document.querySelectorAll('.story li').length;
+  const told = () => Number.parseInt(one('.head').textContent!);
+
+  async function long(): Promise<Scene> {
+    layStage();
+    const on = await scene({ seed: 3 });
+    show(StoryPanel);
+    for (let step = 0; step < 10; step++) await play(on, 6 * SECOND);
+    await written();
+    expect(on.run.playing).toBe(true);
+    expect(parts()).toBeGreaterThan(3);
+    expect(parts()).toBeLessThan(told());
+    return on;
+  }
+
+  it.each([
+    ['pointerenter', 'pointerleave'],
+    ['focusin', 'focusout'],
+  ])('is all there from %s to %s', async (begin, end) => {
+    await long();
+    const [few, last] = [parts(), one('.story li:last-child').textContent];
+    one('.story').dispatchEvent(new Event(begin));
+    await settled();
+    expect([parts(), one('.story li:last-child').textContent]).toEqual([told(), last]);
+    one('.story').dispatchEvent(new Event(end));
+    await settled();
+    expect(parts()).toBe(few);
+  });
+
+  it('is all there while a reader has scrolled back', async () => {
+    await long();
+    Object.defineProperty(one('.story'), 'scrollTop', { value: -40 });
+    one('.story').dispatchEvent(new Event('scroll'));
+    await settled();
+    expect(parts()).toBe(told());
+  });
+});
+
+describe('the text of a scenario', () => {
+  const asked = (on: Scene) => on.bridge.requests.filter(({ channel }) => channel === 'library:list');
+
+  it('is not looked for in a run without a title', async () => {
+    const on = await scene();
+    show(StoryPanel);
+    await settled();
+    expect(asked(on)).toEqual([]);
+  });
+
+  it('is that of the library for a run that has only its title', async () => {
+    const on = await scene();
+    show(StoryPanel);
+    await on.files.openFromLibrary(library()[0]!);
+    await eventually(() => expect(one('.lesson p').textContent).toBe(library()[0]!.description));
+  });
+
+  it('is its own, though the library has one of the same title', async () => {
+    const on = await scene();
+    await on.files.openFromLibrary(library()[0]!);
+    on.bridge.emit('session', { ...on.bridge.session, run: on.bridge.session.run + 1, about: 'As I tell it.' });
+    show(StoryPanel);
+    await settled();
+    expect(one('.lesson p').textContent).toBe('As I tell it.');
+    expect(asked(on)).toEqual([]);
   });
 });
 

@@ -48,8 +48,18 @@ test('the story keeps its end in sight as it grows, and stays where a reader has
   await app.resize(1440, 900);
   await person.show('Story');
   const parts = page.getByRole('list', { name: 'Story' }).getByRole('listitem');
-  await expect.poll(() => parts.count()).toBeGreaterThan(14);
+  const told = async (): Promise<number> => Number.parseInt(await page.getByText(/^\d+ parts? of /).innerText());
+  await page.mouse.move(5, 5);
+  await expect.poll(told).toBeGreaterThan(24);
+  // While it plays and nobody reads, the latest parts fill the panel, and the others are not on the page.
+  const filling = await page.getByRole('group', { name: 'What has happened' }).evaluate((story) => ({
+    parts: story.querySelectorAll('li').length,
+    isFull: story.firstElementChild!.clientHeight >= story.clientHeight,
+  }));
+  expect(filling.parts).toBeLessThan(24);
+  expect(filling.isFull).toBe(true);
   await person.pause();
+  await expect.poll(() => parts.count()).toBeGreaterThan(24);
   await expect(parts.last()).toBeInViewport({ ratio: 0.9 });
   await expect(parts.first()).not.toBeInViewport();
   await parts.nth(1).scrollIntoViewIfNeeded();

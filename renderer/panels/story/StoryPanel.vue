@@ -1,18 +1,19 @@
 <script setup lang="ts">
 /** What has happened, told in sentences that belong together. A sentence leads to its moment; the log has the rest. */
-import { onMounted, ref, shallowRef, watch } from 'vue';
+import { computed, onMounted, reactive, ref, shallowRef, watch } from 'vue';
 import NodeText from '../../components/NodeText.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { inOwnFrame } from '../../frames.ts';
 import { carrierOf } from '../../model/entries.ts';
 import { countText } from '../../moment-text.ts';
+import { useSize } from '../../stage/useSize.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useKinds } from '../../stores/kinds.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { inStep } from '../../throttle.ts';
 import LessonCard from './LessonCard.vue';
-import type { StoryGroup } from './groups.ts';
+import { latestFilling, type StoryGroup } from './groups.ts';
 import { Story } from './story.ts';
 
 /** So often the story goes on, wall ms: less often when time runs so fast that nobody could read along. */
@@ -33,6 +34,13 @@ const events = ref(0);
 const count = inStep<number>((seq) => (seq < events.value ? 0 : run.pace(COUNT_MS, COUNT_MS)), (seq) => (events.value = seq));
 /** Rows read so far. */
 let read = 0;
+const panel = ref<HTMLElement | null>(null);
+const size = useSize(panel);
+/** Signs that somebody reads it, and may go back in it. */
+const reading = reactive({ pointer: false, focus: false, scrolled: false });
+const isWhole = computed(() => !run.playing || size.value.height === 0 || reading.pointer || reading.focus || reading.scrolled);
+/** What is out of sight would cost memory, and time in every frame of the stage. */
+const shown = computed(() => (isWhole.value ? groups.value : latestFilling(groups.value, size.value.height)));
 
 function begin(): void {
   story = new Story(run.protocol, run.face, kinds.hidden);
@@ -77,7 +85,7 @@ onMounted(begin);
 </script>
 
 <template>
-  <div class="panel">
+  <div ref="panel" class="panel">
     <h2 class="sr-only">Story</h2>
     <LessonCard />
     <div class="head">
@@ -85,9 +93,20 @@ onMounted(begin);
       <button type="button" class="button ghost" @click="showAll">Show everything</button>
     </div>
     <UiEmpty v-if="groups.length === 0" title="Nothing has happened yet" text="What people ask for, what nodes conclude, faults and decisions appear here." />
-    <div v-else class="story" role="group" tabindex="0" aria-label="What has happened">
-      <ol :class="{ fast: run.fast }" aria-label="Story">
-        <li v-for="group in groups" :key="`${group.seq} ${group.title}`" v-memo="[group.written]" :class="group.tone" :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }">
+    <div
+      v-else
+      class="story"
+      role="group"
+      tabindex="0"
+      aria-label="What has happened"
+      @pointerenter="reading.pointer = true"
+      @pointerleave="reading.pointer = false"
+      @focusin="reading.focus = true"
+      @focusout="reading.focus = false"
+      @scroll="reading.scrolled = ($event.target as HTMLElement).scrollTop < -1"
+    >
+      <ol :class="{ fast: run.fast && isWhole }" aria-label="Story">
+        <li v-for="group in shown" :key="`${group.seq} ${group.title}`" v-memo="[group.written]" :class="group.tone" :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }">
           <h3><NodeText :text="group.title" /></h3>
           <button v-for="line in group.lines" :key="`${line.seq} ${line.slot ?? 0}`" type="button" class="line" aria-description="Shows this moment" @click="history.seek(line.seq + 1)">
             <NodeText :text="line.text" /><time class="mono">{{ timeText(line.at) }}</time>

@@ -37,3 +37,14 @@ export function addLine({ lines }: OpenGroup, line: StoryLine): void {
   lines.push(line);
   if (lines.length > LINES_MAX) lines.shift();
 }
+
+/** The least heights of a group without its lines, and of a line, px. */
+const GROUP_HEIGHT = 41;
+const LINE_HEIGHT = 23;
+
+/** The latest groups, as many as are sure to fill so many px. */
+export function latestFilling<Group extends StoryGroup>(groups: readonly Group[], height: number): readonly Group[] {
+  let first = groups.length;
+  for (let left = height; left > 0 && first > 0; ) left -= GROUP_HEIGHT + LINE_HEIGHT * groups[--first]!.lines.length;
+  return groups.slice(first);
+}
