@@ -1,6 +1,7 @@
 /** What is written about a run that plays follows what is painted of it. */
 import { isFast, isSlow, type Transport } from '../src/contract/index.ts';
 import type { FeedState } from './feed.ts';
+import { inOwnFrame } from './frames.ts';
 import { inStep } from './throttle.ts';
 
 /** So often, wall ms; less often when time runs so fast that nobody could read what changes. */
@@ -17,10 +18,16 @@ export function beforeShown(transport: Transport, commit: () => void): void {
 
 /** @returns what is to be told of every frame */
 export function writtenSoon(write: (state: FeedState) => void): (state: FeedState) => void {
+  let latest: FeedState;
+  const writeLatest = (): void => write(latest);
   return inStep<FeedState>(
     ({ transport }) => (isFast(transport) ? EVERY_FAST_MS : EVERY_MS),
-    // In a fast run nearly all words change at once: they are written after this frame, and laid out in the next.
-    (state) => (isFast(state.transport) ? setTimeout(write, 0, state) : write(state)),
+    (state) => {
+      latest = state;
+      // In a fast run nearly all words change at once.
+      if (isFast(state.transport)) inOwnFrame(writeLatest);
+      else writeLatest();
+    },
     NEXT_FRAME_MS,
   );
 }
