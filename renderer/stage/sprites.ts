@@ -1,18 +1,17 @@
-/** Packets drawn once, each on an off-screen canvas, and copied from there by the thousand. */
+/** Packets drawn once, on an off-screen canvas, and copied from there by the thousand. */
 import type { Palette } from './palette.ts';
 import { hasLetter, letterDrop, NOBODY, shapePath, type MessageKind, type NodeId } from '../../src/contract/index.ts';
 
 /** How a packet is drawn: whole, as a copy the network made, or as a dot when there are too many to read. */
-const variants = ['plain', 'duplicate', 'dot'] as const;
-type Variant = (typeof variants)[number];
+type Variant = 'plain' | 'duplicate' | 'dot';
 
 /** Room for one sprite in radii, from its middle to its edge. */
 const REACH = 1.7;
 const DOT_RADIUS = 0.42;
 
 export class Sprites {
-  /** By kind and variant; each is drawn when it is first needed. */
-  private readonly drawn: (HTMLCanvasElement | undefined)[] = [];
+  /** All kinds in a row, drawn when the first is needed: every canvas costs the page a millisecond of waiting. */
+  private readonly sheets: Partial<Record<Variant, HTMLCanvasElement>> = {};
   private readonly kinds: readonly MessageKind[];
   private readonly palette: Palette;
   private readonly colour: string;
@@ -34,19 +33,24 @@ export class Sprites {
 
   /** Copies a packet to (x, y) in CSS px. */
   draw(context: CanvasRenderingContext2D, kind: number, variant: Variant, x: number, y: number): void {
-    const sprite = (this.drawn[kind * variants.length + variants.indexOf(variant)] ??= this.make(kind, variant));
-    const size = sprite.width / this.ratio;
-    context.drawImage(sprite, x - size / 2, y - size / 2, size, size);
+    const sheet = (this.sheets[variant] ??= this.make(variant));
+    const side = sheet.height;
+    const size = side / this.ratio;
+    context.drawImage(sheet, kind * side, 0, side, side, x - size / 2, y - size / 2, size, size);
   }
 
-  private make(kind: number, variant: Variant): HTMLCanvasElement {
-    const { radius, ratio } = this;
+  private make(variant: Variant): HTMLCanvasElement {
+    const { kinds, radius, ratio } = this;
     const canvas = document.createElement('canvas');
     const side = Math.ceil(2 * REACH * radius * ratio);
-    canvas.width = canvas.height = side;
+    canvas.width = kinds.length * side;
+    canvas.height = side;
     const context = canvas.getContext('2d');
-    context?.setTransform(ratio, 0, 0, ratio, side / 2, side / 2);
-    if (context !== null) drawPacket(context, this.kinds[kind]!, this.palette, this.colour, radius, variant);
+    if (context === null) return canvas;
+    for (const [i, kind] of kinds.entries()) {
+      context.setTransform(ratio, 0, 0, ratio, (i + 0.5) * side, side / 2);
+      drawPacket(context, kind, this.palette, this.colour, radius, variant);
+    }
     return canvas;
   }
 }
