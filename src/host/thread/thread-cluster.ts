@@ -4,7 +4,7 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { MessageChannel, Worker, type MessagePort } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
 import { CommandError } from '../../cluster/command-error.ts';
 import type { Command, JournalEntry } from '../../cluster/commands.ts';
 import { INCARNATION_FIRST, nodeSetup } from '../../cluster/node-state.ts';
@@ -25,6 +25,7 @@ import type {
   ThreadReplay,
   ToRouter,
 } from './messages.ts';
+import { spawnThread } from './spawn.ts';
 
 export interface ThreadClusterOptions {
   readonly header: RunHeader;
@@ -103,7 +104,7 @@ export class ThreadCluster {
       ...(history && { history }),
     };
     const transferList = history === undefined ? [] : [history];
-    this.router = new Worker(options.workers.router, { workerData, name: 'router', transferList });
+    this.router = spawnThread(options.workers.router, { workerData, name: 'router', transferList });
     this.router.on('message', (message: FromRouter) => this.hear(message));
     this.router.on('error', (error) => this.lose(`the router's thread ended: ${error.message}`, error));
     this.router.on('exit', () => this.lose("the router's thread ended", null));
@@ -266,7 +267,7 @@ export class ThreadCluster {
       ...{ run: { protocol, ...(mutant !== undefined && { mutant }) }, setup, disk, directory, port: port1 },
       ...(resume && { resume }),
     };
-    const worker = new Worker(workers.node, {
+    const worker = spawnThread(workers.node, {
       workerData,
       transferList: [port1],
       name: nameOf(node),
