@@ -2,7 +2,7 @@
 /** The window: the bar above; the stage, with time below it; words on the right. Settings and wide panels open on demand. */
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
-import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
+import { computed, nextTick, onMounted, onUnmounted, shallowRef, watch } from 'vue';
 import { mainMessages } from '../src/contract/index.ts';
 import { useActions } from './actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
@@ -24,6 +24,8 @@ const props = defineProps<{
   /** Resolves when it is known which run the window opens with. */
   begun?: Promise<void>;
 }>();
+/** `built`: all of the window is there. */
+const emit = defineEmits<{ built: [] }>();
 
 const run = useRun();
 const ui = useUi();
@@ -44,16 +46,14 @@ const columns = computed(() => {
 });
 const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
 
-/** What is there around the stage, which is drawn first: one part more with every frame, so that the stage moves meanwhile. */
-const PARTS = ['time', 'bar', 'side', 'rest'] as const;
-const parts = ref(0);
+/** What is there around the stage, which is drawn first. All at once: nothing moves yet, for the threads start after it. */
 const around = shallowRef<typeof import('./around.ts') | null>(null);
-const has = (part: (typeof PARTS)[number]): boolean => parts.value > PARTS.indexOf(part);
 onMounted(async () => {
   await props.begun;
   await painted();
   [around.value] = await Promise.all([import('./around.ts'), monoLoaded()]);
-  for (; parts.value < PARTS.length; parts.value++) await painted();
+  await nextTick();
+  emit('built');
   void files.lookForRuns();
 });
 
@@ -84,11 +84,11 @@ onUnmounted(() => {
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
     <button type="button" class="skip button" @click="toStage">Go to the stage</button>
     <div class="window" :class="{ presenting: ui.presenting }" :inert="ui.covered" :style="{ gridTemplateColumns: columns }">
-      <component :is="around!.TopBar" v-if="has('bar') && !ui.presenting" class="top" />
+      <component :is="around.TopBar" v-if="around !== null && !ui.presenting" class="top" />
       <div v-else-if="!ui.presenting" class="top blank" />
 
       <aside v-if="ui.settingsOpen && !ui.narrow && !ui.presenting" class="left" aria-label="Settings">
-        <div class="settings blank"><SettingsColumn v-if="has('rest')" /></div>
+        <div class="settings blank"><SettingsColumn v-if="around !== null" /></div>
         <PaneHandle v-model="ui.leftWidth" label="Width of the settings" pane="left" :min="232" :max="360" :first="firstSizes.left" />
       </aside>
 
@@ -100,31 +100,31 @@ onUnmounted(() => {
         <div v-else />
         <div id="stage" class="stage" :class="{ violated: checks.news.length > 0, past: run.past !== null, covered: ui.lowerFull && ui.logOpen && !ui.presenting }">
           <StageView />
-          <component :is="around!.NoteCard" v-if="has('rest')" />
+          <component :is="around.NoteCard" v-if="around !== null" />
           <Transition name="drawer">
             <aside v-if="around !== null && ui.narrow && ui.settingsOpen && !ui.presenting" class="drawer" aria-label="Settings"><SettingsColumn /></aside>
           </Transition>
         </div>
         <PaneHandle v-if="ui.logOpen && !ui.presenting && !ui.lowerFull" v-model="logHeight" class="resize" label="Height of the lower panel" pane="below" :min="120" :max="640" :first="firstSizes.log" />
-        <component :is="around!.LowerPanel" v-if="has('rest')" v-show="ui.logOpen && !ui.presenting" class="lower" :class="{ full: ui.lowerFull }" />
-        <component :is="around!.TimelineStrip" v-if="has('time')" class="time" />
+        <component :is="around.LowerPanel" v-if="around !== null" v-show="ui.logOpen && !ui.presenting" class="lower" :class="{ full: ui.lowerFull }" />
+        <component :is="around.TimelineStrip" v-if="around !== null" class="time" />
         <div v-else class="time blank" />
       </main>
 
       <aside v-if="ui.sideOpen && !ui.presenting" class="right" aria-label="Cluster state">
         <PaneHandle v-model="ui.rightWidth" label="Width of the panels" pane="right" :min="300" :max="520" :first="firstSizes.right" />
-        <component :is="around!.SidePanel" v-if="has('side')" />
+        <component :is="around.SidePanel" v-if="around !== null" />
         <div v-else class="blank" />
       </aside>
     </div>
 
     <component :is="around.OpenDialog" v-if="around !== null && ui.dialog !== null" />
-    <RecoveryCard v-if="has('rest') && files.interrupted.length > 0 && !files.later" />
+    <RecoveryCard v-if="around !== null && files.interrupted.length > 0 && !files.later" />
     <PresentLayer v-if="ui.presenting" />
-    <template v-if="has('rest')">
-      <component :is="around!.ComparisonLayer" />
-      <component :is="around!.ToastList" />
-      <component :is="around!.ExplainTip" />
+    <template v-if="around !== null">
+      <component :is="around.ComparisonLayer" />
+      <component :is="around.ToastList" />
+      <component :is="around.ExplainTip" />
     </template>
   </TooltipProvider>
 </template>

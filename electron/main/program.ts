@@ -34,7 +34,7 @@ const CLOSE_WITHIN_MS = 3000;
 /** When what earlier launches left behind is removed. */
 const REMOVE_OLDER_AFTER_MS = 2000;
 
-/** The threads of the first run start when the page has drawn its nodes; without a word from it, so long after the start, ms. */
+/** The threads of the first run start when the page is built; without a word from it, so long after the start, ms. */
 const SEEN_AFTER_MS = 5000;
 /** History and autosave begin so long after them, ms. */
 const SETTLED_AFTER_MS = 400;
@@ -71,7 +71,7 @@ let window: BrowserWindow | null = null;
 let dataFolder = '';
 
 let see: () => void = () => {};
-/** The page has drawn the nodes of its first run: from now on it wants to see them move. */
+/** The page is built, with the nodes of its first run: from now on it wants to see them move. */
 const seen = new Promise<void>((resolve) => (see = resolve));
 const settled = seen.then(() => new Promise<void>((resolve) => setTimeout(resolve, SETTLED_AFTER_MS)));
 
