@@ -127,7 +127,9 @@ export class ClusterService {
   async attach(): Promise<SessionInfo> {
     try {
       const session = await this.#current();
-      await session.cluster.attach();
+      await session.cluster.attach().catch((error: unknown) => this.#session === session && Promise.reject(error));
+      // Another run has taken its place while its threads started.
+      if (this.#session !== session) return await this.attach();
       // After the answer, so that the window knows the run whose past it is told.
       setImmediate(() => this.#tellPast(session));
       return this.#info(session);
@@ -315,8 +317,7 @@ export class ClusterService {
 
   #startOf(title: string, expected: Expected | null, transport: Transport): SessionStart {
     const run = ++this.#runs;
-    const directory = join(this.#options.directory, `${this.#options.launch}-${run}`);
-    return { run, title, expected, directory, transport };
+    return { run, title, expected, directory: join(this.#options.directory, `${this.#options.launch}-${run}`), transport };
   }
 
   /** A run of its own takes the place of the one before. */
@@ -343,14 +344,13 @@ export class ClusterService {
       if (this.#session === session) send('frame', frame);
     };
     session.onProblem = (problem) => this.tell(problem);
-    if (this.#watched) {
-      send('session', this.#info(session));
-      this.#tellPast(session);
-    }
     session.chronicle.onNews = (news) => {
       if (this.#watched && this.#session === session) send('timeline', news);
     };
-    if (this.#watched) await session.cluster.attach();
+    if (!this.#watched) return;
+    send('session', this.#info(session));
+    this.#tellPast(session);
+    await session.cluster.attach();
   }
 
   #tellPast(session: Session): void {

@@ -96,7 +96,7 @@ export class SynodApp {
     await this.#whole();
   }
 
-  /** What stands around the stage comes after it, and the lower panel last. */
+  /** What stands around the stage comes after it. */
   async #whole(): Promise<void> {
     await this.page.locator('#lower').waitFor({ state: 'attached' });
     await loaded(this.page);

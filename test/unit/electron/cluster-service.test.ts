@@ -21,6 +21,28 @@ test('whoever attaches while the first run is beginning waits for it', async () 
   expect(await service.attach()).toEqual(await beginning);
 });
 
+test.each(['ends', 'answers'])('whoever attaches to a run that is replaced before it %s gets the new one', async (how) => {
+  const { options, clusters } = testService();
+  const service = new ClusterService(options);
+  await service.begin(start());
+  let settle: (() => void) | null = null;
+  clusters[0]!.attach = () => new Promise((answer, end) => (settle = how === 'ends' ? () => end(new Error('the cluster was closed')) : answer));
+  const attaching = service.attach();
+  await expect.poll(() => settle).not.toBeNull();
+  await service.begin(start(4));
+  settle!();
+  expect(await attaching).toMatchObject({ run: 2 });
+  expect(clusters[1]!.attached).toBe(1);
+});
+
+test('whoever attaches to a run whose threads do not start is told why', async () => {
+  const { options, clusters } = testService();
+  const service = new ClusterService(options);
+  await service.begin(start());
+  clusters[0]!.attach = () => Promise.reject(new Error('out of memory'));
+  await expect(service.attach()).rejects.toThrow('out of memory');
+});
+
 test('a new run is announced before its first frame, and the old one ends and is removed', async () => {
   const { options, clusters, sent, discarded } = testService();
   const service = new ClusterService(options);
