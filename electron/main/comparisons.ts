@@ -56,8 +56,9 @@ export class Comparisons {
 
   /** The run of the window is paused meanwhile, and stays as it is. */
   async begin({ title, about, starts }: ComparisonBegin): Promise<ComparisonInfo> {
-    await this.close();
     await this.#parts.service.setTransport({ playing: false }).catch(() => undefined);
+    // Another may begin while this one waits: each closes the one before it.
+    while (this.#open !== null) await this.close();
     const comparison = ++this.#count;
     const transport = TRANSPORT_AT_START;
     const info: ComparisonInfo = {

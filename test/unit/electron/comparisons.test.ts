@@ -12,6 +12,7 @@ import { replay } from '../../../src/host/replay.ts';
 function setUp() {
   let wall = 0;
   let live: LiveComparison | null = null;
+  let running = 0;
   const sent: { readonly channel: string; readonly message: unknown }[] = [];
   const opened: EarlierRun[] = [];
   const problems: Problem[] = [];
@@ -32,13 +33,14 @@ function setUp() {
         else answer = message;
       }, () => wall);
       live = own;
+      running++;
       return {
         ask: async (type, argument) => {
           own.hear({ type: 'request', id: 1, request: { type, argument } as never });
           return (answer as unknown as { readonly value: never }).value;
         },
         acknowledge: () => undefined,
-        close: async () => void (live = null),
+        close: async () => void running--,
       };
     },
     repeat: async (plan) => {
@@ -51,7 +53,7 @@ function setUp() {
   const pass = (ms: number): void => {
     for (const end = wall + ms; wall < end; wall += 5) live!.turn();
   };
-  return { comparisons: new Comparisons(parts), problems, sent, opened, pass, isRunning: () => live !== null, lose: (error: Error) => lost(error) };
+  return { comparisons: new Comparisons(parts), problems, sent, opened, pass, running: () => running, lose: (error: Error) => lost(error) };
 }
 
 const choices = { clusters: [{ protocol: 'raft' }, { protocol: 'paxos' }], nodes: 3, clients: 1, seed: 6, network: {} };
@@ -62,6 +64,15 @@ test('begins with what a person chose, and tells the window', async () => {
   expect(info.clusters.map(({ title, session: { header } }) => [title, header.protocol, header.seed, header.clients])).toEqual([['Raft', 'raft', 6, 1], ['Single-decree Paxos', 'paxos', 6, 0]]);
   expect(sent).toEqual([{ channel: 'comparison', message: info }]);
   expect(comparisons.state).toBe(info);
+});
+
+test('of those that begin at once one stays, and no thread of the others', async () => {
+  const { comparisons, sent, running } = setUp();
+  await comparisons.beginChosen(choices);
+  const infos = await Promise.all([7, 8, 9].map((seed) => comparisons.beginChosen({ ...choices, seed })));
+  expect(running()).toBe(1);
+  expect(infos).toContain(comparisons.state);
+  expect(sent.at(-1)).toEqual({ channel: 'comparison', message: comparisons.state });
 });
 
 test('a run opens alone up to where it was, and is judged by its digest', async () => {
@@ -90,10 +101,10 @@ test('repeated, every cluster has a spread of each value', async () => {
 });
 
 test('closed, or lost, it is gone, and the window knows', async () => {
-  const { comparisons, sent, isRunning, lose, problems } = setUp();
+  const { comparisons, sent, running, lose, problems } = setUp();
   await comparisons.beginChosen(choices);
   await comparisons.close();
-  expect([comparisons.state, isRunning(), sent.at(-1)]).toEqual([null, false, { channel: 'comparison', message: null }]);
+  expect([comparisons.state, running(), sent.at(-1)]).toEqual([null, 0, { channel: 'comparison', message: null }]);
   expect(() => comparisons.thread).toThrow('no comparison is open');
   await comparisons.beginChosen(choices);
   lose(new Error('out of memory'));
