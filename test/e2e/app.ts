@@ -133,7 +133,7 @@ export class SynodApp {
   /** Ends the program the way a person does, and removes its data if it was given none. */
   async close(): Promise<void> {
     await this.electron.close();
-    if (this.#fresh) rmSync(this.userData, { recursive: true, force: true });
+    if (this.#fresh) removeData(this.userData);
   }
 
   /**
@@ -276,8 +276,14 @@ export class SynodApp {
 }
 
 /** Gives each test the apps it starts, and fails it on any error of their windows. */
-export const test = base.extend<{ launch: (options?: LaunchOptions) => Promise<SynodApp>; synod: SynodApp }>({
-  launch: async ({}, use, info) => {
+export const test = base.extend<{ folder: string; launch: (options?: LaunchOptions) => Promise<SynodApp>; synod: SynodApp }>({
+  folder: async ({}, use) => {
+    const folder = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
+    await use(folder);
+    removeData(folder);
+  },
+  // It asks for the folder so that its apps have ended before that is removed: they may keep their data in it.
+  launch: async ({ folder: _outlasts }, use, info) => {
     const apps: SynodApp[] = [];
     await use(async (options) => {
       const app = await SynodApp.launch(options);
@@ -308,6 +314,17 @@ export function programArguments(userData: string, packaged = false): [string, .
   if (path === undefined) throw new Error(`${variable} is not set: run the tests with npm test`);
   const sandbox = JSON.parse(process.env.SYNOD_ELECTRON_ARGS ?? '[]') as string[];
   return [path, ...sandbox, ...(packaged ? [] : [root]), `--user-data-dir=${userData}`];
+}
+
+/** Processes of Chromium outlive the app by a moment, and may write their caches meanwhile. */
+function removeData(folder: string): void {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    } catch (error) {
+      if (attempt === ATTEMPTS_MAX) throw error;
+    }
+  }
 }
 
 /** A packaged program cannot be held (see hold.cjs): now and then Playwright loses its page, and has to begin anew. */

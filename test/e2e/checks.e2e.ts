@@ -1,6 +1,5 @@
 /** Checks in the running app: what breaks a promise pauses the run, and the window says which two facts contradict each other. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { expect, test as started } from './app.ts';
@@ -75,8 +74,7 @@ test('all checks hold in a run that does nothing wrong, and each says what it me
   await expected(checks.locator('[data-check]', { hasText: 'At most one command is chosen in a slot.' })).toContainText('holds');
 });
 
-started('a protocol broken on purpose is called so, and is found out', async ({ launch }) => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-checks-'));
+started('a protocol broken on purpose is called so, and is found out', async ({ launch, folder }) => {
   const file = join(folder, 'broken.yaml');
   writeFileSync(
     file,
@@ -84,7 +82,6 @@ started('a protocol broken on purpose is called so, and is found out', async ({ 
       'commands:\n  - { at: 500 ms, type: propose, node: n1, value: red, slot: 1 }\nuntil: 10 s\n',
   );
   const { page } = await launch({ args: [file] });
-  rmSync(folder, { recursive: true });
   await expect(page.getByText(/^Broken on purpose/)).toBeVisible();
   await page.getByText(/^Broken on purpose/).hover();
   await expect(page.getByRole('tooltip')).toContainText('proposes a value that no client asked for');

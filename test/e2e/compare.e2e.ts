@@ -100,9 +100,11 @@ test('stories of the atlas open from the dialog, with what to watch for', async 
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
   await page.getByRole('button', { name: /^Two-phase commit is blocked/ }).click();
-  await expect(page.getByText('must wait for n1')).toBeVisible();
+  // The dialog has the same words, and stays until the comparison is open.
+  const comparison = page.getByRole('main', { name: 'Comparison' });
+  await expect(comparison.getByText('must wait for n1')).toBeVisible();
   await app.request('compare:transport', { speed: 16 });
-  await expect(page.getByRole('main', { name: 'Comparison' }).getByRole('heading', { level: 1 })).toHaveText('Raft can decide. Two-phase commit cannot.');
+  await expect(comparison.getByRole('heading', { level: 1 })).toHaveText('Raft can decide. Two-phase commit cannot.');
 });
 
 test('a compared run opens alone, exact and with its past; the comparison waits', async ({ launch }) => {

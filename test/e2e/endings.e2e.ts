@@ -1,7 +1,6 @@
 /** However the app ends, a run in which somebody did something is there again. */
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type SynodApp } from './app.ts';
 
@@ -18,13 +17,7 @@ const ways: readonly [name: string, nodes: number, closed: boolean, end: (app: S
   ['kill -9', 6, false, signal('SIGKILL')],
 ];
 
-let userData: string;
-test.beforeEach(() => {
-  userData = mkdtempSync(join(tmpdir(), 'synod-ends-'));
-});
-test.afterEach(() => rmSync(userData, { recursive: true, force: true }));
-
-test('a run survives every end of the app, and opens from the menu', async ({ launch }) => {
+test('a run survives every end of the app, and opens from the menu', async ({ launch, folder: userData }) => {
   for (const [, nodes, , end] of ways) {
     const app = await launch({ userData, args: ['--nodes', String(nodes)] });
     await app.request('session:command', { type: 'crash', node: 2 });
@@ -47,12 +40,11 @@ test('a run survives every end of the app, and opens from the menu', async ({ la
   await expect.poll(async () => (await last.request('recent:list', undefined)).length).toBe(ways.length - 1);
 });
 
-test('a home folder that is in use on another machine can be used here too', async ({ launch }) => {
+test('a home folder that is in use on another machine can be used here too', async ({ launch, folder: userData }) => {
   symlinkSync('elsewhere-77', join(userData, 'SingletonLock'));
   const app = await launch({ userData });
   await app.waitForChosen(1);
   expect(existsSync(join(userData, 'machines'))).toBe(true);
-  await app.close();
 });
 
 test('when the process of the graphics dies, the run goes on in the same window', async ({ synod }) => {

@@ -1,7 +1,6 @@
 /** How the app starts, ends, and what it does when it cannot start. */
 import { spawn } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, programArguments, test } from './app.ts';
 
@@ -38,59 +37,54 @@ test('a scenario file opens with its title, its network and its commands', async
 });
 
 test.describe('what cannot be followed ends the program with a sentence and a code', () => {
-  test('a wrong option', async () => {
-    const { code, error } = await run(['--nodes', '99']);
+  test('a wrong option', async ({ folder }) => {
+    const { code, error } = await run(['--nodes', '99'], folder);
     expect(error).toContain('--nodes must be a whole number from 1 to 15, not "99"');
     expect(code).toBe(2);
   });
 
-  test('a file that is no scenario', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
+  test('a file that is no scenario', async ({ folder }) => {
     const file = join(folder, 'bad.yaml');
     writeFileSync(file, 'synod: 1\ntitle: Bad\nprotocol: paxos\nnodes: 0\n');
-    const { code, error } = await run([file]);
-    rmSync(folder, { recursive: true });
+    const { code, error } = await run([file], folder);
     expect(error).toContain('bad.yaml, line 4: nodes must be a whole number from 1 to 15, not 0');
     expect(code).toBe(2);
   });
 
-  test('a file that is not there', async () => {
-    const { code, error } = await run(['nowhere.yaml']);
+  test('a file that is not there', async ({ folder }) => {
+    const { code, error } = await run(['nowhere.yaml'], folder);
     expect(error).toContain('nowhere.yaml: the file cannot be read');
     expect(code).toBe(2);
   });
 
-  test('the data of a newer Synod, which is left alone', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
+  test('the data of a newer Synod, which is left alone', async ({ folder }) => {
     writeFileSync(join(folder, 'data.json'), '{"synod":"data","version":99,"app":"7.0.0"}');
     const { code, error } = await run([], folder);
     expect(error).toContain('was written by a newer Synod (7.0.0)');
     expect(error).toContain('Update Synod');
     expect(code).toBe(1);
     expect(existsSync(join(folder, 'sessions')) || existsSync(join(folder, 'runs'))).toBe(false);
-    rmSync(folder, { recursive: true });
   });
 
-  test('help and version are no failures', async () => {
-    expect(await run(['--help'])).toMatchObject({ code: 0, output: expect.stringContaining('Usage: synod [app] [FILE]') });
-    expect(await run(['--version'])).toMatchObject({ code: 0, output: expect.stringMatching(/^\d+\.\d+\.\d+/) });
+  test('help and version are no failures', async ({ folder }) => {
+    expect(await run(['--help'], folder)).toMatchObject({ code: 0, output: expect.stringContaining('Usage: synod [app] [FILE]') });
+    expect(await run(['--version'], folder)).toMatchObject({ code: 0, output: expect.stringMatching(/^\d+\.\d+\.\d+/) });
   });
 });
 
-test('a second start brings the first to the front, and hands it its file, whatever that is called', async ({ launch }) => {
-  const folder = join(mkdtempSync(join(tmpdir(), 'synod-e2e-')), 'Übungen – Paxos');
-  mkdirSync(folder);
-  copyFileSync(duel, join(folder, 'Лекция 3.yaml'));
+test('a second start brings the first to the front, and hands it its file, whatever that is called', async ({ launch, folder }) => {
+  const lectures = join(folder, 'Übungen – Paxos');
+  mkdirSync(lectures);
+  copyFileSync(duel, join(lectures, 'Лекция 3.yaml'));
   const app = await launch({ args: ['--seed', '1'] });
   const first = await app.request('session:attach', undefined);
-  const second = await run(['Лекция 3.yaml'], app.userData, folder);
+  const second = await run(['Лекция 3.yaml'], app.userData, lectures);
   expect(second.code).toBe(0);
   expect(second.error).toContain('already open');
   await expect.poll(async () => (await app.request('session:attach', undefined)).title).toBe('Duelling proposers');
   expect((await app.request('session:attach', undefined)).run).toBe(first.run + 1);
   expect(app.electron.windows()).toHaveLength(1);
   await expect(app.page.getByText('Duelling proposers').first()).toBeVisible();
-  rmSync(join(folder, '..'), { recursive: true });
 });
 
 test('a new run replaces the one before, and its disks', async ({ synod }) => {
@@ -149,8 +143,7 @@ test('when the process of the window dies, the run goes on and the window comes 
   expect(synod.output).toContain("the window's process ended: crashed");
 });
 
-test('it remembers where its window stood, and leaves no disks of nodes behind', async ({ launch }) => {
-  const userData = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
+test('it remembers where its window stood, and leaves no disks of nodes behind', async ({ launch, folder: userData }) => {
   const first = await launch({ userData });
   await first.inMain(({ BrowserWindow }) =>
     BrowserWindow.getAllWindows()[0]!.setBounds({ width: 1100, height: 760 }),
@@ -167,12 +160,10 @@ test('it remembers where its window stood, and leaves no disks of nodes behind',
   const size = await second.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.getBounds());
   expect(size).toMatchObject({ width: 1100, height: 760 });
   await expect.poll(() => existsSync(join(userData, 'runs', 'old-1'))).toBe(false);
-  await second.close();
-  rmSync(userData, { recursive: true });
 });
 
 /** Runs the program to its end. */
-async function run(args: readonly string[], userData = mkdtempSync(join(tmpdir(), 'synod-e2e-')), cwd = process.cwd()) {
+async function run(args: readonly string[], userData: string, cwd = process.cwd()) {
   const [program, ...before] = programArguments(userData);
   const child = spawn(program!, [...before, ...args], { cwd, env: { ...process.env, SYNOD_DIALOGS: 'off' } });
   let output = '';

@@ -1,6 +1,5 @@
 /** What a killed app of the release left behind is offered and restored, whole: the journals of test/released. */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from './app.ts';
 
@@ -15,8 +14,7 @@ interface Wanted {
 const readJson = (name: string): unknown => JSON.parse(readFileSync(join(files, name), 'utf8'));
 
 for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']) {
-  test(`${name} of the release comes back whole`, async ({ launch }) => {
-    const userData = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
+  test(`${name} of the release comes back whole`, async ({ launch, folder: userData }) => {
     cpSync(join(files, name), userData, { recursive: true });
     const { offered, restored, branches } = readJson(`${name}.json`) as Wanted;
     const app = await launch({ userData });
@@ -34,7 +32,5 @@ for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']
     const { version: _version, ...then } = readJson(`${name}-restored.synod`) as Record<string, unknown>;
     expect(saved).toMatchObject(then);
     expect((saved.branches as unknown[] | undefined ?? []).length).toBe(branches.length - 1);
-    await app.close();
-    rmSync(userData, { recursive: true, force: true });
   });
 }

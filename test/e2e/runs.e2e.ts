@@ -1,18 +1,10 @@
 /** Runs are saved, opened, restored after a kill, scrubbed, forked and taken back, in the real app. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Branch, SessionInfo, TimelineNews } from '../../src/contract/index.ts';
 import { expect, programArguments, test, type SynodApp } from './app.ts';
-
-let folder: string;
-
-test.beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'synod-runs-'));
-});
-test.afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const session = (app: SynodApp): Promise<SessionInfo> => app.request('session:attach', undefined);
 const crash = (app: SynodApp, node: number) => app.request('session:command', { type: 'crash', node });
@@ -72,7 +64,7 @@ async function saveSomething(app: SynodApp, path: string): Promise<Saved> {
   return read(path);
 }
 
-test('a saved run opens again with the same events, and goes on', async ({ launch }) => {
+test('a saved run opens again with the same events, and goes on', async ({ launch, folder }) => {
   const path = join(folder, 'broken.synod');
   const first = await launch({ args: ['--seed', '7'] });
   const saved = await saveSomething(first, path);
@@ -108,7 +100,7 @@ test('a dialog that is dismissed changes nothing', async ({ synod }) => {
   expect((await session(synod)).run).toBe(1);
 });
 
-test('a run that cannot be saved says why, and where; nothing is lost', async ({ synod }) => {
+test('a run that cannot be saved says why, and where; nothing is lost', async ({ synod, folder }) => {
   await choose(synod, join(folder, 'nowhere', 'run.synod'));
   const answer = await synod.ask('run:save', { as: true });
   expect(answer).toMatchObject({ ok: false });
@@ -120,7 +112,7 @@ test('a run that cannot be saved says why, and where; nothing is lost', async ({
   expect((await session(synod)).file).toBe('');
 });
 
-test('a run can be saved as a scenario, which opens', async ({ synod }) => {
+test('a run can be saved as a scenario, which opens', async ({ synod, folder }) => {
   await synod.waitForChosen(1);
   await crash(synod, 2);
   const path = join(folder, 'lesson.yaml');
@@ -130,7 +122,7 @@ test('a run can be saved as a scenario, which opens', async ({ synod }) => {
   expect(await synod.request('run:open', undefined)).toMatchObject({ title: 'lesson', file: '', header: { seed: 1 } });
 });
 
-test('a run that was changed by hand can only be looked at, and says so', async ({ launch }) => {
+test('a run that was changed by hand can only be looked at, and says so', async ({ launch, folder }) => {
   const path = join(folder, 'broken.synod');
   const app = await launch({ args: ['--seed', '7'] });
   const saved = await saveSomething(app, path);
@@ -145,7 +137,7 @@ test('a run that was changed by hand can only be looked at, and says so', async 
   expect(moment).toMatchObject({ run: info!.run, seq: 5, events: { count: 5 }, ahead: { count: 5 } });
 });
 
-test('what is no run is refused with line and field; the run that goes on stays', async ({ synod }) => {
+test('what is no run is refused with line and field; the run that goes on stays', async ({ synod, folder }) => {
   const path = join(folder, 'bad.synod');
   writeFileSync(path, '{\n  "synod": "run",\n  "version": 1,\n  "header": 3\n}\n');
   await choose(synod, path);
@@ -155,7 +147,7 @@ test('what is no run is refused with line and field; the run that goes on stays'
   expect((await session(synod)).run).toBe(1);
 });
 
-test('killed without a warning, the app offers the session again, and has all of it', async ({ launch }) => {
+test('killed without a warning, the app offers the session again, and has all of it', async ({ launch, folder }) => {
   const userData = join(folder, 'data');
   const first = await launch({ userData, args: ['--seed', '7'] });
   await first.waitForChosen(1);
@@ -192,7 +184,7 @@ test('killed without a warning, the app offers the session again, and has all of
   expect(await third.request('recent:list', undefined)).toMatchObject([{ closed: true, branches: 2 }]);
 });
 
-test('what was interrupted can be thrown away', async ({ launch }) => {
+test('what was interrupted can be thrown away', async ({ launch, folder }) => {
   const userData = join(folder, 'data');
   const first = await launch({ userData });
   await first.waitForChosen(1);
@@ -255,7 +247,7 @@ test('a scenario of the library opens by its name', async ({ synod }) => {
   expect(info.title).toBe(entries[0]!.title);
 });
 
-test('the menu does what the window does', async ({ synod }) => {
+test('the menu does what the window does', async ({ synod, folder }) => {
   const click = (menu: string, entry: string) =>
     synod.inMain(
       ({ Menu, BrowserWindow }, [outer, inner]) => {
@@ -278,7 +270,7 @@ test('the menu does what the window does', async ({ synod }) => {
   await expect.poll(async () => (await session(synod)).run).toBe(run + 3);
 });
 
-test('a second start hands its run to the first, which waits for it and opens it', async ({ launch }) => {
+test('a second start hands its run to the first, which waits for it and opens it', async ({ launch, folder }) => {
   const path = join(folder, 'broken.synod');
   const app = await launch({ args: ['--seed', '7'] });
   await saveSomething(app, path);
@@ -288,7 +280,7 @@ test('a second start hands its run to the first, which waits for it and opens it
   await expect.poll(async () => (await session(app)).file).toBe('broken.synod');
 });
 
-test('a file that is dropped on the window opens; what is no run says so', async ({ synod }) => {
+test('a file that is dropped on the window opens; what is no run says so', async ({ synod, folder }) => {
   const { page } = synod;
   const scenario = join(folder, 'drei Bären.yaml');
   writeFileSync(scenario, 'synod: 1\ntitle: Dropped\nprotocol: paxos\nnodes: 3\nuntil: 30\n');
