@@ -25,6 +25,7 @@ import {
   type WindowArgument,
   type World,
 } from '../../src/contract/index.ts';
+import { AskedTransport } from '../asked-transport.ts';
 import { useBridge } from '../bridge.ts';
 import { VirtualClock } from '../clock.ts';
 import { createFeed, type Feed, type FeedState } from '../feed.ts';
@@ -58,10 +59,7 @@ export const useRun = defineStore('run', () => {
   /** Raised whenever the world for painters has changed. */
   const paintedVersion = shallowRef(0);
   const clock = new VirtualClock();
-  /** What main was asked for; frames that were under way already still say otherwise. */
-  let asked: { -readonly [K in keyof Transport]?: Transport[K] } = {};
-  /** Questions that main has not answered. Until then, a frame that agrees with what was asked may be an older one. */
-  let unanswered = 0;
+  const asked = new AskedTransport();
   /** Another branch of the same run has begun: what is shown stays until its first frame is there. */
   let changing = false;
   /** Of the world that is shown. */
@@ -79,6 +77,7 @@ export const useRun = defineStore('run', () => {
         past.value = null;
         clock.reset();
       }
+      asked.hear(state.transport, state.world?.violations.length ?? 0);
       setTransportShown(state.transport);
       clock.sample(state.now, state.transport, performance.now());
       paintedVersion.value = state.version;
@@ -89,7 +88,7 @@ export const useRun = defineStore('run', () => {
     onSession: (state) => {
       const next = state.session!;
       changing = session.value !== null && isSameRun(session.value.header, next.header);
-      asked = {};
+      asked.forget();
       wasPlaying = false;
       session.value = next;
       if (!changing) {
@@ -161,11 +160,7 @@ export const useRun = defineStore('run', () => {
   }
 
   function setTransportShown(told: Transport): void {
-    if (unanswered === 0) {
-      if (asked.playing === told.playing) delete asked.playing;
-      if (asked.speed === told.speed) delete asked.speed;
-    }
-    const next = { ...told, ...asked };
+    const next = asked.over(told);
     if (next.playing) holding.value = false;
     const shown = transport.value;
     // Most frames bring the transport they brought before; whoever shows it need not look again.
@@ -227,19 +222,15 @@ export const useRun = defineStore('run', () => {
   async function setTransport(patch: WindowArgument<'transport:set'>): Promise<void> {
     if (patch.playing === true) showLive();
     if (patch.playing !== undefined) wasPlaying = false;
-    asked = { ...asked, ...patch };
-    unanswered++;
+    asked.ask(patch);
     setTransportShown(feed.state.transport);
     const answer = await answered(patch.speed !== undefined ? 'Change of speed' : patch.playing === true ? 'Play' : 'Pause', bridge.request('transport:set', patch));
-    unanswered--;
-    if (answer.ok) return;
-    asked = {};
-    setTransportShown(feed.state.transport);
+    if (asked.answered(answer.ok)) setTransportShown(feed.state.transport);
   }
 
   /** One step of one node, or one event of the network; pauses first. */
   async function step(): Promise<void> {
-    asked = {};
+    asked.forget();
     wasPlaying = false;
     await answered('Step', bridge.request('transport:step', undefined));
   }
@@ -266,7 +257,7 @@ export const useRun = defineStore('run', () => {
   function showPast(moment: Past): void {
     leaveLive();
     past.value = moment;
-    asked.playing = false;
+    asked.expectPause(true);
     setTransportShown(feed.state.transport);
     show();
   }
@@ -275,7 +266,7 @@ export const useRun = defineStore('run', () => {
   function showLive(): void {
     if (past.value === null) return;
     past.value = null;
-    delete asked.playing;
+    asked.expectPause(false);
     setTransportShown(feed.state.transport);
     show();
   }

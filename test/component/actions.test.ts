@@ -130,6 +130,21 @@ describe('keyboard', () => {
     await asked;
   });
 
+  it('follows main again after a frame has come before the answer, and none after it', async () => {
+    const { bridge } = on;
+    let answer = (): void => {};
+    const ask = vi.spyOn(bridge, 'request').mockReturnValue(new Promise((resolve) => (answer = () => resolve({ ok: true, value: null as never }))));
+    const asked = on.run.setTransport({ playing: false });
+    ask.mockRestore();
+    await bridge.request('transport:set', { playing: false });
+    await settled();
+    answer();
+    await asked;
+    await bridge.request('transport:set', { playing: true });
+    await settled();
+    expect(on.run.playing).toBe(true);
+  });
+
   it('goes back to the transport of main when it is refused', async () => {
     await on.run.setTransport({ speed: 1000 });
     expect(on.run.speed).toBe(1);

@@ -1,5 +1,5 @@
 /** What is checked, as the window shows it: live, in the past, and when a check fails. */
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import SidePanel from '../../renderer/panels/side/SidePanel.vue';
 import LogPanel from '../../renderer/panels/log/LogPanel.vue';
 import MutantChip from '../../renderer/panels/bar/MutantChip.vue';
@@ -130,6 +130,20 @@ describe('panel of checks', () => {
     expect(on.run.past).toBeNull();
     events()[0]!.dispatchEvent(new FocusEvent('focus'));
     expect(on.selection.hoveredNode).not.toBeNull();
+  });
+
+  it('is shown as paused when a check fails so soon after Play that no frame says that it played', async () => {
+    const on = await disagreement();
+    const ask = vi.spyOn(on.bridge, 'request').mockResolvedValue({ ok: true, value: null as never });
+    await on.run.setTransport({ playing: true });
+    ask.mockRestore();
+    on.bridge.transport = { ...on.bridge.transport, playing: false };
+    on.bridge.emit('frame', on.bridge.frame());
+    await settled();
+    expect(on.run.playing).toBe(true);
+    await play(on, 6 * SECOND);
+    expect(on.run.world!.violations).not.toEqual([]);
+    expect(on.run.playing).toBe(false);
   });
 
   it('marks the events on the timeline as long as they are told', async () => {
