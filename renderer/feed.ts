@@ -21,6 +21,7 @@ import {
   type Transport,
   type World,
 } from '../src/contract/index.ts';
+import { sentence } from './moment-text.ts';
 import { Ring } from './ring.ts';
 
 /** Rows of the log that are kept. */
@@ -259,7 +260,7 @@ export function createFeed(options: FeedOptions): Feed {
     const answer = await bridge.request('session:attach', undefined);
     if (stopped) return;
     if (answer.ok) begin(answer.value);
-    else onProblem({ title: 'The cluster is not running', detail: `${answer.error} Start a new run.` });
+    else onProblem({ title: 'The cluster is not running', detail: `${sentence(answer.error)} Start a new run.` });
   }
 
   function stop(): void {

@@ -1,7 +1,13 @@
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
-import { nameOf } from '../protocol/protocol.ts';
+import { nameOf as actorName, type NodeId } from '../protocol/protocol.ts';
 import type { Command } from '../cluster/commands.ts';
-import { nodeList } from '../protocol/listing.ts';
+import { LEADER } from '../cluster/leader.ts';
+import { listText } from '../protocol/listing.ts';
+
+/** A command of a script may mean the node that leads when it strikes. */
+function nameOf(node: NodeId): string {
+  return node === LEADER ? 'the leader' : actorName(node);
+}
 
 /** A command as part of a sentence: `crash of n3`. */
 export function commandText(command: Command): string {
@@ -26,7 +32,7 @@ export function commandText(command: Command): string {
     case 'partition':
       return command.groups.length === 1
         ? 'healing of the partition'
-        : `partition ${command.groups.map((group) => nodeList(group)).join(' | ')}`;
+        : `partition ${command.groups.map((group) => listText(group.map(nameOf))).join(' | ')}`;
     case 'network':
       return 'change of the network';
     case 'link':

@@ -171,7 +171,7 @@ describe('feed', () => {
   it('says so when there is nothing to attach to', async () => {
     const { problems } = await feedScene({ refuse: 'no run is going on' });
     expect(problems).toHaveLength(1);
-    expect(problems[0]!.detail).toContain('no run is going on');
+    expect(problems[0]!.detail).toBe('No run is going on. Start a new run.');
   });
 
   it('hears nothing after it was stopped', async () => {

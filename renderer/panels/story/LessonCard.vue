@@ -27,7 +27,7 @@ const lesson = computed<Pick<LibraryEntry, 'title' | 'description'> | null>(() =
 const now = computed(() => Math.floor(run.frameNow / 100_000) * 100_000);
 const next = computed(() =>
   (run.session?.header.script ?? [])
-    .flatMap((one) => ('at' in one && one.at > now.value ? [{ at: one.at, text: capital(commandText(one.command)).replace(/\bnleader\b/g, 'the leader') }] : []))
+    .flatMap((one) => ('at' in one && one.at > now.value ? [{ at: one.at, text: capital(commandText(one.command)) }] : []))
     .sort((a, b) => a.at - b.at)
     .slice(0, NEXT_MAX),
 );
