@@ -15,7 +15,7 @@ import { completeNetwork } from '../../src/network/settings.ts';
 import type { AnyProtocol } from '../../src/protocol/protocol.ts';
 import { PROTOCOL_DEFAULT } from '../../src/protocols/default.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
-import { library, libraryFile, libraryText } from '../../src/scenario/library.ts';
+import { isInLibrary, libraryFile, libraryText } from '../../src/scenario/library.ts';
 import { comparesIn, parseComparison } from '../../src/scenario/comparison.ts';
 import { parseScenario } from '../../src/scenario/parse.ts';
 import { expectedOfSession, openRunFile, type OpenedRun } from '../../src/scenario/run-file.ts';
@@ -90,7 +90,7 @@ function clientsOf(protocol: AnyProtocol, clients: number | null | undefined): {
  * @throws CommandError when there is none of this name.
  */
 export function libraryRun(name: string): RunStart {
-  if (!library().some((entry) => entry.name === name)) throw new CommandError(`the library has no scenario “${name}”`);
+  if (!isInLibrary(name)) throw new CommandError(`the library has no scenario “${name}”`);
   return { ...scenarioStart(libraryText(name), libraryFile(name), null), paused: true };
 }
 

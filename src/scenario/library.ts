@@ -92,6 +92,11 @@ export interface LibraryEntry {
   readonly group: string;
 }
 
+/** Without reading any scenario. */
+export function isInLibrary(name: string): boolean {
+  return Object.hasOwn(texts, name);
+}
+
 let entries: readonly LibraryEntry[] | null = null;
 
 /** Every scenario of the library, in the order in which to offer them. */
@@ -109,8 +114,7 @@ export function library(): readonly LibraryEntry[] {
  * @throws RangeError when the library has none of this name.
  */
 export function libraryText(name: string): string {
-  const text = Object.hasOwn(texts, name) ? texts[name] : undefined;
-  if (text !== undefined) return text;
+  if (isInLibrary(name)) return texts[name]!;
   throw new RangeError(`the library has no scenario ${JSON.stringify(name)}; it has ${Object.keys(texts).join(', ')}`);
 }
 
