@@ -137,6 +137,11 @@ export async function runCommand(main) {
   try {
     process.exitCode = (await main()) ?? 0;
   } catch (error) {
+    if (error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS')) {
+      process.stderr.write(`${error.message}. See CONTRIBUTING.md for the options.\n`);
+      process.exitCode = 2;
+      return;
+    }
     if (!(error instanceof SetupError)) throw error;
     process.stderr.write(`\nFailed at: ${error.step}\nWhy:       ${error.message}\nRun this:  ${error.command}\n`);
     process.exitCode = 1;

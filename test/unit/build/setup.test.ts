@@ -147,4 +147,13 @@ describe('a failed step', () => {
     expect(run.stdout).toBe('the moon ... 20% failed\n');
     expect(run.stderr).toBe('\nFailed at: the moon\nWhy:       it is far\nRun this:  npm run rocket\n');
   });
+
+  it('is a sentence and code 2 for an option that there is not', () => {
+    const script = `import { parseArgs } from 'node:util';
+      import { runCommand } from ${JSON.stringify(setupModule('steps'))};
+      await runCommand(async () => void parseArgs({ args: ['--moon'] }));`;
+    const run = spawnSync(process.execPath, ['--input-type=module', '--eval', script], { encoding: 'utf8' });
+    expect(run.status).toBe(2);
+    expect(run.stderr).toBe("Unknown option '--moon'. See CONTRIBUTING.md for the options.\n");
+  });
 });
