@@ -33,10 +33,9 @@ export class AskedTransport {
     this.#heard = true;
   }
 
-  /** Main pauses the run without being asked to, or no longer does. */
-  expectPause(expected: boolean): void {
-    if (expected) this.#asked.playing = false;
-    else delete this.#asked.playing;
+  /** Main has paused the run without being asked to. */
+  expectPause(): void {
+    this.#asked.playing = false;
   }
 
   forget(): void {

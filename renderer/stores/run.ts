@@ -257,7 +257,7 @@ export const useRun = defineStore('run', () => {
   function showPast(moment: Past): void {
     leaveLive();
     past.value = moment;
-    asked.expectPause(true);
+    asked.expectPause();
     setTransportShown(feed.state.transport);
     show();
   }
@@ -266,8 +266,6 @@ export const useRun = defineStore('run', () => {
   function showLive(): void {
     if (past.value === null) return;
     past.value = null;
-    asked.expectPause(false);
-    setTransportShown(feed.state.transport);
     show();
   }
 

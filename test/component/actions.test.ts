@@ -5,6 +5,7 @@ import ToastList from '../../renderer/components/ToastList.vue';
 import { useKeyboard } from '../../renderer/keyboard.ts';
 import { keyNames, matches } from '../../renderer/keys.ts';
 import { menuActions } from '../../src/contract/index.ts';
+import { eventually } from '../support/eventually.ts';
 import { clear, one, press, scene, settled, show, type Scene } from './mounting.ts';
 
 const Window = defineComponent({
@@ -143,6 +144,18 @@ describe('keyboard', () => {
     await bridge.request('transport:set', { playing: true });
     await settled();
     expect(on.run.playing).toBe(true);
+  });
+
+  it('stays paused when the past is left before a frame has said so', async () => {
+    await on.run.setTransport({ playing: true });
+    await settled();
+    const frames = vi.spyOn(on.bridge, 'emit').mockImplementation(() => {});
+    await on.run.setTransport({ playing: false });
+    on.history.seek(0);
+    await eventually(() => expect(on.run.past).not.toBeNull());
+    on.history.goLive();
+    frames.mockRestore();
+    expect([on.run.past, on.run.playing]).toEqual([null, false]);
   });
 
   it('goes back to the transport of main when it is refused', async () => {

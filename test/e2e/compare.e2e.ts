@@ -124,6 +124,7 @@ test('a compared run opens alone, exact and with its past; the comparison waits'
   await page.getByRole('button', { name: 'Repeat with 200 seeds' }).click();
   await expect(page.getByText('200 seeds: median, and half of them')).toBeVisible({ timeout: 300_000 });
   await page.getByRole('button', { name: 'Close', exact: true }).click();
+  await expect(comparison).toHaveCount(0);
   await expect(app.node(1)).toBeVisible();
 });
 
