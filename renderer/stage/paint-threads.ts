@@ -21,8 +21,10 @@ export function threadsOf(cards: readonly NodeCard[]): readonly Thread[] {
   ]);
 }
 
-/** How far a thread bows outwards, as a share of its length. */
-const BOW = 0.38;
+/** How far a thread bows outwards, as a share of its length: the first of these at which it passes no other node. */
+const BOWS = [0.38, 0.1, -0.2];
+/** Places along it that are looked at for that. */
+const SHARES = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8];
 /** Room between its ends and the discs, px. */
 const GAP = 16;
 
@@ -33,13 +35,13 @@ export function paintThreads(c: SvgContext, { world, motion, threads }: { readon
   for (const { from, to, of, straight } of threads) {
     c.lineWidth = 2.25;
     c.setLineDash(straight ? [] : [0.1, 6]);
-    const bow = straight ? 0 : BOW;
     const [ax, ay, bx, by] = [motion.x[from]!, motion.y[from]!, motion.x[to]!, motion.y[to]!];
     const length = Math.hypot(bx - ax, by - ay) || 1;
     const [ux, uy] = [(bx - ax) / length, (by - ay) / length];
     // Outwards: between the nodes is where the packets fly.
     const outwards = side(world, motion, (ax + bx) / 2, (ay + by) / 2, uy, -ux);
-    const [mx, my] = [(ax + bx) / 2 + outwards * uy * length * bow, (ay + by) / 2 - outwards * ux * length * bow];
+    const controlAt = (bow: number): [number, number] => [(ax + bx) / 2 + outwards * uy * length * bow, (ay + by) / 2 - outwards * ux * length * bow];
+    const [mx, my] = controlAt(straight ? 0 : (BOWS.find((bow) => isClear(world, motion, from, to, ...controlAt(bow))) ?? BOWS[0]!));
     const near = (x: number, y: number, reach: number): [number, number] => {
       const way = Math.hypot(mx - x, my - y) || 1;
       return [x + ((mx - x) / way) * reach, y + ((my - y) / way) * reach];
@@ -51,6 +53,17 @@ export function paintThreads(c: SvgContext, { world, motion, threads }: { readon
     c.stroke();
   }
   c.restore();
+}
+
+/** Behind a third node, a thread would seem to lead to that one. */
+function isClear({ nodes }: World, motion: Motion, from: NodeId, to: NodeId, mx: number, my: number): boolean {
+  const { x, y } = motion;
+  const others = [...nodes.keys()].filter((node) => node !== from && node !== to);
+  return SHARES.every((t) => {
+    const along = (a: number, m: number, b: number): number => (1 - t) ** 2 * a + 2 * t * (1 - t) * m + t ** 2 * b;
+    const [px, py] = [along(x[from]!, mx, x[to]!), along(y[from]!, my, y[to]!)];
+    return others.every((node) => Math.hypot(x[node]! - px, y[node]! - py) > motion.reach(node) + GAP);
+  });
 }
 
 /** 1 if this way leads away from the other nodes, else -1. */
