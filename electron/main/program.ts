@@ -22,6 +22,7 @@ import { installMenu } from './menu.ts';
 import { OptionsError, readOptions, USAGE, type Options } from './options.ts';
 import { Recent } from './recent.ts';
 import { presenter } from './present.ts';
+import { zoom } from './zoom.ts';
 import { requestHandlers } from './requests.ts';
 import { usualRun } from './runs.ts';
 import { askedFile, type AskedFile } from './second-start.ts';
@@ -108,7 +109,7 @@ export function begin(start: Start): Running {
   void settled.then(() => recent.refresh());
   const drop = (dropped: readonly string[]): Promise<void> => openDropped(service, files, dropped);
   const handlers: RequestHandlers = {
-    ...requestHandlers({ service, files, lab, futures, comparisons, recent, info: appInfo(), drop, present: presenter(opened), copy: copyIt }),
+    ...requestHandlers({ service, files, lab, futures, comparisons, recent, info: appInfo(), drop, present: presenter(opened), zoom: (how) => zoom(opened.webContents, how), copy: copyIt }),
     'session:info': async () => (opening ? null : begun.then(() => service.info())),
     async 'session:attach'() {
       see();

@@ -9,6 +9,7 @@ import type { RequestHandlers } from './ipc.ts';
 import type { Lab } from './lab.ts';
 import type { Recent } from './recent.ts';
 import { chosenRun, libraryRun } from './runs.ts';
+import type { Zoom } from './zoom.ts';
 
 export interface RequestParts {
   readonly service: ClusterService;
@@ -21,17 +22,22 @@ export interface RequestParts {
   /** Opens files that were dropped on the window, by path or address; says itself what went wrong. */
   drop(files: readonly string[]): Promise<void>;
   present(on: boolean): void;
+  zoom(how: Zoom): void;
   /** Puts something on the clipboard. */
   copy(what: WindowOutput<'copy'>): Promise<null>;
 }
 
 /** The handlers of all requests. */
-export function requestHandlers({ service, files, lab, futures, comparisons, recent, info, drop, present, copy }: RequestParts): RequestHandlers {
+export function requestHandlers({ service, files, lab, futures, comparisons, recent, info, drop, present, zoom, copy }: RequestParts): RequestHandlers {
   return {
     'app:info': () => info,
     'session:info': () => service.info(),
     'window:present': ({ on }) => {
       present(on);
+      return null;
+    },
+    'window:zoom': ({ how }) => {
+      zoom(how);
       return null;
     },
     'session:attach': () => service.attach(),

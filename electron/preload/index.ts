@@ -7,6 +7,7 @@ import type { Answer, MainChannel, SynodBridge, WindowChannel } from '../../src/
 const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'app:info': true,
   'window:present': true,
+  'window:zoom': true,
   'session:info': true,
   'session:attach': true,
   'session:new': true,

@@ -1,9 +1,16 @@
-import { Bug, CircleHelp, GitFork, Info, Keyboard, LayoutPanelLeft, Link2, List, PanelRight, Presentation, Search, ShieldCheck, SlidersHorizontal, SunMoon } from '@lucide/vue';
+import { Bug, CircleHelp, GitFork, Info, Keyboard, LayoutPanelLeft, Link2, List, PanelRight, Presentation, Scan, Search, ShieldCheck, SlidersHorizontal, SunMoon, ZoomIn, ZoomOut } from '@lucide/vue';
 import { whole } from '../../src/contract/index.ts';
 import { latestSlot } from '../model/slots.ts';
 import { isStuck } from '../model/why/stuck.ts';
 import type { Action } from './action.ts';
 import { partition } from './partition.ts';
+
+/** Main listens for their keys itself, whatever the keyboard's layout. */
+const zooms = [
+  { how: 'in', title: 'Zoom in', meaning: 'Makes everything in the window larger.', icon: ZoomIn },
+  { how: 'out', title: 'Zoom out', meaning: 'Makes everything in the window smaller.', icon: ZoomOut },
+  { how: 'reset', title: 'Reset the zoom', meaning: 'Shows everything in the window at its own size.', icon: Scan },
+] as const;
 
 /** The whole cluster, and the window. */
 export const windowActions: readonly Action[] = [
@@ -31,7 +38,7 @@ export const windowActions: readonly Action[] = [
     id: 'heal',
     group: 'Network',
     title: 'Heal the network',
-    meaning: 'Moves all nodes back to one island.',
+    meaning: 'Ends the partition: moves all nodes back to one island.',
     icon: Link2,
     chords: ['Shift+J'],
     blocked: ({ run }) => ((run.world?.groups.length ?? 1) === 1 ? 'All nodes are together.' : null),
@@ -59,7 +66,7 @@ export const windowActions: readonly Action[] = [
     id: 'find',
     group: 'Window',
     title: 'Find or do…',
-    meaning: 'Finds every action, node, scenario, setting and moment by its name.',
+    meaning: 'Finds every action, view, node, scenario, setting and moment by its name.',
     icon: Search,
     chords: ['Mod+K'],
     perform: ({ ui }) => ui.open({ name: 'find' }),
@@ -108,6 +115,7 @@ export const windowActions: readonly Action[] = [
     icon: LayoutPanelLeft,
     perform: ({ ui }) => ui.resetLayout(),
   },
+  ...zooms.map(({ how, ...shown }): Action => ({ id: `zoom-${how}`, group: 'Window', ...shown, perform: ({ ui }) => ui.zoom(how) })),
   {
     id: 'show-shortcuts',
     group: 'Window',

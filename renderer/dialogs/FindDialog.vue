@@ -34,6 +34,7 @@ const all = computed(() =>
     actions,
     ids: registry,
     run,
+    ui,
     scenarios: scenarios.value,
     marks: history.marks(),
     open: (entry) => files.openFromLibrary(entry),

@@ -1,14 +1,19 @@
-/** Everything that can be found by its name and done at once: actions, nodes, scenarios, settings, moments. */
-import { linkFaults, nameOf, type LibraryEntry, type Mark, type SettingGroup } from '../../src/contract/index.ts';
+/** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings, moments. */
+import { linkFaults, nameOf, protocols, type LibraryEntry, type Mark, type SettingGroup } from '../../src/contract/index.ts';
 import type { useActions } from '../actions.ts';
+import { slotWord } from '../model/words.ts';
 import { capital, preciseTime } from '../moment-text.ts';
+import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import type { useRun } from '../stores/run.ts';
+import { lowerTabs, sideTabs, type useUi } from '../stores/ui.ts';
 
 export interface Found {
   readonly id: string;
   readonly title: string;
-  /** What it is: `Action`, `Node`, `Scenario`, `Setting`, `Moment`. */
+  /** What it is: `Action`, `View`, `Node`, `Scenario`, `Setting`, `Moment`. */
   readonly kind: string;
+  /** What else is said of it: found by these words too, after all that have them in their names. */
+  readonly about?: string;
   readonly chord?: string | undefined;
   /** Why it cannot be done now. */
   readonly blocked?: string | null;
@@ -19,6 +24,7 @@ interface Sources {
   readonly actions: ReturnType<typeof useActions>;
   readonly ids: readonly { readonly id: string; readonly perNode?: boolean }[];
   readonly run: ReturnType<typeof useRun>;
+  readonly ui: ReturnType<typeof useUi>;
   readonly scenarios: readonly LibraryEntry[];
   readonly marks: readonly Mark[];
   open(entry: LibraryEntry): unknown;
@@ -30,32 +36,49 @@ interface Sources {
 /** Moments offered, the latest. */
 const MOMENTS_MAX = 200;
 
-export function everything({ actions, ids, run, scenarios, marks, open, seek, select, showSetting }: Sources): Found[] {
+export function everything({ actions, ids, run, ui, scenarios, marks, open, seek, select, showSetting }: Sources): Found[] {
   const general = ids.filter(({ perNode, id }) => perNode !== true && id !== 'find').map(({ id }): Found => {
     const { action, title, blocked, perform } = actions.bind(id);
-    return { id, title, kind: 'Action', chord: action.chordsText === undefined ? action.chords?.[0] : undefined, blocked, perform };
+    return { id, title, kind: 'Action', about: `${id} ${action.meaning}`, chord: action.chordsText === undefined ? action.chords?.[0] : undefined, blocked, perform };
   });
   const nodes = run.actors.flatMap((node): Found[] => [
     { id: `node ${node}`, title: `Show ${nameOf(node)}`, kind: 'Node', perform: () => select(node) },
-    ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({ id: `${action.id} ${node}`, title: title.includes(nameOf(node)) ? title : title.includes(' ') ? `${nameOf(node)}: ${title}` : `${title} ${nameOf(node)}`, kind: 'Node', blocked, perform })),
+    ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({ id: `${action.id} ${node}`, about: action.id === 'isolate' ? 'partition' : '', title: title.includes(nameOf(node)) ? title : title.includes(' ') ? `${nameOf(node)}: ${title}` : `${title} ${nameOf(node)}`, kind: 'Node', blocked, perform })),
   ]);
   return [
     ...general,
+    ...viewsOf(run, ui),
     ...nodes,
-    ...scenarios.map((entry): Found => ({ id: entry.name, title: entry.title, kind: 'Scenario', perform: () => open(entry) })),
+    ...protocols.map(({ name, title }): Found => ({ id: `protocol ${name}`, title: `New run of ${title}…`, kind: 'Protocol', about: `${name} seed`, perform: () => ui.open({ name: 'new-run', protocol: name }) })),
+    ...scenarios.map((entry): Found => ({ id: entry.name, title: entry.title, kind: 'Scenario', about: `${entry.group} ${entry.name} ${entry.description}`, perform: () => open(entry) })),
     ...[...linkFaults.map(({ label }) => label), ...(run.protocol.settings ?? []).flatMap(labelsIn)].map((label): Found => ({ id: `setting ${label}`, title: label, kind: 'Setting', perform: () => showSetting(label) })),
     ...marks.slice(-MOMENTS_MAX).reverse().map((mark): Found => ({ id: `moment ${mark.seq} ${mark.kind}`, title: /^[nc]\d/.test(mark.text) ? mark.text : capital(mark.text), kind: preciseTime(mark.at), perform: () => seek(mark.seq + 1) })),
   ];
+}
+
+function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
+  const below = lowerTabs.map((tab): Found => ({
+    id: `view ${tab}`,
+    title: labelOfView(tab, slotWord(run.protocol, 2)),
+    kind: 'View',
+    ...(tab === 'log' && { about: 'Show everything' }),
+    perform() {
+      ui.lowerTab = tab;
+      ui.logOpen = true;
+    },
+  }));
+  const beside = sideTabs.map((tab): Found => ({ id: `view ${tab}`, title: labelOfPanel(tab, run.face), kind: 'View', perform: () => (ui.tab = tab) }));
+  return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) }, ...below, ...beside];
 }
 
 function labelsIn({ fields }: SettingGroup): string[] {
   return Object.values(fields).map(({ label }) => label);
 }
 
-/** Those with every word that was typed, in the title or in the name of the action; the ones that begin with it come first. */
+/** Those with every word that was typed: first where the title begins with it, then where it has them all, then by what is said of them. */
 export function search(all: readonly Found[], typed: string): readonly Found[] {
   const words = typed.toLowerCase().split(/\s+/).filter((word) => word !== '');
-  const found = all.filter(({ id, title, kind }) => words.every((word) => `${title} ${kind} ${kind === 'Action' ? id : ''}`.toLowerCase().includes(word)));
-  const isFirst = ({ title }: Found): boolean => words.length > 0 && title.toLowerCase().startsWith(words[0]!);
-  return [...found.filter(isFirst), ...found.filter((one) => !isFirst(one))];
+  const has = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
+  const rankOf = ({ title, kind }: Found): number => (!has(`${title} ${kind}`) ? 2 : words.length > 0 && title.toLowerCase().startsWith(words[0]!) ? 0 : 1);
+  return all.filter(({ title, kind, about = '' }) => has(`${title} ${kind} ${about}`)).sort((a, b) => rankOf(a) - rankOf(b));
 }

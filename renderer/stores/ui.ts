@@ -1,12 +1,12 @@
 /** The window itself: theme, toasts, what is open. What is worth keeping is kept in localStorage. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { NodeId, Problem } from '../../src/contract/index.ts';
+import type { NodeId, Problem, WindowArgument } from '../../src/contract/index.ts';
 import { mediaQuery, remembered } from './remembered.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
-const sideTabs = ['story', 'chosen', 'slot', 'node', 'messages', 'checks', 'branches'] as const;
-type SideTab = (typeof sideTabs)[number];
+export const sideTabs = ['story', 'chosen', 'slot', 'node', 'messages', 'checks', 'branches'] as const;
+export type SideTab = (typeof sideTabs)[number];
 export const lowerTabs = ['diagram', 'log', 'slots', 'database', 'history'] as const;
 export type LowerTab = (typeof lowerTabs)[number];
 type Dialog =
@@ -137,6 +137,10 @@ export const useUi = defineStore('ui', () => {
     void window.synod.request('window:present', { on });
   }
 
+  function zoom(how: WindowArgument<'window:zoom'>['how']): void {
+    void window.synod.request('window:zoom', { how });
+  }
+
   /** Gives every pane its first size. */
   function resetLayout(): void {
     leftWidth.value = firstSizes.left;
@@ -161,6 +165,7 @@ export const useUi = defineStore('ui', () => {
     presenting,
     covered,
     present,
+    zoom,
     toasts,
     leftWidth,
     rightWidth,

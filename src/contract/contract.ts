@@ -165,6 +165,8 @@ export const windowRequests = {
   ...compareRequests,
   /** A stage for a lecture hall: the whole screen, and everything on it as large as fits. */
   'window:present': z.strictObject({ on: z.boolean() }),
+  /** Makes everything in the window larger or smaller. */
+  'window:zoom': z.strictObject({ how: z.enum(['in', 'out', 'reset']) }),
   /** The window has folded this frame in and can take another. */
   'frame:acknowledge': z.strictObject({ run: z.int().min(0), frame: z.int().min(0) }),
 } as const satisfies Record<string, z.ZodType>;
@@ -175,6 +177,7 @@ export type WindowChannel = keyof typeof windowRequests;
 export interface WindowResults extends CompareResults {
   'app:info': AppInfo;
   'window:present': null;
+  'window:zoom': null;
   /** `null`: it is still being opened. */
   'session:info': SessionInfo | null;
   'session:attach': SessionInfo;

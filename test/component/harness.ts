@@ -389,6 +389,7 @@ export class InlineBridge implements SynodBridge {
         return null;
       case 'run:drop':
       case 'window:present':
+      case 'window:zoom':
       case 'task:cancel':
         return null;
       case 'frame:acknowledge':

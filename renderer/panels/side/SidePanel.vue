@@ -3,12 +3,12 @@
 import { ArrowRightLeft, GitFork } from '@lucide/vue';
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
 import { computed } from 'vue';
-import { capital } from '../../moment-text.ts';
 import { onDemand } from '../../on-demand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useRun } from '../../stores/run.ts';
-import { useUi } from '../../stores/ui.ts';
+import { sideTabs, useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
+import { labelOfPanel } from '../lower/views.ts';
 import StoryPanel from '../story/StoryPanel.vue';
 
 const BranchesPanel = onDemand(() => import('../branches/BranchesPanel.vue'));
@@ -24,15 +24,8 @@ const run = useRun();
 const ui = useUi();
 const checks = useChecks();
 const why = useWhy();
-const tabs = computed(() => [
-  { value: 'story', label: 'Story', panel: StoryPanel },
-  { value: 'chosen', label: capital(run.face.words.chosen), panel: ChosenPanel },
-  { value: 'slot', label: run.face.table.title, panel: SlotPanel },
-  { value: 'node', label: 'Node', panel: NodePanel },
-  { value: 'messages', label: 'Messages', panel: MessagesPanel },
-  { value: 'checks', label: 'Checks', panel: ChecksPanel },
-  { value: 'branches', label: 'Branches', panel: BranchesPanel },
-]);
+const panels = { story: StoryPanel, chosen: ChosenPanel, slot: SlotPanel, node: NodePanel, messages: MessagesPanel, checks: ChecksPanel, branches: BranchesPanel };
+const tabs = computed(() => sideTabs.map((value) => ({ value, label: labelOfPanel(value, run.face), panel: panels[value] })));
 </script>
 
 <template>

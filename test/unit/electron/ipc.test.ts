@@ -33,7 +33,7 @@ beforeEach(async () => {
     throw new Error('no threads here');
   };
   const comparisons = new Comparisons({ service, start: noThread, repeat: noThread, send: () => undefined, report: world.options.engine.report });
-  const parts = { service, files, lab, futures, comparisons, copy: async () => null, recent, info: {} as never, present: () => {}, drop: async () => undefined };
+  const parts = { service, files, lab, futures, comparisons, copy: async () => null, recent, info: {} as never, present: () => {}, zoom: () => {}, drop: async () => undefined };
   const handlers: RequestHandlers = {
     ...requestHandlers(parts),
     'app:info': () => {
