@@ -25,22 +25,23 @@ const NAMED_MAX = 3;
 /**
  * @param slot in focus; 0: there is none yet
  * @param picked the person has chosen it
+ * @param scripted a scenario proposes by itself
  */
-export function headlineOf(world: World, slot: number, picked: boolean): Headline {
+export function headlineOf(world: World, slot: number, picked: boolean, scripted = false): Headline {
   const face = faceIn(world);
   const chosen = world.chosen.get(slot);
   const isLog = [...world.nodes.values()].some(({ view }) => view?.replica !== undefined);
-  if (chosen?.conflict) return conflictLine(face, chosen, chosen.conflict.value);
+  if (chosen?.conflict) return conflictLine(world, face, chosen, chosen.conflict.value);
   if (chosen !== undefined && (!isLog || picked)) return chosenLine(world, face, chosen);
   const now = stuckLine(world, face) ?? face.now(clusterOf(world), slot);
   if (now !== null) return { lead: '', tone: 'open', rest: now.text, why: vainText(world, now.text) ?? now.why };
   return slot === 0
-    ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: 'Right-click a node to propose a value.' }
+    ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.' }
     : { lead: '', tone: 'open', rest: 'Nothing is being decided.', why: 'Nobody is asking for anything right now.' };
 }
 
-function conflictLine({ words }: Face, { value, slot }: ChosenWorld, other: string): Headline {
-  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${other}" and "${value}", both in ${slot}. That must never happen.` };
+function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorld, other: string): Headline {
+  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${other}" and "${value}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
 }
 
 function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
@@ -52,7 +53,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
   const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const why = rank === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum.length)}.`;
+  const why = rank === null ? (face.reason?.(value) ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum.length)}.`;
   return { lead: `${nameOfValue(readable(face, value))} is ${words.chosen}.`, tone: 'chosen', rest: knownText(world, chosen), why, value };
 }
 

@@ -28,9 +28,9 @@ const selection = useSelection();
 const ui = useUi();
 const why = useWhy();
 const latest = shallowRef<Headline | null>(null);
-/** A presentation has no panels: here it says why the run has paused. */
+/** Why the run has paused comes before what it has decided. */
 const shown = computed((): Headline | null => {
-  const [violation] = ui.presenting && !run.playing && run.past === null && latest.value?.tone !== 'broken' ? checks.news : [];
+  const [violation] = !run.playing && run.past === null && latest.value?.tone !== 'broken' ? checks.news : [];
   return violation === undefined ? latest.value : { lead: `${violation.check} is violated.`, tone: 'broken', rest: '', why: violation.text };
 });
 /** There is something to explain: a slot, or that nobody leads yet. */
@@ -40,8 +40,10 @@ const question = computed(() => {
   return value === undefined || value.length > ASKED_MAX ? 'Why?' : `Why ${value}?`;
 });
 
+const isScripted = computed(() => run.session?.header.script?.some(({ command }) => command.type === 'propose') === true);
+
 const look = inStep<null>(() => run.pace(STANDS_MS, STANDS_FAST_MS), () => {
-  const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null);
+  const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted.value);
   const before = latest.value;
   explains.value = props.slotNumber > 0 || (run.world !== null && isStuck(run.world));
   if (next === null || before === null || next.lead !== before.lead || next.rest !== before.rest || next.why !== before.why) latest.value = next;

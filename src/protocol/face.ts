@@ -216,10 +216,14 @@ export interface Face {
   wish?(cluster: Cluster, slot: SlotView): Wish | null;
   /** What happens in a slot that is not decided; 0: there is none yet. `null`: nothing. */
   now(cluster: Cluster, slot: number): Headline | null;
+  /** Why that was decided, in a sentence, where no quorum tells. */
+  reason?(value: string): string;
   /** A value as a person reads it. @default as it is */
   readableValue?(value: string): string;
   /** By kind of message: what somebody who sends it does, `asks for promises at 1.1`, where that is part of the story. */
   readonly deeds: { readonly [kind: string]: (message: never) => string };
+  /** Those of the deeds that answer another node, and are told with what that one wants. @default none */
+  readonly answers?: readonly string[];
   /** A note of a node as the story tells it. The note itself is part of the run, and cannot be changed. @default as it is */
   retold?(note: string): string;
   /** Whose rank a message between these two is about, and whose colour it has; `null`: nobody's. */

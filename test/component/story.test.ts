@@ -1,11 +1,13 @@
 /** The story of a run, the sentence of what happens now, and the one field that finds everything. */
 import { afterEach, describe, expect, it } from 'vitest';
 import FindDialog from '../../renderer/dialogs/FindDialog.vue';
+import { latestVotes } from '../../renderer/compare/latest-votes.ts';
 import { headlineOf } from '../../renderer/model/headline.ts';
 import { leaderOf } from '../../renderer/model/leader.ts';
 import { isStuck } from '../../renderer/model/why/stuck.ts';
 import { capital } from '../../renderer/moment-text.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
+import StageHeadline from '../../renderer/stage/StageHeadline.vue';
 import { faceOf } from '../../src/protocols/kits.ts';
 import { sentencesOf } from '../../src/protocols/paxos/machine/sentences.ts';
 import { library } from '../../src/scenario/library.ts';
@@ -21,6 +23,13 @@ afterEach(clearStage);
 async function quiet(): Promise<Scene> {
   const on = await scene({ seed: 3 });
   await on.run.command({ type: 'client', settings: { enabled: false } });
+  await play(on, SECOND);
+  return on;
+}
+
+async function twoPhase(): Promise<Scene> {
+  const on = await scene();
+  await on.run.enter('New', on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }));
   await play(on, SECOND);
   return on;
 }
@@ -45,6 +54,43 @@ describe('what happens now', () => {
     expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at 1\.1, and has [01] of 3 promises\.$/);
     expect(told).toContainEqual(expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/));
     expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are enough, for any other 3 include one of them\.$/);
+  });
+
+  it('is who wants to lead a log, and how many promises it has', async () => {
+    const on = await scene({ seed: 7 });
+    await on.run.enter('New', on.bridge.request('session:new', { protocol: 'multipaxos', nodes: 5, seed: 7 }));
+    await play(on, 1000);
+    for (let step = 0; step < 100 && headline(on).startsWith('Nobody leads'); step++) await play(on, 50_000);
+    expect(headline(on)).toBe('n3 wants to lead. It asks for promises at 1.3, and has 1 of 3 promises.');
+    expect(latestVotes(on.run.world!)).toMatchObject({ stage: 'promised', given: [3], needed: 3 });
+    expect(on.run.face.election!(on.run.world!.nodes.get(3)!.view!.replica!)).toMatchObject({ have: 1, goal: 3 });
+    await play(on, 2 * SECOND);
+    expect(headline(on)).toMatch(/^n3 leads\./);
+  });
+
+  it('says of a transaction why it is decided, and what is missing for the next', async () => {
+    const on = await twoPhase();
+    await ask(on, 1, 'red');
+    await play(on, 4 * SECOND);
+    expect(headline(on)).toBe('Commit red is decided. Everybody knows it. Every participant said yes.');
+    const why = (): string => headlineOf(on.run.world!, 2, false).why;
+    await on.run.command({ type: 'cut', links: [{ from: 1, to: 2 }] });
+    await play(on, SECOND);
+    expect(why()).toBe('2 of 2 participants, links cut.');
+    await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });
+    await play(on, SECOND);
+    expect(why()).toBe('The largest island has 2 of 2 participants, no coordinator.');
+  });
+
+  it('leaves proposing to a scenario, and is the violation at which that pauses', async () => {
+    const on = await scene();
+    await on.run.enter('Open', on.bridge.request('library:open', { name: 'broken-heedless' }));
+    await play(on, 1000);
+    show(StageHeadline, { slotNumber: 0 });
+    await eventually(() => expect(one('.why').textContent).toBe('The scenario proposes a value as it plays.'));
+    await on.run.setTransport({ playing: false });
+    await play(on, 6.1 * SECOND);
+    expect(one('.now').textContent).toMatch(/^ShowsSafeAt is violated\./);
   });
 
   it('does not count a node that is down among those who know', async () => {
@@ -119,6 +165,22 @@ describe('the story', () => {
   it.each([3, 4])('says so of the note of engine %i too', (engine) => {
     const note = sentencesOf(engine).mustPropose('1.1 = "red"', 'blue', 1);
     expect(faceOf({ name: 'paxos' }).retold!(note)).toBe('gives up blue: a promise reports a vote for red at 1.1, so red may be chosen already');
+  });
+
+  it.each([
+    ['paxos', quiet, ['n1 wants red', 'Red is chosen', 'n1 wants blue', 'Blue is chosen in instance 2']],
+    ['twophase', twoPhase, ['n1 wants red', 'Commit red is decided', 'n1 wants blue', 'Commit blue is decided']],
+  ])('keeps two decisions of %s apart', async (_, begin, titles) => {
+    const on = await begin();
+    show(StoryPanel);
+    for (const [slot, value] of [[1, 'red'], [2, 'blue']] as const) {
+      await on.run.command({ type: 'propose', node: 1, value, slot });
+      await play(on, 5 * SECOND);
+    }
+    await written();
+    const groups = [...document.querySelectorAll('.story li')];
+    expect(groups.map((group) => group.querySelector('h3')!.textContent)).toEqual(titles);
+    expect(groups.map(({ textContent }) => /blue/i.test(textContent))).toEqual([false, false, true, true]);
   });
 
   it('tells what was asked for, what each node did, faults, and what is chosen, and leads to the moment', async () => {
@@ -259,6 +321,14 @@ describe('find or do', () => {
     field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     await settled();
     expect(on.run.world!.nodes.get(3)!.up).toBe(false);
+    for (const [typed, title] of [['diagram', 'Diagram'], ['show everything', 'Log'], ['ballots', 'Ballots'], ['zoom in', 'Zoom in'], ['raft', 'New run of Raft…'], ['partition', 'Heal the network']]) {
+      await type(typed!);
+      expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent), typed).toContain(title);
+    }
+    await type('history');
+    field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    await settled();
+    expect([on.ui.logOpen, on.ui.lowerTab]).toEqual([true, 'history']);
     await type('no such thing');
     expect(document.body.textContent).toContain('Nothing has this name.');
   });

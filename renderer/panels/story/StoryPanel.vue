@@ -81,6 +81,8 @@ function showAll(): void {
 const soon = inStep<null>(() => run.pace(EVERY_MS, EVERY_FAST_MS), () => (run.fast ? inOwnFrame(goOn) : goOn()));
 watch([() => run.world?.seq, () => run.playing], () => soon(null));
 watch([() => run.session?.run, () => run.past, () => run.filled, () => kinds.hidden], begin);
+// A list that is removed says nothing of pointer and focus leaving it.
+watch(() => groups.value.length === 0, () => Object.assign(reading, { pointer: false, focus: false, scrolled: false }));
 onMounted(begin);
 </script>
 

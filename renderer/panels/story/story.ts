@@ -21,6 +21,8 @@ export class Story {
   private readonly groups: OpenGroup[] = [];
   /** The group that a node's next sentence belongs to. */
   private readonly current = new Map<NodeId, OpenGroup>();
+  /** The group of what a node was asked for last. */
+  private readonly wishes = new Map<NodeId, OpenGroup>();
   /** What a node that leads, or wants to, did last to that end. */
   private readonly deeds = new Map<NodeId, string>();
   private readonly overwrites: Overwrites;
@@ -51,9 +53,11 @@ export class Story {
       }
       case 'send': {
         this.unanswered.send(event, (title) => this.open(event, title, event.node, 'node'));
-        const deed = this.face.deeds[this.protocol.messages[event.kind]?.name ?? ''];
+        const kind = this.protocol.messages[event.kind]?.name ?? '';
+        const deed = this.face.deeds[kind];
         if (deed === undefined || this.hidden.has(event.kind)) return;
         const text = deed(this.protocol.decode(event.kind, new Reader(event.body)) as never);
+        if (this.face.answers?.includes(kind)) return this.answer(event, text);
         if (!this.protocol.leaders) return this.say(event, event.node, text);
         // Who comes later is asked later.
         if (this.deeds.get(event.node) !== text) this.turn(event, event.node, text);
@@ -137,7 +141,9 @@ export class Story {
     const by = rank === null ? `In ${slotWord(this.protocol)} ${slot}` : `${nodeList(quorum) || 'No quorum'} ${words.held} ${what} ${this.at(rank)}`;
     const text = `${by}. ${learnedFirst === null ? 'Nobody knows it yet.' : `${nameOf(learnedFirst)} was the first to know.`}`;
     const name = nameOfValue(this.face, value);
-    const title = sort === 'members' ? `${capital(name)} are ${words.chosen}` : `${name} is ${words.chosen}`;
+    // Without it, a second value would read as if the first had been overturned.
+    const where = slot > 1 && rank !== null && !this.protocol.leaders ? ` in ${slotWord(this.protocol)} ${slot}` : '';
+    const title = sort === 'members' ? `${capital(name)} are ${words.chosen}` : `${name} is ${words.chosen}${where}`;
     return { seq, title, node: null, tone: 'chosen', lines: [{ seq, at, text, slot }], brief: `${capital(slotWord(this.protocol))} ${slot} · ${name}` };
   }
 
@@ -161,7 +167,7 @@ export class Story {
     if (type === 'operate' || type === 'configure') return;
     const who = client === 'you' ? 'You ask' : client === 'client' ? 'A client asks' : capital(`${client} asks`);
     if (typeof value !== 'string') return this.begin(row.event, capital(sentence(this.protocol, row)), node, 'node');
-    this.begin(row.event, `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`, node, 'node', `${who} it for ${value}.`);
+    this.wishes.set(node, this.open(row.event, `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`, node, 'node', `${who} it for ${value}.`));
   }
 
   private begin(event: LogRow['event'], title: string, node: NodeId | null, tone: StoryGroup['tone'], text?: string): void {
@@ -196,6 +202,14 @@ export class Story {
     else if (group === this.groups.at(-1) && group?.title === `${nameOf(node)} crashed`) this.groups.pop();
   }
 
+  /** Under what the node that asked wants, if that is still told. */
+  private answer(event: Extract<LogRow['event'], { type: 'send' }>, text: string): void {
+    const { seq, at, node, to } = event;
+    const group = this.wishes.get(to);
+    if (group !== undefined && this.groups.includes(group)) addLine(group, { seq, at, text: `${nameOf(node)} ${text}.` });
+    else this.begin(event, `${nameOf(node)} ${text}`, node, 'node');
+  }
+
   /** @param text what the node does, without its name */
   private say(event: LogRow['event'], node: NodeId, text: string): void {
     const group = this.current.get(node);
@@ -207,10 +221,10 @@ export class Story {
   }
 }
 
-/** A word begins the sentence; anything else stands as it is. */
+/** A word or two begin the sentence; anything else stands as it is. */
 function nameOfValue({ readableValue }: Face, value: string): string {
   const text = readableValue?.(value) ?? value;
-  return /^[a-z]+$/.test(text) ? capital(text) : text;
+  return /^[a-z]+( [a-z]+)?$/.test(text) ? capital(text) : text;
 }
 
 function membersText(row: LogRow, protocol: AnyProtocol): string {

@@ -1,10 +1,10 @@
 /** Multi-Paxos in its own words: a log of slots, one promise for all of them, and leaders that stay. */
-import type { Cluster, Face, Headline, Server } from '../../protocol/face.ts';
+import type { Cluster, Election, Face, Fact, Headline, Server } from '../../protocol/face.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type ReplicaView } from '../../protocol/protocol.ts';
 import { compareBallots } from '../paxos-family/ballot.ts';
 import { commandOfClient, progressFact, progressText } from '../../service/log-face.ts';
-import { attemptOf } from '../paxos-family/face/attempts.ts';
+import { attemptOf, tallyText } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDeeds, logDuel } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
@@ -31,10 +31,12 @@ export const multipaxosFace: Face = {
   inFull,
   isBegun,
   held,
+  election,
+  promises,
   attempt: attemptOf,
   trying,
   slotRows,
-  logRows: (replica) => [fact('promised', promisedBy(replica)), progressFact('applied', replica)],
+  logRows: (replica) => [fact('promised', promisedBy(replica)), secondRow(replica)],
   table: {
     title: 'Ballots',
     none: 'The promise and the vote of each node appear here when a value is proposed.',
@@ -66,11 +68,7 @@ function now(cluster: Cluster): Headline {
   if (duel !== null) return duel;
   const leaders = servers.filter(({ leads }) => leads !== null).sort((a, b) => compareBallots(b.leads!, a.leads!));
   const [leader] = leaders;
-  if (leader === undefined) {
-    const candidates = servers.filter(({ answers, view }) => answers && view?.slots.some((slot) => (slot as PaxosSlot).proposing?.phase === 'prepare'));
-    const why = candidates.length > 0 ? `${nodeList(candidates.map(({ node }) => node))} asked for promises.` : 'A server that hears no leader for long enough asks for promises.';
-    return { text: 'Nobody leads.', why };
-  }
+  if (leader === undefined) return nobodyLeads(cluster);
   const { view, leads } = leader;
   const open = (view?.slots ?? []).filter((slot) => slot.chosen === null && !cluster.isChosen(slot.slot) && trying(slot) !== null).length;
   const others = leaders.length > 1 ? ` ${nodeList(leaders.slice(1).map(({ node }) => node))} ${leaders.length > 2 ? 'lead' : 'leads'} only in ${leaders.length > 2 ? 'their' : 'its'} own opinion.` : '';
@@ -78,6 +76,39 @@ function now(cluster: Cluster): Headline {
     text: `${nameOf(leader.node)} leads.`,
     why: `With ballot ${rankOf(leads!).text}. ${progressText(cluster, open, 'slot', 'chosen')}${others}`,
   };
+}
+
+function nobodyLeads(cluster: Cluster): Headline {
+  const [first, ...others] = candidaciesIn(cluster);
+  if (first === undefined) return { text: 'Nobody leads.', why: 'A server that hears no leader for long enough asks for promises.' };
+  const { ballot, goal } = first;
+  const asks = `asks for promises at ${rankOf(ballot).text}, and has ${tallyText({ have: first.promises.length, goal }, 'prepare')}.`;
+  if (others.length === 0) return { text: `${nameOf(ballot.node)} wants to lead.`, why: `It ${asks}` };
+  const all = [first, ...others].map((one) => one.ballot.node).sort((a, b) => a - b);
+  return { text: `${nodeList(all)} want to lead.`, why: `${nameOf(ballot.node)} has the highest ballot: it ${asks}` };
+}
+
+/** Of those that answer, the highest ballot first. */
+function candidaciesIn({ servers }: Cluster): NonNullable<PaxosReplica['candidacy']>[] {
+  const all = servers.flatMap(({ answers, view }) => (answers ? ((view?.replica as PaxosReplica | undefined)?.candidacy ?? []) : []));
+  return all.sort((a, b) => compareBallots(b.ballot, a.ballot));
+}
+
+/** A promise is no vote for a server: only the candidate has something to show. */
+function election(replica: ReplicaView): Election | null {
+  const { candidacy } = replica as PaxosReplica;
+  return candidacy === undefined ? null : { round: candidacy.ballot.round, vote: null, have: candidacy.promises.length, goal: candidacy.goal, trial: false };
+}
+
+/** Beside a leader, a candidate is one that is cut off. */
+function promises(cluster: Cluster): ReturnType<NonNullable<Face['promises']>> {
+  const [first] = cluster.servers.some(({ leads }) => leads !== null) ? [] : candidaciesIn(cluster);
+  return first === undefined ? null : { rank: first.ballot, given: first.promises };
+}
+
+function secondRow(replica: ReplicaView): Fact {
+  const asking = election(replica);
+  return asking === null || asking.goal === 0 ? progressFact('applied', replica) : { what: 'promises', rank: null, text: `${asking.have} of ${asking.goal}` };
 }
 
 function promisedBy(replica: ReplicaView): PaxosReplica['promised'] {

@@ -32,4 +32,6 @@ export interface PaxosReplica extends ReplicaView {
   readonly promised: Ballot | null;
   /** How often a higher ballot has come between since a slot was applied last. @default 0 */
   readonly overtaken?: number;
+  /** Of one that asks for promises: the members whose promises it has whole, and how many it needs. */
+  readonly candidacy?: { readonly ballot: Ballot; readonly promises: readonly NodeId[]; readonly goal: number };
 }

@@ -20,7 +20,7 @@ function island({ servers, reaches }: Cluster, nodes: readonly NodeId[]): Island
   return {
     strength: here.length,
     able,
-    needed: 'all needed',
+    needed: !here.includes(coordinator) ? 'no coordinator' : missing.some((node) => here.includes(node)) ? 'links cut' : 'all needed',
     count: `${count} participants`,
     countShort: count.replace(' of ', '/'),
     verdict: able ? 'can commit' : inDoubt && !here.includes(coordinator) ? `blocked: waits for ${lacks}` : `cannot commit without ${lacks}`,
@@ -66,7 +66,7 @@ export const twophaseFace: Face = {
   held: (slot) => (at(slot)!.stage === 'ready' ? { rank: null, value: at(slot)!.value } : null),
   attempt: ({ servers }, slot) => fact(waitText(at(slot)!, servers[0]!.node)),
   trying: (slot) => waitText(at(slot)!, 1) || null,
-  slotRows: (_, slot) => [fact(said(slot), 'said'), fact(slot?.chosen?.value ?? '', 'knows')],
+  slotRows: (_, slot) => [fact(said(slot), 'said'), fact(slot?.chosen?.value.split(' ')[0] ?? '', 'knows')],
   table: {
     title: 'Votes',
     none: 'What each server has said, and what it knows, appears here when there is a transaction.',
@@ -80,6 +80,8 @@ export const twophaseFace: Face = {
     yes: ({ value }: Message) => `can commit ${value}`,
     no: ({ value }: Message) => `cannot commit ${value}`,
   },
+  answers: ['yes', 'no'],
+  reason: (value) => (value.startsWith('commit') ? 'Every participant said yes.' : 'A participant said no, or the coordinator did not have every yes in time.'),
   now,
   island,
   stuck: 'nothing can be committed',

@@ -3,11 +3,12 @@ import { formatBallot, isBallot } from '../../paxos-family/ballot.ts';
 import { viewDatabase } from '../../../service/database.ts';
 import { getPaged } from '../../../protocol/paged.ts';
 import { nameOf, type View } from '../../../protocol/protocol.ts';
+import { missingFor } from '../../../protocol/quorum.ts';
 import type { PaxosReplica, PaxosSlot, Role } from '../../paxos-family/view.ts';
 import { textOf } from '../../../service/command.ts';
-import { configAt, mayLead, nodesOf, standingOf } from './members.ts';
+import { configAt, hasMember, mayLead, nodesOf, standingOf } from './members.ts';
 import { waitingCount } from './queue.ts';
-import type { ServerState } from './state.ts';
+import type { ServerState, Term } from './state.ts';
 
 /** How many of the latest slots in the state machine are shown. */
 const APPLIED_SHOWN = 8;
@@ -45,6 +46,7 @@ function replicaOf(state: ServerState): PaxosReplica {
     standing: standingOf(state),
     promised: isBallot(state.promised) ? state.promised : null,
     overtaken: state.overtakenAt === state.applied ? state.overtaken : 0,
+    ...(state.term !== null && state.mode === 'candidate' && { candidacy: candidacyOf(state, state.term) }),
     leader: state.leader?.node ?? null,
     members: nodesOf(configAt(state, next).members),
     snapshot: state.edge,
@@ -53,6 +55,13 @@ function replicaOf(state: ServerState): PaxosReplica {
     skipped: state.mode === 'leader' ? (state.term?.proposed ?? 0) : 0,
     database: viewDatabase(state.database),
   };
+}
+
+function candidacyOf(state: ServerState, { ballot, answers, next }: Term): NonNullable<PaxosReplica['candidacy']> {
+  const config = configAt(state, next);
+  const promises = [...answers].filter(([node, { epoch, cursor }]) => cursor === 0 && hasMember(config, node, epoch)).map(([node]) => node);
+  const missing = missingFor(state.config.quorum, 1, nodesOf(config.members), promises);
+  return { ballot, promises, goal: missing === null ? 0 : promises.length + missing.length };
 }
 
 /** The latest slots in the state machine, and what is known of those above; ascending. */
