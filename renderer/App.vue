@@ -82,8 +82,8 @@ onUnmounted(() => {
 
 <template>
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
-    <button type="button" class="skip button" @click="toStage">Go to the stage</button>
-    <div class="window" :class="{ presenting: ui.presenting }" :inert="ui.covered" :style="{ gridTemplateColumns: columns }">
+    <button v-if="!ui.presenting" type="button" class="skip button" @click="toStage">Go to the stage</button>
+    <div class="window" :class="{ presenting: ui.presenting }" :inert="ui.covered" :style="{ '--columns': columns, '--lower': `${ui.logOpen ? logHeight : 0}px` }">
       <component :is="around.TopBar" v-if="around !== null && !ui.presenting" class="top" />
       <div v-else-if="!ui.presenting" class="top blank" />
 
@@ -143,7 +143,7 @@ onUnmounted(() => {
 
 .window {
   display: grid;
-  grid-template-rows: minmax(48px, auto) minmax(0, 1fr);
+  grid-template: minmax(48px, auto) minmax(0, 1fr) / var(--columns);
   height: 100%;
 }
 
@@ -285,6 +285,30 @@ onUnmounted(() => {
 .drawer-enter-from,
 .drawer-leave-to {
   transform: translateX(-100%);
+}
+
+/* A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
+@media (max-width: 739px), (max-height: 429px) {
+  .window:not(.presenting) {
+    grid-template-rows: max-content minmax(calc(500px + var(--lower)), 1fr);
+    overflow: hidden auto;
+  }
+}
+
+@media (max-width: 739px) {
+  .window:not(.presenting) {
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: max(100%, 400px);
+  }
+
+  .right {
+    grid-template-columns: minmax(0, 1fr);
+    border-top: 1px solid var(--line);
+  }
+
+  .right > [role='separator'] {
+    display: none;
+  }
 }
 </style>
 

@@ -103,8 +103,11 @@ export const useFiles = defineStore('files', () => {
     return answer.ok ? answer.value : [];
   }
 
-  function openFromLibrary(entry: LibraryEntry): Promise<boolean> {
-    return run.enter(entry.title, bridge.request('library:open', { name: entry.name }));
+  /** With its text beside the stage, also in a window whose panels were closed. */
+  async function openFromLibrary(entry: LibraryEntry): Promise<boolean> {
+    const opened = await run.enter(entry.title, bridge.request('library:open', { name: entry.name }));
+    if (opened) ui.tab = 'story';
+    return opened;
   }
 
   async function lookForRuns(): Promise<void> {

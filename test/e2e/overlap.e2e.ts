@@ -181,3 +181,55 @@ for (const story of ['broken-memory', 'figure-8']) {
     }
   });
 }
+
+for (const [protocol, nodes] of [['raft', 5], ['paxos', 15]] as const) {
+  test(`a small screen at 200 % scrolls, and has room for ${nodes} nodes of ${protocol}`, async ({ launch }) => {
+    const app = await launch();
+    const person = new Person(app);
+    const { page } = app;
+    await app.request('session:new', { protocol, nodes, seed: 7 });
+    await app.request('transport:set', { playing: true, speed: 16 });
+    await expect(app.node(nodes)).toBeVisible();
+    await expect(page.getByRole('button', { name: new RegExp(`^${protocol === 'raft' ? 'Raft' : 'Single-decree Paxos'}, ${nodes} nodes`) })).toBeVisible();
+    await expect.poll(() => person.clock()).toBeGreaterThan(6000);
+    await app.request('transport:set', { playing: false });
+    await app.resize(1024, 600);
+    await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(2));
+    await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(512);
+    await page.keyboard.press('w');
+    await expect(page.getByRole('tab', { name: 'Story', exact: true })).toBeAttached();
+    // The pointer has been over the stage before that moves.
+    await app.node(1).locator('.disc').hover();
+    for (const part of [page.getByRole('tab', { name: 'Diagram' }), page.getByRole('tab', { name: 'Story', exact: true }), page.getByRole('button', { name: 'Play', exact: true }), ...(await person.discs.locator('.disc').all())]) {
+      await part.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+      await page.mouse.move(0, 0);
+      await person.stageIsStill();
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+      expect(await overlapping(person)).toEqual([]);
+    }
+    await app.node(2).evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    const from = await app.centre(2);
+    const to = { x: from.x - 30, y: from.y + 20 };
+    await app.drag(2, to, () => expect.poll(() => app.centre(2).then(({ x, y }) => Math.hypot(x - to.x, y - to.y))).toBeLessThan(8));
+  });
+}
+
+test('the name of a run keeps its room beside the chips of the bar', async ({ launch }) => {
+  const app = await launch();
+  const { page } = app;
+  await app.resize(1024, 600);
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Find or do' }).fill('reported votes are ignored');
+  await page.getByRole('option', { name: /^Broken: reported votes/ }).click();
+  // A story comes with its text, although the panels were closed.
+  await expect(page.getByRole('heading', { name: 'Expected' })).toBeVisible();
+  const name = page.getByRole('banner').getByRole('button', { name: /^Broken: reported votes/ });
+  for (const width of [1024, 1200, 1400, 1600, 1800]) {
+    await app.resize(width, 900);
+    await expect.poll(() => name.evaluate((button) => button.clientWidth), String(width)).toBeGreaterThan(180);
+  }
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Find or do' }).fill('zoom in');
+  await page.getByRole('option', { name: /^Zoom in/ }).click();
+  await expect.poll(() => page.evaluate(() => window.innerWidth)).toBeLessThan(1700);
+});

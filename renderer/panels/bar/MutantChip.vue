@@ -34,7 +34,7 @@ strong {
   font-weight: 600;
 }
 
-@media (max-width: 1199px) {
+@media (max-width: 1799px) {
   .mutant {
     flex: none;
     width: auto;

@@ -25,8 +25,11 @@ const tight = mediaQuery('(max-width: 939px)');
 /** There is room for the word *Present*, and for *Find or do* as well. */
 const roomy = mediaQuery('(min-width: 1400px)');
 const wide = mediaQuery('(min-width: 1600px)');
+const isChanged = computed(() => run.session?.header.mutant !== undefined);
 /** The views have a row of their own. */
-const stacked = computed(() => tight.value || (ui.narrow && run.session?.header.mutant !== undefined));
+const stacked = computed(() => tight.value || (isChanged.value && !roomy.value));
+/** Chips take the room of the buttons' words, and not that of the run's name. */
+const bare = computed(() => ui.narrow || (isChanged.value ? !wide.value : history.expectations.length > 0 && !roomy.value));
 
 const themes: readonly { value: Theme; label: string; icon: typeof Sun }[] = [
   { value: 'system', label: 'System', icon: Monitor },
@@ -45,7 +48,7 @@ const themeIcon = computed(() => themes.find(({ value }) => value === ui.theme)!
       <UiTip v-if="run.session !== null" text="The seed of this run: the same seed and the same commands give the same run.">
         <span class="seed mono selectable" tabindex="0">seed {{ run.session.header.seed }}</span>
       </UiTip>
-      <ActionButton class="new" name="new-run" look="ghost" :square="ui.narrow" />
+      <ActionButton class="new" name="new-run" look="ghost" :square="bare" />
     </div>
 
     <ViewSwitch class="switch-of-views" />
@@ -55,9 +58,9 @@ const themeIcon = computed(() => themes.find(({ value }) => value === ui.theme)!
       <ExpectationsChip v-if="history.expectations.length > 0" class="chip" />
       <LabChip class="chip" />
       <ExactTick v-if="run.session !== null" />
-      <ActionButton name="find" look="ghost" :square="!wide" />
-      <ActionButton name="present" look="ghost" :square="!roomy" />
-      <ActionButton name="toggle-settings" look="ghost" :square="ui.narrow" :pressed="ui.settingsOpen" />
+      <ActionButton name="find" look="ghost" :square="isChanged || !wide" />
+      <ActionButton name="present" look="ghost" :square="bare || !roomy" />
+      <ActionButton name="toggle-settings" look="ghost" :square="bare" :pressed="ui.settingsOpen" />
       <MenuButton label="Theme" look="ghost square" chord="Mod+Shift+L">
         <template #icon><component :is="themeIcon" aria-hidden="true" /></template>
         <DropdownMenuRadioGroup v-model="ui.theme">

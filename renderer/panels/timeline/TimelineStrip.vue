@@ -156,6 +156,7 @@ strong {
 @container (max-width: 700px) {
   .both {
     flex-wrap: wrap-reverse;
+    padding-bottom: var(--space-1);
   }
 
   .run {
