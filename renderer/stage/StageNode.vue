@@ -34,7 +34,9 @@ const cut = (text: string): string => fitted(text, WISH.size, WISH.room);
 
 /** A label, as long as there is room for beside what it names. */
 function label(what: string, named: string): string {
-  return props.form === 'full' || what.length <= Math.max(LABEL_SHORT + 1, ROW_MAX - named.length) ? what : `${what.slice(0, LABEL_SHORT)}.`;
+  if (props.form === 'full' || what.length <= Math.max(LABEL_SHORT + 1, ROW_MAX - named.length)) return what;
+  const noun = what.split(' ').at(-1)!;
+  return noun.length <= LABEL_SHORT + 1 ? noun : `${noun.slice(0, LABEL_SHORT).replace(/-$/, '')}.`;
 }
 
 /** One row: the second rank if there is one, else the first. */

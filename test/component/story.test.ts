@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import FindDialog from '../../renderer/dialogs/FindDialog.vue';
 import { latestVotes } from '../../renderer/compare/latest-votes.ts';
 import { headlineOf } from '../../renderer/model/headline.ts';
+import { countTexts, islandStatus } from '../../renderer/model/islands.ts';
 import { leaderOf } from '../../renderer/model/leader.ts';
 import { isStuck } from '../../renderer/model/why/stuck.ts';
 import { capital } from '../../renderer/moment-text.ts';
@@ -93,6 +94,22 @@ describe('what happens now', () => {
     expect(one('.now').textContent).toMatch(/^ShowsSafeAt is violated\./);
   });
 
+  it('is a proposer that is frozen', async () => {
+    const on = await scene();
+    await on.run.enter('Open', on.bridge.request('library:open', { name: 'sleeping-proposer' }));
+    await play(on, 2.2 * SECOND);
+    expect(headline(on)).toMatch(/^n1 wants red, but is frozen\./);
+  });
+
+  it('counts both majorities of a joint configuration', async () => {
+    const on = await scene();
+    await on.run.enter('Open', on.bridge.request('library:open', { name: 'joint-consensus' }));
+    await play(on, 5.2 * SECOND);
+    const status = (...nodes: number[]) => islandStatus(on.run.world!, nodes);
+    expect(countTexts(status(1, 2, 3, 4, 5))[0]).toBe('3 of 3 old and 3 of 3 new members, a majority of each needed');
+    expect([status(1, 2, 4), status(1, 2, 3), status(1, 4, 5)].map(({ able }) => able)).toEqual([true, false, false]);
+  });
+
   it('does not count a node that is down among those who know', async () => {
     const on = await quiet();
     await on.run.command({ type: 'crash', node: 5, point: 'now' });
@@ -181,6 +198,27 @@ describe('the story', () => {
     const groups = [...document.querySelectorAll('.story li')];
     expect(groups.map((group) => group.querySelector('h3')!.textContent)).toEqual(titles);
     expect(groups.map(({ textContent }) => /blue/i.test(textContent))).toEqual([false, false, true, true]);
+  });
+
+  it('names the coordinator after lines about others', async () => {
+    const on = await scene();
+    await on.run.enter('Open', on.bridge.request('library:open', { name: 'coordinator-gone' }));
+    show(StoryPanel);
+    await play(on, 5 * SECOND);
+    await written();
+    expect(one('.story').textContent).toMatch(/can commit red\.[\d.]+n1 crashed\./);
+  });
+
+  it('does not tell what a server of a log notes later under what it did long before', async () => {
+    const on = await scene();
+    await on.run.enter('Open', on.bridge.request('library:open', { name: 'zab-new-members' }));
+    show(StoryPanel);
+    await play(on, 12 * SECOND);
+    await written();
+    const groups = [...document.querySelectorAll('.story li')].map(({ textContent }) => textContent);
+    const placeOf = (words: string): number => groups.findLastIndex((text) => text.includes(words));
+    expect(placeOf('was added')).toBeGreaterThan(0);
+    expect(placeOf('started a membership change')).toBeGreaterThan(placeOf('was added'));
   });
 
   it('tells what was asked for, what each node did, faults, and what is chosen, and leads to the moment', async () => {

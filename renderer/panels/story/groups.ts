@@ -25,6 +25,8 @@ export interface StoryGroup {
 
 /** One that goes on. */
 export interface OpenGroup extends StoryGroup {
+  /** When it began, µs. */
+  readonly at: number;
   title: string;
   from?: number;
   readonly lines: StoryLine[];

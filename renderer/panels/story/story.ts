@@ -13,6 +13,8 @@ import { Unanswered } from './unanswered.ts';
 const GROUPS_MAX = 60;
 /** Commands told of a log that fills. */
 const LINES_IN_LOG = 4;
+/** What a server notes within so much virtual time belongs together. */
+const TOGETHER_US = 3_000_000;
 
 export class Story {
   private readonly protocol: AnyProtocol;
@@ -67,7 +69,7 @@ export class Story {
       case 'note':
         // A client notes nothing but that no answer came, and asks again.
         if (isClient(event.node)) return this.unanswered.miss(event.node);
-        return this.say(event, event.node, this.face.retold?.(event.text) ?? event.text);
+        return this.note(event, this.face.retold?.(event.text) ?? event.text);
       case 'lead':
         return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.at(event.rank, 'with')}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.at(event.rank, 'with')}`);
       case 'save':
@@ -175,7 +177,7 @@ export class Story {
   }
 
   private open({ seq, at }: LogRow['event'], title: string, node: NodeId | null, tone: StoryGroup['tone'], text?: string): OpenGroup {
-    const group: OpenGroup = { seq, title, node, tone, lines: text === undefined ? [] : [{ seq, at, text: capital(text) }] };
+    const group: OpenGroup = { seq, at, title, node, tone, lines: text === undefined ? [] : [{ seq, at, text: capital(text) }] };
     this.groups.push(group);
     if (this.groups.length > 2 * GROUPS_MAX) this.groups.splice(0, GROUPS_MAX);
     if (node !== null) this.current.set(node, group);
@@ -202,6 +204,14 @@ export class Story {
     else if (group === this.groups.at(-1) && group?.title === `${nameOf(node)} crashed`) this.groups.pop();
   }
 
+  /** A server of a log notes things for as long as it runs: what comes much later is not told above all that came between. */
+  private note(event: Extract<LogRow['event'], { type: 'note' }>, text: string): void {
+    const group = this.current.get(event.node);
+    const isPast = this.protocol.leaders && group !== undefined && event.at - (group.lines.at(-1)?.at ?? group.at) > TOGETHER_US;
+    if (isPast) this.turn(event, event.node, text);
+    else this.say(event, event.node, text);
+  }
+
   /** Under what the node that asked wants, if that is still told. */
   private answer(event: Extract<LogRow['event'], { type: 'send' }>, text: string): void {
     const { seq, at, node, to } = event;
@@ -215,7 +225,9 @@ export class Story {
     const group = this.current.get(node);
     const { seq, at } = event;
     if (group === undefined || !this.groups.includes(group)) return this.begin(event, `${nameOf(node)} ${text}`, node, 'node');
-    const line = { seq, at, text: `It ${text}.` };
+    // After a line about another node, “it” would be that one.
+    const last = /^n\d+\b/.exec(group.lines.at(-1)?.text ?? '')?.[0];
+    const line = { seq, at, text: `${last === undefined || last === nameOf(node) ? 'It' : nameOf(node)} ${text}.` };
     if (group.lines.at(-1)?.text === line.text || (group.lines.length === 0 && group.title === `${nameOf(node)} ${text}`)) return;
     addLine(group, line);
   }

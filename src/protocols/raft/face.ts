@@ -53,10 +53,36 @@ function attempt({ voters }: Pick<Cluster, 'voters'>, slot: SlotView): Fact | nu
 }
 
 function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
-  const here = cluster.servers.filter(({ node, answers }) => answers && nodes.includes(node) && cluster.voters.includes(node));
+  const all = cluster.servers.filter(({ node, answers }) => answers && nodes.includes(node));
+  const joint = jointAmong(all);
+  if (joint !== undefined) return jointIsland(cluster, all, joint);
+  const here = all.filter(({ node }) => cluster.voters.includes(node));
   const present = here.filter(({ view }) => (view?.replica?.standing ?? 'member') === 'member');
   const status = majorityIsland(cluster, present, 'member');
   return status.able && electionsFail(present) ? { ...status, verdict: 'elections keep failing' } : status;
+}
+
+/** It is the configuration of whoever counts that counts: of the leader, or else of the longest log. */
+function jointAmong(servers: readonly Server[]): RaftReplica['joint'] {
+  const [first] = servers.toSorted((a, b) => (b.leads?.round ?? 0) - (a.leads?.round ?? 0) || (replicaOf(b)?.highest ?? 0) - (replicaOf(a)?.highest ?? 0));
+  return first && replicaOf(first)?.joint;
+}
+
+/** Each group decides by its own majority. A new server answers before it knows that it is a member. */
+function jointIsland(cluster: Cluster, servers: readonly Server[], groups: NonNullable<RaftReplica['joint']>): IslandStatus {
+  const [old, next] = groups.map((voters) => {
+    const present = servers.filter(({ node, view }) => voters.includes(node) && view?.replica?.standing !== 'rebuilding');
+    return majorityIsland({ ...cluster, voters }, present, 'member');
+  }) as [IslandStatus, IslandStatus];
+  const { able, verdict } = old.able ? next : old;
+  return {
+    strength: old.strength + next.strength,
+    able,
+    verdict,
+    needed: 'a majority of each needed',
+    count: `${old.share} old and ${next.share} new members`,
+    countShort: `${old.share} and ${next.share}`.replaceAll(' of ', '/'),
+  };
 }
 
 /** So many terms without a leader are more than chance. */

@@ -15,25 +15,23 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
   const voters = acceptors.filter(({ answers }) => answers);
   const proposers = here.filter(({ roles, answers }) => answers && roles.includes('proposer'));
   const able = abilitiesOf(cluster, voters, proposers, false);
-  const needed = neededOf(quorumsIn(config), all);
+  const [phase1, phase2] = neededOf(quorumsIn(config), all);
   const isLossy = () => isAble(abilitiesOf(cluster, voters, proposers, true));
   return {
     strength: voters.length,
     able: isAble(able),
-    needed: `${needed} needed`,
+    needed: phase1 === phase2 ? `${phase1} needed` : `${phase1} needed to promise, ${phase2} to vote`,
     missing: quorumsIn(config).type === 'majority' ? Math.max(0, majorityOf(all.length) - voters.length) : 0,
     count: `${voters.length} of ${all.length} ${all.length === 1 ? 'acceptor' : 'acceptors'}`,
-    countShort: `${voters.length}/${all.length}, needs ${needed}`,
+    countShort: `${voters.length}/${all.length}, needs ${phase1 === phase2 ? phase1 : `${phase1} and ${phase2}`}`,
     share: `${voters.length} of ${all.length}`,
     verdict: isAble(able) ? ableText(cluster, able, proposers) : unableText(able, acceptors.length - voters.length, isLossy),
   };
 }
 
 /** How many acceptors the smallest quorum of each phase has. */
-function neededOf(system: QuorumSystem, acceptors: readonly NodeId[]): string {
-  if (system.type === 'majority') return String(majorityOf(acceptors.length));
-  const [phase1, phase2] = ([1, 2] as const).map((phase) => smallestQuorum(system, phase, acceptors, acceptors)?.length ?? 0);
-  return phase1 === phase2 ? String(phase1) : `${phase1} and ${phase2}`;
+function neededOf(system: QuorumSystem, acceptors: readonly NodeId[]): readonly number[] {
+  return ([1, 2] as const).map((phase) => (system.type === 'majority' ? majorityOf(acceptors.length) : (smallestQuorum(system, phase, acceptors, acceptors)?.length ?? 0)));
 }
 
 interface Abilities {

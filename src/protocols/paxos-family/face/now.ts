@@ -71,7 +71,15 @@ export function nowOf(cluster: Cluster, slot: number): Headline | null {
   const duellists = attempts.filter(({ proposing }) => (proposing.overtaken ?? 0) >= DUEL_FROM);
   if (duellists.length > 1) return duelOf(duellists);
   const [first] = attempts.sort((a, b) => nearness[b.proposing.phase] - nearness[a.proposing.phase] || compareBallots(b.proposing.ballot, a.proposing.ballot));
-  return first === undefined ? null : attemptLine(cluster, first);
+  return first === undefined ? frozenLine(cluster, slot) : attemptLine(cluster, first);
+}
+
+function frozenLine({ servers }: Cluster, slot: number): Headline | null {
+  for (const { node, up, view } of servers) {
+    const wanted = up ? slotIn(view, slot)?.proposing?.wanted : undefined;
+    if (wanted !== undefined) return { text: `${nameOf(node)} wants ${wanted}, but is frozen.`, why: 'Until it thaws, it hears no answer and sends nothing.' };
+  }
+  return null;
 }
 
 /** What is said of a log in which servers keep taking the lead from each other; `null`: they do not. */

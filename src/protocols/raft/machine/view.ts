@@ -38,6 +38,8 @@ export interface RaftReplica extends ReplicaView {
   readonly preVotes: boolean;
   /** How many votes it needs. */
   readonly goal: number;
+  /** The old members and the new ones, while its latest configuration is a joint one. */
+  readonly joint?: readonly [readonly NodeId[], readonly NodeId[]];
 }
 
 export function viewServer(state: ServerState): View {
@@ -71,6 +73,7 @@ function replicaOf(state: ServerState): RaftReplica {
     votes: poll === null ? [] : [...poll.votes.keys()].sort((a, b) => a - b),
     preVotes: poll?.pre === true,
     goal: Math.floor(config.members.length / 2) + 1,
+    ...(config.old !== null && { joint: [nodesOf(config.old), nodesOf(config.members)] }),
     leader,
     members: nodesOf(everybody(config)),
     snapshot: edge,
