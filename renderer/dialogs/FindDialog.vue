@@ -43,21 +43,9 @@ const all = computed(() =>
       selection.selectNode(node);
       ui.tab = 'node';
     },
-    showSetting,
   }),
 );
 const shown = computed(() => search(all.value, typed.value).slice(0, SHOWN_MAX));
-
-/** Opens the settings and goes to the one of this name. */
-function showSetting(label: string): void {
-  ui.settingsOpen = true;
-  void nextTick(() => {
-    const texts = [...document.querySelectorAll<HTMLElement>('[aria-label="Settings"] :is(label, legend, p, span, h3)')];
-    const found = texts.find((element) => element.textContent?.trim() === label);
-    found?.scrollIntoView({ block: 'center' });
-    found?.parentElement?.querySelector<HTMLElement>('input, button, [tabindex]')?.focus();
-  });
-}
 
 function choose(one: Found | undefined): void {
   if (one === undefined) return;

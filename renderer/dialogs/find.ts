@@ -1,9 +1,11 @@
 /** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings, moments. */
-import { linkFaults, nameOf, protocols, type LibraryEntry, type Mark, type SettingGroup } from '../../src/contract/index.ts';
+import { nameOf, protocols, type LibraryEntry, type Mark } from '../../src/contract/index.ts';
 import type { useActions } from '../actions.ts';
 import { slotWord } from '../model/words.ts';
 import { capital, preciseTime } from '../moment-text.ts';
 import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
+import type { Config } from '../panels/settings/protocol-settings.ts';
+import { settingNames } from '../panels/settings/setting-names.ts';
 import type { useRun } from '../stores/run.ts';
 import { lowerTabs, sideTabs, type useUi } from '../stores/ui.ts';
 
@@ -30,13 +32,12 @@ interface Sources {
   open(entry: LibraryEntry): unknown;
   seek(seq: number): unknown;
   select(node: number): unknown;
-  showSetting(label: string): unknown;
 }
 
 /** Moments offered, the latest. */
 const MOMENTS_MAX = 200;
 
-export function everything({ actions, ids, run, ui, scenarios, marks, open, seek, select, showSetting }: Sources): Found[] {
+export function everything({ actions, ids, run, ui, scenarios, marks, open, seek, select }: Sources): Found[] {
   const general = ids.filter(({ perNode, id }) => perNode !== true && id !== 'find').map(({ id }): Found => {
     const { action, title, blocked, perform } = actions.bind(id);
     return { id, title, kind: 'Action', about: `${id} ${action.meaning}`, chord: action.chordsText === undefined ? action.chords?.[0] : undefined, blocked, perform };
@@ -51,7 +52,7 @@ export function everything({ actions, ids, run, ui, scenarios, marks, open, seek
     ...nodes,
     ...protocols.map(({ name, title }): Found => ({ id: `protocol ${name}`, title: `New run of ${title}…`, kind: 'Protocol', about: `${name} seed`, perform: () => ui.open({ name: 'new-run', protocol: name }) })),
     ...scenarios.map((entry): Found => ({ id: entry.name, title: entry.title, kind: 'Scenario', about: `${entry.group} ${entry.name} ${entry.description}`, perform: () => open(entry) })),
-    ...[...linkFaults.map(({ label }) => label), ...(run.protocol.settings ?? []).flatMap(labelsIn)].map((label): Found => ({ id: `setting ${label}`, title: label, kind: 'Setting', perform: () => showSetting(label) })),
+    ...settingsOf(run, ui),
     ...marks.slice(-MOMENTS_MAX).reverse().map((mark): Found => ({ id: `moment ${mark.seq} ${mark.kind}`, title: /^[nc]\d/.test(mark.text) ? mark.text : capital(mark.text), kind: preciseTime(mark.at), perform: () => seek(mark.seq + 1) })),
   ];
 }
@@ -71,8 +72,16 @@ function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
   return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) }, ...below, ...beside];
 }
 
-function labelsIn({ fields }: SettingGroup): string[] {
-  return Object.values(fields).map(({ label }) => label);
+function settingsOf({ protocol, world }: Sources['run'], ui: Sources['ui']): Found[] {
+  return (world === null ? [] : settingNames(protocol, world.config as Config)).map((name) => ({
+    id: `setting ${name}`,
+    title: name,
+    kind: 'Setting',
+    perform() {
+      ui.settingsOpen = true;
+      ui.wantedSetting = name;
+    },
+  }));
 }
 
 /** Those with every word that was typed: first where the title begins with it, then where it has them all, then by what is said of them. */

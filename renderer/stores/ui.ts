@@ -53,6 +53,8 @@ export const useUi = defineStore('ui', () => {
   /** The settings: a column beside the stage, or a drawer over it where there is no room for one. */
   const columnOpen = remembered<boolean>('settings-open', false, (given) => typeof given === 'boolean');
   const drawerOpen = ref(false);
+  /** The name of a setting to go to, as soon as the settings are there. */
+  const wantedSetting = ref<string | null>(null);
   const dialog = shallowRef<Dialog | null>(null);
   /** Only the stage, what happens now, and time: for a lecture hall. */
   const presenting = shallowRef(false);
@@ -160,6 +162,7 @@ export const useUi = defineStore('ui', () => {
     logOpen,
     lowerFull,
     settingsOpen,
+    wantedSetting,
     sideOpen,
     dialog,
     presenting,

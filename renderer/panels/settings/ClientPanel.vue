@@ -1,26 +1,16 @@
 <script setup lang="ts">
 /** The client that keeps proposing, so that there is always something to watch. */
 import { computed } from 'vue';
-import { nameOf, type ClientSettings, type NodeId, type NumberRange } from '../../../src/contract/index.ts';
+import { nameOf, type ClientSettings, type NodeId } from '../../../src/contract/index.ts';
 import UiSection from '../../components/UiSection.vue';
 import UiSwitch from '../../components/UiSwitch.vue';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
+import { CLIENT_SWITCH, intervalField } from './client-fields.ts';
 import NumberSetting from './NumberSetting.vue';
 import RunFieldset from './RunFieldset.vue';
 import { useDraft } from './use-draft.ts';
-
-const INTERVAL_MIN_US = 1000;
-const INTERVAL_MAX_US = 600_000_000;
-const intervalField: NumberRange = {
-  type: 'number',
-  label: 'Interval',
-  unit: 'µs',
-  min: INTERVAL_MIN_US,
-  max: INTERVAL_MAX_US,
-  meaning: 'Mean time between two proposals. Each one varies between half of it and one and a half times as much.',
-};
 
 const run = useRun();
 const settings = useDraft<ClientSettings>(
@@ -44,7 +34,7 @@ function toggle(node: NodeId): void {
   <UiSection title="Client">
     <RunFieldset>
       <UiSwitch
-        label="Keep proposing"
+        :label="CLIENT_SWITCH"
         :meaning="`A client proposes a new word, at each ${run.face.words.proposer} in turn.`"
         :model-value="settings.enabled"
         @update:model-value="(enabled) => (settings = { ...settings, enabled })"

@@ -29,7 +29,7 @@ function set(name: string, value: FieldValue): void {
 </script>
 
 <template>
-  <RunFieldset class="fault" :data-fault="fault.name">
+  <RunFieldset class="fault" :data-fault="fault.name" :data-setting="fault.label">
     <template v-for="([name, field], i) in fields" :key="name">
       <template v-if="field.type === 'choice'">
         <ChoiceSetting :label="field.label" :meaning="field.meaning" :choices="field.choices" :model-value="String(settings[name])" @update:model-value="(next) => set(name, next)" />

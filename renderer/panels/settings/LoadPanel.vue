@@ -1,36 +1,18 @@
 <script setup lang="ts">
 /** What the clients ask for by themselves, and how much of it is answered. */
 import { computed } from 'vue';
-import type { LoadConfig, NumberRange } from '../../../src/contract/index.ts';
+import type { LoadConfig } from '../../../src/contract/index.ts';
 import UiSection from '../../components/UiSection.vue';
 import UiSwitch from '../../components/UiSwitch.vue';
 import { stableFacts } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { throughput } from '../database/operations.ts';
+import { hotField, keysField, LOAD_SWITCH, pauseField, sessionsField } from './client-fields.ts';
 import LoadMix from './LoadMix.vue';
 import type { Mix } from './load-mix.ts';
 import NumberSetting from './NumberSetting.vue';
 import RunFieldset from './RunFieldset.vue';
 import { useDraft } from './use-draft.ts';
-
-const sessionsField: NumberRange = {
-  type: 'number',
-  label: 'Sessions',
-  unit: 'count',
-  min: 1,
-  max: 64,
-  meaning: 'How many operations each client runs at the same time, each in its own session.',
-};
-const pauseField: NumberRange = {
-  type: 'number',
-  label: 'Pause',
-  unit: 'µs',
-  min: 0,
-  max: 60_000_000,
-  meaning: 'Mean time between a reply and the next operation of the same session. Each pause varies between half of it and one and a half times as much.',
-};
-const keysField: NumberRange = { type: 'number', label: 'Keys', unit: 'count', min: 1, max: 64, meaning: 'How many keys there are: x1, x2 and so on.' };
-const hotField: NumberRange = { type: 'number', label: 'Hot key', unit: 'percent', min: 0, max: 100, meaning: 'How many of 100 operations use the key x1.' };
 
 const run = useRun();
 const load = useDraft<LoadConfig>(
@@ -60,7 +42,7 @@ function set(patch: Partial<LoadConfig>): void {
 <template>
   <UiSection title="Load">
     <RunFieldset>
-      <UiSwitch label="Clients send requests" meaning="Each client keeps sending random requests, drawn from the seed of the run." :model-value="on" @update:model-value="turn" />
+      <UiSwitch :label="LOAD_SWITCH" meaning="Each client keeps sending random requests, drawn from the seed of the run." :model-value="on" @update:model-value="turn" />
       <p v-if="facts !== null" class="facts" role="status" aria-live="off">
         <strong>{{ facts.perSecond }}</strong> replies per second <span class="under">{{ facts.underWay }} in progress</span>
       </p>

@@ -11,13 +11,14 @@ import { sameSettings } from './fault-fields.ts';
 import FaultGroups from './FaultGroups.vue';
 import FaultSetting from './FaultSetting.vue';
 import RunFieldset from './RunFieldset.vue';
+import { isFaultOf } from './setting-names.ts';
 
 /** `faults`: all that there are. */
 const { faults = linkFaults } = defineProps<{ faults?: readonly LinkFault[] }>();
 
 const run = useRun();
 
-const shown = computed(() => faults.filter(({ connections }) => connections !== true || run.protocol.channels === 'ordered'));
+const shown = computed(() => faults.filter((fault) => isFaultOf(run.protocol, fault)));
 
 /** The preset whose settings these are, as far as they matter. */
 const active = computed(() => {

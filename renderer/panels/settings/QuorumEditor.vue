@@ -15,7 +15,7 @@ const system = defineModel<QuorumSystem>({ required: true });
 
 <template>
   <div class="quorums" role="group" aria-label="Quorums">
-    <div class="kind">
+    <div class="kind" data-setting="Quorums">
       <span>Quorums</span>
       <UiSelect
         label="Quorums"

@@ -1,20 +1,34 @@
 <script setup lang="ts">
 /** The left column: everything that can be set while the cluster runs. */
-import { computed } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { useRun } from '../../stores/run.ts';
+import { useUi } from '../../stores/ui.ts';
 import ClientPanel from './ClientPanel.vue';
 import LoadPanel from './LoadPanel.vue';
 import NetworkPanel from './NetworkPanel.vue';
 import ProtocolPanel from './ProtocolPanel.vue';
+import { reveal } from './reveal.ts';
 
 const run = useRun();
+const ui = useUi();
+const column = ref<HTMLElement | null>(null);
 const ready = computed(() => run.world !== null);
 /** Clients that are actors of the run have a load of their own. */
 const hasLoad = computed(() => run.protocol.propose === null);
+
+watch(
+  [column, () => ui.wantedSetting],
+  ([element, name]) => {
+    if (element === null || name === null) return;
+    ui.wantedSetting = null;
+    void reveal(element, name);
+  },
+  { flush: 'post' },
+);
 </script>
 
 <template>
-  <div class="column">
+  <div ref="column" class="column">
     <template v-if="ready">
       <NetworkPanel />
       <LoadPanel v-if="hasLoad" />
@@ -26,6 +40,7 @@ const hasLoad = computed(() => run.protocol.propose === null);
 
 <style scoped>
 .column {
+  position: relative;
   height: 100%;
   background: var(--surface);
   overflow-x: hidden;

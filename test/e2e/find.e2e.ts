@@ -1,0 +1,36 @@
+/** Find or do takes the keyboard to each setting, wherever in the column that is. */
+import { expect, test } from './app.ts';
+
+for (const [name, title] of [['paxos', 'Single-decree Paxos'], ['multipaxos', 'Multi-Paxos'], ['raft', 'Raft'], ['zab', 'ZAB']] as const) {
+  test(`every setting of ${name} is reached, and the window stays where it is`, async ({ launch }) => {
+    const app = await launch();
+    const { page } = app;
+    await app.resize(1366, 768);
+    await app.request('session:new', { protocol: name, nodes: 3, seed: 1 });
+    await expect(page.getByRole('button', { name: `${title}, 3 nodes` })).toBeVisible();
+    await expect(page.locator('.stage.ready')).toBeVisible();
+    await app.request('transport:set', { playing: false });
+    const field = page.getByRole('combobox', { name: 'Find or do' });
+    const settings = page.getByRole('option').filter({ has: page.getByText('Setting', { exact: true }) });
+    await page.keyboard.press('ControlOrMeta+k');
+    await field.fill('setting');
+    await expect(settings.first()).toBeVisible();
+    const names = await settings.locator('.truncate').allTextContents();
+    expect(names).toEqual(expect.arrayContaining(['Loss', 'Bandwidth']));
+    await page.keyboard.press('Escape');
+    const reached = new Set<string>();
+    // From the end: the first is found in a column that is not there yet, and behind a closed group.
+    for (const setting of names.toReversed()) {
+      await expect(field).toHaveCount(0);
+      await page.evaluate(() => (document.activeElement as HTMLElement).blur());
+      await page.keyboard.press('ControlOrMeta+k');
+      await field.fill(`setting ${setting}`);
+      await settings.getByText(setting, { exact: true }).click();
+      const focused = page.getByRole('complementary', { name: 'Settings' }).locator(':focus');
+      await expect(focused, setting).toBeInViewport();
+      reached.add(await focused.evaluate((control) => `${control.id} ${control.parentElement!.ariaLabel} ${control.ariaLabel}`));
+      expect((await page.getByRole('banner').boundingBox())!.y, setting).toBe(0);
+    }
+    expect(reached.size).toBe(names.length);
+  });
+}
