@@ -13,6 +13,7 @@ import StageView from './stage/StageView.vue';
 import { useChecks } from './stores/checks.ts';
 import { useFiles } from './stores/files.ts';
 import { useRun } from './stores/run.ts';
+import { mediaQuery } from './stores/remembered.ts';
 import { firstSizes, useUi } from './stores/ui.ts';
 import { monoLoaded } from './tokens.ts';
 
@@ -45,6 +46,20 @@ const columns = computed(() => {
   return `${left}minmax(0, 1fr)${ui.sideOpen ? ` ${ui.rightWidth}px` : ''}`;
 });
 const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
+
+/** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
+const isTiny = mediaQuery('(max-width: 739px), (max-height: 429px)');
+const isTinyWithPanel = mediaQuery('(max-height: 529px)');
+const scrolls = computed(() => !ui.presenting && (isTiny.value || (isTinyWithPanel.value && ui.logOpen)));
+const whole = shallowRef<HTMLElement | null>(null);
+// What is asked for is shown, also where it opens out of sight.
+watch(() => ui.logOpen && ui.lowerTab, (open) => open !== false && void bringIn('.lower'));
+watch(() => ui.sideOpen && ui.tab, (open) => open !== false && void bringIn('.right'));
+
+async function bringIn(part: string): Promise<void> {
+  await nextTick();
+  if (scrolls.value) whole.value?.querySelector(`:scope > ${part}, .centre > ${part}`)?.scrollIntoView({ block: 'nearest' });
+}
 
 /** What is there around the stage, which is drawn first. All at once: nothing moves yet, for the threads start after it. */
 const around = shallowRef<typeof import('./around.ts') | null>(null);
@@ -83,7 +98,7 @@ onUnmounted(() => {
 <template>
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
     <button v-if="!ui.presenting" type="button" class="skip button" @click="toStage">Go to the stage</button>
-    <div class="window" :class="{ presenting: ui.presenting }" :inert="ui.covered" :style="{ '--columns': columns, '--lower': `${ui.logOpen ? logHeight : 0}px` }">
+    <div ref="whole" class="window" :class="{ presenting: ui.presenting, scrolls }" :inert="ui.covered" :style="{ '--columns': columns, '--lower': `${ui.logOpen ? logHeight : 0}px` }">
       <component :is="around.TopBar" v-if="around !== null && !ui.presenting" class="top" />
       <div v-else-if="!ui.presenting" class="top blank" />
 
@@ -161,6 +176,7 @@ onUnmounted(() => {
 .left,
 .right {
   display: grid;
+  grid-template-rows: minmax(0, 1fr);
   min-width: 0;
   min-height: 0;
 }
@@ -197,7 +213,7 @@ onUnmounted(() => {
   display: grid;
   min-width: 0;
   min-height: 0;
-  overflow: hidden;
+  overflow: clip;
 }
 
 .centre > * {
@@ -287,16 +303,14 @@ onUnmounted(() => {
   transform: translateX(-100%);
 }
 
-/* A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
-@media (max-width: 739px), (max-height: 429px) {
-  .window:not(.presenting) {
-    grid-template-rows: max-content minmax(calc(500px + var(--lower)), 1fr);
-    overflow: hidden auto;
-  }
+.window.scrolls {
+  position: relative;
+  grid-template-rows: max-content minmax(calc(500px + var(--lower)), 1fr);
+  overflow: hidden auto;
 }
 
 @media (max-width: 739px) {
-  .window:not(.presenting) {
+  .window.scrolls {
     grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: max(100%, 400px);
   }

@@ -143,6 +143,7 @@ function save(kind: 'csv' | 'svg'): void {
   display: grid;
   grid-template-rows: 48px auto minmax(200px, 1fr) auto auto 56px;
   grid-template-columns: minmax(0, 1fr);
+  overflow: hidden auto;
   background: var(--surface);
 }
 
@@ -235,7 +236,7 @@ h1 {
 
 @media (max-height: 799px) {
   .compare {
-    grid-template-rows: 48px auto minmax(160px, 1fr) auto 56px;
+    grid-template-rows: 48px max-content minmax(280px, 1fr) max-content 56px;
   }
 
   h1 {
@@ -250,6 +251,31 @@ h1 {
 
   .lines {
     display: none;
+  }
+}
+
+/* A small screen at a large zoom: one cluster below the other. */
+@media (max-width: 739px) {
+  .compare {
+    grid-template-rows: 48px;
+    grid-auto-rows: max-content;
+  }
+
+  .title {
+    flex-wrap: wrap;
+  }
+
+  .title > :first-child {
+    flex-basis: 100%;
+  }
+
+  .clusters {
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: 300px;
+  }
+
+  .table {
+    overflow-x: auto;
   }
 }
 </style>

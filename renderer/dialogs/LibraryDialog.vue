@@ -86,6 +86,13 @@ onMounted(async () => {
   height: min(480px, calc(100vh - 260px));
 }
 
+/* The whole dialog scrolls then. */
+@media (max-height: 479px) {
+  .body {
+    height: auto;
+  }
+}
+
 .search {
   position: relative;
 }

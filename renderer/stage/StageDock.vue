@@ -187,4 +187,11 @@ const membersTip = computed(() => {
   font-weight: 600;
   text-wrap: balance;
 }
+
+/* It would reach the tools below it. */
+@container (max-height: 259px) {
+  .members {
+    display: none;
+  }
+}
 </style>

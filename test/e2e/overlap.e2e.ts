@@ -233,3 +233,40 @@ test('the name of a run keeps its room beside the chips of the bar', async ({ la
   await page.getByRole('option', { name: /^Zoom in/ }).click();
   await expect.poll(() => page.evaluate(() => window.innerWidth)).toBeLessThan(1700);
 });
+
+/** Controls that lie beyond an edge, and that no wheel brings in: a script can scroll what a person cannot. */
+function outOfReach({ page }: Person): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('button, input, textarea')].flatMap((control) => {
+      if (!control.checkVisibility({ visibilityProperty: true }) || control.closest('.sr-only, .skip') !== null) return [];
+      let { top, bottom } = control.getBoundingClientRect();
+      for (let box = control.parentElement; box !== null; box = box.parentElement) {
+        const [{ overflowY }, edges] = [getComputedStyle(box), box.getBoundingClientRect()];
+        const middle = (top + bottom) / 2;
+        if (overflowY === 'auto' || overflowY === 'scroll') ({ top, bottom } = { top: edges.bottom - 1, bottom: edges.bottom - 1 });
+        else if (overflowY !== 'visible' && (middle < edges.top || middle > edges.bottom)) return [control.ariaLabel ?? control.textContent];
+      }
+      return [];
+    }),
+  );
+}
+
+for (const protocol of ['paxos', 'raft']) {
+  test(`every control of ${protocol} can be reached in a low window`, async ({ person }) => {
+    const { app, page } = person;
+    await person.begin({ protocol, seed: 41, speed: 16 });
+    await expect.poll(() => person.clock()).toBeGreaterThan(8000);
+    await person.pause();
+    await app.node(2).locator('.disc').click();
+    for (const [width, height] of [[1366, 768], [1024, 600]] as const) {
+      await app.resize(width, height);
+      for (const name of ['Views', 'Cluster state']) {
+        for (const tab of await page.getByRole('tablist', { name }).getByRole('tab').all()) {
+          await tab.click();
+          await person.stageIsStill();
+          expect.soft(await outOfReach(person), `${width} × ${height}, ${await tab.textContent()}`).toEqual([]);
+        }
+      }
+    }
+  });
+}

@@ -111,4 +111,29 @@ header > .button {
 .content {
   height: 100%;
 }
+
+/* Wide and low, as the panel is: its button must not lie below the edge. */
+.content :deep(.empty) {
+  max-width: 640px;
+  padding-block: var(--space-2);
+}
+
+/* The tools have a row of their own. */
+@container (max-width: 559px) {
+  header {
+    flex-wrap: wrap;
+    gap: 0 var(--space-2);
+    height: auto;
+    padding-block: var(--space-1);
+  }
+
+  h2 {
+    flex: 1;
+  }
+
+  .tools {
+    flex-basis: 100%;
+    order: 1;
+  }
+}
 </style>

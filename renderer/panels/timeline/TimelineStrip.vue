@@ -159,6 +159,12 @@ strong {
     padding-bottom: var(--space-1);
   }
 
+  /* It keeps off the window's edge, and takes no room from the stage for that. */
+  .both > .transport :deep(.button.primary) {
+    width: 36px;
+    height: 36px;
+  }
+
   .run {
     flex-basis: 100%;
   }
