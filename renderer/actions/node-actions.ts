@@ -155,7 +155,7 @@ export const nodeActions: readonly Action[] = [
     id: 'isolate',
     group: 'Network',
     title: 'Isolate',
-    meaning: 'Moves this node to an island of its own, which cuts all its links.',
+    meaning: 'Moves this node to an island of its own: a partition that cuts all its links.',
     icon: Unlink,
     chords: ['I'],
     perNode: true,

@@ -44,7 +44,7 @@ export function everything({ actions, ids, run, ui, scenarios, marks, open, seek
   });
   const nodes = run.actors.flatMap((node): Found[] => [
     { id: `node ${node}`, title: `Show ${nameOf(node)}`, kind: 'Node', perform: () => select(node) },
-    ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({ id: `${action.id} ${node}`, about: action.id === 'isolate' ? 'partition' : '', title: title.includes(nameOf(node)) ? title : title.includes(' ') ? `${nameOf(node)}: ${title}` : `${title} ${nameOf(node)}`, kind: 'Node', blocked, perform })),
+    ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({ id: `${action.id} ${node}`, about: action.meaning, title: title.includes(nameOf(node)) ? title : title.includes(' ') ? `${nameOf(node)}: ${title}` : `${title} ${nameOf(node)}`, kind: 'Node', blocked, perform })),
   ]);
   return [
     ...general,
