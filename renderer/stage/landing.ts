@@ -3,7 +3,7 @@
  * Pure; offsets in px from the middle of the ring.
  */
 import { CLIENT_FIRST, type NodeId } from '../../src/contract/index.ts';
-import type { Rect } from './geometry.ts';
+import { around, type Rect } from './geometry.ts';
 import type { Look } from './look.ts';
 import { discRect, plateRect, reachOf } from './plate.ts';
 import type { Place } from './place.ts';
@@ -91,13 +91,4 @@ function beyond([rx, ry]: readonly [number, number], c: number, s: number): numb
 function rectsOf(look: Look, place: Place): Rect[] {
   const plate = plateRect(look, place);
   return plate === null ? [discRect(look, place)] : [discRect(look, place), plate];
-}
-
-function around(rects: readonly Rect[]): Rect {
-  return {
-    left: Math.min(...rects.map(({ left }) => left)),
-    top: Math.min(...rects.map(({ top }) => top)),
-    right: Math.max(...rects.map(({ right }) => right)),
-    bottom: Math.max(...rects.map(({ bottom }) => bottom)),
-  };
 }

@@ -3,7 +3,7 @@
  * overlap, and stay where they are as far as the others leave them the room. Pure.
  */
 import { isClient, type Groups, type NodeId } from '../../src/contract/index.ts';
-import { clamp, overlaps, shifted, type Point, type Rect } from './geometry.ts';
+import { around, clamp, overlaps, shifted, type Point, type Rect } from './geometry.ts';
 import { homeOfClient } from './landing.ts';
 import { captionFor, looks, type CaptionForm, type CaptionSize, type Form, type Look } from './look.ts';
 import { pushApart, setInRows, type Parcel } from './pack.ts';
@@ -192,12 +192,19 @@ function homes(all: readonly NodeId[]): ReadonlyMap<NodeId, number> {
   );
 }
 
-/** What to remember of a layout. */
-export function remember(layout: Layout): Memory {
+/** The same islands, moved together to the middle of the room. */
+export function centred(layout: Layout): Memory {
+  const all = layout.islands.flatMap(({ box, caption }) => [box, caption]);
+  const [wanted, now] = [middleOf(layout.room), middleOf(around(all))];
+  return remember(layout, { x: wanted.x - now.x, y: wanted.y - now.y });
+}
+
+/** What to remember of a layout. @param shift px */
+export function remember(layout: Layout, shift: Point = { x: 0, y: 0 }): Memory {
   const { room } = layout;
   const share = (p: Point): Point => ({
-    x: (p.x - room.left) / (room.right - room.left),
-    y: (p.y - room.top) / (room.bottom - room.top),
+    x: (p.x + shift.x - room.left) / (room.right - room.left),
+    y: (p.y + shift.y - room.top) / (room.bottom - room.top),
   });
   return {
     islands: Object.fromEntries(

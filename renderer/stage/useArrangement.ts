@@ -3,7 +3,7 @@ import { computed, shallowRef, watch, type Ref } from 'vue';
 import { sameGroups, type CommandPlace, type Groups, type NodeId } from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 import type { Point, Rect } from './geometry.ts';
-import { layOutWith, remember, type Layout, type Memory } from './layout.ts';
+import { centred, islandKey, layOutWith, remember, type Layout, type Memory } from './layout.ts';
 import { usePlaces } from './usePlaces.ts';
 
 export interface StageSize {
@@ -29,6 +29,8 @@ export function useArrangement(size: Ref<StageSize>, dock: Ref<number>, card: Re
   let memory: Memory | null = null;
   /** The moment that `memory` is of. */
   let arrangedAt = '';
+  /** A person has put something somewhere in this run. */
+  let byHand = false;
 
   /** The partition main has confirmed. The same array as long as it is the same partition, whatever snapshots bring. */
   let confirmed: Groups = [];
@@ -50,7 +52,11 @@ export function useArrangement(size: Ref<StageSize>, dock: Ref<number>, card: Re
     if (known !== null) memory = { islands: known, nodes: memory?.nodes ?? {} };
     arrangedAt = moment();
     const request = { groups: shown.value, width, height, memory, drop, dock: dock.value };
-    layout.value = layOutWith(card.value, request);
+    byHand ||= drop !== null;
+    const found = layOutWith(card.value, request);
+    // Islands that commands make go out to one side, and would leave the other empty.
+    const isNew = !byHand && shown.value.length > 1 && shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
+    layout.value = isNew ? layOutWith(card.value, { ...request, memory: centred(found) }) : found;
     memory = remember(layout.value);
     places.note(memory.islands);
   }
@@ -78,8 +84,13 @@ export function useArrangement(size: Ref<StageSize>, dock: Ref<number>, card: Re
 
   /** Forgets where things were put. */
   function reset(): void {
-    memory = null;
+    forget();
     arrange();
+  }
+
+  function forget(): void {
+    memory = null;
+    byHand = false;
   }
 
   function confirm(): void {
@@ -97,7 +108,7 @@ export function useArrangement(size: Ref<StageSize>, dock: Ref<number>, card: Re
     () => {
       if (pending.value?.branches !== true) pending.value = null;
       // A branch has something on the screen from the start; another run has not.
-      if (run.liveSeq === 0) memory = null;
+      if (run.liveSeq === 0) forget();
       places.begin();
       arrange();
     },

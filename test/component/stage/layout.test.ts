@@ -1,8 +1,8 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import { CLIENT_FIRST, isClient, isolate, normalise, whole, type Groups, type NodeId } from '../../../src/contract/index.ts';
-import { overlaps, type Rect } from '../../../renderer/stage/geometry.ts';
-import { layOut, layOutWith, remember, roomOf, type Layout } from '../../../renderer/stage/layout.ts';
+import { around, overlaps, type Rect } from '../../../renderer/stage/geometry.ts';
+import { centred, layOut, layOutWith, remember, roomOf, type Layout } from '../../../renderer/stage/layout.ts';
 import { discRect, plateRect } from '../../../renderer/stage/plate.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);
@@ -164,4 +164,14 @@ describe('layout', () => {
     expect(layout.nodes.get(1)!.x).toBeCloseTo(500, 0);
     expect(layout.look.form).toBe('full');
   });
+});
+
+it('islands that went out to one side can be moved to the middle together', () => {
+  const request = { groups: [[1, 2], [3]], width: 1080, height: 780, drop: null };
+  const aside = layOut({ ...request, memory: { islands: { '1,2': { x: 0.45, y: 0.6 }, '3': { x: 0.1, y: 0.85 } }, nodes: {} } });
+  const { islands, room } = layOut({ ...request, memory: centred(aside) });
+  const all = around(islands.flatMap(({ box, caption }) => [box, caption]));
+  expect(all.left - room.left).toBeCloseTo(room.right - all.right, 0);
+  expect(all.top - room.top).toBeCloseTo(room.bottom - all.bottom, 0);
+  expect(islands[0]!.centre.x - islands[1]!.centre.x).toBeCloseTo(aside.islands[0]!.centre.x - aside.islands[1]!.centre.x, 0);
 });
