@@ -62,7 +62,7 @@ function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
   return status.able && electionsFail(present) ? { ...status, verdict: 'elections keep failing' } : status;
 }
 
-/** It is the configuration of whoever counts that counts: of the leader, or else of the longest log. */
+/** The island decides by the configuration of its leader, or else by that of its longest log. */
 function jointAmong(servers: readonly Server[]): RaftReplica['joint'] {
   const [first] = servers.toSorted((a, b) => (b.leads?.round ?? 0) - (a.leads?.round ?? 0) || (replicaOf(b)?.highest ?? 0) - (replicaOf(a)?.highest ?? 0));
   return first && replicaOf(first)?.joint;
