@@ -28,6 +28,12 @@ async function quiet(): Promise<Scene> {
   return on;
 }
 
+async function opened(name: string): Promise<Scene> {
+  const on = await scene();
+  await on.run.enter('Open', on.bridge.request('library:open', { name }));
+  return on;
+}
+
 async function twoPhase(): Promise<Scene> {
   const on = await scene();
   await on.run.enter('New', on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }));
@@ -84,8 +90,7 @@ describe('what happens now', () => {
   });
 
   it('leaves proposing to a scenario, and is the violation at which that pauses', async () => {
-    const on = await scene();
-    await on.run.enter('Open', on.bridge.request('library:open', { name: 'broken-heedless' }));
+    const on = await opened('broken-heedless');
     await play(on, 1000);
     show(StageHeadline, { slotNumber: 0 });
     await eventually(() => expect(one('.why').textContent).toBe('The scenario proposes a value as it plays.'));
@@ -95,15 +100,13 @@ describe('what happens now', () => {
   });
 
   it('is a proposer that is frozen', async () => {
-    const on = await scene();
-    await on.run.enter('Open', on.bridge.request('library:open', { name: 'sleeping-proposer' }));
+    const on = await opened('sleeping-proposer');
     await play(on, 2.2 * SECOND);
     expect(headline(on)).toMatch(/^n1 wants red, but is frozen\./);
   });
 
   it('counts both majorities of a joint configuration', async () => {
-    const on = await scene();
-    await on.run.enter('Open', on.bridge.request('library:open', { name: 'joint-consensus' }));
+    const on = await opened('joint-consensus');
     await play(on, 5.2 * SECOND);
     const status = (...nodes: number[]) => islandStatus(on.run.world!, nodes);
     expect(countTexts(status(1, 2, 3, 4, 5))[0]).toBe('3 of 3 old and 3 of 3 new members, a majority of each needed');
@@ -156,8 +159,7 @@ describe('what happens now', () => {
 
 describe('the story', () => {
   it('leaves the name of a node as it is at the beginning of a sentence', async () => {
-    const on = await scene();
-    await on.run.enter('Open', on.bridge.request('library:open', { name: 'quorums-that-miss' }));
+    const on = await opened('quorums-that-miss');
     await play(on, 6 * SECOND);
     show(StoryPanel);
     await eventually(() => expect(document.body.textContent).toContain('Agreement is violated'));
@@ -201,8 +203,7 @@ describe('the story', () => {
   });
 
   it('names the coordinator after lines about others', async () => {
-    const on = await scene();
-    await on.run.enter('Open', on.bridge.request('library:open', { name: 'coordinator-gone' }));
+    const on = await opened('coordinator-gone');
     show(StoryPanel);
     await play(on, 5 * SECOND);
     await written();
@@ -210,8 +211,7 @@ describe('the story', () => {
   });
 
   it('does not tell what a server of a log notes later under what it did long before', async () => {
-    const on = await scene();
-    await on.run.enter('Open', on.bridge.request('library:open', { name: 'zab-new-members' }));
+    const on = await opened('zab-new-members');
     show(StoryPanel);
     await play(on, 12 * SECOND);
     await written();
