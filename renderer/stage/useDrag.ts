@@ -50,7 +50,9 @@ export function useDrag(options: DragOptions) {
   /** Where the stage is. It moves only when its size changes or the window scrolls; to ask for it lays the page out, in the middle of a move. */
   let box: DOMRect | null = null;
   watch(options.size, () => (box = null), { flush: 'sync' });
-  const scrolled = ({ target }: Event): void => void ((target as Node).contains(root.value) && (box = null));
+  const scrolled = ({ target }: Event): void => {
+    if ((target as Node).contains(root.value)) box = null;
+  };
   document.addEventListener('scroll', scrolled, true);
   onUnmounted(() => document.removeEventListener('scroll', scrolled, true));
 
