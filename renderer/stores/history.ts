@@ -4,7 +4,7 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { mainMessages, type ExpectationState, type Exactness, type Mark, type TimelineNews } from '../../src/contract/index.ts';
+import { mainMessages, type DatedExpectation, type Exactness, type Mark, type TimelineNews } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { pastOf } from '../past.ts';
 import { countUpTo, TimeScale } from '../time-scale.ts';
@@ -29,7 +29,12 @@ export const useHistory = defineStore('history', () => {
   const version = shallowRef(0);
   const knownSeq = shallowRef(0);
   const exactness = shallowRef<Exactness>(unknown);
-  const expectations = shallowRef<readonly ExpectationState[]>([]);
+  const judged = shallowRef<readonly DatedExpectation[]>([]);
+  /** As they stand at the moment that is shown. */
+  const expectations = computed(() => {
+    const at = run.past?.at ?? Infinity;
+    return judged.value.map((one): DatedExpectation => (one.since > at ? { ...one, state: 'open', why: '' } : one));
+  });
   /** When each event happened, as far as this window has heard. */
   const scale = new TimeScale();
   /** The moment on its way to the screen. */
@@ -69,7 +74,7 @@ export const useHistory = defineStore('history', () => {
       marks = [];
       scale.clear();
       exactness.value = unknown;
-      expectations.value = [];
+      judged.value = [];
       const waiting = early.filter((news) => news.run === now);
       early = early.filter((news) => news.run > (now ?? -1));
       waiting.forEach(take);
@@ -99,7 +104,7 @@ export const useHistory = defineStore('history', () => {
       ui.toast({ tone: 'problem', aboutRun: true, title: 'This run is no longer exact', detail: 'Replayed, it gives other events. Click “not exact” in the top bar to see where.' });
     }
     if (told.state !== state || told.checked !== checked || told.divergence !== divergence) exactness.value = told;
-    if (JSON.stringify(news.expectations) !== JSON.stringify(expectations.value)) expectations.value = news.expectations;
+    if (JSON.stringify(news.expectations) !== JSON.stringify(judged.value)) judged.value = news.expectations;
     // While the run plays, the timeline is redrawn with its frames anyway.
     if (news.reset || news.marks.length > 0 || !run.playing) version.value++;
   }

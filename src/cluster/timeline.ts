@@ -58,6 +58,11 @@ export interface ExpectationState {
   readonly why: string;
 }
 
+export interface DatedExpectation extends ExpectationState {
+  /** Virtual time from which on it stands so, µs. */
+  readonly since: number;
+}
+
 /** What is new about a run's past. */
 export interface TimelineNews {
   readonly run: number;
@@ -68,7 +73,7 @@ export interface TimelineNews {
   readonly marks: readonly Mark[];
   readonly reset: boolean;
   readonly exactness: Exactness;
-  readonly expectations: readonly ExpectationState[];
+  readonly expectations: readonly DatedExpectation[];
 }
 
 /** A run after its first `seq` events. */

@@ -4,7 +4,7 @@ import { HistoryRecorder } from '../check/linearizability/history.ts';
 import { Observer, type Observed, type ObserverState } from '../cluster/conditions.ts';
 import type { RunEvent } from '../cluster/events.ts';
 import type { RunHeader } from '../cluster/run.ts';
-import type { ExpectationState } from '../cluster/timeline.ts';
+import type { DatedExpectation, ExpectationState } from '../cluster/timeline.ts';
 import { isClient, type AnyProtocol, type NodeId } from '../protocol/protocol.ts';
 import { whyNotEvaluated } from './evaluated.ts';
 import { isAboutWhole, type Expectation, type Subject } from './expectations.ts';
@@ -29,6 +29,8 @@ interface Case {
   readonly expectation: Expectation;
   state: ExpectationState['state'];
   why: string;
+  /** When it was decided, µs. */
+  since: number;
   /** How often what it counts from has happened. */
   anchors: number;
   /** Last moment of its time, µs; null while that has not begun. */
@@ -69,6 +71,7 @@ export class ExpectationJudge {
       expectation,
       state: 'open',
       why: '',
+      since: 0,
       anchors: 0,
       deadline: expectation.after === null ? this.deadlineFrom(0, expectation) : null,
       occurred: 0,
@@ -116,6 +119,10 @@ export class ExpectationJudge {
     return this.cases.map(({ expectation, state, why }) => ({ text: expectation.text, state, why }));
   }
 
+  dated(): DatedExpectation[] {
+    return this.cases.map(({ expectation, state, why, since }) => ({ text: expectation.text, state, why, since }));
+  }
+
   /** What happens at `until` is after the scenario's end; what happens at the end of a span is still in it. */
   private deadlineFrom(at: number, { within }: Expectation): number {
     return Math.min(this.until - 1, within === null ? Infinity : at + within);
@@ -141,10 +148,12 @@ export class ExpectationJudge {
       const allowed = max === 1 ? 'once' : `${max} times`;
       this.decide(one, 'broken', max === 0 ? happened(one) : `${happened(one)}, more than ${allowed}`);
     } else if (max === null && one.occurred >= min) this.decide(one, 'met', happened(one));
+    if (one.state !== 'open') one.since = event.at;
   }
 
   /** The time of an expectation is over. */
   private settle(one: Case): void {
+    one.since = one.deadline ?? this.until;
     if (isAboutWhole(one.expectation)) return this.judgeHistory(one);
     const { subject, after, within } = one.expectation;
     const { min } = boundsOf(subject);

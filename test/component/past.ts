@@ -2,7 +2,7 @@
  * The past of a run by executing it again from its header and journal, as simply as can be: what the history thread does
  * with checkpoints, for runs that are short enough to do without.
  */
-import { applyEvent, createWorld, type Comparison, type ExpectationState, type Exactness, type Linearization, type Mark, type Moment } from '../../src/contract/index.ts';
+import { applyEvent, createWorld, type Comparison, type DatedExpectation, type Exactness, type Linearization, type Mark, type Moment } from '../../src/contract/index.ts';
 import { differencesOf } from '../../src/cluster/world-differences.ts';
 import { readEvents, splitEvents, type PackedEvents } from '../../src/cluster/event-log.ts';
 import type { Run } from '../../src/cluster/run.ts';
@@ -85,11 +85,11 @@ export function exactnessOf(past: RunPast, live: InlineCluster): Exactness {
   return { state: 'diverged', checked: 0, divergence: { seq: 0, happened: null, replayed: null } };
 }
 
-export function expectationsOf(expected: Expected | null, live: InlineCluster): readonly ExpectationState[] {
+export function expectationsOf(expected: Expected | null, live: InlineCluster): readonly DatedExpectation[] {
   if (expected === null) return [];
   const judge = new ExpectationJudge(expected, protocolNamed(live.scheduler.header.protocol));
   for (const event of readEvents(eventsOf(live))) judge.take(event);
-  return judge.states();
+  return judge.dated();
 }
 
 export function comparisonOf(a: { readonly id: number; readonly cluster: InlineCluster }, b: typeof a): Comparison {

@@ -9,7 +9,7 @@ import type { RunEvent } from '../../cluster/events.ts';
 import { OverviewMaker, type Overview } from '../../cluster/overview.ts';
 import { firstDifference } from '../../cluster/packed-events.ts';
 import type { NodeInspection, Place, Run, RunHeader } from '../../cluster/run.ts';
-import type { ExpectationState, Mark, Moment } from '../../cluster/timeline.ts';
+import type { DatedExpectation, Mark, Moment } from '../../cluster/timeline.ts';
 import { applyEvent, applyView, createWorld, forkWorld, type World } from '../../cluster/world.ts';
 import type { AnyProtocol, NodeId } from '../../protocol/protocol.ts';
 import { Refusal } from '../../protocol/refusal.ts';
@@ -31,7 +31,7 @@ export interface Watch {
   take(event: RunEvent): void;
   /** All events before virtual time `at` (µs) have been given. */
   end(at: number): void;
-  states(): readonly ExpectationState[];
+  dated(): readonly DatedExpectation[];
   /** Plain data to go on from. */
   save(): unknown;
 }
@@ -206,7 +206,7 @@ export class History {
     const { number, marks, watch, world } = this.held;
     const { divergence, checked, total, seq } = this;
     const state = divergence !== null ? 'diverged' : checked < total ? 'checking' : 'exact';
-    const expectations = watch?.states() ?? [];
+    const expectations = watch?.dated() ?? [];
     const brief = JSON.stringify([checked, total, state, marks.length, seq, expectations]);
     if (!this.reset && brief === this.told) return null;
     const news: RawNews = {

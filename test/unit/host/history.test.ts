@@ -296,7 +296,7 @@ describe('the timeline', () => {
       return {
         take: () => count++,
         end: () => {},
-        states: () => [{ text: String(expected), state: 'open', why: `${count}` }],
+        dated: () => [{ text: String(expected), state: 'open', why: `${count}`, since: 0 }],
         save: () => count,
       };
     };
