@@ -14,7 +14,7 @@ import ClusterPane from './ClusterPane.vue';
 import CompareLines from './CompareLines.vue';
 import CompareTable from './CompareTable.vue';
 import CompareTime from './CompareTime.vue';
-import { brokenIn, deedText, headline, isAble } from './headline.ts';
+import { brokenIn, deedText, hasAbleIsland, headline, isAble } from './headline.ts';
 import { useCompareKeys } from './keys.ts';
 import { useScopes } from './scopes.ts';
 import { useComparison } from './store.ts';
@@ -59,7 +59,7 @@ const broken = computed(() => brokenIn(clusters.value));
 const now = computed(() => {
   if (broken.value !== null) return `${broken.value.title}: ${broken.value.check} is violated.`;
   if (news.value === null || clusters.value.length < props.info.clusters.length || clusters.value.some(({ world }) => world === null)) return '';
-  return headline(clusters.value.map(({ title, world }, i) => ({ title, able: isAble(world!, news.value!.gaps[i] ?? [], news.value!.at) })));
+  return headline(clusters.value.map(({ title, world }, i) => ({ title, able: isAble(world!, news.value!.gaps[i] ?? [], news.value!.at), leaderless: hasAbleIsland(world!) })));
 });
 const name = computed(() => (props.info.title === '' ? props.info.clusters.map(({ title }) => title).join(', ') : props.info.title));
 const header = computed(() => props.info.clusters[0]!.session.header);

@@ -7,6 +7,8 @@ import { capital } from '../moment-text.ts';
 export interface Able {
   readonly title: string;
   readonly able: boolean;
+  /** It cannot, but only for want of a leader. */
+  readonly leaderless?: boolean;
 }
 
 /**
@@ -14,8 +16,12 @@ export interface Able {
  * @param at the moment, µs
  */
 export function isAble(world: World, gaps: ComparisonNews['gaps'][number], at: number): boolean {
-  if (gaps.length === 0) return world.groups.some((nodes) => islandStatus(world, nodes).able);
+  if (gaps.length === 0) return hasAbleIsland(world);
   return !gaps.some(({ from, until }) => from <= at && at < (until ?? Infinity));
+}
+
+export function hasAbleIsland(world: World): boolean {
+  return world.groups.some((nodes) => islandStatus(world, nodes).able);
 }
 
 const counts = ['', '', 'Both', 'All three', 'All four'];
@@ -23,8 +29,10 @@ const counts = ['', '', 'Both', 'All three', 'All four'];
 export function headline(all: readonly Able[]): string {
   const [able, stuck] = [all.filter((one) => one.able), all.filter((one) => !one.able)];
   if (stuck.length === 0) return `${counts[all.length]} can decide.`;
-  if (able.length === 0) return all.length === 2 ? 'Neither can decide.' : 'None of them can decide.';
-  return `${listOf(able)} can decide. ${listOf(stuck)} cannot.`;
+  // Their islands say that they can.
+  const wait = stuck.every(({ leaderless }) => leaderless);
+  if (able.length === 0) return `${all.length === 2 ? 'Neither' : 'None of them'} ${wait ? 'has a leader that can decide' : 'can decide'}.`;
+  return `${listOf(able)} can decide. ${listOf(stuck)} ${wait ? `${stuck.length === 1 ? 'needs' : 'need'} a new leader` : 'cannot'}.`;
 }
 
 function listOf(all: readonly Able[]): string {
