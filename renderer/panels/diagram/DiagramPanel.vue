@@ -17,6 +17,7 @@ import { useKinds } from '../../stores/kinds.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useTrace } from '../../stores/trace.ts';
+import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
 import { contextOf, useTokens } from '../../tokens.ts';
 import { rowOf } from '../checks/event-sentences.ts';
@@ -34,6 +35,7 @@ const kinds = useKinds();
 const selection = useSelection();
 const cone = useCone();
 const why = useWhy();
+const ui = useUi();
 const kept = useTrace();
 kept.use();
 const panel = ref<HTMLElement | null>(null);
@@ -56,7 +58,7 @@ const traceNow = () => {
   return known !== null && kept.far !== null && from < (known.from ?? 0) && kept.far.from < until && kept.far.until > from ? kept.far.trace : known;
 };
 const look = useDiagramView({ trace: latest, lanes: () => lanes.value, now: () => now.value });
-const { view, following } = look;
+const { view, unseen, following } = look;
 function seenNow() {
   const { from, scale, width } = view.value;
   return { from, until: from + Math.max(0, width) / scale };
@@ -220,6 +222,9 @@ watch(
   <section ref="panel" class="diagram" aria-label="Diagram">
     <LowerTools>
       <div class="tools">
+        <UiTip v-if="unseen > 0 && !ui.lowerFull" text="Gives the diagram the room of the stage. Dragging it up and down shows them too." side="top">
+          <button type="button" class="button" @click="ui.lowerFull = true">Show {{ unseen }} more {{ unseen === 1 ? 'node' : 'nodes' }}</button>
+        </UiTip>
         <ConeBar />
         <PictureMenu name="diagram" :svg="svg" :canvas="() => canvas" :disabled="isEmpty" />
         <div class="zoom" role="group" aria-label="What is in sight">

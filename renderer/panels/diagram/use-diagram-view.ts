@@ -66,6 +66,9 @@ export function useDiagramView({ trace, lanes, now }: Options) {
     lanes: lanes(),
   }));
 
+  /** How many lanes have no room. */
+  const unseen = computed(() => (height.value === 0 ? 0 : Math.floor(scrollMax.value / laneHeight.value)));
+
   /** Moves by pixels; to later times with positive ones, to lower lanes with `down`. */
   function pan(by: number, down = 0): void {
     if (by !== 0) panTime(by);
@@ -89,5 +92,5 @@ export function useDiagramView({ trace, lanes, now }: Options) {
     follow();
   }
 
-  return { view, width, height, following, pan, zoom, fit, follow, reveal, reset };
+  return { view, width, height, unseen, following, pan, zoom, fit, follow, reveal, reset };
 }

@@ -240,9 +240,9 @@ watch(
 );
 // Out of sight it reads nothing; once it is seen again it reads what it has missed.
 watch([() => run.world?.seq, () => run.filled, () => shown], () => shown && run.past === null && advanceSoon());
-// A list that is not laid out cannot be scrolled: what came meanwhile is gone to as soon as it is.
+// A list that is not laid out cannot be scrolled: what came meanwhile is gone to as soon as it is. One that shrinks keeps its end.
 watch(height, (now, before) => {
-  if (now === 0 || before > 0) return;
+  if (now === 0 || (before > 0 && !following.value)) return;
   if (run.past !== null) return showMoment(run.past.seq, false);
   drawEnd();
   if (following.value) void nextTick(scrollToEnd);

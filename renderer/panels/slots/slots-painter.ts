@@ -117,8 +117,8 @@ function paintOpen(context: Context, { world, view, colour }: SlotsPicture, { fi
   const share = state === 'chosen' ? 2 / 3 : 1 / 3;
   context.fillStyle = context.strokeStyle = colour(state === 'chosen' ? '--chosen' : '--family-phase2');
   const alpha = context.globalAlpha;
-  // A number stands on it.
-  if (state === 'chosen' && faceIn(world).entries !== undefined) context.globalAlpha = alpha * 0.5;
+  // A value or a number stands on it.
+  if (hasValues({ view }, high) || (state === 'chosen' && faceIn(world).entries !== undefined)) context.globalAlpha = alpha * 0.5;
   context.fillRect(x, top + high * (1 - share), width, high * share);
   context.globalAlpha = alpha;
   if (width < APART) return;
