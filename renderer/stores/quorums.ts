@@ -10,13 +10,13 @@ export const useQuorums = defineStore('quorums', () => {
   const run = useRun();
   const selection = useSelection();
   const ui = useUi();
-  /** `selected`: with what is selected; the others are what the person has asked for since. */
+  /** `selected`: with a slot that is selected; the others are what the person has asked for since. */
   const mode = shallowRef<'selected' | 'always' | 'never'>('selected');
   /** How many quorums the person has gone on from the first, by phase. */
   const steps = shallowRef<Readonly<Record<Phase, number>>>({ 1: 0, 2: 0 });
 
   /** A room sees no panel that says what is selected. */
-  const isSelected = computed(() => !ui.presenting && (selection.slot !== null || (ui.tab === 'node' && selection.node !== null)));
+  const isSelected = computed(() => !ui.presenting && selection.slot !== null);
   const shown = computed(
     () => hasQuorums(run.world?.config) && (mode.value === 'always' || (mode.value === 'selected' && isSelected.value)),
   );

@@ -100,11 +100,13 @@ describe('the stage', () => {
   const text = (selector: string) => one(selector).textContent.replace(/\s+/g, ' ').trim();
   const marksOn = (id: number) => node(id).querySelector('.quorums')?.textContent ?? '';
 
-  it('draws quorums with the node in the inspector, and not before', async () => {
+  it('draws the quorums of the node in the inspector, when they are asked for', async () => {
     const { selection, ui } = await stage();
-    expect(lines()).toHaveLength(0);
     selection.selectNode(2);
     ui.tab = 'node';
+    await settled();
+    expect(lines()).toHaveLength(0);
+    useActions().perform('quorums');
     await settled();
     expect(lines()).toHaveLength(2);
     for (const line of lines()) expect(line.getAttribute('d')).toMatch(/^M[-\d]/);
@@ -112,7 +114,7 @@ describe('the stage', () => {
     expect(text('.card .phase1')).toMatch(/^Phase 1 any 3 of 5/);
     ui.tab = 'chosen';
     await settled();
-    expect(lines()).toHaveLength(0);
+    expect(text('.card header')).not.toContain('n2');
   });
 
   it('draws them by the key, goes through them, and puts them away', async () => {
@@ -144,6 +146,7 @@ describe('the stage', () => {
     const made = await stage();
     made.selection.selectNode(1);
     made.ui.tab = 'node';
+    useActions().perform('quorums');
     await made.run.command({ type: 'partition', groups: [[1, 2], [3, 4, 5]] });
     await settled();
     expect(text('.card .phase1')).toContain('out of reach: 1 more needed');
