@@ -5,7 +5,7 @@
  */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { latencyText, nameOf, type ComparisonNews, type Face, type World } from '../../src/contract/index.ts';
-import { useSize } from '../stage/useSize.ts';
+import { useSize } from '../use-size.ts';
 import { faultText } from './headline.ts';
 import { fromFor, latestFrom, lineOf, shareOf, SPAN_US, ticksFrom, type Reign } from './lines.ts';
 

@@ -2,7 +2,7 @@
 /** The whole comparison as one line of virtual time, with what was done to the clusters. A slider for hand and keyboard. */
 import { computed, useTemplateRef } from 'vue';
 import { clockText, type ComparisonNews } from '../../src/contract/index.ts';
-import { useSize } from '../stage/useSize.ts';
+import { useSize } from '../use-size.ts';
 import { faultText } from './headline.ts';
 
 const props = defineProps<{

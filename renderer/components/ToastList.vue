@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** What was done, refused or went wrong, at the lower right of the window. Only what needs no attention goes by itself. */
 import { CircleAlert, CircleCheck, Info, TriangleAlert, X } from '@lucide/vue';
-import { computed, onUnmounted, watch } from 'vue';
+import { computed, onUnmounted, shallowRef, watch } from 'vue';
 import TaskCard from './TaskCard.vue';
+import { useSize } from '../use-size.ts';
 import { useFiles } from '../stores/files.ts';
 import { isPassing, useUi, type Toast } from '../stores/ui.ts';
 
@@ -17,6 +18,9 @@ const icons = { done: CircleCheck, hint: Info, refused: CircleAlert, warning: Tr
 const MANY = 3;
 const staying = computed(() => ui.toasts.filter((toast) => !isPassing(toast)).length);
 
+const root = shallowRef<HTMLElement | null>(null);
+const size = useSize(root);
+
 function expire(toast: Toast): void {
   if (!isPassing(toast) || timers.has(toast.id)) return;
   timers.set(toast.id, window.setTimeout(() => ui.dismiss(toast.id), toast.action === undefined ? SHOWN_MS : SHOWN_WITH_ACTION_MS));
@@ -28,11 +32,12 @@ function act(toast: Toast): void {
 }
 
 watch(() => ui.toasts, (toasts) => toasts.forEach(expire), { immediate: true });
+watch(size, ({ height }) => (ui.toastsHeight = height));
 onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
 </script>
 
 <template>
-  <div class="toasts" :class="{ raised: !ui.sideOpen || ui.presenting || ui.covered }" role="region" aria-label="Messages">
+  <div ref="root" class="toasts" :class="{ raised: !ui.sideOpen || ui.presenting || ui.covered }" role="region" aria-label="Messages">
     <TaskCard v-for="task in files.tasks" :key="task.id" :task="task" @cancel="files.cancel(task)" />
     <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">Close all {{ staying }} messages</button>
     <TransitionGroup name="toast">

@@ -29,6 +29,11 @@ export function isHarm(protocol: Pick<Named, 'name'>, check: string): boolean {
   return check === disasterOf(protocol.name) || check in felt;
 }
 
+/** What is said first of a violated check, before anybody has looked for what can come of it. */
+export function breachText(protocol: Named, check: string): string {
+  return isHarm(protocol, check) ? consequenceOf(protocol, check, 0) : 'A rule is broken';
+}
+
 /** What a violated check means for users of the service. @param steps how soon it can come to that; 0: nobody knows */
 export function consequenceOf(protocol: Named, check: string, steps: number): string {
   if (felt[check] !== undefined) return felt[check];

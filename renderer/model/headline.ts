@@ -7,7 +7,7 @@ import { carrierOf } from './entries.ts';
 import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { quorumsOf, votersOf } from './voters.ts';
-import { rankPhrase, readable, slotWord } from './words.ts';
+import { chosenWord, fateOf, isPlain, placeText, rankPhrase, readable, slotWord } from './words.ts';
 
 export interface Headline {
   /** What is settled comes first and has a colour of its own: `Red is chosen.` */
@@ -21,6 +21,8 @@ export interface Headline {
 
 /** How many nodes are named one by one. */
 const NAMED_MAX = 3;
+/** Letters of a value that leave room for what is said of it. */
+const VALUE_MAX = 28;
 
 /**
  * @param slot in focus; 0: there is none yet
@@ -33,15 +35,17 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
   const isLog = [...world.nodes.values()].some(({ view }) => view?.replica !== undefined);
   if (chosen?.conflict) return conflictLine(world, face, chosen, chosen.conflict.value);
   if (chosen !== undefined && (!isLog || picked)) return chosenLine(world, face, chosen);
-  const now = stuckLine(world, face) ?? face.now(clusterOf(world), slot);
-  if (now !== null) return { lead: '', tone: 'open', rest: now.text, why: vainText(world, now.text) ?? now.why };
+  const own = face.now(clusterOf(world), slot);
+  const stuck = own?.pressing ? null : stuckLine(world, face);
+  if (stuck !== null) return { lead: '', tone: 'open', rest: stuck.text, why: stuck.why };
+  if (own !== null) return { lead: '', tone: 'open', rest: own.text, why: vainText(world, own.text) ?? own.why };
   return slot === 0
     ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.' }
     : { lead: '', tone: 'open', rest: 'Nothing is being decided.', why: 'Nobody is asking for anything right now.' };
 }
 
 function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorld, other: string): Headline {
-  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${other}" and "${value}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
+  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${shortened(other)}" and "${shortened(value)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
 }
 
 function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
@@ -53,15 +57,18 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
   const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const why = rank === null ? (face.reason?.(value) ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum.length)}.`;
-  return { lead: `${nameOfValue(readable(face, value))} is ${words.chosen}.`, tone: 'chosen', rest: knownText(world, chosen), why, value };
+  const why = rank === null ? (face.outcome?.(value).why ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum.length)}.`;
+  const { value: subject, fate } = fateOf(face, readable(face, value));
+  const lead = `${nameOfValue(subject)} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
+  return { lead, tone: 'chosen', rest: knownText(world, chosen), why, value };
 }
 
 /** `3 of 5 are enough`; and what a majority is for. */
 function enoughText(world: World, count: number): string {
   const all = votersOf(world).length;
   const text = `${count} of ${all} are enough`;
-  return quorumsOf(world).type === 'majority' && count > 1 && count < all ? `${text}, for any other ${count} include one of them` : text;
+  if (quorumsOf(world).type !== 'majority' || count <= 1 || count >= all) return text;
+  return `${text}. Any other ${count} include one of them: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;
 }
 
 /** `n1 and n2 know it.` */
@@ -80,7 +87,9 @@ function stuckLine(world: World, face: Face): { readonly text: string; readonly 
   const islands = world.groups.map((nodes) => islandStatus(world, nodes));
   if (islands.some(({ able }) => able)) return null;
   const lacks = lackText(islands.reduce((most, one) => (one.strength > most.strength ? one : most)));
-  return { text: `${capital(face.stuck)}.`, why: islands.length === 1 ? `${lacks}.` : `The largest island has ${lacks}.` };
+  const leader = leaderOf(world);
+  const text = leader === null ? capital(face.stuck) : `${nameOf(leader.node)} leads, but ${face.stuck}`;
+  return { text: `${text}.`, why: islands.length === 1 ? `${lacks}.` : `The largest island has ${lacks}.` };
 }
 
 /** Of a leader that cannot get anything decided. */
@@ -91,7 +100,13 @@ function vainText(world: World, now: string): string | null {
 
 /** A word begins the sentence; anything else stands as it was written. */
 function nameOfValue(value: string): string {
-  return /^[a-z]+( [a-z]+)?$/.test(value) ? capital(value) : `"${value}"`;
+  const short = shortened(value);
+  return isPlain(short) ? capital(short) : `"${short}"`;
+}
+
+function shortened(value: string): string {
+  const letters = [...value];
+  return letters.length > VALUE_MAX ? `${letters.slice(0, VALUE_MAX - 1).join('').trimEnd()}…` : value;
 }
 
 function listOf(nodes: readonly NodeId[]): string {

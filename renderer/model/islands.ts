@@ -1,12 +1,29 @@
 /** What an island can do, in the words of its protocol, and what a drop would do to it. Pure. */
-import { cutLinks, healedLinks, isClient, nodeList, type Groups, type IslandStatus, type NodeId, type World } from '../../src/contract/index.ts';
+import { cutLinks, healedLinks, isClient, nameOf, nodeList, type Groups, type IslandStatus, type NodeId, type World } from '../../src/contract/index.ts';
 import { clusterOf, faceIn, hearersOf } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { leaderOf } from './leader.ts';
 
+/** Letters of the smallest caption. */
+const BRIEF_MAX = 13;
+
 /** What the nodes of an island can do together. Only nodes that answer count: those that are up and not frozen. */
 export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
-  return faceIn(world).island(clusterOf(world), nodes);
+  const cluster = clusterOf(world);
+  const statusOf = (some: readonly NodeId[]): IslandStatus => faceIn(world).island(cluster, some);
+  const status = statusOf(nodes);
+  const leader = leaderOf(world)?.node;
+  if (!status.able || leader === undefined || !nodes.includes(leader)) return status;
+  // Those who still hear a leader elect no other.
+  const { heard, answering } = hearersOf(world, leader, nodes);
+  const isDeaf = answering.length < heard.length && statusOf(heard).able && !statusOf(answering).able;
+  return isDeaf ? { ...status, verdict: `${nameOf(leader)} leads, but hears too few` } : status;
+}
+
+/** What a caption says where it has room for two or three words. */
+export function briefText({ verdict, missing = 0, countShort }: IslandStatus): string {
+  if (missing > 0) return `needs ${missing} more`;
+  return verdict.length <= BRIEF_MAX ? verdict : countShort;
 }
 
 /** Ways to say how many count on an island and how many it takes, the longest first. */
@@ -31,7 +48,7 @@ export function leaderObstacle(world: World): string | null {
   const status = islandStatus(world, island);
   if (!status.able) return `Its island has only ${lackText(status)}.`;
   const linked = islandStatus(world, hearersOf(world, leader.node, island).answering);
-  return linked.able ? null : `Too few answers reach it: those of ${lackText(linked)}.`;
+  return linked.able ? null : `Too few answers reach it: it hears ${linked.count}, counting itself; ${linked.needed}.`;
 }
 
 /** What parting the network from `before` to `after` does: `cuts 4 links · leaves 4 of 5 servers together`. */

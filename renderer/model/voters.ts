@@ -17,8 +17,9 @@ export function quorumsOf(world: World): QuorumSystem {
 export function votersOf(world: World): readonly NodeId[] {
   const { members } = membershipOf(world);
   if (world.members !== null) return members;
-  const { roles, words } = faceOf({ name: world.protocol });
-  return words.voter in roles ? members.filter((node) => rolesOf(world, node).includes(words.voter)) : members;
+  const face = faceOf({ name: world.protocol });
+  const { voter } = face.words;
+  return voter in face.roles ? members.filter((_, index) => face.rolesAt(world.config, index).includes(voter)) : members;
 }
 
 /** The voters among these actors that vote when they are asked: those that are up, and not only learning. */

@@ -1,5 +1,5 @@
 /** Words of a protocol, as they stand in sentences of the window. Pure. */
-import { faceOf, rankPhrase, slotWord as wordOf, type AnyProtocol, type Face, type ShownRank } from '../../src/contract/index.ts';
+import { faceOf, rankPhrase, slotWord as wordOf, type AnyProtocol, type ChosenWorld, type Face, type ShownRank } from '../../src/contract/index.ts';
 import { capital } from '../moment-text.ts';
 
 export { rankPhrase };
@@ -23,6 +23,21 @@ export function decisionsText(protocol: Pick<AnyProtocol, 'name' | 'slotName'>):
 /** A rank after a verb, as far as its text, which stands on a tag. */
 export function beforeRank(rank: ShownRank, before: 'with' | 'in'): string {
   return rankPhrase(rank, before).slice(0, -rank.text.length);
+}
+
+/** A word or two may begin a sentence. */
+export function isPlain(value: string): boolean {
+  return /^[a-z]+( [a-z]+)?$/.test(value);
+}
+
+/** What a decision is about, and what became of that: `red` is `chosen`. */
+export function fateOf(face: Face, value: string): { readonly value: string; readonly fate: string } {
+  return face.outcome?.(value) ?? { value, fate: face.words.chosen };
+}
+
+/** ` in instance 2`, where values are chosen one beside the other: without it, a second would read as if it overturned the first. */
+export function placeText(protocol: Pick<AnyProtocol, 'name' | 'slotName' | 'leaders'>, { slot, rank }: Pick<ChosenWorld, 'slot' | 'rank'>): string {
+  return slot > 1 && rank !== null && !protocol.leaders ? ` in ${slotWord(protocol)} ${slot}` : '';
 }
 
 /** A value as a person reads it. Where others read the log by it, it stands as it is. */

@@ -2,7 +2,7 @@
 /** The caption under an island: how many stand on it whose word counts, and what they can do together. */
 import { computed } from 'vue';
 import { nodeList } from '../../src/contract/index.ts';
-import { countTexts } from '../model/islands.ts';
+import { briefText, countTexts } from '../model/islands.ts';
 import { capital } from '../moment-text.ts';
 import type { Shown } from './scene.ts';
 
@@ -43,7 +43,7 @@ function openMenu(event: MouseEvent): void {
     aria-haspopup="menu"
     @click.stop="openMenu"
   >
-    <template v-if="island.captionForm === 'short'">{{ island.status.countShort }}</template>
+    <template v-if="island.captionForm === 'short'">{{ capital(briefText(island.status)) }}</template>
     <template v-else>
       <b>{{ capital(island.status.verdict) }}</b>{{ ' ' }}
       <span class="count">{{ count }}</span>

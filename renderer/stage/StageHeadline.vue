@@ -3,8 +3,10 @@
 import { computed, shallowRef, watch } from 'vue';
 import { CircleHelp, GitFork } from '@lucide/vue';
 import NodeText from '../components/NodeText.vue';
+import { breachText } from '../model/disaster.ts';
 import { headlineOf, type Headline } from '../model/headline.ts';
 import { isStuck } from '../model/why/stuck.ts';
+import { factsText } from '../panels/checks/violation-text.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
@@ -17,8 +19,6 @@ const STANDS_MS = 200;
 const STANDS_FAST_MS = 400;
 /** Letters of a value that have room on the button. */
 const ASKED_MAX = 8;
-/** Letters of a sentence that has room in the type of a lecture hall. */
-const LARGE_MAX = 58;
 
 const props = defineProps<{ slotNumber: number }>();
 
@@ -31,10 +31,11 @@ const latest = shallowRef<Headline | null>(null);
 /** Why the run has paused comes before what it has decided. */
 const shown = computed((): Headline | null => {
   const [violation] = !run.playing && run.past === null && latest.value?.tone !== 'broken' ? checks.news : [];
-  return violation === undefined ? latest.value : { lead: `${violation.check} is violated.`, tone: 'broken', rest: '', why: violation.text };
+  return violation === undefined ? latest.value : { lead: `${breachText(run.protocol, violation.check)}.`, tone: 'broken', rest: '', why: factsText(violation) };
 });
 /** There is something to explain: a slot, or that nobody leads yet. */
 const explains = shallowRef(false);
+const asks = computed(() => explains.value && !ui.presenting && !run.holding);
 const question = computed(() => {
   const value = shown.value?.value;
   return value === undefined || value.length > ASKED_MAX ? 'Why?' : `Why ${value}?`;
@@ -52,31 +53,31 @@ watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () 
 </script>
 
 <template>
-  <div v-if="shown !== null && explains && !ui.presenting && !run.holding" class="questions" @pointerdown.stop>
+  <div v-if="shown !== null && asks" class="questions" @pointerdown.stop>
     <button type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)"><CircleHelp aria-hidden="true" />{{ question }}</button>
     <button v-if="slotNumber > 0" type="button" class="button future" @click="why.lookAhead(slotNumber)"><GitFork aria-hidden="true" />Can it still change?</button>
   </div>
-  <div v-if="shown !== null" class="headline" :class="{ alone: ui.presenting || !explains, hall: ui.presenting && shown.lead.length + shown.rest.length <= LARGE_MAX }">
-    <p class="now"><strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" /></p>
-    <p class="why"><NodeText :text="shown.why" /></p>
+  <div v-if="shown !== null" class="headline" :class="{ alone: !asks, hall: ui.presenting }">
+    <p class="now" :style="{ '--letters': shown.lead.length + shown.rest.length + 1 }"><strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" /></p>
+    <p class="why" :style="{ '--letters': shown.why.length + 1 }"><NodeText :text="shown.why" /></p>
   </div>
 </template>
 
 <style scoped>
 .headline {
+  --beside: 0px;
+  --edge: calc(28px + var(--dock));
+  --room: calc(100cqw - 28px - var(--edge));
+
   position: absolute;
   top: 22px;
-  right: 28px;
+  right: var(--edge);
   left: 28px;
   pointer-events: none;
 }
 
 .headline:not(.alone) {
-  right: calc(28px + var(--dock));
-}
-
-.headline:not(.alone) .now {
-  margin-right: 310px;
+  --beside: 310px;
 }
 
 .questions {
@@ -88,9 +89,13 @@ watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () 
   gap: var(--space-2);
 }
 
+/* A long sentence is set smaller before it is cut off. A letter is about half as wide as it is high. */
 .now {
+  --size: 28px;
+
+  margin-right: var(--beside);
   overflow: hidden;
-  font-size: 28px;
+  font-size: clamp(13px, (var(--room) - var(--beside)) / (0.52 * var(--letters)), var(--size));
   font-weight: 680;
   letter-spacing: -0.02em;
   line-height: 34px;
@@ -114,7 +119,7 @@ strong {
   margin-top: 2px;
   overflow: hidden;
   color: var(--text-2);
-  font-size: 16px;
+  font-size: clamp(13px, var(--room) / (0.5 * var(--letters)), 16px);
   line-height: 22px;
   text-overflow: ellipsis;
   white-space: nowrap;
@@ -127,7 +132,8 @@ strong {
   }
 
   .now {
-    font-size: 22px;
+    --size: 22px;
+
     line-height: 28px;
   }
 
@@ -143,18 +149,19 @@ strong {
   }
 
   .hall .now {
-    font-size: 33px;
+    --size: 33px;
+
     line-height: 40px;
   }
 }
 
 @container (max-width: 719px) {
-  .headline:not(.alone) .now {
-    margin-right: 150px;
+  .headline:not(.alone) {
+    --beside: 150px;
   }
 
   .now {
-    font-size: 20px;
+    --size: 20px;
   }
 
   .future {
@@ -173,7 +180,8 @@ strong {
   }
 
   .now {
-    font-size: 16px;
+    --size: 16px;
+
     line-height: 24px;
   }
 

@@ -27,6 +27,7 @@ watch(
   () => run.frameRun,
   () => {
     announcer = new Announcer();
+    text.value = '';
     // What is there with the first frame is no news.
     if (run.world !== null) announcer.news(run.world, run.protocol.slotName);
   },

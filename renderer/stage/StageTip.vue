@@ -8,14 +8,14 @@ import type { NodePlace } from './layout.ts';
 import { directionTexts } from '../model/links.ts';
 import { packetText, packetTitle } from './packet-text.ts';
 import type { LinkTip, PacketTip } from './scene.ts';
-import type { StageSize } from './useArrangement.ts';
+import type { Size } from '../use-size.ts';
 
 const props = defineProps<{
   packet: PacketTip | null;
   link: LinkTip | null;
   card: NodeCard | null;
   place: NodePlace | null;
-  size: StageSize;
+  size: Size;
 }>();
 
 const run = useRun();

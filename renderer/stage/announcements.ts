@@ -4,7 +4,7 @@ import { chosenText, isDecided } from '../model/chosen.ts';
 import { faceIn } from '../model/cluster.ts';
 import { islandStatus } from '../model/islands.ts';
 import { leaderOf } from '../model/leader.ts';
-import { rankPhrase, slotWord } from '../model/words.ts';
+import { fateOf, rankPhrase, slotWord } from '../model/words.ts';
 import { capital } from '../moment-text.ts';
 
 /** Decisions named one by one; of more at a time only the number is told. */
@@ -44,7 +44,10 @@ export class Announcer {
     const fresh = world.chosenCount - this.chosen;
     if (fresh <= 0) return [];
     if (fresh > DECISIONS_MAX) return [`${fresh} more ${slotWord({ name: world.protocol, slotName }, fresh)} decided.`];
-    return [...world.chosen.values()].slice(-fresh).map((one) => `${capital(slotWord({ name: world.protocol, slotName }))} ${one.slot}: ${isDecided(one) ? `${one.value} is ${faceIn(world).words.chosen}.` : chosenText(world, one)}`);
+    return [...world.chosen.values()].slice(-fresh).map((one) => {
+      const { value, fate } = fateOf(faceIn(world), one.value);
+      return `${capital(slotWord({ name: world.protocol, slotName }))} ${one.slot}: ${isDecided(one) ? `${value} is ${fate}.` : chosenText(world, one)}`;
+    });
   }
 
   private leaders(world: World): string[] {

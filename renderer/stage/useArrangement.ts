@@ -2,14 +2,10 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import { sameGroups, type CommandPlace, type Groups, type NodeId } from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
+import type { Size } from '../use-size.ts';
 import type { Point, Rect } from './geometry.ts';
 import { centred, islandKey, layOutWith, remember, type Layout, type Memory } from './layout.ts';
 import { usePlaces } from './usePlaces.ts';
-
-export interface StageSize {
-  readonly width: number;
-  readonly height: number;
-}
 
 /** A drop that main has not echoed yet. */
 interface Pending {
@@ -21,7 +17,7 @@ interface Pending {
 }
 
 /** @param dock room for the dock at the right edge, px; `card`: what else is to be read on the stage, and where, px */
-export function useArrangement(size: Ref<StageSize>, dock: Ref<number>, card: Ref<Rect | null>) {
+export function useArrangement(size: Ref<Size>, dock: Ref<number>, card: Ref<Rect | null>) {
   const run = useRun();
   const layout = shallowRef<Layout | null>(null);
   const pending = shallowRef<Pending | null>(null);

@@ -22,13 +22,13 @@ import { arrowsOf } from './paint-arrows.ts';
 import { footOf, shorePath } from './shore.ts';
 import { Shores, type ShownIsland } from './shores.ts';
 import { translation } from './translation.ts';
-import type { StageSize } from './useArrangement.ts';
+import type { Size } from '../use-size.ts';
 import { useLoop, type Again } from './useLoop.ts';
 
 interface SceneOptions {
   /** With places for the painter in it. */
   readonly root: Ref<HTMLElement | null>;
-  readonly size: Ref<StageSize>;
+  readonly size: Ref<Size>;
   readonly layout: Ref<Layout | null>;
   /** On which side of a node its plate stands now. */
   readonly sideOf: (node: NodeId) => Side;

@@ -76,6 +76,9 @@ export const useChecks = defineStore('checks', () => {
     closed.value = new Set(known.value.map(keyOf));
   }
 
+  // Who plays on has seen it: the next pause is about something else.
+  watch(() => run.playing, (playing) => playing && close());
+
   /** Shows the panel; with a name, that check in it. */
   function show(check: string | null): void {
     ui.tab = 'checks';

@@ -50,9 +50,9 @@ export const useUi = defineStore('ui', () => {
   const logOpen = remembered<boolean>('log-open', false, (given) => typeof given === 'boolean');
   /** It has the room of the stage as well. */
   const lowerFull = ref(false);
-  /** The settings: a column beside the stage, or a drawer over it where there is no room for one. */
+  /** The settings. In a narrow window they take the room of the panels on the right, and are not remembered. */
   const columnOpen = remembered<boolean>('settings-open', false, (given) => typeof given === 'boolean');
-  const drawerOpen = ref(false);
+  const narrowOpen = ref(false);
   /** The name of a setting to go to, as soon as the settings are there. */
   const wantedSetting = ref<string | null>(null);
   const dialog = shallowRef<Dialog | null>(null);
@@ -61,6 +61,8 @@ export const useUi = defineStore('ui', () => {
   /** Something else has the whole window, and the keys. */
   const covered = shallowRef(false);
   const toasts = shallowRef<readonly Toast[]>([]);
+  /** How much of the panels on the right they stand on, px. */
+  const toastsHeight = ref(0);
   /** Sizes of the panes, pixels. */
   const leftWidth = paneSize('left');
   const rightWidth = paneSize('right');
@@ -73,8 +75,11 @@ export const useUi = defineStore('ui', () => {
   const low = mediaQuery('(max-height: 699px)');
   const slim = mediaQuery('(max-width: 1099px)');
   const sideOpen = computed({
-    get: () => (side.value === 'auto' ? !slim.value : side.value === 'shown'),
-    set: (shown) => (side.value = shown ? 'shown' : 'hidden'),
+    get: () => !narrowOpen.value && (side.value === 'auto' ? !slim.value : side.value === 'shown'),
+    set(shown: boolean) {
+      side.value = shown ? 'shown' : 'hidden';
+      if (shown) narrowOpen.value = false;
+    },
   });
   /** What is asked for is shown. */
   const tab = computed({
@@ -85,10 +90,10 @@ export const useUi = defineStore('ui', () => {
     },
   });
   const settingsOpen = computed({
-    get: () => (narrow.value ? drawerOpen.value : columnOpen.value),
-    set: (open) => ((narrow.value ? drawerOpen : columnOpen).value = open),
+    get: () => (narrow.value ? narrowOpen.value : columnOpen.value),
+    set: (open) => ((narrow.value ? narrowOpen : columnOpen).value = open),
   });
-  watch(narrow, () => (drawerOpen.value = false));
+  watch(narrow, () => (narrowOpen.value = false));
   /** The theme on the screen. */
   const shownTheme = computed(() => (theme.value === 'system' ? (systemDark.value ? 'dark' : 'light') : theme.value));
   watch(shownTheme, (shown) => (document.documentElement.dataset.theme = shown), { immediate: true, flush: 'sync' });
@@ -170,6 +175,7 @@ export const useUi = defineStore('ui', () => {
     present,
     zoom,
     toasts,
+    toastsHeight,
     leftWidth,
     rightWidth,
     logHeight,

@@ -159,6 +159,8 @@ export interface Wish {
 export interface Headline {
   readonly text: string;
   readonly why: string;
+  /** It says more than that no island can decide, and is said then too. */
+  readonly pressing?: boolean;
 }
 
 /** What the servers of an island can do together. */
@@ -216,14 +218,16 @@ export interface Face {
   wish?(cluster: Cluster, slot: SlotView): Wish | null;
   /** What happens in a slot that is not decided; 0: there is none yet. `null`: nothing. */
   now(cluster: Cluster, slot: number): Headline | null;
-  /** Why that was decided, in a sentence, where no quorum tells. */
-  reason?(value: string): string;
+  /** Where a decision is no value: what it is about, what became of that, `aborted`, and why, in a sentence. */
+  outcome?(value: string): { readonly value: string; readonly fate: string; readonly why: string };
   /** A value as a person reads it. @default as it is */
   readableValue?(value: string): string;
   /** By kind of message: what somebody who sends it does, `asks for promises at 1.1`, where that is part of the story. */
   readonly deeds: { readonly [kind: string]: (message: never) => string };
   /** Those of the deeds that answer another node, and are told with what that one wants. @default none */
   readonly answers?: readonly string[];
+  /** The kind of message with which a server begins to follow another. It is told of one that has noted some trouble. */
+  readonly follows?: string;
   /** A note of a node as the story tells it. The note itself is part of the run, and cannot be changed. @default as it is */
   retold?(note: string): string;
   /** Whose rank a message between these two is about, and whose colour it has; `null`: nobody's. */

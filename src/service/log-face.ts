@@ -3,8 +3,9 @@ import type { Cluster, Fact, IslandStatus, Server } from '../protocol/face.ts';
 import { pluralOf } from '../protocol/plural.ts';
 import { majorityOf } from '../protocol/quorum.ts';
 
-/** A command with the client that asked for it, but without the numbers of its session. */
+/** A command with the client that asked for it, but without the numbers of its session or of a member's disk. */
 export function commandOfClient(value: string): string {
+  if (value.startsWith('members ')) return value.replaceAll(/@\d+/g, ' (new disk)');
   return value.replace(/^(c\d+)\.\d+#\d+ /, '$1: ');
 }
 

@@ -60,7 +60,7 @@ describe('what happens now', () => {
     }
     expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at 1\.1, and has [01] of 3 promises\.$/);
     expect(told).toContainEqual(expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/));
-    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are enough, for any other 3 include one of them\.$/);
+    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are enough\. Any other 3 include one of them: that keeps a second value out\.$/);
   });
 
   it('is who wants to lead a log, and how many promises it has', async () => {
@@ -79,7 +79,7 @@ describe('what happens now', () => {
     const on = await twoPhase();
     await ask(on, 1, 'red');
     await play(on, 4 * SECOND);
-    expect(headline(on)).toBe('Commit red is decided. Everybody knows it. Every participant said yes.');
+    expect(headline(on)).toBe('Red is committed. Everybody knows it. Every participant said yes.');
     const why = (): string => headlineOf(on.run.world!, 2, false).why;
     await on.run.command({ type: 'cut', links: [{ from: 1, to: 2 }] });
     await play(on, SECOND);
@@ -96,7 +96,8 @@ describe('what happens now', () => {
     await eventually(() => expect(one('.why').textContent).toBe('The scenario proposes a value as it plays.'));
     await on.run.setTransport({ playing: false });
     await play(on, 6.1 * SECOND);
-    expect(one('.now').textContent).toMatch(/^ShowsSafeAt is violated\./);
+    expect(one('.now').textContent).toMatch(/^A rule is broken\./);
+    expect(one('.why').textContent).toMatch(/^n3 proposed 1\.3 = "blue" .*\.$/);
   });
 
   it('is a proposer that is frozen', async () => {
@@ -140,7 +141,8 @@ describe('what happens now', () => {
       expect(isStuck(on.run.world!)).toBe(false);
       await on.run.command({ type: 'cut-pattern', pattern: 'deaf', nodes: [node] });
       await settled();
-      expect(headline(on)).toMatch(/^n\d leads.* Too few answers reach it: those of 1 of 5 \w+, 3 needed: 2 more would do\.$/);
+      expect(headline(on)).toMatch(/^n\d leads.* Too few answers reach it: it hears 1 of 5 \w+, counting itself; 3 needed\.$/);
+      expect(islandStatus(on.run.world!, on.run.actors).verdict).toBe(`n${node} leads, but hears too few`);
       expect(isStuck(on.run.world!)).toBe(true);
     });
 
@@ -188,7 +190,7 @@ describe('the story', () => {
 
   it.each([
     ['paxos', quiet, ['n1 wants red', 'Red is chosen', 'n1 wants blue', 'Blue is chosen in instance 2']],
-    ['twophase', twoPhase, ['n1 wants red', 'Commit red is decided', 'n1 wants blue', 'Commit blue is decided']],
+    ['twophase', twoPhase, ['n1 wants red', 'Red is committed', 'n1 wants blue', 'Blue is committed']],
   ])('keeps two decisions of %s apart', async (_, begin, titles) => {
     const on = await begin();
     show(StoryPanel);

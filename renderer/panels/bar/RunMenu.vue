@@ -25,7 +25,7 @@ const entries = computed(() => groups.map((names) => names.map((name) => bind(na
 const title = computed(() => {
   const session = run.session;
   if (session === null) return '';
-  const nodes = session.header.nodes.length;
+  const nodes = run.nodes.length;
   return session.title !== '' ? session.title : `${run.protocol.title}, ${nodes} node${nodes === 1 ? '' : 's'}`;
 });
 </script>

@@ -14,6 +14,6 @@ export function usePlaceText(): (violation: ViolationWorld) => string {
 }
 
 /** The two facts as a sentence that begins and ends like one; the name of a node stays as it is. */
-export function factsText({ text }: ViolationWorld): string {
+export function factsText({ text }: Pick<ViolationWorld, 'text'>): string {
   return `${/^[nc]\d/.test(text) ? text : capital(text)}.`;
 }

@@ -6,7 +6,7 @@ import UiEmpty from '../../components/UiEmpty.vue';
 import { inOwnFrame } from '../../frames.ts';
 import { carrierOf } from '../../model/entries.ts';
 import { countText } from '../../moment-text.ts';
-import { useSize } from '../../stage/useSize.ts';
+import { useSize } from '../../use-size.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useKinds } from '../../stores/kinds.ts';
 import { useRun } from '../../stores/run.ts';
@@ -43,7 +43,7 @@ const isWhole = computed(() => !run.playing || size.value.height === 0 || readin
 const shown = computed(() => (isWhole.value ? groups.value : latestFilling(groups.value, size.value.height)));
 
 function begin(): void {
-  story = new Story(run.protocol, run.face, kinds.hidden);
+  story = run.session === null ? null : new Story(run.protocol, run.face, kinds.hidden, run.session.header);
   read = run.rows.start;
   goOn();
 }
@@ -55,7 +55,7 @@ function goOn(): void {
   for (read = Math.max(read, rows.start); read < rows.end; read++) {
     const row = rows.at(read)!;
     if (row.event.seq >= moment) break;
-    story.take(row);
+    story.take(row, world);
   }
   count(world.seq);
   const told = story.told(world.chosen.values(), (one) => carrierOf(world, one)).map((group) => ({ ...group, written: writtenIn(group) }));
@@ -98,6 +98,7 @@ onMounted(begin);
     <div
       v-else
       class="story"
+      :style="{ paddingBottom: `${ui.toastsHeight}px` }"
       role="group"
       tabindex="0"
       aria-label="What has happened"

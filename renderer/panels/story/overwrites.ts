@@ -1,13 +1,19 @@
 /** Which entries of its log a node has given up for those of another, seen in what it saves. */
-import type { AnyProtocol, Rank, NodeId, RunEvent } from '../../../src/contract/index.ts';
+import type { AnyProtocol, Json, Rank, NodeId, RunEvent } from '../../../src/contract/index.ts';
 import { sameRank } from '../../../src/contract/index.ts';
 
 /** Entries remembered of each node, the latest. */
 const KEPT_MAX = 1000;
 
+interface Entry {
+  readonly slot: number;
+  readonly rank: Rank;
+  readonly command: Json;
+}
+
 export class Overwrites {
   private readonly reader: AnyProtocol['votes'];
-  private readonly logs = new Map<NodeId, Map<number, Rank>>();
+  private readonly logs = new Map<NodeId, Map<number, Entry>>();
 
   constructor(protocol: Pick<AnyProtocol, 'votes'>) {
     this.reader = protocol.votes;
@@ -18,26 +24,26 @@ export class Overwrites {
     this.logs.delete(node);
   }
 
-  /** @returns the slots whose entries are gone, ascending; most often none */
-  take({ node, records }: Extract<RunEvent, { type: 'save' }>): readonly number[] {
+  /** @returns the entries that are gone, ascending; most often none */
+  take({ node, records }: Extract<RunEvent, { type: 'save' }>): readonly Entry[] {
     const { reader } = this;
     if (reader === undefined) return [];
     let log = this.logs.get(node);
     if (log === undefined) this.logs.set(node, (log = new Map()));
-    const had: number[] = [];
+    const had: Entry[] = [];
     let first = Infinity;
     for (const record of records) {
       const slot = reader.slotOf(record);
       if (slot === 0) continue;
       const before = log.get(slot);
       const vote = record.value === null ? null : reader.voteOf(record);
-      if (before !== undefined) had.push(slot);
-      if (before !== undefined && vote !== null && !sameRank(before, vote.rank)) first = Math.min(first, slot);
+      if (before !== undefined) had.push(before);
+      if (before !== undefined && vote !== null && !sameRank(before.rank, vote.rank)) first = Math.min(first, slot);
       log.delete(slot);
-      if (vote !== null) log.set(slot, vote.rank);
+      if (vote !== null) log.set(slot, { slot, rank: vote.rank, command: vote.command });
       if (log.size > KEPT_MAX) log.delete(log.keys().next().value!);
     }
     // What is deleted below was put into a snapshot.
-    return had.filter((slot) => slot >= first).sort((a, b) => a - b);
+    return had.filter(({ slot }) => slot >= first).sort((a, b) => a.slot - b.slot);
   }
 }

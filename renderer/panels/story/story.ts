@@ -2,9 +2,15 @@
  * The run as a story: what people asked for, what each node concluded, faults and decisions, in groups of sentences that
  * belong together. Made of the rows of the log, each read once.
  */
-import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId } from '../../../src/contract/index.ts';
-import { rankPhrase, slotWord } from '../../model/words.ts';
+import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, operationKey, type RunHeader, type World } from '../../../src/contract/index.ts';
+import { isDecided } from '../../model/chosen.ts';
+import { breachText, isHarm } from '../../model/disaster.ts';
+import { fateOf, isPlain, placeText, rankPhrase, readable, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
+import { factsText } from '../checks/violation-text.ts';
+import { operationsOf } from '../database/operations.ts';
+import { missedBy } from '../database/stale.ts';
+import { Changes } from './changes.ts';
 import { addLine, type OpenGroup, type StoryGroup } from './groups.ts';
 import { Overwrites } from './overwrites.ts';
 import { Unanswered } from './unanswered.ts';
@@ -13,6 +19,8 @@ import { Unanswered } from './unanswered.ts';
 const GROUPS_MAX = 60;
 /** Commands told of a log that fills. */
 const LINES_IN_LOG = 4;
+/** Settings told of one change. */
+const CHANGES_MAX = 3;
 /** What a server notes within so much virtual time belongs together. */
 const TOGETHER_US = 3_000_000;
 
@@ -27,21 +35,29 @@ export class Story {
   private readonly wishes = new Map<NodeId, OpenGroup>();
   /** What a node that leads, or wants to, did last to that end. */
   private readonly deeds = new Map<NodeId, string>();
+  /** They have noted something since they last began to follow. */
+  private readonly troubled = new Set<NodeId>();
+  /** A script asks for things too, and no event says whether it was the person. */
+  private readonly scripted: boolean;
+  private readonly changes: Changes;
   private readonly overwrites: Overwrites;
   private readonly unanswered: Unanswered;
   /** The last event by which something was known to be decided. */
   private decided = -1;
 
   /** @param hidden kinds of messages that are left out */
-  constructor(protocol: AnyProtocol, face: Face, hidden: ReadonlySet<number>) {
+  constructor(protocol: AnyProtocol, face: Face, hidden: ReadonlySet<number>, header: RunHeader) {
     this.protocol = protocol;
     this.face = face;
     this.hidden = hidden;
+    this.scripted = header.script !== undefined;
+    this.changes = new Changes(protocol, header);
     this.overwrites = new Overwrites(protocol);
     this.unanswered = new Unanswered(protocol);
   }
 
-  take(row: LogRow): void {
+  /** @param world of this moment or a later one */
+  take(row: LogRow, world: World): void {
     const { event } = row;
     switch (event.type) {
       case 'request':
@@ -50,14 +66,16 @@ export class Story {
         return this.unanswered.ask(event, isPersons(event.session) ? this.open(event, `${nameOf(event.node)} asks: ${describeOperation(JSON.parse(event.operation))}`, event.node, 'node') : null);
       case 'return': {
         const group = this.unanswered.answer(event);
-        if (group !== null) addLine(group, { seq: event.seq, at: event.at, text: `It got a reply: ${describeResult(JSON.parse(event.result))}.` });
+        if (group !== null) addLine(group, { seq: event.seq, at: event.at, text: `It got a reply: ${describeResult(JSON.parse(event.result))}.${staleText(world, event)}` });
         return;
       }
       case 'send': {
         this.unanswered.send(event, (title) => this.open(event, title, event.node, 'node'));
         const kind = this.protocol.messages[event.kind]?.name ?? '';
+        if (this.hidden.has(event.kind)) return;
+        if (kind === this.face.follows && this.troubled.delete(event.node)) return this.note(event, `follows ${nameOf(event.to)}`);
         const deed = this.face.deeds[kind];
-        if (deed === undefined || this.hidden.has(event.kind)) return;
+        if (deed === undefined) return;
         const text = deed(this.protocol.decode(event.kind, new Reader(event.body)) as never);
         if (this.face.answers?.includes(kind)) return this.answer(event, text);
         if (!this.protocol.leaders) return this.say(event, event.node, text);
@@ -69,7 +87,8 @@ export class Story {
       case 'note':
         // A client notes nothing but that no answer came, and asks again.
         if (isClient(event.node)) return this.unanswered.miss(event.node);
-        return this.note(event, this.face.retold?.(event.text) ?? event.text);
+        this.troubled.add(event.node);
+        return this.note(event, this.retold(event.text));
       case 'lead':
         return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.at(event.rank, 'with')}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.at(event.rank, 'with')}`);
       case 'save':
@@ -79,9 +98,11 @@ export class Story {
         return this.turn(event, event.node, this.textOf(row, event.node));
       case 'start':
         if (event.disk !== 'kept') this.overwrites.forget(event.node);
-        return event.disk === 'new' ? undefined : this.turn(event, event.node, this.textOf(row, event.node));
+        if (event.disk === 'new') return;
+        // A server of a log comes back from that as a new member.
+        return this.turn(event, event.node, event.disk === 'erased' && this.protocol.leaders ? 'restarted with an erased disk' : this.textOf(row, event.node));
       case 'violation':
-        return this.begin(event, `${event.check} is violated`, null, 'broken', event.text);
+        return this.breach(event);
       case 'reply':
         return this.face.wish === undefined ? undefined : this.say(event, event.node, this.textOf(row, event.node));
       case 'partition': {
@@ -95,11 +116,15 @@ export class Story {
       case 'added':
       case 'removed':
       case 'retiring':
-      case 'network':
-      case 'link':
-      case 'configure':
         if (event.type === 'removed') this.retractCrash(event);
         return this.begin(event, capital(sentence(this.protocol, row)), null, 'fault');
+      case 'network':
+      case 'link':
+      case 'configure': {
+        const changed = this.changes.take(event);
+        const more = changed.length > CHANGES_MAX ? `, and ${changed.length - CHANGES_MAX} more` : '';
+        return this.begin(event, capital(sentence(this.protocol, row)), null, 'fault', changed.length === 0 ? undefined : `${changed.slice(0, CHANGES_MAX).join(', ')}${more}.`);
+      }
       case 'members': {
         const text = membersText(row, this.protocol);
         // Every server learns of it.
@@ -137,20 +162,35 @@ export class Story {
     return [...told.slice(0, -1), { seq, title, node, tone, lines: lines.slice(-LINES_IN_LOG) }];
   }
 
-  private decision({ seq, at, value, sort, slot, rank, quorum, learnedFirst }: ChosenWorld, carrier: number | null): StoryGroup {
+  private decision(chosen: ChosenWorld, carrier: number | null): StoryGroup {
+    const { seq, at, value, sort, slot, rank, quorum, learnedFirst } = chosen;
     const { words } = this.face;
     const what = carrier === null ? 'it' : `${slotWord(this.protocol)} ${carrier}, which comes after it,`;
     const by = rank === null ? `In ${slotWord(this.protocol)} ${slot}` : `${nodeList(quorum) || 'No quorum'} ${words.held} ${what} ${this.at(rank)}`;
     const text = `${by}. ${learnedFirst === null ? 'Nobody knows it yet.' : `${nameOf(learnedFirst)} was the first to know.`}`;
-    const name = nameOfValue(this.face, value);
-    // Without it, a second value would read as if the first had been overturned.
-    const where = slot > 1 && rank !== null && !this.protocol.leaders ? ` in ${slotWord(this.protocol)} ${slot}` : '';
-    const title = sort === 'members' ? `${capital(name)} are ${words.chosen}` : `${name} is ${words.chosen}${where}`;
+    const { value: subject, fate } = fateOf(this.face, this.face.readableValue?.(value) ?? value);
+    const name = isPlain(subject) ? capital(subject) : subject;
+    if (!isDecided(chosen)) return { seq, title: `${name} is only taken to be ${fate}`, node: null, tone: 'broken', lines: [{ seq, at, text: `${by}.`, slot }] };
+    const title = sort === 'members' ? `${capital(name)} are ${fate}` : `${name} is ${fate}${placeText(this.protocol, chosen)}`;
     return { seq, title, node: null, tone: 'chosen', lines: [{ seq, at, text, slot }], brief: `${capital(slotWord(this.protocol))} ${slot} · ${name}` };
+  }
+
+  private retold(note: string): string {
+    const { retold, readableValue } = this.face;
+    return (retold?.(note) ?? note).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) => readableValue?.(members) ?? members);
   }
 
   private at(rank: Rank, before: 'with' | 'at' = 'at'): string {
     return rankPhrase(this.face.rank(rank), before);
+  }
+
+  /** One step often breaks several rules, of which the later ones say the same in the words of a specification. */
+  private breach(event: Extract<LogRow['event'], { type: 'violation' }>): void {
+    const last = this.groups.at(-1);
+    const { seq, at, check } = event;
+    const title = breachText(this.protocol, check);
+    if (last?.tone === 'broken' && last.at === at && !isHarm(this.protocol, check)) addLine(last, { seq, at, text: `${check} is violated too.` });
+    else this.begin(event, title, null, 'broken', `${check} is violated. ${factsText(event)}`);
   }
 
   /** A log gives way to that of the leader. */
@@ -158,8 +198,9 @@ export class Story {
     const gone = this.overwrites.take(event);
     const [first] = gone;
     if (first === undefined) return;
-    const which = gone.length === 1 ? `${first}` : `${first} ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)}`;
-    const text = `The ${this.face.words.proposer} does not have ${gone.length === 1 ? 'it' : 'them'}.`;
+    const which = gone.length === 1 ? `${first.slot}` : `${first.slot} ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)!.slot}`;
+    const what = gone.map(({ command }) => readable(this.face, this.protocol.votes!.valueOf(command)));
+    const text = `The ${this.face.words.proposer} does not have ${gone.length <= 2 ? what.join(', nor ') : 'them'}.`;
     this.begin(event, `${nameOf(event.node)} ${gaveUp} ${slotWord(this.protocol, gone.length)} ${which}`, event.node, 'node', text);
   }
 
@@ -167,9 +208,10 @@ export class Story {
     const { type, value } = JSON.parse(body) as { readonly type?: unknown; readonly value?: unknown };
     // The client says itself what it asks for; and a new configuration goes to everybody.
     if (type === 'operate' || type === 'configure') return;
-    const who = client === 'you' ? 'You ask' : client === 'client' ? 'A client asks' : capital(`${client} asks`);
-    if (typeof value !== 'string') return this.begin(row.event, capital(sentence(this.protocol, row)), node, 'node');
-    this.wishes.set(node, this.open(row.event, `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`, node, 'node', `${who} it for ${value}.`));
+    const isOpen = client === 'you' && this.scripted;
+    const who = isOpen ? 'It is asked' : client === 'you' ? 'You ask it' : client === 'client' ? 'A client asks it' : capital(`${client} asks it`);
+    if (typeof value !== 'string') return this.begin(row.event, isOpen ? `${nameOf(node)} is asked: ${this.protocol.describeRequest(JSON.parse(body))}` : capital(sentence(this.protocol, row)), node, 'node');
+    this.wishes.set(node, this.open(row.event, `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`, node, 'node', `${who} for ${value}.`));
   }
 
   private begin(event: LogRow['event'], title: string, node: NodeId | null, tone: StoryGroup['tone'], text?: string): void {
@@ -205,7 +247,7 @@ export class Story {
   }
 
   /** A server of a log notes things for as long as it runs: what comes much later is not told above all that came between. */
-  private note(event: Extract<LogRow['event'], { type: 'note' }>, text: string): void {
+  private note(event: Extract<LogRow['event'], { type: 'note' | 'send' }>, text: string): void {
     const group = this.current.get(event.node);
     const isPast = this.protocol.leaders && group !== undefined && event.at - (group.lines.at(-1)?.at ?? group.at) > TOGETHER_US;
     if (isPast) this.turn(event, event.node, text);
@@ -233,10 +275,12 @@ export class Story {
   }
 }
 
-/** A word or two begin the sentence; anything else stands as it is. */
-function nameOfValue({ readableValue }: Face, value: string): string {
-  const text = readableValue?.(value) ?? value;
-  return /^[a-z]+( [a-z]+)?$/.test(text) ? capital(text) : text;
+/** Of a read that has missed a write. */
+function staleText(world: World, { node, session, sequence }: Extract<LogRow['event'], { type: 'return' }>): string {
+  const all = operationsOf(world);
+  const read = all.find(({ key }) => key === operationKey({ client: node, session, sequence }));
+  const missed = read === undefined ? null : missedBy(read, all);
+  return missed === null ? '' : ` That is stale: ${missed} had been written before it asked.`;
 }
 
 function membersText(row: LogRow, protocol: AnyProtocol): string {

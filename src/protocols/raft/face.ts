@@ -5,6 +5,7 @@ import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
 import { commandOfClient, majorityIsland, progressFact, progressText } from '../../service/log-face.ts';
+import { tallyIn } from './machine/members.ts';
 import type { RaftMessage, RequestVote } from './machine/messages.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
 
@@ -47,33 +48,33 @@ function election(view: ReplicaView): Election | null {
 }
 
 /** What an entry still lacks at the leader. */
-function attempt({ voters }: Pick<Cluster, 'voters'>, slot: SlotView): Fact | null {
+function attempt({ servers, voters }: Cluster, slot: SlotView): Fact | null {
   const { copies } = slot as RaftSlot;
-  return copies === null ? null : fact('', null, `has ${copies.length} of ${majorityOf(voters.length)} copies`);
-}
-
-function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
-  const all = cluster.servers.filter(({ node, answers }) => answers && nodes.includes(node));
-  const joint = jointAmong(all);
-  if (joint !== undefined) return jointIsland(cluster, all, joint);
-  const here = all.filter(({ node }) => cluster.voters.includes(node));
-  const present = here.filter(({ view }) => (view?.replica?.standing ?? 'member') === 'member');
-  const status = majorityIsland(cluster, present, 'member');
-  return status.able && electionsFail(present) ? { ...status, verdict: 'elections keep failing' } : status;
-}
-
-/** The island decides by the configuration of its leader, or else by that of its longest log. */
-function jointAmong(servers: readonly Server[]): RaftReplica['joint'] {
-  const [first] = servers.toSorted((a, b) => (b.leads?.round ?? 0) - (a.leads?.round ?? 0) || (replicaOf(b)?.highest ?? 0) - (replicaOf(a)?.highest ?? 0));
-  return first && replicaOf(first)?.joint;
+  if (copies === null) return null;
+  const leader = servers.find(({ view }) => view?.slots.includes(slot));
+  const { have, goal } = tallyIn((leader && replicaOf(leader)?.groups) ?? [voters], copies);
+  return fact('', null, `has ${have} of ${goal} copies`);
 }
 
 /** Each group decides by its own majority. A new server answers before it knows that it is a member. */
-function jointIsland(cluster: Cluster, servers: readonly Server[], groups: NonNullable<RaftReplica['joint']>): IslandStatus {
-  const [old, next] = groups.map((voters) => {
-    const present = servers.filter(({ node, view }) => voters.includes(node) && view?.replica?.standing !== 'rebuilding');
-    return majorityIsland({ ...cluster, voters }, present, 'member');
-  }) as [IslandStatus, IslandStatus];
+function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
+  const servers = cluster.servers.filter((server) => server.answers && nodes.includes(server.node) && replicaOf(server)?.standing !== 'rebuilding');
+  const [first, second] = (groupsAmong(servers) ?? [cluster.voters]).map((voters) =>
+    majorityIsland({ ...cluster, voters }, servers.filter(({ node }) => voters.includes(node)), 'member'),
+  );
+  const status = second === undefined ? first! : jointIsland(first!, second);
+  const terms = status.able ? termsWithoutLeader(servers) : 0;
+  return terms >= FAILED_FROM ? { ...status, verdict: `no leader in ${terms} terms` } : status;
+}
+
+/** The island decides by the configuration of its leader, or else by that of its longest log. */
+function groupsAmong(servers: readonly Server[]): RaftReplica['groups'] | undefined {
+  const [first] = servers.toSorted((a, b) => (b.leads?.round ?? 0) - (a.leads?.round ?? 0) || (replicaOf(b)?.highest ?? 0) - (replicaOf(a)?.highest ?? 0));
+  const replica = first && replicaOf(first);
+  return replica?.highest === 0 ? undefined : replica?.groups;
+}
+
+function jointIsland(old: IslandStatus, next: IslandStatus): IslandStatus {
   const { able, verdict } = old.able ? next : old;
   return {
     strength: old.strength + next.strength,
@@ -88,13 +89,25 @@ function jointIsland(cluster: Cluster, servers: readonly Server[], groups: NonNu
 /** So many terms without a leader are more than chance. */
 const FAILED_FROM = 3;
 
-/** Whether terms pass without a leader: each that there is begins its term with an entry. */
-function electionsFail(servers: readonly Server[]): boolean {
-  if (servers.some(({ leads }) => leads !== null)) return false;
+/** How many terms have passed since the last leader: each that there is begins its term with an entry. */
+function termsWithoutLeader(servers: readonly Server[]): number {
+  if (servers.some(({ leads }) => leads !== null)) return 0;
   const led = servers.map(({ view }) => view?.slots.map((slot) => (slot as RaftSlot).entry?.rank.round ?? 0) ?? []);
   // Where a snapshot covers the whole log, nothing tells of the last leader.
-  if (servers.some((server, i) => led[i]!.length === 0 && (replicaOf(server)?.highest ?? 0) > 0)) return false;
-  return Math.max(0, ...servers.map((server) => replicaOf(server)?.term ?? 0)) >= Math.max(0, ...led.flat()) + FAILED_FROM;
+  if (servers.some((server, i) => led[i]!.length === 0 && (replicaOf(server)?.highest ?? 0) > 0)) return 0;
+  return Math.max(0, ...servers.map((server) => replicaOf(server)?.term ?? 0)) - Math.max(0, ...led.flat());
+}
+
+/** An entry that a later leader has copied to a majority: figure 8 of the paper. */
+function uncounted({ servers, chosenCount }: Cluster, leader: Server): Headline | null {
+  const slot = chosenCount + 1;
+  const term = at(leader.view, slot)?.entry?.rank.round ?? Infinity;
+  const [members, joint] = replicaOf(leader)?.groups ?? [];
+  if (term >= leader.leads!.round || members === undefined || joint !== undefined) return null;
+  const copies = servers.filter(({ node, view }) => members.includes(node) && at(view, slot)?.entry?.rank.round === term).length;
+  if (copies < majorityOf(members.length)) return null;
+  const why = `It is of term ${term}. Only a majority for an entry of term ${leader.leads!.round}, in which ${nameOf(leader.node)} leads, commits it.`;
+  return { text: `${copies} of ${members.length} have entry ${slot}, and it is not committed.`, why, pressing: true };
 }
 
 /** Who leads, or wants to. */
@@ -105,7 +118,7 @@ function now(cluster: Cluster): Headline {
   if (leader === undefined) return nobodyLeads(servers);
   const progress = progressText(cluster, (replicaOf(leader)?.highest ?? 0) - chosenCount, 'entry', 'committed');
   const more = others.length === 0 ? '' : ` ${nodeList(others.map(({ node }) => node))} ${others.length > 1 ? 'have' : 'has'} not heard of that term yet.`;
-  return { text: `${nameOf(leader.node)} leads in term ${leader.leads!.round}.`, why: `${progress}${more}` };
+  return uncounted(cluster, leader) ?? { text: `${nameOf(leader.node)} leads in term ${leader.leads!.round}.`, why: `${progress}${more}` };
 }
 
 function nobodyLeads(servers: readonly Server[]): Headline {

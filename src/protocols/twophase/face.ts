@@ -36,8 +36,15 @@ function now({ servers }: Cluster, slot: number): Headline | null {
   });
   const first = waiting[0];
   if (first === undefined) return null;
-  const why = first.node === coordinator ? 'Everybody has to say yes.' : 'Only the coordinator knows the outcome.';
-  return { text: `${nameOf(first.node)} ${first.text}.`, why };
+  const text = `${nameOf(first.node)} ${first.text}.`;
+  if (first.node === coordinator) return { text, why: 'Everybody has to say yes.' };
+  return { text, why: 'It can neither commit nor abort: only the coordinator knows the outcome.', pressing: true };
+}
+
+function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
+  const value = decided.slice(decided.indexOf(' ') + 1);
+  if (decided.startsWith('commit')) return { value, fate: 'committed', why: 'Every participant said yes.' };
+  return { value, fate: 'aborted', why: 'A participant said no, or the coordinator did not have every yes in time.' };
 }
 
 export const twophaseFace: Face = {
@@ -81,7 +88,7 @@ export const twophaseFace: Face = {
     no: ({ value }: Message) => `cannot commit ${value}`,
   },
   answers: ['yes', 'no'],
-  reason: (value) => (value.startsWith('commit') ? 'Every participant said yes.' : 'A participant said no, or the coordinator did not have every yes in time.'),
+  outcome,
   now,
   island,
   stuck: 'nothing can be committed',

@@ -181,6 +181,7 @@ export const zabFace: Face = {
   deeds: {
     'new-epoch': ({ epoch }: { readonly epoch: number }) => `proposes epoch ${epoch}`,
   },
+  follows: 'follower-info',
   owner,
   slotRows: (_, slot) => [{ ...cellOf((slot as ZabSlot | undefined)?.entry), what: 'transaction' }],
   logRows,

@@ -161,7 +161,7 @@ describe('an island of a replicated log', () => {
     const world = worldOf(5, { quorum: { type: 'counted', phase1: 4, phase2: 2 } });
     for (const node of [1, 2, 3]) world.nodes.get(node)!.view = shown(node === 1, 3);
     world.terms = [{ node: 1, rank: { round: 3, node: 1 }, from: 0, seq: 0, until: null }];
-    expect(verdict(world, [1, 2])).toBe('2 of 5 acceptors · phase 2, n1 leads');
+    expect(verdict(world, [1, 2])).toBe('2 of 5 acceptors · can choose while n1 leads');
     expect(islandStatus(world, [1, 2]).able).toBe(true);
     expect(verdict(world, [2, 3])).toBe('2 of 5 acceptors · phase 2 only');
     world.nodes.get(2)!.view = shown(false, 4);
@@ -207,9 +207,9 @@ describe('an island of Raft', () => {
       return islandStatus(world, [1, 2, 3]).verdict;
     };
     expect(said(shown(2, []), shown(2, []), shown(1, []))).toBe('can commit');
-    expect(said(shown(3, []), shown(2, []), shown(1, []))).toBe('elections keep failing');
+    expect(said(shown(3, []), shown(2, []), shown(1, []))).toBe('no leader in 3 terms');
     expect(said(shown(6, [1, 4]), shown(5, [1]), shown(5, []))).toBe('can commit');
-    expect(said(shown(7, [1, 4]), shown(5, [1]), shown(5, []))).toBe('elections keep failing');
+    expect(said(shown(7, [1, 4]), shown(5, [1]), shown(5, []))).toBe('no leader in 3 terms');
     expect(said(shown(7, [], 9), shown(7, [], 9), shown(7, [], 9))).toBe('can commit');
   });
 });

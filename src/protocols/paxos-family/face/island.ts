@@ -16,12 +16,13 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
   const proposers = here.filter(({ roles, answers }) => answers && roles.includes('proposer'));
   const able = abilitiesOf(cluster, voters, proposers, false);
   const [phase1, phase2] = neededOf(quorumsIn(config), all);
+  const isCounted = ['majority', 'counted'].includes(quorumsIn(config).type);
   const isLossy = () => isAble(abilitiesOf(cluster, voters, proposers, true));
   return {
     strength: voters.length,
     able: isAble(able),
     needed: phase1 === phase2 ? `${phase1} needed` : `${phase1} needed to promise, ${phase2} to vote`,
-    missing: quorumsIn(config).type === 'majority' ? Math.max(0, majorityOf(all.length) - voters.length) : 0,
+    missing: isAble(able) || !isCounted ? 0 : Math.max(0, Math.max(phase1, phase2) - voters.length),
     count: `${voters.length} of ${all.length} ${all.length === 1 ? 'acceptor' : 'acceptors'}`,
     countShort: `${voters.length}/${all.length}, needs ${phase1 === phase2 ? phase1 : `${phase1} and ${phase2}`}`,
     share: `${voters.length} of ${all.length}`,
@@ -30,8 +31,9 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
 }
 
 /** How many acceptors the smallest quorum of each phase has. */
-function neededOf(system: QuorumSystem, acceptors: readonly NodeId[]): readonly number[] {
-  return ([1, 2] as const).map((phase) => (system.type === 'majority' ? majorityOf(acceptors.length) : (smallestQuorum(system, phase, acceptors, acceptors)?.length ?? 0)));
+function neededOf(system: QuorumSystem, acceptors: readonly NodeId[]): readonly [number, number] {
+  const least = (phase: Phase): number => (system.type === 'majority' ? majorityOf(acceptors.length) : (smallestQuorum(system, phase, acceptors, acceptors)?.length ?? 0));
+  return [least(1), least(2)];
 }
 
 interface Abilities {
@@ -74,7 +76,7 @@ function follows(server: Server, leader: Server): boolean {
 }
 
 function ableText(cluster: Cluster, { phase1, leader }: Abilities, proposers: readonly Server[]): string {
-  if (!phase1) return `phase 2, ${nameOf(leader!)} leads`;
+  if (!phase1) return `can choose while ${nameOf(leader!)} leads`;
   return isDuel(cluster, proposers) ? 'proposers keep overtaking each other' : 'can choose';
 }
 

@@ -4,7 +4,7 @@ import { nameOf, type NodeId, type ReplicaView, type SlotView, type View } from 
 import { textOf } from '../../../service/command.ts';
 import { viewDatabase } from '../../../service/database.ts';
 import { entryAt } from './log.ts';
-import { everybody, isVoter, latestConfig, nodesOf, standingOf } from './members.ts';
+import { everybody, groupsOf, isVoter, latestConfig, nodesOf, standingOf, tallyIn } from './members.ts';
 import type { Entry } from './messages.ts';
 import type { ServerState } from './state.ts';
 
@@ -38,8 +38,8 @@ export interface RaftReplica extends ReplicaView {
   readonly preVotes: boolean;
   /** How many votes it needs. */
   readonly goal: number;
-  /** The old members and the new ones, while its latest configuration is a joint one. */
-  readonly joint?: readonly [readonly NodeId[], readonly NodeId[]];
+  /** Who decides by its latest configuration, committed or not: the members or, in a joint one, the old and the new. */
+  readonly groups: readonly (readonly NodeId[])[];
 }
 
 export function viewServer(state: ServerState): View {
@@ -65,15 +65,17 @@ function statusOf(state: ServerState): string {
 function replicaOf(state: ServerState): RaftReplica {
   const { term, vote, mode, poll, reign, leader, edge, commit, last } = state;
   const config = latestConfig(state);
+  const groups = groupsOf(config);
+  const votes = poll === null ? [] : [...poll.votes.keys()].sort((a, b) => a - b);
   return {
     standing: standingOf(state),
     term,
     vote: vote?.node ?? null,
     mode,
-    votes: poll === null ? [] : [...poll.votes.keys()].sort((a, b) => a - b),
+    votes,
     preVotes: poll?.pre === true,
-    goal: Math.floor(config.members.length / 2) + 1,
-    ...(config.old !== null && { joint: [nodesOf(config.old), nodesOf(config.members)] }),
+    goal: tallyIn(groups, votes).goal,
+    groups,
     leader,
     members: nodesOf(everybody(config)),
     snapshot: edge,

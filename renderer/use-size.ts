@@ -1,12 +1,16 @@
 import { onMounted, onUnmounted, shallowRef, type Ref } from 'vue';
-import type { StageSize } from './useArrangement.ts';
 
-/** The size of the stage, px; 0 until it has one. */
-export function useSize(root: Ref<HTMLElement | null>): Ref<StageSize> {
-  const size = shallowRef<StageSize>({ width: 0, height: 0 });
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The size of an element, px; 0 until it has one. */
+export function useSize(root: Ref<HTMLElement | null>): Ref<Size> {
+  const size = shallowRef<Size>({ width: 0, height: 0 });
   const observer = new ResizeObserver(([entry]) => take(entry!.contentRect));
 
-  function take({ width, height }: StageSize): void {
+  function take({ width, height }: Size): void {
     if (width !== size.value.width || height !== size.value.height) size.value = { width, height };
   }
 

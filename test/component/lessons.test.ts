@@ -1,0 +1,122 @@
+/** What the stage and the story say at the moments that the scenarios of the library are about. */
+import { afterEach, describe, expect, it } from 'vitest';
+import { headlineOf } from '../../renderer/model/headline.ts';
+import { briefText, countTexts, islandStatus } from '../../renderer/model/islands.ts';
+import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
+import { slotInFocus } from '../../renderer/stage/cards.ts';
+import StageNews from '../../renderer/stage/StageNews.vue';
+import { useChecks } from '../../renderer/stores/checks.ts';
+import { tallyIn } from '../../src/protocols/raft/machine/members.ts';
+import { eventually } from '../support/eventually.ts';
+import { clear, one, play, scene, settled, show, type Scene } from './mounting.ts';
+
+const SECOND = 1_000_000;
+
+afterEach(clear);
+
+async function playedTo(name: string, seconds: number): Promise<Scene> {
+  const on = await scene();
+  await on.run.enter('Open', on.bridge.request('library:open', { name }));
+  await play(on, seconds * SECOND);
+  return on;
+}
+
+function headline({ run }: Scene): string {
+  const { lead, rest, why } = headlineOf(run.world!, slotInFocus(run.world!, null), false);
+  return `${lead} ${rest} ${why}`.trim();
+}
+
+describe('the sentence', () => {
+  it.each([
+    ['bridge', 10, 'Blue is chosen in instance 2. Everybody knows it.'],
+    ['leader-without-votes', 9, 'n2 leads, but no island can choose. 2 of 5 acceptors, 2 needed to promise, 4 to vote: 2 more would do.'],
+    ['figure-8', 13, '3 of 5 have entry 2, and it is not committed. It is of term 1.'],
+    ['one-said-no', 4, 'Red is aborted. Everybody knows it.'],
+    ['coordinator-gone', 9, 'n2 said yes, waits for n1. It can neither commit nor abort'],
+  ])('of %s at %i s', async (name, seconds, text) => {
+    expect(headline(await playedTo(name, seconds))).toContain(text);
+  });
+
+  it('shortens a long value, and not what is said of it', async () => {
+    const on = await scene({ seed: 3 });
+    await on.run.command({ type: 'client', settings: { enabled: false } });
+    await on.run.command({ type: 'propose', node: 1, value: '🙂'.repeat(40), slot: 1 });
+    await play(on, 6 * SECOND);
+    expect(headlineOf(on.run.world!, 1, false).lead).toBe(`"${'🙂'.repeat(27)}…" is chosen.`);
+  });
+});
+
+describe('the story', () => {
+  it.each([
+    ['majority', 2, 'It is asked for red.'],
+    ['split-vote', 2, 'n2 is asked: start an election'],
+    ['lost-promise', 1, 'Loss: 100 %.'],
+    ['raft-deaf-leader', 21, 'CheckQuorum: on.'],
+    ['stale-read', 20, 'It got a reply: old. That is stale: new had been written before it asked.'],
+    ['lying-disk', 7, 'Stutter is violated too.'],
+    ['broken-memory', 4, 'Red is only taken to be chosen'],
+    ['lost-disk', 14, 'members n1 n2 n3 (new disk)'],
+    ['figure-8', 20, 'The leader does not have c1: put x = red.'],
+    ['zab-broken-connection', 16, 'follows n3'],
+  ])('of %s at %i s', async (name, seconds, text) => {
+    await playedTo(name, seconds);
+    show(StoryPanel);
+    await eventually(() => expect(one('[aria-label="Story"]').textContent).toContain(text));
+  });
+});
+
+describe('an island', () => {
+  it('counts a server that has lost its disk among those that are needed', async () => {
+    const { run } = await playedTo('lost-disk', 12.6);
+    expect(countTexts(islandStatus(run.world!, run.actors))[0]).toBe('2 of 3 acceptors, 2 needed');
+  });
+
+  it('of Raft counts a member as soon as it is in the log of the leader', async () => {
+    const { run } = await playedTo('one-server-at-a-time', 5.2);
+    expect(countTexts(islandStatus(run.world!, [1, 2]))[0]).toBe('2 of 4 members, 3 needed: one more would do');
+  });
+
+  it('has words on the smallest caption too', async () => {
+    const { run } = await playedTo('majority-and-minority', 7);
+    expect(run.world!.groups.map((nodes) => briefText(islandStatus(run.world!, nodes)))).toEqual(['can choose', 'needs 1 more']);
+  });
+});
+
+it.each([
+  [[[1, 2, 3]], [1, 4], { have: 1, goal: 2 }],
+  [[[1, 2, 3], [1, 4, 5]], [1], { have: 1, goal: 3 }],
+  [[[1, 2, 3], [1, 4, 5]], [1, 4, 5], { have: 3, goal: 4 }],
+  [[[1, 2, 3], [1, 2, 4]], [1], { have: 1, goal: 2 }],
+])('a tally of Raft among %j, with %j', (groups, given, tally) => {
+  expect(tallyIn(groups, given)).toEqual(tally);
+});
+
+it('in the past, expectations stand as they stood then', async () => {
+  const on = await playedTo('zab-minority', 19);
+  const states = () => on.history.expectations.filter(({ text }) => /^(n4 leads|c1 answered)/.test(text)).map(({ state }) => state);
+  on.bridge.tellTimeline();
+  expect(states()).toEqual(['met', 'met']);
+  on.history.seek(20);
+  await eventually(() => expect(states()).toEqual(['open', 'open']));
+});
+
+it('a violation is no news after the run has played on', async () => {
+  const on = await playedTo('lying-disk', 0.1);
+  const checks = useChecks();
+  await on.run.setTransport({ playing: false });
+  await play(on, 6.5 * SECOND);
+  expect(checks.news[0]?.check).toBe('PromisedNeverFalls');
+  await on.run.setTransport({ playing: true });
+  await settled();
+  expect(checks.news).toEqual([]);
+});
+
+it('a screen reader does not keep what was said of another run', async () => {
+  const on = await playedTo('majority', 0.1);
+  show(StageNews);
+  await play(on, 4 * SECOND);
+  await eventually(() => expect(one('[role="status"]').textContent).toContain('red is chosen'));
+  await on.run.enter('Open', on.bridge.request('library:open', { name: 'even-split' }));
+  await play(on, 1000);
+  expect(one('[role="status"]').textContent).not.toContain('red');
+});
