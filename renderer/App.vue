@@ -15,6 +15,7 @@ import { useFiles } from './stores/files.ts';
 import { useRun } from './stores/run.ts';
 import { mediaQuery } from './stores/remembered.ts';
 import { firstSizes, useUi } from './stores/ui.ts';
+import { useWhy } from './stores/why.ts';
 import { monoLoaded } from './tokens.ts';
 
 const PresentLayer = onDemand(() => import('./stage/PresentLayer.vue'));
@@ -32,6 +33,7 @@ const run = useRun();
 const ui = useUi();
 const files = useFiles();
 const checks = useChecks();
+const why = useWhy();
 const actions = useActions();
 
 /** In a low window the stage has the room, until somebody has said how high the panel is to be. */
@@ -40,11 +42,12 @@ const logHeight = computed({
   get: () => (ui.low && ui.logHeight === firstSizes.log ? LOG_LOW : ui.logHeight),
   set: (height) => (ui.logHeight = height),
 });
-const columns = computed(() => {
-  if (ui.presenting) return 'minmax(0, 1fr)';
-  const left = ui.settingsOpen && !ui.narrow ? `${ui.leftWidth}px ` : '';
-  return `${left}minmax(0, 1fr)${ui.sideOpen ? ` ${ui.rightWidth}px` : ''}`;
-});
+/** Where a column would leave the stage too little room, the settings are a drawer over it. */
+const isDrawer = mediaQuery('(max-width: 799px)');
+const hasLeft = computed(() => ui.settingsOpen && !isDrawer.value && !ui.presenting);
+/** A room sees no panel but the answer to *Why?*. */
+const hasRight = computed(() => (ui.presenting ? why.question !== null : ui.sideOpen));
+const columns = computed(() => `${hasLeft.value ? `${ui.leftWidth}px ` : ''}minmax(0, 1fr)${hasRight.value ? ` ${ui.rightWidth}px` : ''}`);
 const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
 
 /** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
@@ -102,7 +105,7 @@ onUnmounted(() => {
       <component :is="around.TopBar" v-if="around !== null && !ui.presenting" class="top" />
       <div v-else-if="!ui.presenting" class="top blank" />
 
-      <aside v-if="ui.settingsOpen && !ui.narrow && !ui.presenting" class="left" aria-label="Settings">
+      <aside v-if="hasLeft" class="left" aria-label="Settings">
         <div class="settings blank"><SettingsColumn v-if="around !== null" /></div>
         <PaneHandle v-model="ui.leftWidth" label="Width of the settings" pane="left" :min="232" :max="360" :first="firstSizes.left" />
       </aside>
@@ -117,7 +120,7 @@ onUnmounted(() => {
           <StageView />
           <component :is="around.NoteCard" v-if="around !== null" />
           <Transition name="drawer">
-            <aside v-if="around !== null && ui.narrow && ui.settingsOpen && !ui.presenting" class="drawer" aria-label="Settings"><SettingsColumn /></aside>
+            <aside v-if="around !== null && isDrawer && ui.settingsOpen && !ui.presenting" class="drawer" aria-label="Settings"><SettingsColumn /></aside>
           </Transition>
         </div>
         <PaneHandle v-if="ui.logOpen && !ui.presenting && !ui.lowerFull" v-model="logHeight" class="resize" label="Height of the lower panel" pane="below" :min="120" :max="640" :first="firstSizes.log" />
@@ -126,7 +129,7 @@ onUnmounted(() => {
         <div v-else class="time blank" />
       </main>
 
-      <aside v-if="ui.sideOpen && !ui.presenting" class="right" aria-label="Cluster state">
+      <aside v-if="hasRight" class="right" aria-label="Cluster state">
         <PaneHandle v-model="ui.rightWidth" label="Width of the panels" pane="right" :min="300" :max="520" :first="firstSizes.right" />
         <component :is="around.SidePanel" v-if="around !== null" />
         <div v-else class="blank" />
@@ -328,7 +331,7 @@ onUnmounted(() => {
 
 <!-- Read from the last row: nothing on the stage is smaller than this, which grows with it. -->
 <style>
-.presenting .node .roles {
+.presenting .node:not(.down) .roles {
   display: none;
 }
 

@@ -78,14 +78,15 @@ export const transportActions: readonly Action[] = [
     id: 'select-nothing',
     group: 'Node',
     title: 'Clear the selection',
-    meaning: 'Returns from the past to live. When live, clears the selection.',
+    meaning: 'Returns from the past to live. When live, clears the selection, and closes the answer to “Why?”.',
     icon: CirclePause,
     chords: ['Escape'],
     looks: true,
-    perform: ({ history, selection, ui }) => {
-      if (ui.presenting) return ui.present(false);
+    perform: ({ history, selection, ui, why }) => {
+      if (ui.presenting) return why.question === null ? ui.present(false) : why.close();
       if (history.isPast) return history.goLive();
       selection.selectNode(null);
+      why.close();
       if (ui.narrow) ui.settingsOpen = false;
     },
   },

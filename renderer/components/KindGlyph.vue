@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A kind of packet as it is drawn on the stage, small. */
+/** A kind of packet as it is drawn in the legend: colours are those of nodes. */
 import { computed } from 'vue';
 import type { MessageKind } from '../../src/contract/index.ts';
 import { hasLetter, letterDrop, shapePath } from '../../src/contract/index.ts';
@@ -9,7 +9,7 @@ const path = computed(() => shapePath(kind.shape, 7));
 </script>
 
 <template>
-  <svg class="glyph" viewBox="-10 -10 20 20" aria-hidden="true" :style="{ color: `var(--family-${kind.family})` }">
+  <svg class="glyph" viewBox="-10 -10 20 20" aria-hidden="true" :class="{ hollow: kind.family === 'phase1' }">
     <path :d="path" />
     <text v-if="hasLetter(kind.shape)" :y="7 * letterDrop(kind.shape)">{{ kind.letter }}</text>
   </svg>
@@ -20,6 +20,7 @@ const path = computed(() => shapePath(kind.shape, 7));
   flex: none;
   width: 17px;
   height: 17px;
+  color: var(--text-2);
 }
 
 path {
@@ -27,10 +28,21 @@ path {
 }
 
 text {
-  fill: var(--on-node);
+  fill: var(--surface);
   font-size: 8.5px;
   font-weight: 650;
   dominant-baseline: central;
   text-anchor: middle;
+}
+
+.hollow path {
+  fill: none;
+  stroke: currentColor;
+  stroke-linejoin: round;
+  stroke-width: 1.5;
+}
+
+.hollow text {
+  fill: currentColor;
 }
 </style>

@@ -36,7 +36,7 @@ function showPacket(packet: number | null, event: MouseEvent): void {
           @contextmenu="showPacket(one.packet, $event)"
         >
           <KindGlyph v-if="one.kind !== null" :kind="one.kind" /><Timer v-else class="clock" aria-hidden="true" />
-          <span class="truncate" :title="one.title">{{ one.title }}</span>
+          <span>{{ one.title }}</span>
           <span class="where">{{ one.where }}</span>
           <span class="when">{{ one.when }}</span>
         </button>

@@ -41,7 +41,7 @@ import { useKnife } from './useKnife.ts';
 import { usePreview } from './usePreview.ts';
 import { useQuorumsOnStage } from './useQuorums.ts';
 import { useScene } from './useScene.ts';
-import { useSize } from './useSize.ts';
+import { useSize } from '../use-size.ts';
 import { focusedNode, subjectAt, type Subject } from './subject.ts';
 
 defineOptions({ inheritAttrs: false });
@@ -67,7 +67,8 @@ const hasDragged = remembered<boolean>('hint-drag', false, (given) => typeof giv
 
 const hasDock = computed(() => members.can && !ui.presenting);
 const dockWidth = computed(() => (hasDock.value ? DOCK_WIDTH : 0));
-const arrangement = useArrangement(size, computed(() => dockWidth.value + (run.holding ? HOLD_WIDTH : 0)), computed(() => stage.note));
+const edgeWidth = computed(() => dockWidth.value + (run.holding ? HOLD_WIDTH : 0));
+const arrangement = useArrangement(size, edgeWidth, computed(() => stage.note));
 const { layout, shown } = arrangement;
 const scene = useScene({
   root,
@@ -293,7 +294,7 @@ function showMenuFor(event: MouseEvent): void {
         v-bind="$attrs"
         class="stage"
         :class="[`form-${layout?.look.form ?? 'full'}`, { dragging: drag.held.value.length > 0, ready: isReady, fast: run.fast, knife: knife.isOut.value, pointing }]"
-        :style="{ '--dock': `${dockWidth}px` }"
+        :style="{ '--dock': `${edgeWidth}px` }"
         aria-label="Stage"
         @pointerdown="pointerDown"
         @pointermove="pointerMove"
@@ -375,7 +376,7 @@ function showMenuFor(event: MouseEvent): void {
         <StageTip :packet="scene.tip.value" :link="scene.linkTip.value" :card="hoveredCard" :place="hoveredPlace" :size="size" />
         <StageFooter v-if="hasRun && !ui.presenting" :class="{ away: previewText !== '' || knife.isOut.value }" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :layout="layout" />
-        <p v-else-if="!hasDragged && !ui.presenting && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.note === null" class="hint">
+        <p v-else-if="!hasDragged && !ui.presenting && !run.holding && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.note === null" class="hint">
           <Hand aria-hidden="true" />Drag a node off its island to cut its links
         </p>
         <StageNews />

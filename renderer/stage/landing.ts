@@ -13,6 +13,8 @@ const WAYS = 36;
 /** What a radian off its own corner costs a client, in radii of a disc; and a px off the middle, px. */
 const HOME_WORTH = 0.5;
 const NEARNESS_WORTH = 0.12;
+/** What runs down around a client, px. A small look has no room for it to spare. */
+const TIMER_RING = 7;
 /** The corner of each client, in eighths of a turn clockwise from the right: the lower corners first, then the upper. */
 const corners = [3, 1, 5, 7, 2, 4, 0, 6];
 
@@ -40,12 +42,13 @@ function landing(node: NodeId, taken: readonly Rect[], ring: readonly [number, n
   const own = around(rectsOf(look, at(0, 0)));
   const box = around(taken);
   const reach = reachOf(node, look.radius);
+  const clearance = look.pad + (look.form === 'small' ? TIMER_RING : 0);
   let best = at(0, 0);
   let least = Infinity;
   for (let i = 0; i < WAYS; i++) {
     const angle = (i / WAYS) * 2 * Math.PI;
     const [c, s] = [Math.cos(angle), Math.sin(angle)];
-    const far = Math.max(beyond(ring, c, s) + reach, look.radius + reach + look.pad, way(taken, own, look.pad, c, s));
+    const far = Math.max(beyond(ring, c, s) + reach, look.radius + reach + look.pad, way(taken, own, clearance, c, s));
     const [x, y] = [c * far, s * far];
     const wide = Math.max(box.right, x + own.right) - Math.min(box.left, x + own.left);
     const high = Math.max(box.bottom, y + own.bottom) - Math.min(box.top, y + own.top);

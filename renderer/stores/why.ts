@@ -145,6 +145,7 @@ export const useWhy = defineStore('why', () => {
   // What was found out is about the moment at which it was asked.
   watch([() => run.changes, () => run.past?.seq, () => run.playing], forget);
   watch(() => run.session?.run, close);
+  watch(() => ui.presenting, (presenting) => presenting && close());
 
   return { question, explanation, future, ask, explain, close, lookAhead, play, lookForDisaster, keepOpen };
 });

@@ -238,7 +238,7 @@ export class Person {
     await expect(this.page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     await this.page.evaluate(async () => {
       const shown = () =>
-        `${document.querySelector('[role="timer"]')!.textContent} ${document.querySelector('[aria-label="Events"]')!.scrollHeight}`;
+        `${document.querySelector('[role="timer"]')!.textContent} ${document.querySelector('[aria-label="Events"]')?.scrollHeight}`;
       for (let before = '', still = 0; still < 15; ) {
         await new Promise((done) => requestAnimationFrame(done));
         const now = shown();

@@ -1,0 +1,65 @@
+/** Every view, panel and dialog in turn: no text covers another, and the sentence above the stage is whole. */
+import { overlapping, SIZES } from './overlapping.ts';
+import { expect, Person, test } from './person.ts';
+
+/** Keys that open something beside the stage or on it, and those that close it again. */
+const PANELS = [['h', 'h'], ['y', 'Escape'], ['s', 's']] as const;
+const DIALOGS = ['ControlOrMeta+n', 'ControlOrMeta+l', 'ControlOrMeta+k', 'ControlOrMeta+e', 'm', '?'];
+
+async function expectReadable(person: Person, what: string): Promise<void> {
+  await person.stageIsStill();
+  expect.soft(await overlapping(person), what).toEqual([]);
+  expect.soft(await person.page.locator('.headline .now').evaluate((line) => line.scrollWidth - line.clientWidth), what).toBe(0);
+}
+
+// From that sentence on, the stage of these stories stays as it is.
+for (const [story, sentence] of [['bridge', 'Blue is chosen in instance 2. Everybody knows it.'], ['joint-consensus', '4 entries are committed.']] as const) {
+  test(`every view of the story ${story} can be read`, async ({ launch }) => {
+    const app = await launch();
+    const person = new Person(app);
+    const { page } = app;
+    await app.request('library:open', { name: story });
+    await app.request('transport:set', { playing: true, speed: 8 });
+    await expect(page.locator('.headline')).toContainText(sentence);
+    await person.pause();
+    await page.keyboard.press('1');
+    for (const [width, height] of SIZES.slice(0, 2)) {
+      await app.resize(width, height);
+      for (const name of ['Cluster state', 'Views']) {
+        for (const tab of await page.getByRole('tablist', { name }).getByRole('tab').all()) {
+          await tab.click();
+          await expectReadable(person, `${width} × ${height}, ${await tab.textContent()}`);
+        }
+      }
+      await page.getByRole('tab', { name: 'Stage', exact: true }).click();
+      for (const [open, close] of PANELS) {
+        await page.keyboard.press(open);
+        await expectReadable(person, `${width} × ${height}, ${open}`);
+        await page.keyboard.press(close);
+        // Hold is released by playing.
+        if (open === 'h') await person.pause();
+      }
+      for (const key of DIALOGS) {
+        await page.keyboard.press(key);
+        await expect(page.getByRole('dialog')).toBeVisible();
+        expect.soft(await overlapping(person, '[role="dialog"]'), `${width} × ${height}, ${key}`).toEqual([]);
+        await page.keyboard.press('Escape');
+        await expect(page.getByRole('dialog')).toBeHidden();
+      }
+    }
+  });
+}
+
+test('a presentation answers why, and Escape closes the answer first', async ({ launch }) => {
+  const app = await launch();
+  const person = new Person(app);
+  const { page } = app;
+  await expect(page.locator('.headline .now')).toContainText('is chosen');
+  await person.pause();
+  await page.getByRole('button', { name: /^Present/ }).click();
+  await page.keyboard.press('y');
+  await expect(page.getByRole('region', { name: 'Why' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('region', { name: 'Why' })).toBeHidden();
+  await expect(page.getByRole('banner')).toBeHidden();
+});
