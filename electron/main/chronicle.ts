@@ -16,7 +16,6 @@ export class Chronicle {
   readonly #marks: Mark[] = [];
   readonly #waiting = new Set<Waiting>();
   #latest: TimelineNews | null = null;
-  #chosen = 0;
 
   /** @param run number of the run; news of others are none of its business. */
   constructor(run: number) {
@@ -25,14 +24,8 @@ export class Chronicle {
 
   readonly take = (news: TimelineNews): void => {
     if (news.run !== this.run) return;
-    if (news.reset) {
-      this.#marks.length = 0;
-      this.#chosen = 0;
-    }
-    for (const mark of news.marks) {
-      this.#marks.push(mark);
-      if (mark.kind === 'chosen') this.#chosen++;
-    }
+    if (news.reset) this.#marks.length = 0;
+    for (const mark of news.marks) this.#marks.push(mark);
     this.#latest = news;
     for (const waiting of this.#waiting) this.#settle(waiting);
     this.onNews(news);
@@ -58,7 +51,7 @@ export class Chronicle {
   /** How far the run has got, as far as is known, and in how many slots a value is chosen. */
   get progress(): { readonly end: Place; readonly chosen: number } | null {
     const latest = this.#latest;
-    return latest === null ? null : { end: { at: latest.at, seq: latest.seq }, chosen: this.#chosen };
+    return latest === null ? null : { end: { at: latest.at, seq: latest.seq }, chosen: latest.chosen };
   }
 
   #settle(waiting: Waiting): void {

@@ -69,6 +69,8 @@ export interface TimelineNews {
   /** Events so far, and virtual time of the last, µs. */
   readonly seq: number;
   readonly at: number;
+  /** In how many slots a value is chosen. */
+  readonly chosen: number;
   /** Marks since the last news; with `reset`, all of them. */
   readonly marks: readonly Mark[];
   readonly reset: boolean;

@@ -157,9 +157,8 @@ export class InlineBridge implements SynodBridge {
   tellTimeline(): void {
     const { seq, at } = this.cluster.scheduler.log;
     this.emit('timeline', {
-      run: this.run,
-      seq,
-      at,
+      run: this.run, seq, at,
+      chosen: this.world.chosenCount,
       marks: marksOf(this.cluster),
       reset: true,
       exactness: exactnessOf(this.past, this.cluster),

@@ -213,6 +213,7 @@ export class History {
       run: number,
       seq,
       at: world.at,
+      chosen: world.chosenCount,
       marks: this.reset ? [...marks] : marks.slice(this.marksTold),
       reset: this.reset,
       exactness: { state, checked, divergence },
