@@ -6,6 +6,7 @@ import { causesOf, compareRanks, coneOf, nameOf, sameRank, type AnyProtocol, typ
 import { faceIn } from '../cluster.ts';
 import { isDecided } from '../chosen.ts';
 import { votersOf } from '../voters.ts';
+import { fateOf } from '../words.ts';
 import { whyEntry } from './entry.ts';
 import { namesOf, numberText, reasonOf, type Explanation, type Reason } from './reason.ts';
 
@@ -23,13 +24,13 @@ export function whyChosen(known: Known): Explanation {
   const { trace, world, chosen } = known;
   const face = faceIn(world);
   const { words } = face;
-  const value = face.readableValue?.(chosen.value) ?? chosen.value;
-  const title = `Why is ${value} ${words.chosen}?`;
+  const { value, fate } = fateOf(face, face.readableValue?.(chosen.value) ?? chosen.value);
+  const title = `Why is ${value} ${fate}?`;
   const none = { title, reasons: [], remedies: [] };
   if (!isDecided(chosen)) return { ...none, title: `Is ${value} ${words.chosen}?`, summary: `No: no quorum has ${words.held} it. ${namesOf(chosen.knownTo.keys())} only took it to be.` };
   const decided = trace.signs.find((sign) => sign.seq === chosen.seq && (sign.type === 'voted' || sign.type === 'knows'));
   if (decided === undefined) return { ...none, summary: 'It was so long ago that its packets are no longer kept here. Go to its moment to see them.' };
-  if (chosen.rank === null) return { ...none, summary: `Because ${nameOf(decided.node)} had heard all that it takes.`, reasons: heard(known, decided) };
+  if (chosen.rank === null) return { ...none, summary: face.outcome?.(chosen.value).why ?? `Because ${nameOf(decided.node)} had heard all that it takes.`, reasons: heard(known, decided) };
   if (face.entries !== undefined) return { ...none, ...whyEntry(known, value) };
   const all = votersOf(world).length;
   const summary = `Because ${numberText(chosen.quorum.length)} of ${numberText(all)} ${words.held} it at one ${words.rank}.`;
@@ -73,13 +74,14 @@ function voted(known: Known, last: Sign, rank: Rank): Reason[] {
   }
   const office = trace.spans.findLast(({ type, node, from }) => type === 'leads' && node === rank.node && from <= call.at);
   if (office !== undefined) reasons.push(reasonOf({ seq: office.seq, at: office.from }, `${proposer} leads with ${shown(rank).text}: what it was promised then holds for every ${known.protocol.slotName} since.`, []));
-  else if (promises.length > 0) reasons.push(reasonOf(latestOf(promises), `It was free to: none of ${namesOf(promises.map(({ from }) => from))} had ${words.held} anything before.`, promises.map(({ sentBy }) => sentBy), promises));
+  else if (promises.length > 0) reasons.push(reasonOf(latestOf(promises), `It was free to: ${namesOf(promises.map(({ from }) => from))} had ${words.held} nothing before.`, promises.map(({ sentBy }) => sentBy), promises));
   return reasons;
 }
 
 /** What led to it, step by step: who had said what to whom. */
 function heard({ protocol, trace, chosen }: Known, decided: Sign): Reason[] {
-  const reasons = [reasonOf(decided, `${nameOf(decided.node)} knew it first: ${chosen.value}.`, [decided.step])];
+  const isTimeout = decided.step !== null && trace.signs.some(({ type, step }) => type === 'timer' && step === decided.step);
+  const reasons = [reasonOf(decided, `${nameOf(decided.node)} ${isTimeout ? 'timed out, and decided' : 'knew it first'}: ${chosen.value}.`, [decided.step])];
   if (decided.step === null) return reasons;
   for (const flights of coneOf(decided.step, 'causes', TOLD_MAX)) {
     const { kind } = flights[0]!;

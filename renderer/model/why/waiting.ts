@@ -2,13 +2,14 @@
  * What somebody waits for, and since when: whom it has asked, who has answered, and what keeps the others from it, with what
  * a person can do about that. Found in the packets of its last question, so it holds for every protocol. Pure.
  */
-import { connected, nameOf, type AnyProtocol, type Flight, type NodeId, type Step, type Trace, type World } from '../../../src/contract/index.ts';
+import { connected, isClient, nameOf, type AnyProtocol, type Flight, type NodeId, type NodeWorld, type Step, type Trace, type World } from '../../../src/contract/index.ts';
 import { capital } from '../../moment-text.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isFrozen } from '../freeze.ts';
+import { leaderOf } from '../leader.ts';
 import { slotOf } from '../slots.ts';
 import { slotWord } from '../words.ts';
-import { namesOf, type Explanation, type Reason, type Remedy } from './reason.ts';
+import { namesOf, reasonOf, type Explanation, type Reason, type Remedy } from './reason.ts';
 
 export interface Known {
   readonly trace: Trace;
@@ -17,10 +18,11 @@ export interface Known {
 }
 
 /** What has become of a question at one of those who were asked. */
-export type State = 'answered' | 'refused' | 'down' | 'frozen' | 'cut off' | 'lost' | 'under way';
+export type State = 'answered' | 'refused' | 'down' | 'frozen' | 'cut off' | 'all lost' | 'lost' | 'under way';
 
 /** Everybody who is trying to have something decided in a slot, and what each waits for. */
-export function whyWaiting({ trace, world, protocol }: Known, slot: number): Explanation {
+export function whyWaiting(known: Known, slot: number): Explanation {
+  const { trace, world, protocol } = known;
   const face = faceIn(world);
   const cluster = clusterOf(world);
   const reasons: Reason[] = [];
@@ -29,8 +31,8 @@ export function whyWaiting({ trace, world, protocol }: Known, slot: number): Exp
     const view = shown.up ? slotOf(shown, slot) : null;
     if (view === null || face.trying(view) === null) continue;
     const attempt = face.attempt(cluster, view)!;
-    const question = questionOf(trace, protocol, shown.node);
-    const since = question ?? trace.signs.findLast((sign) => sign.type === 'asked' && sign.node === shown.node);
+    const question = questionOf(known, shown.node);
+    const since = question ?? trace.signs.findLast((sign) => sign.type === 'asked' && sign.node === shown.node && sign.seq < world.seq);
     const states = question === null ? new Map<NodeId, State>() : statesOf(world, protocol, question);
     const text = `${nameOf(shown.node)} ${attempt.text}${states.size === 0 ? '' : `. ${statesText(states)}`}.`;
     const flights = question?.sent ?? [];
@@ -38,17 +40,52 @@ export function whyWaiting({ trace, world, protocol }: Known, slot: number): Exp
     remedies.push(...remediesFor(world, states));
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
-  if (reasons.length > 0) return { title, summary: `Nothing is ${face.words.chosen} in it yet.`, reasons, remedies: unique(remedies) };
-  const down = [...world.nodes.values()].filter(({ up, view }) => !up && view?.client === undefined).map(({ node }) => node);
-  const summary = `Nobody is trying to have anything ${face.words.chosen} in it${down.length === 0 ? '' : `, and ${namesOf(down)} ${down.length === 1 ? 'is' : 'are'} down`}.`;
-  return { title, summary, reasons, remedies: down.map((node) => ({ action: 'restart', node })) };
+  const summary = reasons.length > 0 ? `Nothing is ${face.words.chosen} in it yet.` : `Nobody is trying to have anything ${face.words.chosen} in it.`;
+  if (reasons.length === 0) reasons.push(...clientsWait(known, remedies));
+  const down = serversDown(world);
+  return { title, summary: `${summary}${down.text}`, reasons, remedies: unique([...remedies, ...down.remedies]) };
+}
+
+/** @returns a sentence to follow another, or none */
+export function serversDown(world: World): { readonly text: string; readonly remedies: readonly Remedy[] } {
+  const down = [...world.nodes.values()].filter(({ node, up }) => !up && !isClient(node)).map(({ node }) => node);
+  return { text: down.length === 0 ? '' : ` ${namesOf(down)} ${down.length === 1 ? 'is' : 'are'} down.`, remedies: down.map((node) => ({ action: 'restart', node })) };
+}
+
+export function clientsWait(known: Known, remedies: Remedy[]): Reason[] {
+  return [...known.world.nodes.values()].flatMap((node) => (node.up ? (clientWaits(known, node, remedies) ?? []) : []));
+}
+
+/** The oldest operation without an answer, since it was asked for first. */
+function clientWaits({ trace, world }: Known, { node, view }: NodeWorld, remedies: Remedy[]): Reason | null {
+  const [oldest] = view?.client?.waiting ?? [];
+  const last = oldest && trace.flights.findLast((flight) => flight.from === node && isSent(world, flight));
+  if (oldest === undefined || last === undefined) return null;
+  const isSame = ({ from, kind, body }: Flight): boolean => from === node && kind === last.kind && body.length === last.body.length && body.every((byte, at) => byte === last.body[at]);
+  const first = trace.flights.find(isSame)!;
+  const often = oldest.attempts > 1 ? `, and has asked ${oldest.attempts} times` : '';
+  const leader = leaderOf(world)?.node;
+  const isApart = leader !== undefined && !connected(world.groups, node, leader);
+  if (isApart) remedies.push({ action: 'heal', node: null });
+  const text = `${nameOf(node)} waits for an answer: ${oldest.text}${often}.${isApart ? ` ${nameOf(leader)}, which leads, is on another island.` : ''}`;
+  return { ...reasonOf({ seq: first.sentBy?.seq ?? 0, at: first.sentAt }, text, [first.sentBy], [last]), text };
+}
+
+/** By the moment of this world: the trace of a past goes on beyond it. */
+export function isSent(world: World, { sentBy }: Flight): boolean {
+  return sentBy !== null && sentBy.seq < world.seq;
+}
+
+/** The same. */
+export function fateOf(world: World, { fate, endSeq }: Flight): Flight['fate'] {
+  return endSeq !== null && endSeq >= world.seq ? 'flying' : fate;
 }
 
 /** The last step in which a node put a question to the others. */
-function questionOf(trace: Trace, { messages }: AnyProtocol, node: NodeId): Step | null {
+function questionOf({ trace, world, protocol: { messages } }: Known, node: NodeId): Step | null {
   // Of each phase, the first kind of message is the question.
   const questions = ['phase1', 'phase2'].map((phase) => messages.findIndex(({ family }) => family === phase));
-  const asks = trace.flights.findLast(({ from, to, kind, sentBy }) => from === node && to !== node && sentBy !== null && questions.includes(kind));
+  const asks = trace.flights.findLast((flight) => flight.from === node && flight.to !== node && isSent(world, flight) && questions.includes(flight.kind));
   return asks?.sentBy ?? null;
 }
 
@@ -59,14 +96,14 @@ function answersTo({ takenBy, from }: Flight, { messages }: AnyProtocol): readon
 function statesOf(world: World, protocol: AnyProtocol, question: Step): Map<NodeId, State> {
   const states = new Map<NodeId, State>();
   for (const flight of question.sent) {
-    if (flight.kind === question.sent[0]!.kind && flight.to !== question.node) states.set(flight.to, stateOf(world, protocol, flight));
+    if (flight.kind === question.sent[0]!.kind && flight.to !== question.node && world.nodes.has(flight.to)) states.set(flight.to, stateOf(world, protocol, flight));
   }
   return states;
 }
 
 function stateOf(world: World, protocol: AnyProtocol, flight: Flight): State {
   const answers = answersTo(flight, protocol);
-  const arrived = answers.find(({ fate }) => fate === 'arrived');
+  const arrived = answers.find((answer) => fateOf(world, answer) === 'arrived');
   if (arrived !== undefined) return protocol.messages[arrived.kind]!.family === 'refuse' ? 'refused' : 'answered';
   return obstacleOf(world, flight, answers);
 }
@@ -76,17 +113,21 @@ export function obstacleOf(world: World, flight: Flight, answers: readonly Fligh
   const other = world.nodes.get(flight.to);
   if (other?.up !== true) return 'down';
   if (isFrozen(other, world.at)) return 'frozen';
-  if (!connected(world.groups, flight.from, flight.to) || !clusterOf(world).reaches(flight.from, flight.to) || !clusterOf(world).reaches(flight.to, flight.from)) return 'cut off';
-  return flight.fate === 'lost' || answers.some(({ fate }) => fate === 'lost') ? 'lost' : 'under way';
+  const { reaches } = clusterOf(world);
+  const isLinked = (lossless: boolean): boolean => reaches(flight.from, flight.to, lossless) && reaches(flight.to, flight.from, lossless);
+  if (!connected(world.groups, flight.from, flight.to) || !isLinked(true)) return 'cut off';
+  if (!isLinked(false)) return 'all lost';
+  return [flight, ...answers].some((one) => fateOf(world, one) === 'lost') ? 'lost' : 'under way';
 }
 
-/** `n1 and n3 have answered; n4 is cut off; n2 is down`. */
+/** `n1 and n3 have answered; n4 is cut off from it; n2 is down`. */
 export function statesText(states: ReadonlyMap<NodeId, State>): string {
   const said: Record<State, (one: boolean) => string> = {
     answered: (one) => (one ? 'has answered' : 'have answered'),
     refused: (one) => (one ? 'has refused' : 'have refused'),
     'under way': (one) => (one ? 'has not answered yet' : 'have not answered yet'),
-    'cut off': (one) => (one ? 'is cut off' : 'are cut off'),
+    'cut off': (one) => (one ? 'is cut off from it' : 'are cut off from it'),
+    'all lost': () => 'cannot be reached: every packet is lost',
     down: (one) => (one ? 'is down' : 'are down'),
     frozen: (one) => (one ? 'is frozen' : 'are frozen'),
     lost: (one) => (one ? 'was not reached: a packet was lost' : 'were not reached: packets were lost'),

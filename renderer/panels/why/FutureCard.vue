@@ -24,6 +24,7 @@ const settled = computed(() => {
 });
 /** The adversary needs two values. */
 const canBeKeptOpen = computed(() => settled.value === null && outcomes.value.filter(({ value }) => value !== '').length > 1);
+const isParted = computed(() => run.world !== null && (run.world.groups.length > 1 || run.world.cuts.size > 0));
 const isUndecided = computed(() => settled.value === null && outcomes.value.some(({ free }) => free));
 const verdict = computed(() => {
   const { answer } = props.future;
@@ -33,6 +34,10 @@ const verdict = computed(() => {
   const [first, ...others] = outcomes.value;
   if (answer.basis !== 'sample') {
     if (first === undefined) return `Nothing can be ${chosen} any more.`;
+    // The search lets nobody propose another value.
+    if (others.length === 0 && !first.free && run.protocol.clients === 0 && !run.world?.chosen.has(props.future.slot)) {
+      return `Not unless somebody asks for another value: of those that are asked for, only ${shown(first.value)} can be ${chosen}.`;
+    }
     if (others.length === 0 && !first.free) return `No. In every future, ${shown(first.value)} is ${chosen}.`;
     const named = outcomes.value.filter(({ free }) => !free).map(({ value }) => shown(value));
     const all = outcomes.value.some(({ free }) => free) ? [...named, 'whatever is asked for next'] : named;
@@ -55,7 +60,7 @@ const basis = computed(() => {
   }
   if (answer.basis === 'sample') return `This is a sample of ${looked} futures, and not every one: ${answer.why}.`;
   if (answer.basis === 'found') return `These are the nearest ways, found among ${looked} states. There are more futures.`;
-  return `Every future was looked at: ${looked} states.${run.protocol.clients > 0 ? '' : ' Nobody asks for anything else in them.'}`;
+  return `Every future was looked at: ${looked} states.${run.protocol.clients > 0 ? '' : ' Nobody asks for anything else in them.'}${isParted.value ? ' The network is whole in them.' : ''}`;
 });
 
 function textOf({ value, free, steps, share }: FutureOutcome): string {

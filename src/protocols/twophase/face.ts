@@ -6,7 +6,7 @@ import { rules, waitText, type Message, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
 const fact = (text: string, what = ''): Fact => ({ what, rank: null, text });
-const said = (slot: SlotView | undefined): string => ({ asked: 'asks', ready: 'yes', commit: 'yes', abort: '', none: '' })[at(slot)?.stage ?? 'none'];
+const said = (slot: SlotView | undefined): string => ({ asked: 'prepare', ready: 'yes', commit: 'yes', abort: '', none: '' })[at(slot)?.stage ?? 'none'];
 
 /** Everybody is needed, and who has said yes waits for the coordinator. */
 function island({ servers, reaches }: Cluster, nodes: readonly NodeId[]): IslandStatus {
@@ -38,7 +38,7 @@ function now({ servers }: Cluster, slot: number): Headline | null {
   if (first === undefined) return null;
   const text = `${nameOf(first.node)} ${first.text}.`;
   if (first.node === coordinator) return { text, why: 'Everybody has to say yes.' };
-  return { text, why: 'It can neither commit nor abort: only the coordinator knows the outcome.', pressing: true };
+  return { text, why: `It can neither commit nor abort: only the coordinator can tell it which${servers[0]!.up ? '' : ', and that is down'}.`, pressing: true };
 }
 
 function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {

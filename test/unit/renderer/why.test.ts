@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { leaderOf } from '../../../renderer/model/leader.ts';
 import { whyChosen } from '../../../renderer/model/why/choice.ts';
 import { whyLost } from '../../../renderer/model/why/loss.ts';
 import { isStuck, whyStuck } from '../../../renderer/model/why/stuck.ts';
@@ -45,6 +46,12 @@ describe('why a value is chosen', () => {
   });
 });
 
+it('an abort for want of a vote is told as a timeout', () => {
+  const run = traced({ protocol: 'twophase', nodes: 3, seed: 2, until: 9 * SECOND, commands: [[1, { type: 'partition', groups: [[1, 2], [3]] }], [100_000, propose(1, 'red')]] });
+  const told = whyChosen({ ...run, chosen: run.world.chosen.get(1)! });
+  expect([told.title, texts(told)[0]]).toEqual(['Why is red aborted?', 'n1 timed out, and decided: abort red.']);
+});
+
 describe('what a whole log waits for', () => {
   const parted: [number, Command][] = [
     [4_500_000, { type: 'partition', groups: [[1, 2, 16], [3, 4, 5, 17]] }],
@@ -56,9 +63,25 @@ describe('what a whole log waits for', () => {
     const told = whyStuck(run);
     expect(isStuck(run.world)).toBe(true);
     expect(told.summary).toMatch(/^Nobody leads/);
-    expect(texts(told)[0]).toMatch(/^n1 (asks|would follow) .*\. n2 has (not )?answered( yet)?; n3 and n4 are cut off; n5 is down\.$/);
+    expect(texts(told)[0]).toMatch(/^n1 (asks|would follow) .*\. n2 has (not )?answered( yet)?; n3 and n4 are cut off from it; n5 is down\.$/);
     expect(texts(told).at(-1)).toMatch(/^c2 waits for an answer: get x5, and has asked \d times\.$/);
     expect(told.remedies).toEqual([{ action: 'heal', node: null }, { action: 'restart', node: 5 }]);
+  });
+
+  it.each(['raft', 'zab', 'multipaxos'])('is no election that is over, in %s', (protocol) => {
+    const first = leaderOf(traced({ protocol, nodes: 4, seed: 7, until: 13 * SECOND, commands: [] }).world)!.node;
+    const commands: [number, Command][] = [[13 * SECOND, { type: 'cut-pattern', pattern: 'deaf', nodes: [first] }], [25 * SECOND, { type: 'mend' }]];
+    const next = leaderOf(traced({ protocol, nodes: 4, seed: 7, until: 43 * SECOND, commands }).world)!.node;
+    const told = whyStuck(traced({ protocol, nodes: 4, seed: 7, until: 43.5 * SECOND, commands: [...commands, [43 * SECOND, { type: 'fault', node: next, fault: 'freeze', settings: { duration: 8 * SECOND } }]] }));
+    expect(told.summary).toBe(`n${next} leads. It is frozen, and answers nobody.`);
+    expect(texts(told).filter((text) => text.startsWith('n'))).toEqual([]);
+  });
+
+  it('is an island for clients that are not with the leader', () => {
+    const run = traced({ protocol: 'raft', nodes: 3, seed: 7, until: 30 * SECOND, commands: [[12 * SECOND, { type: 'partition', groups: [[1, 2, 3], [16, 17]] }]] });
+    const told = whyWaiting(run, run.world.chosenCount + 1);
+    expect(texts(told)[0]).toMatch(/^c1 waits for an answer: .* n\d, which leads, is on another island\.$/);
+    expect(told.remedies).toEqual([{ action: 'heal', node: null }]);
   });
 
   it('is nothing while somebody leads and enough follow', () => {
@@ -75,13 +98,24 @@ describe('what something waits for', () => {
 
   it('names who cannot answer, and what would help', () => {
     const told = whyWaiting(traced({ seed: 2, until: 6 * SECOND, commands }), 1);
-    expect(texts(told)).toEqual(['n1 has 1 of 3 promises. n3, n4 and n5 are cut off; n2 is down.']);
+    expect(texts(told)).toEqual(['n1 has 1 of 3 promises. n3, n4 and n5 are cut off from it; n2 is down.']);
     expect(told.remedies).toEqual([{ action: 'restart', node: 2 }, { action: 'heal', node: null }]);
+  });
+
+  it('does not call a loss a cut', () => {
+    const told = whyWaiting(traced({ nodes: 3, seed: 2, until: 2 * SECOND, commands: [[1, { type: 'network', settings: { loss: { probability: 1 } } }], [100_000, propose(1, 'red')]] }), 1);
+    expect([texts(told), told.remedies]).toEqual([['n1 has 1 of 2 promises. n2 and n3 cannot be reached: every packet is lost.'], []]);
+  });
+
+  it('knows nothing, in the past, of what came later', () => {
+    const [then, later] = [0.3, 6].map((seconds) => traced({ seed: 2, until: seconds * SECOND, commands: [[100_000, propose(1, 'red')]] }));
+    const told = whyWaiting({ ...then!, trace: later!.trace }, 1);
+    expect(told.reasons).toMatchObject([{ at: 100_000, text: 'n1 has 1 of 3 promises. n2, n3, n4 and n5 have not answered yet.' }]);
   });
 
   it('says so when nobody tries any more', () => {
     const told = whyWaiting(traced({ seed: 2, until: 6 * SECOND, commands: [...commands, [3 * SECOND, { type: 'crash', node: 1, point: 'now' }]] }), 1);
-    expect(told.summary).toBe('Nobody is trying to have anything chosen in it, and n1 and n2 are down.');
+    expect(told.summary).toBe('Nobody is trying to have anything chosen in it. n1 and n2 are down.');
     expect(told.remedies.map(({ node }) => node)).toEqual([1, 2]);
   });
 
