@@ -1,11 +1,15 @@
 /** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings, moments. */
-import { nameOf, protocols, type LibraryEntry, type Mark } from '../../src/contract/index.ts';
+import { nameOf, nodeFaults, protocols, type LibraryEntry, type Mark, type NodeId } from '../../src/contract/index.ts';
 import type { useActions } from '../actions.ts';
+import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
+import { cutPattern, patternsFor } from '../actions/link-actions.ts';
+import { actingFaults } from '../model/freeze.ts';
 import { slotWord } from '../model/words.ts';
 import { capital, preciseTime } from '../moment-text.ts';
 import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import type { Config } from '../panels/settings/protocol-settings.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
+import { useKinds } from '../stores/kinds.ts';
 import type { useRun } from '../stores/run.ts';
 import { lowerTabs, sideTabs, type useUi } from '../stores/ui.ts';
 
@@ -53,8 +57,41 @@ export function everything({ actions, ids, run, ui, scenarios, marks, open, seek
     ...protocols.map(({ name, title }): Found => ({ id: `protocol ${name}`, title: `New run of ${title}…`, kind: 'Protocol', about: `${name} seed`, perform: () => ui.open({ name: 'new-run', protocol: name }) })),
     ...scenarios.map((entry): Found => ({ id: entry.name, title: entry.title, kind: 'Scenario', about: `${entry.group} ${entry.name} ${entry.description}`, perform: () => open(entry) })),
     ...settingsOf(run, ui),
+    ...run.actors.flatMap((node) => menuOf(run, node)),
+    ...patternsOf(run, []),
+    ...legendOf(run),
     ...marks.slice(-MOMENTS_MAX).reverse().map((mark): Found => ({ id: `moment ${mark.seq} ${mark.kind}`, title: /^[nc]\d/.test(mark.text) ? mark.text : capital(mark.text), kind: preciseTime(mark.at), perform: () => seek(mark.seq + 1) })),
   ];
+}
+
+/** What the menu of a node offers besides its actions. */
+function menuOf(run: Sources['run'], node: NodeId): Found[] {
+  const shown = run.world?.nodes.get(node);
+  if (shown === undefined) return [];
+  const item = (title: string, about: string, perform: () => unknown): Found => ({ id: `${title} ${node}`, title: `${nameOf(node)}: ${title}`, kind: 'Node', about, blocked: run.locked, perform });
+  const faults = nodeFaults.filter(({ freeze }) => freeze === undefined || shown.up);
+  return [
+    ...faults.flatMap((fault) => fault.offers.map(({ label, settings }) => item(`${label}${fault.unsafe ? ' (unsafe)' : ''}`, `${fault.label} ${fault.meaning}`, () => setFault(node, fault, settings)))),
+    ...actingFaults(shown, run.world!.at).flatMap(({ fault }) => (fault.freeze === undefined ? [item(`${fault.label}: as it should be`, 'mend', () => mendFault(node, fault))] : [])),
+    ...[...(shown.up ? shown.timers.keys() : [])].map((timer) => item(`Fire timer: ${run.protocol.describeTimer(timer)}`, '', () => fireTimer(node, timer))),
+    ...patternsOf(run, [node]),
+  ];
+}
+
+function patternsOf(run: Sources['run'], around: readonly NodeId[]): Found[] {
+  return patternsFor(around, run.nodes.length).map((pattern) => ({
+    id: `pattern ${pattern.name} ${around.join()}`,
+    title: `${around.map((node) => `${nameOf(node)}: `).join('')}Cut “${pattern.label}”`,
+    kind: around.length === 0 ? 'Action' : 'Node',
+    about: pattern.meaning,
+    blocked: run.locked,
+    perform: () => cutPattern(pattern, around),
+  }));
+}
+
+function legendOf({ protocol }: Sources['run']): Found[] {
+  const kinds = useKinds();
+  return protocol.messages.map(({ name }, kind) => ({ id: `kind ${name}`, title: `${kinds.hidden.has(kind) ? 'Show' : 'Hide'} packets: ${name}`, kind: 'Legend', perform: () => kinds.toggle(kind) }));
 }
 
 function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
