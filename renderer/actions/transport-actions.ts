@@ -1,5 +1,6 @@
 import { CirclePause, CirclePlay, FastForward, Focus, Rewind, StepForward } from '@lucide/vue';
 import { speeds } from '../../src/contract/index.ts';
+import { useStage } from '../stores/stage.ts';
 import type { Action, Context } from './action.ts';
 
 function changeSpeed({ run }: Context, by: 1 | -1): unknown {
@@ -83,6 +84,8 @@ export const transportActions: readonly Action[] = [
     chords: ['Escape'],
     looks: true,
     perform: ({ history, selection, ui, why }) => {
+      const stage = useStage();
+      if (stage.link !== null) return (stage.link = null);
       if (ui.presenting) return why.question === null ? ui.present(false) : why.close();
       if (history.isPast) return history.goLive();
       selection.selectNode(null);

@@ -1,5 +1,5 @@
 /** What happens now, in one sentence, and why. Pure. */
-import { nameOf, nodeList, protocolNamed, type ChosenWorld, type Face, type NodeId, type World } from '../../src/contract/index.ts';
+import { isQuorum, nameOf, nodeList, protocolNamed, type ChosenWorld, type Face, type NodeId, type World } from '../../src/contract/index.ts';
 import { capital } from '../moment-text.ts';
 import { isDecided, knownTo } from './chosen.ts';
 import { clusterOf, faceIn, rankOf } from './cluster.ts';
@@ -38,7 +38,10 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
   const own = face.now(clusterOf(world), slot);
   const stuck = own?.pressing ? null : stuckLine(world, face);
   if (stuck !== null) return { lead: '', tone: 'open', rest: stuck.text, why: stuck.why };
-  if (own !== null) return { lead: '', tone: 'open', rest: own.text, why: vainText(world, own.text) ?? own.why };
+  if (own !== null) {
+    const obstacle = vainText(world, own.text);
+    return { lead: '', tone: 'open', rest: obstacle === null ? own.text : own.text.replace(/\.$/, ', but in vain.'), why: obstacle ?? own.why };
+  }
   return slot === 0
     ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.' }
     : { lead: '', tone: 'open', rest: 'Nothing is being decided.', why: 'Nobody is asking for anything right now.' };
@@ -57,18 +60,19 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
   const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const why = rank === null ? (face.outcome?.(value).why ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum.length)}.`;
+  const why = rank === null ? (face.outcome?.(value).why ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   const lead = `${nameOfValue(subject)} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
   return { lead, tone: 'chosen', rest: knownText(world, chosen), why, value };
 }
 
 /** `3 of 5 are enough`; and what a majority is for. */
-function enoughText(world: World, count: number): string {
-  const all = votersOf(world).length;
-  const text = `${count} of ${all} are enough`;
-  if (quorumsOf(world).type !== 'majority' || count <= 1 || count >= all) return text;
-  return `${text}. Any other ${count} include one of them: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;
+function enoughText(world: World, quorum: readonly NodeId[]): string {
+  const [system, voters] = [quorumsOf(world), votersOf(world)];
+  if (!isQuorum(system, 2, voters, quorum)) return 'that was enough then';
+  const share = `${quorum.length} of ${voters.length} ${quorum.length === 1 ? 'is' : 'are'}`;
+  if (system.type !== 'majority' || quorum.length >= voters.length) return `${share} enough`;
+  return `${share} a majority. Any other includes one of them: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;
 }
 
 /** `n1 and n2 know it.` */

@@ -35,7 +35,8 @@ export function countTexts({ count, needed, missing = 0, countShort, share = cou
 
 /** `2 of 5 servers, 3 needed`, and why that is not enough, if it is not the number. */
 export function lackText(status: IslandStatus): string {
-  const reason = status.verdict.split(': ')[1];
+  const { verdict, missing = 0 } = status;
+  const reason = verdict.split(': ')[1] ?? (missing > 0 || verdict.startsWith('cannot') ? undefined : verdict);
   return reason === undefined ? countTexts(status)[0] : `${countTexts({ ...status, missing: 0 })[0]}: ${reason}`;
 }
 

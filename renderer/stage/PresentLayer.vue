@@ -78,8 +78,8 @@ polyline {
 
 kbd {
   position: absolute;
-  right: 32px;
   bottom: 96px;
+  left: 24px;
   padding: 8px 16px;
   border: 1px solid var(--line-strong);
   border-radius: var(--radius-3);

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The lower edge of the stage: what the packets mean, what was lost, the slot in focus, tools, and healing. */
 import { ChevronDown, ChevronLeft, ChevronRight, ChevronUp } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed, onWatcherCleanup, ref, watch } from 'vue';
 import { hasLetter, hasQuorums, letterDrop, shapePath } from '../../src/contract/index.ts';
 import ActionButton from '../components/ActionButton.vue';
 import UiTip from '../components/UiTip.vue';
@@ -49,6 +49,16 @@ const open = computed({
   get: () => (many.value ? wanted.value : remember.value),
   set: (next) => (many.value ? (wanted.value = next) : (remember.value = next)),
 });
+const legend = ref<HTMLElement | null>(null);
+// The card lies on the stage, and so it goes as a menu does.
+watch(wanted, (isOpen) => {
+  if (!isOpen) return;
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  window.addEventListener('pointerdown', ({ target }) => (wanted.value = legend.value?.contains(target as Node) === true), options);
+  window.addEventListener('keydown', ({ key }) => (wanted.value = key !== 'Escape'), options);
+  onWatcherCleanup(() => listening.abort());
+});
 const toggleIcon = computed(() => {
   if (many.value) return open.value ? ChevronDown : ChevronUp;
   return open.value ? ChevronLeft : ChevronRight;
@@ -65,7 +75,7 @@ const kinds = computed(() =>
 
 <template>
   <div class="footer" :class="{ crowded: parted || cuts > 0, full: parted && cuts > 0, holding }" data-no-drag>
-    <div v-memo="[open, many, kinds, shownKinds.hidden]" class="legend" :class="{ many }">
+    <div ref="legend" v-memo="[open, many, kinds, shownKinds.hidden]" class="legend" :class="{ many }">
       <UiTip :text="open ? 'Hide the legend' : 'Show what the packets mean'" side="top">
         <button
           type="button"

@@ -122,7 +122,7 @@ function colourOf(node: number): string {
       <span class="wanted">
         <template v-if="form === 'full'">wants </template><s v-if="card.instead !== ''">{{ cut(card.wish) }}</s><template v-if="card.instead !== ''"> → </template>{{ cut(card.instead || card.wish) }}
       </span>
-      <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{ card.wishText }}</span>
+      <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{ form === 'full' ? card.wishText : card.wishText.replace(/^because /, '') }}</span>
     </span>
     <span v-else-if="form === 'small'" class="plate">
       <span class="row">

@@ -376,7 +376,7 @@ function showMenuFor(event: MouseEvent): void {
         <StageTip :packet="scene.tip.value" :link="scene.linkTip.value" :card="hoveredCard" :place="hoveredPlace" :size="size" />
         <StageFooter v-if="hasRun && !ui.presenting" :class="{ away: previewText !== '' || knife.isOut.value }" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :layout="layout" />
-        <p v-else-if="!hasDragged && !ui.presenting && !run.holding && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.note === null" class="hint">
+        <p v-else-if="!hasDragged && previewText === '' && !ui.presenting && !run.holding && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.note === null" class="hint">
           <Hand aria-hidden="true" />Drag a node off its island to cut its links
         </p>
         <StageNews />

@@ -1,4 +1,5 @@
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
+import type { Direction } from '../network/topology.ts';
 import { nameOf as actorName, type NodeId } from '../protocol/protocol.ts';
 import type { Command } from '../cluster/commands.ts';
 import { LEADER } from '../cluster/leader.ts';
@@ -38,9 +39,7 @@ export function commandText(command: Command): string {
     case 'link':
       return `change of the link ${nameOf(command.from)} → ${nameOf(command.to)}`;
     case 'cut':
-      return command.links.length === 1
-        ? `cut ${nameOf(command.links[0]!.from)} → ${nameOf(command.links[0]!.to)}`
-        : `cut of ${command.links.length} links`;
+      return cutText(command.links);
     case 'cut-pattern':
       return `cut “${command.pattern}”`;
     case 'mend':
@@ -58,6 +57,12 @@ export function commandText(command: Command): string {
     case 'configure':
       return 'change of the protocol';
   }
+}
+
+/** Both directions between two nodes are one link. */
+function cutText(links: readonly Direction[]): string {
+  const count = new Set(links.map(({ from, to }) => `${Math.min(from, to)} ${Math.max(from, to)}`)).size;
+  return count === 1 ? `cut ${nameOf(links[0]!.from)} ${links.length === 1 ? '→' : '↔'} ${nameOf(links[0]!.to)}` : `cut of ${count} links`;
 }
 
 const packetText = {

@@ -60,7 +60,7 @@ describe('what happens now', () => {
     }
     expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at 1\.1, and has [01] of 3 promises\.$/);
     expect(told).toContainEqual(expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/));
-    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are enough\. Any other 3 include one of them: that keeps a second value out\.$/);
+    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any other includes one of them: that keeps a second value out\.$/);
   });
 
   it('is who wants to lead a log, and how many promises it has', async () => {
@@ -361,9 +361,13 @@ describe('find or do', () => {
     field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     await settled();
     expect(on.run.world!.nodes.get(3)!.up).toBe(false);
-    for (const [typed, title] of [['diagram', 'Diagram'], ['show everything', 'Log'], ['ballots', 'Ballots'], ['zoom in', 'Zoom in'], ['raft', 'New run of Raft…'], ['partition', 'Heal the network']]) {
+    for (const [typed, title] of [['diagram', 'Diagram'], ['show everything', 'Log'], ['ballots', 'Ballots'], ['zoom in', 'Zoom in'], ['raft', 'New run of Raft…'], ['partition', 'Heal the network'], ['legend', 'Show packets: query']]) {
       await type(typed!);
       expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent), typed).toContain(title);
+    }
+    for (const typed of ['freeze n2', 'n2 slow disk', 'n2 clock', 'n2 fire timer', 'n2 cut deaf']) {
+      await type(typed);
+      expect(one('[role="option"][aria-selected="true"]').textContent, typed).toMatch(/^n2: /);
     }
     await type('history');
     field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));

@@ -58,7 +58,7 @@ const now = computed(() => current.value[0] ?? null);
 /** What is said while nothing is being decided: of the last value that is chosen, if nobody knows it. */
 const silence = computed(() => {
   const latest = all.value.at(-1);
-  if (latest === undefined || run.world === null || knownTo(run.world, latest).length > 0) return 'Nothing is being decided right now';
+  if (latest === undefined || run.world === null || knownTo(run.world, latest).length > 0) return 'Nothing is being decided';
   return chosenText(run.world, latest);
 });
 /** The value that is selected, otherwise the latest. */

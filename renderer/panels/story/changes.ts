@@ -1,5 +1,5 @@
 /** Which settings a change was about: its event has all of them. */
-import { directionKey, linkFaults, type AnyProtocol, type NetworkSettings, type RunEvent, type RunHeader, type Setting, type Field } from '../../../src/contract/index.ts';
+import { describeQuorums, directionKey, linkFaults, quorumsIn, type AnyProtocol, type Field, type NetworkSettings, type NodeId, type RunEvent, type RunHeader, type Setting } from '../../../src/contract/index.ts';
 import { listText, withUnit } from '../settings/fault-fields.ts';
 
 type Values = { readonly [field: string]: unknown };
@@ -17,11 +17,12 @@ export class Changes {
   }
 
   /** @returns what is different now, `Loss: 20 %` */
-  take(event: Extract<RunEvent, { type: 'configure' | 'network' | 'link' }>): string[] {
+  take(event: Extract<RunEvent, { type: 'configure' | 'network' | 'link' }>, voters: readonly NodeId[]): string[] {
     if (event.type === 'configure') {
       const before = this.config;
       this.config = event.config as Values;
-      return (this.protocol.settings ?? []).flatMap(({ fields }) => differences(fields, before, this.config));
+      const [old, now] = [before, this.config].map((config) => describeQuorums(quorumsIn(config), voters));
+      return [...(old === now ? [] : [`Quorums: ${now}`]), ...(this.protocol.settings ?? []).flatMap(({ fields }) => differences(fields, before, this.config))];
     }
     const before = (event.type === 'link' ? this.links.get(directionKey(event.from, event.to)) : null) ?? this.network;
     if (event.type === 'link') this.links.set(directionKey(event.from, event.to), event.settings);

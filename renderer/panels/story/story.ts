@@ -5,6 +5,7 @@
 import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, operationKey, type RunHeader, type World } from '../../../src/contract/index.ts';
 import { isDecided } from '../../model/chosen.ts';
 import { breachText, isHarm } from '../../model/disaster.ts';
+import { votersOf } from '../../model/voters.ts';
 import { fateOf, isPlain, placeText, rankPhrase, readable, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
 import { factsText } from '../checks/violation-text.ts';
@@ -37,6 +38,8 @@ export class Story {
   private readonly deeds = new Map<NodeId, string>();
   /** They have noted something since they last began to follow. */
   private readonly troubled = new Set<NodeId>();
+  /** Their next reply only confirms a configuration. */
+  private readonly configured = new Set<NodeId>();
   /** A script asks for things too, and no event says whether it was the person. */
   private readonly scripted: boolean;
   private readonly changes: Changes;
@@ -104,7 +107,7 @@ export class Story {
       case 'violation':
         return this.breach(event);
       case 'reply':
-        return this.face.wish === undefined ? undefined : this.say(event, event.node, this.textOf(row, event.node));
+        return this.face.wish === undefined || this.configured.delete(event.node) ? undefined : this.say(event, event.node, this.textOf(row, event.node));
       case 'partition': {
         const others = cutOff(event.groups).flat().sort((a, b) => a - b);
         const title = others.length === 0 ? 'All islands are joined' : `${nodeList(others)} ${others.length === 1 ? 'is' : 'are'} cut off`;
@@ -121,7 +124,7 @@ export class Story {
       case 'network':
       case 'link':
       case 'configure': {
-        const changed = this.changes.take(event);
+        const changed = this.changes.take(event, votersOf(world));
         const more = changed.length > CHANGES_MAX ? `, and ${changed.length - CHANGES_MAX} more` : '';
         return this.begin(event, capital(sentence(this.protocol, row)), null, 'fault', changed.length === 0 ? undefined : `${changed.slice(0, CHANGES_MAX).join(', ')}${more}.`);
       }
@@ -207,6 +210,7 @@ export class Story {
   private ask(row: LogRow, node: NodeId, client: string, body: string): void {
     const { type, value } = JSON.parse(body) as { readonly type?: unknown; readonly value?: unknown };
     // The client says itself what it asks for; and a new configuration goes to everybody.
+    if (type === 'configure') this.configured.add(node);
     if (type === 'operate' || type === 'configure') return;
     const isOpen = client === 'you' && this.scripted;
     const who = isOpen ? 'It is asked' : client === 'you' ? 'You ask it' : client === 'client' ? 'A client asks it' : capital(`${client} asks it`);

@@ -30,7 +30,7 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
   const isLong = instead !== null && instead.length > REPEATED_MAX;
-  const because = binding === null ? `because ${isLong ? 'it' : instead} may be chosen already` : `because ${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
+  const because = binding === null ? `because ${isLong ? 'it' : instead} may be chosen` : `because ${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
   const text = phase === 'waiting' ? 'waits to retry' : instead !== null ? because : cluster.isChosen(slot.slot) && phase === 'accept' ? `heard ${tallyText({ have, goal }, phase)}` : tallyText({ have, goal }, phase);
   return { value: wanted, instead, text, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
 }
