@@ -31,7 +31,7 @@ const latest = shallowRef<Headline | null>(null);
 /** Why the run has paused comes before what it has decided. */
 const shown = computed((): Headline | null => {
   const [violation] = !run.playing && run.past === null && latest.value?.tone !== 'broken' ? checks.news : [];
-  return violation === undefined ? latest.value : { lead: `${breachText(run.protocol, violation.check)}.`, tone: 'broken', rest: '', why: factsText(violation) };
+  return violation === undefined || run.session === null ? latest.value : { lead: `${breachText(run.protocol, run.session.proven, violation.check)}.`, tone: 'broken', rest: '', why: factsText(violation) };
 });
 /** There is something to explain: a slot, or that nobody leads yet. */
 const explains = shallowRef(false);

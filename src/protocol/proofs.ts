@@ -19,6 +19,8 @@ export interface GroupedCheck extends Check {
 export interface Proven {
   /** The most important first. */
   readonly checks: readonly GroupedCheck[];
+  /** The one that fails when two different values are decided in one slot. */
+  readonly disaster: string;
   /** Whether a search can start from any moment of a run. */
   readonly explorableHere: boolean;
   /** Whether every future of a slot can be searched. */

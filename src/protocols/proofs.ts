@@ -49,7 +49,7 @@ export function checksOf(protocol: string): readonly GroupedCheck[] {
 }
 
 export function provenOf(protocol: string): Proven {
-  return { checks: checksOf(protocol), explorableHere: explorableHere.includes(protocol), foreseeable: proofs[protocol]?.outlook !== undefined };
+  return { checks: checksOf(protocol), disaster: disasterOf(protocol), explorableHere: explorableHere.includes(protocol), foreseeable: proofs[protocol]?.outlook !== undefined };
 }
 
 /** The checkers of a protocol, by its name; of one that nobody knows, none. */

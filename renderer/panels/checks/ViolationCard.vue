@@ -34,15 +34,15 @@ const isOpen = ref(false);
 const disaster = shallowRef<Disaster | null>(null);
 /** What it means for users of the cluster; empty where it does no harm, as far as anybody can see. */
 const consequence = computed(() => {
-  if (violation.value === null || disaster.value?.impossible === true) return '';
-  return consequenceOf(run.protocol, violation.value.check, disaster.value?.steps ?? 0);
+  if (violation.value === null || run.session === null || disaster.value?.impossible === true) return '';
+  return consequenceOf(run.protocol, run.session.proven, violation.value.check, disaster.value?.steps ?? 0);
 });
 watch(
   violation,
   async (next) => {
     isOpen.value = false;
     disaster.value = null;
-    if (next === null || isHarm(run.protocol, next.check)) return;
+    if (next === null || run.session === null || isHarm(run.session.proven, next.check)) return;
     const found = await why.lookForDisaster(next);
     if (next === violation.value) disaster.value = found;
   },

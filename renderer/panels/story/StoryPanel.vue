@@ -43,7 +43,7 @@ const isWhole = computed(() => !run.playing || size.value.height === 0 || readin
 const shown = computed(() => (isWhole.value ? groups.value : latestFilling(groups.value, size.value.height)));
 
 function begin(): void {
-  story = run.session === null ? null : new Story(run.protocol, run.face, kinds.hidden, run.session.header);
+  story = run.session === null ? null : new Story(run.protocol, run.face, kinds.hidden, run.session);
   read = run.rows.start;
   goOn();
 }

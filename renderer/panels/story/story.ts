@@ -2,7 +2,7 @@
  * The run as a story: what people asked for, what each node concluded, faults and decisions, in groups of sentences that
  * belong together. Made of the rows of the log, each read once.
  */
-import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, operationKey, type RunHeader, type World } from '../../../src/contract/index.ts';
+import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, operationKey, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
 import { isDecided } from '../../model/chosen.ts';
 import { breachText, isHarm } from '../../model/disaster.ts';
 import { votersOf } from '../../model/voters.ts';
@@ -28,6 +28,7 @@ const TOGETHER_US = 3_000_000;
 export class Story {
   private readonly protocol: AnyProtocol;
   private readonly face: Face;
+  private readonly proven: SessionInfo['proven'];
   private readonly hidden: ReadonlySet<number>;
   private readonly groups: OpenGroup[] = [];
   /** The group that a node's next sentence belongs to. */
@@ -49,9 +50,10 @@ export class Story {
   private decided = -1;
 
   /** @param hidden kinds of messages that are left out */
-  constructor(protocol: AnyProtocol, face: Face, hidden: ReadonlySet<number>, header: RunHeader) {
+  constructor(protocol: AnyProtocol, face: Face, hidden: ReadonlySet<number>, { header, proven }: Pick<SessionInfo, 'header' | 'proven'>) {
     this.protocol = protocol;
     this.face = face;
+    this.proven = proven;
     this.hidden = hidden;
     this.scripted = header.script !== undefined;
     this.changes = new Changes(protocol, header);
@@ -191,8 +193,8 @@ export class Story {
   private breach(event: Extract<LogRow['event'], { type: 'violation' }>): void {
     const last = this.groups.at(-1);
     const { seq, at, check } = event;
-    const title = breachText(this.protocol, check);
-    if (last?.tone === 'broken' && last.at === at && !isHarm(this.protocol, check)) addLine(last, { seq, at, text: `${check} is violated too.` });
+    const title = breachText(this.protocol, this.proven, check);
+    if (last?.tone === 'broken' && last.at === at && !isHarm(this.proven, check)) addLine(last, { seq, at, text: `${check} is violated too.` });
     else this.begin(event, title, null, 'broken', `${check} is violated. ${factsText(event)}`);
   }
 
