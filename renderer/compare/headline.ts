@@ -32,7 +32,7 @@ export function headline(all: readonly Able[]): string {
   // Their islands say that they can.
   const wait = stuck.every(({ leaderless }) => leaderless);
   if (able.length === 0) return `${all.length === 2 ? 'Neither' : 'None of them'} ${wait ? 'has a leader that can decide' : 'can decide'}.`;
-  return `${listOf(able)} can decide. ${listOf(stuck)} ${wait ? `${stuck.length === 1 ? 'needs' : 'need'} a new leader` : 'cannot'}.`;
+  return `${listOf(able)} can decide. ${listOf(stuck)} ${wait ? `${stuck.length === 1 ? 'needs' : 'need'} a leader` : 'cannot'}.`;
 }
 
 function listOf(all: readonly Able[]): string {

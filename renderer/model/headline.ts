@@ -69,7 +69,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
 /** `3 of 5 are enough`; and what a majority is for. */
 function enoughText(world: World, quorum: readonly NodeId[]): string {
   const [system, voters] = [quorumsOf(world), votersOf(world)];
-  if (!isQuorum(system, 2, voters, quorum)) return 'that was enough then';
+  if (quorum.some((node) => !voters.includes(node)) || !isQuorum(system, 2, voters, quorum)) return 'that was enough then';
   const share = `${quorum.length} of ${voters.length} ${quorum.length === 1 ? 'is' : 'are'}`;
   if (system.type !== 'majority' || quorum.length >= voters.length) return `${share} enough`;
   return `${share} a majority. Any other includes one of them: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;

@@ -2,6 +2,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '../../renderer/model/headline.ts';
 import { briefText, countTexts, islandStatus } from '../../renderer/model/islands.ts';
+import { Changes } from '../../renderer/panels/story/changes.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import { slotInFocus } from '../../renderer/stage/cards.ts';
 import StageNews from '../../renderer/stage/StageNews.vue';
@@ -76,6 +77,11 @@ describe('an island', () => {
     expect(countTexts(islandStatus(run.world!, [1, 2]))[0]).toBe('2 of 4 members, 3 needed: one more would do');
   });
 
+  it('with a leader lacks only what phase 2 takes', async () => {
+    const { run } = await playedTo('leader-with-one-follower', 5);
+    expect([[1], [2]].map((nodes) => islandStatus(run.world!, nodes).missing)).toEqual([1, 3]);
+  });
+
   it('has words on the smallest caption too', async () => {
     const { run } = await playedTo('majority-and-minority', 7);
     expect(run.world!.groups.map((nodes) => briefText(islandStatus(run.world!, nodes)))).toEqual(['can choose', 'needs 1 more']);
@@ -89,6 +95,15 @@ it.each([
   [[[1, 2, 3], [1, 2, 4]], [1], { have: 1, goal: 2 }],
 ])('a tally of Raft among %j, with %j', (groups, given, tally) => {
   expect(tallyIn(groups, given)).toEqual(tally);
+});
+
+it('a change of settings names none where earlier changes are not known', async () => {
+  const { run } = await playedTo('majority', 0.1);
+  const { header } = run.session!;
+  const changes = new Changes(run.protocol, header);
+  const lose = (probability: number) => changes.take({ type: 'network', seq: 0, at: 0, settings: { ...header.network, loss: { ...header.network.loss, probability } } }, run.nodes);
+  changes.forget();
+  expect([lose(0.2), lose(0)]).toEqual([[], ['Loss: 0 %']]);
 });
 
 it('in the past, expectations stand as they stood then', async () => {

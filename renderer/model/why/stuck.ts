@@ -34,14 +34,16 @@ function mayAsk(world: World, shown: NodeWorld): boolean {
 }
 
 /** The last time that a server has asked several others for the same. */
-function serverWaits({ trace, world, protocol }: Known, { node }: NodeWorld, remedies: Remedy[]): Reason | null {
+function serverWaits({ trace, world, protocol }: Known, { node, view }: NodeWorld, remedies: Remedy[]): Reason | null {
   const asksOf = (step: Step, kind: number): readonly Flight[] => step.sent.filter((flight) => flight.kind === kind && flight.to !== node);
-  const leads = termOf(world, node) !== null;
+  const term = termOf(world, node);
+  const leads = term !== null;
   // Heartbeats are those of a leader, as long as it is one.
   const counts = new Set(protocol.messages.flatMap(({ family, routine }, kind) => (family !== 'learn' && (routine !== true || leads) ? [kind] : [])));
   const last = trace.flights.findLast((flight) => flight.from === node && isSent(world, flight) && counts.has(flight.kind) && asksOf(flight.sentBy!, flight.kind).length > 1);
-  // An election ends with the leader that comes of it.
-  if (last === undefined || (!leads && last.sentAt < (world.terms.at(-1)?.from ?? 0))) return null;
+  // An election ends with the leader that comes of it, what a leader has asked with its term, and a wish to join with a vote.
+  const since = term?.from ?? Math.max(world.terms.at(-1)?.from ?? 0, world.terms.findLast((one) => one.node === node)?.until ?? 0);
+  if (last === undefined || last.sentAt < since || (protocol.messages[last.kind]!.name === 'join' && view?.replica?.standing === 'member')) return null;
   const asked = asksOf(last.sentBy!, last.kind).filter(({ to }) => world.nodes.has(to));
   const states = new Map(
     asked.map((flight): readonly [number, State] => {

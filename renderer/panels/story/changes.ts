@@ -6,8 +6,11 @@ type Values = { readonly [field: string]: unknown };
 
 export class Changes {
   private readonly protocol: Pick<AnyProtocol, 'settings'>;
-  private config: Values;
-  private network: NetworkSettings;
+  /** As they were last; `null`: nobody knows. */
+  private config: Values | null;
+  private network: NetworkSettings | null;
+  /** No event was missed: a link that is not listed is like the network. */
+  private isWhole = true;
   private readonly links = new Map<number, NetworkSettings | null>();
 
   constructor(protocol: Pick<AnyProtocol, 'settings'>, { config, network }: Pick<RunHeader, 'config' | 'network'>) {
@@ -16,19 +19,28 @@ export class Changes {
     this.network = network;
   }
 
+  /** Events are missing. */
+  forget(): void {
+    this.config = this.network = null;
+    this.links.clear();
+    this.isWhole = false;
+  }
+
   /** @returns what is different now, `Loss: 20 %` */
   take(event: Extract<RunEvent, { type: 'configure' | 'network' | 'link' }>, voters: readonly NodeId[]): string[] {
     if (event.type === 'configure') {
       const before = this.config;
-      this.config = event.config as Values;
-      const [old, now] = [before, this.config].map((config) => describeQuorums(quorumsIn(config), voters));
-      return [...(old === now ? [] : [`Quorums: ${now}`]), ...(this.protocol.settings ?? []).flatMap(({ fields }) => differences(fields, before, this.config))];
+      const after = (this.config = event.config as Values);
+      if (before === null) return [];
+      const [old, now] = [before, after].map((config) => describeQuorums(quorumsIn(config), voters));
+      return [...(old === now ? [] : [`Quorums: ${now}`]), ...(this.protocol.settings ?? []).flatMap(({ fields }) => differences(fields, before, after))];
     }
-    const before = (event.type === 'link' ? this.links.get(directionKey(event.from, event.to)) : null) ?? this.network;
+    const own = event.type === 'link' ? this.links.get(directionKey(event.from, event.to)) : null;
+    const before = own === undefined && !this.isWhole ? null : (own ?? this.network);
     if (event.type === 'link') this.links.set(directionKey(event.from, event.to), event.settings);
     else this.network = event.settings;
     const now = event.settings;
-    return now === null ? [] : linkFaults.flatMap(({ name, fields }) => differences(fields, before[name] ?? {}, now[name] ?? {}));
+    return now === null || before === null ? [] : linkFaults.flatMap(({ name, fields }) => differences(fields, before[name] ?? {}, now[name] ?? {}));
   }
 }
 

@@ -46,6 +46,8 @@ export class Story {
   private readonly changes: Changes;
   private readonly overwrites: Overwrites;
   private readonly unanswered: Unanswered;
+  /** The number of the event that should come next. */
+  private next = 0;
   /** The last event by which something was known to be decided. */
   private decided = -1;
 
@@ -64,6 +66,8 @@ export class Story {
   /** @param world of this moment or a later one */
   take(row: LogRow, world: World): void {
     const { event } = row;
+    if (event.seq !== this.next) this.changes.forget();
+    this.next = event.seq + 1;
     switch (event.type) {
       case 'request':
         return this.ask(row, event.node, event.client, event.body);

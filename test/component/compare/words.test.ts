@@ -48,7 +48,7 @@ test('the sentence says who can decide, and who cannot', () => {
   const stuck = (one = a) => ({ ...one!, able: false });
   expect(headline([a!, b!])).toBe('Both can decide.');
   expect(headline([a!, stuck(b), c!])).toBe('Raft and ZAB can decide. Paxos cannot.');
-  expect(headline([a!, { ...stuck(b), leaderless: true }])).toBe('Raft can decide. Paxos needs a new leader.');
+  expect(headline([a!, { ...stuck(b), leaderless: true }])).toBe('Raft can decide. Paxos needs a leader.');
   expect(headline([stuck(), stuck(b), stuck(c)])).toBe('None of them can decide.');
   const world = worldOf('paxos', 5_000_000);
   expect([isAble(world, [], 5), isAble({ ...world, groups: [[1], [2], [3, 4], [5]] }, [], 5)]).toEqual([true, false]);

@@ -17,12 +17,14 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
   const able = abilitiesOf(cluster, voters, proposers, false);
   const [phase1, phase2] = neededOf(quorumsIn(config), all);
   const isCounted = ['majority', 'counted'].includes(quorumsIn(config).type);
+  // A leader has phase 1 behind it.
+  const goal = voters.length < phase2 && proposers.some(({ leads }) => leads !== null) ? phase2 : Math.max(phase1, phase2);
   const isLossy = () => isAble(abilitiesOf(cluster, voters, proposers, true));
   return {
     strength: voters.length,
     able: isAble(able),
     needed: phase1 === phase2 ? `${phase1} needed` : `${phase1} needed to promise, ${phase2} to vote`,
-    missing: isAble(able) || !isCounted ? 0 : Math.max(0, Math.max(phase1, phase2) - voters.length),
+    missing: isAble(able) || !isCounted ? 0 : Math.max(0, goal - voters.length),
     count: `${voters.length} of ${all.length} ${all.length === 1 ? 'acceptor' : 'acceptors'}`,
     countShort: `${voters.length}/${all.length}, needs ${phase1 === phase2 ? phase1 : `${phase1} and ${phase2}`}`,
     share: `${voters.length} of ${all.length}`,
