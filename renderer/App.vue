@@ -347,6 +347,10 @@ onUnmounted(() => {
   line-height: 16px;
 }
 
+.presenting .stage.form-medium .node .how {
+  max-width: 128px;
+}
+
 .presenting .stage .node.client .label {
   font-size: 13px;
 }

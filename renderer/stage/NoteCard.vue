@@ -138,8 +138,8 @@ onUnmounted(() => {
 }
 
 .most {
-  border-color: var(--chosen);
-  box-shadow: inset 0 0 0 1px var(--chosen);
+  border-color: var(--accent);
+  box-shadow: inset 0 0 0 1px var(--accent);
 }
 
 kbd {

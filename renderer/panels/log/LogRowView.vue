@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** One row of the log. */
-import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Ellipsis, Hand, Hourglass } from '@lucide/vue';
+import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Ellipsis, Hand, Hourglass, Users } from '@lucide/vue';
 import { computed, type Component } from 'vue';
 import { clockText, type EventType, type LogRow } from '../../../src/contract/index.ts';
 import { useRun } from '../../stores/run.ts';
@@ -26,6 +26,8 @@ const eventIcons: Partial<Record<EventType, Component>> = {
   deliver: ArrowDownLeft,
   lost: CircleSlash,
   duplicate: Copy,
+  lead: Crown,
+  members: Users,
   held: Hand,
   retimed: Hourglass,
 };
@@ -37,7 +39,8 @@ const parts = computed(() => stretches(run.face, props.text));
 const tone = computed(() => {
   const { type } = props.row.event;
   if (type === 'lost' || type === 'crash') return 'bad';
-  return props.row.group;
+  // Teal is for what is chosen.
+  return type === 'lead' || type === 'members' ? 'office' : props.row.group;
 });
 </script>
 
@@ -143,6 +146,7 @@ const tone = computed(() => {
 }
 
 .decisions .sentence,
+.office .sentence,
 .faults .sentence,
 .bad .sentence {
   color: var(--text);
