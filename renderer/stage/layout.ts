@@ -86,6 +86,8 @@ const RADIUS_SHARE = 0.075;
  */
 const SEA_SHARE = 0.06;
 const SEA_NODES = 5;
+/** A room so wide has sea enough at its sides, and no height to spare. */
+const WIDE_ASPECT = 2;
 /** Width to height of the ring of a whole cluster, at most. */
 const WHOLE_ASPECT_MAX = 1.5;
 /** Several islands stay compact, so that they need not push each other about. */
@@ -335,7 +337,7 @@ function atHome(group: readonly NodeId[], room: Rect, home: ReadonlyMap<NodeId, 
 
 function shrunk(rect: Rect, share: number): Rect {
   const x = (rect.right - rect.left) * share;
-  const y = (rect.bottom - rect.top) * share;
+  const y = rect.right - rect.left > WIDE_ASPECT * (rect.bottom - rect.top) ? 0 : (rect.bottom - rect.top) * share;
   return { left: rect.left + x, right: rect.right - x, top: rect.top + y, bottom: rect.bottom - y };
 }
 
