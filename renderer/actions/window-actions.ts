@@ -1,6 +1,6 @@
 import { Bug, CircleHelp, GitFork, Info, Keyboard, LayoutPanelLeft, Link2, List, PanelRight, Presentation, Scan, Search, ShieldCheck, SlidersHorizontal, SunMoon, ZoomIn, ZoomOut } from '@lucide/vue';
 import { whole } from '../../src/contract/index.ts';
-import { latestSlot } from '../model/slots.ts';
+import { latestSlot, slotAtWork } from '../model/slots.ts';
 import { isStuck } from '../model/why/stuck.ts';
 import type { Action } from './action.ts';
 import { partition } from './partition.ts';
@@ -22,7 +22,7 @@ export const windowActions: readonly Action[] = [
     icon: CircleHelp,
     chords: ['Y'],
     blocked: ({ run }) => (run.world === null || (latestSlot(run.world) === 0 && !isStuck(run.world)) ? 'Nothing has been asked for yet.' : null),
-    perform: ({ run, selection, why }) => why.explain(selection.slot ?? latestSlot(run.world!), selection.slot !== null),
+    perform: ({ run, selection, why }) => why.explain(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!)), selection.slot !== null),
   },
   {
     id: 'future',
@@ -32,7 +32,7 @@ export const windowActions: readonly Action[] = [
     icon: GitFork,
     chords: ['Shift+Y'],
     blocked: ({ run }) => (run.world === null || latestSlot(run.world) === 0 ? 'Nothing has been asked for yet.' : null),
-    perform: ({ run, selection, why }) => why.lookAhead(selection.slot ?? latestSlot(run.world!)),
+    perform: ({ run, selection, why }) => why.lookAhead(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!))),
   },
   {
     id: 'heal',

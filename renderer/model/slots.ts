@@ -1,5 +1,5 @@
 /** What nodes show of slots, put together over the cluster. Pure. */
-import type { NodeId, NodeWorld, SlotView, World } from '../../src/contract/index.ts';
+import { protocolNamed, type NodeId, type NodeWorld, type SlotView, type World } from '../../src/contract/index.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 
 /** What a node shows of a slot; `null` when nothing, or nothing any more. */
@@ -15,6 +15,18 @@ export function latestSlot(world: World): number {
     latest = Math.max(latest, Math.min(view?.slots.at(-1)?.slot ?? 0, view?.replica?.highest ?? Infinity));
   }
   return latest;
+}
+
+/**
+ * Where something happens now, or happened last. A person can ask for a slot below the highest; a leader fills gaps by
+ * itself, and that is no news.
+ */
+export function slotAtWork(world: World, highest: number): number {
+  if (!world.chosen.has(highest) || protocolNamed(world.protocol).leaders) return highest;
+  let last = world.chosen.get(highest)!;
+  for (const chosen of world.chosen.values()) if (chosen.seq > last.seq) last = chosen;
+  const open = latestAttempt(world)?.slot ?? 0;
+  return open > world.chosenLetGo ? open : last.slot;
 }
 
 /** What a leader has in flight: the slots that it is working on and does not know to be chosen; `null` when nobody has. */

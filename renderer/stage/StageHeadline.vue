@@ -57,7 +57,7 @@ watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () 
     <button type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)"><CircleHelp aria-hidden="true" />{{ question }}</button>
     <button v-if="slotNumber > 0" type="button" class="button future" @click="why.lookAhead(slotNumber)"><GitFork aria-hidden="true" />Can it still change?</button>
   </div>
-  <div v-if="shown !== null" class="headline" :class="{ alone: !asks, hall: ui.presenting }">
+  <div v-if="shown !== null" class="headline" :class="{ alone: !asks, hall: ui.presenting, holding: run.holding }">
     <p class="now" :style="{ '--letters': shown.lead.length + shown.rest.length + 1 }"><strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" /></p>
     <p class="why" :style="{ '--letters': shown.why.length + 1 }"><NodeText :text="shown.why" /></p>
   </div>
@@ -152,6 +152,14 @@ strong {
     --size: 33px;
 
     line-height: 40px;
+  }
+}
+
+/* Beside the list of what waits, the smallest type takes two lines. */
+@container (max-width: 799px) {
+  .headline.holding .now {
+    line-height: 1.2;
+    white-space: normal;
   }
 }
 

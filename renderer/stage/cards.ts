@@ -19,6 +19,7 @@ import { clusterOf, faceIn, rankOf } from '../model/cluster.ts';
 import { actingFaults, isFrozen } from '../model/freeze.ts';
 import { islandText } from '../model/islands.ts';
 import { leaderOf, leadingOf, termOf } from '../model/leader.ts';
+import { slotAtWork } from '../model/slots.ts';
 import { hasRoles, rolesOf } from '../model/voters.ts';
 import { rankPhrase, readable } from '../model/words.ts';
 
@@ -105,7 +106,7 @@ export interface NodeCard {
 }
 
 /**
- * The slot on the stage: the one that was picked, or else the latest that any node has begun.
+ * The slot on the stage: the one that was picked, or else the one at work.
  * @returns 0 when nothing has begun
  */
 export function slotInFocus(world: World, selected: number | null): number {
@@ -117,7 +118,7 @@ export function slotInFocus(world: World, selected: number | null): number {
     for (const slot of slots) if (slot.slot > latest && face.isBegun(slot)) latest = slot.slot;
   }
   for (const slot of world.chosen.keys()) if (slot > latest) latest = slot;
-  return latest;
+  return slotAtWork(world, latest);
 }
 
 /** What the cards are about. */

@@ -38,6 +38,18 @@ describe('the sentence', () => {
     expect(headline(await playedTo(name, seconds))).toContain(text);
   });
 
+  it('follows a proposal for a slot below the highest', async () => {
+    const on = await scene({ seed: 3 });
+    await on.run.command({ type: 'client', settings: { enabled: false } });
+    await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 5 });
+    await play(on, 6 * SECOND);
+    await on.run.command({ type: 'propose', node: 2, value: 'blue', slot: 2 });
+    await play(on, 0.2 * SECOND);
+    expect(headline(on)).toMatch(/^n2 wants blue\./);
+    await play(on, 6 * SECOND);
+    expect(headline(on)).toMatch(/^Blue is chosen in instance 2\./);
+  });
+
   it('shortens a long value, and not what is said of it', async () => {
     const on = await scene({ seed: 3 });
     await on.run.command({ type: 'client', settings: { enabled: false } });
