@@ -76,8 +76,10 @@ export const useChecks = defineStore('checks', () => {
     closed.value = new Set(known.value.map(keyOf));
   }
 
-  // Who plays on has seen it: the next pause is about something else.
-  watch(() => run.playing, (playing) => playing && close());
+  // Who plays on has seen what stood there during the pause; not what comes with the same frame.
+  watch([() => run.playing, known], ([playing, all], [wasPlaying, seen]) => {
+    if (playing && !wasPlaying) closed.value = new Set([...closed.value, ...all.filter((one) => seen.includes(one)).map(keyOf)]);
+  });
 
   /** Shows the panel; with a name, that check in it. */
   function show(check: string | null): void {

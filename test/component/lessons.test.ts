@@ -138,6 +138,18 @@ it('a violation is no news after the run has played on', async () => {
   expect(checks.news).toEqual([]);
 });
 
+it('a violation is news though it comes at the moment at which the run begins to play', async () => {
+  const on = await playedTo('lying-disk', 0.1);
+  const checks = useChecks();
+  await on.run.setTransport({ playing: false });
+  await settled();
+  const playing = on.run.setTransport({ playing: true });
+  checks.known = [{ seq: 9, at: 9, slot: 1, check: 'Agreement', text: 'two values' }] as never;
+  await playing;
+  await settled();
+  expect(checks.news).toHaveLength(1);
+});
+
 it('a screen reader does not keep what was said of another run', async () => {
   const on = await playedTo('majority', 0.1);
   show(StageNews);
