@@ -89,6 +89,15 @@ describe('a picture', () => {
     expect(drawn(view(800, 20, to / 2)).length).toBeLessThan(400);
   });
 
+  it('has the line of the order behind what is written on the operations', () => {
+    const history = historyNoted('c1 1-4 put x = 1: done; c2 6-9 get x: 1');
+    const picture = layOut(history);
+    const shapes = drawPicture({ picture, view: view(NAMES + 1000, 100, 0), order: placeOrder(picture, [0, 1]), failure: null, moment: null, pointed: null, placeText: String });
+    const line = shapes.findIndex((shape) => shape.type === 'line' && shape.stroke === '--past');
+    expect(line).toBeGreaterThan(0);
+    expect(line).toBeLessThan(shapes.findIndex((shape) => shape.type === 'text' && shape.text === 'put x = 1 → done'));
+  });
+
   it('has every operation that is in sight', () => {
     const shapes = drawPicture({
       picture: layOut(historyNoted('c1 1-4 put x = 1: done; c2 6-9 get x: 1; c2 20- get x')),

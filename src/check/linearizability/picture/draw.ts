@@ -27,8 +27,11 @@ export function drawPicture(drawn: Drawn): Shape[] {
   shapes.push(...drawFaultShades(drawn, head), ...axis(drawn));
   shapes.push(...drawFaults(drawn, AXIS));
   shapes.push({ type: 'clip', x: NAMES, y: head, width: view.width - NAMES, height: view.height - head });
+  const order = orderShapes(drawn);
+  // The line runs behind what is written on the bars.
+  shapes.push(...order.filter(({ type }) => type === 'line'));
   shapes.push(...picture.lanes.flatMap((lane, i) => laneShapes(drawn, lane, i)));
-  shapes.push(...orderShapes(drawn));
+  shapes.push(...order.filter(({ type }) => type !== 'line'));
   shapes.push(...blockedShapes(drawn));
   if (moment !== null) shapes.push(...momentShapes(drawn, moment));
   shapes.push({ type: 'clip', x: 0, y: head, width: view.width, height: view.height - head });
