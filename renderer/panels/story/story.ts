@@ -3,23 +3,21 @@
  * belong together. Made of the rows of the log, each read once.
  */
 import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, operationKey, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
-import { isDecided } from '../../model/chosen.ts';
 import { breachText, isHarm } from '../../model/disaster.ts';
 import { votersOf } from '../../model/voters.ts';
-import { fateOf, isPlain, placeText, rankPhrase, readable, slotWord } from '../../model/words.ts';
+import { rankPhrase, readable, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
 import { factsText } from '../checks/violation-text.ts';
 import { operationsOf } from '../database/operations.ts';
 import { missedBy } from '../database/stale.ts';
 import { Changes } from './changes.ts';
+import { decisionOf, inOneLog } from './decisions.ts';
 import { addLine, type OpenGroup, type StoryGroup } from './groups.ts';
 import { Overwrites } from './overwrites.ts';
 import { Unanswered } from './unanswered.ts';
 
 /** Groups remembered, the latest. */
 const GROUPS_MAX = 60;
-/** Commands told of a log that fills. */
-const LINES_IN_LOG = 4;
 /** Settings told of one change. */
 const CHANGES_MAX = 3;
 /** What a server notes within so much virtual time belongs together. */
@@ -99,7 +97,7 @@ export class Story {
         this.troubled.add(event.node);
         return this.note(event, this.retold(event.text));
       case 'lead':
-        return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.at(event.rank, 'with')}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.at(event.rank, 'with')}`);
+        return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.office(event.rank)}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.office(event.rank)}`);
       case 'save':
         return this.face.entries === undefined ? undefined : this.giveUp(event, this.face.entries);
       case 'crash':
@@ -153,35 +151,12 @@ export class Story {
   told(chosen: Iterable<ChosenWorld>, carrierOf: (chosen: ChosenWorld) => number | null = () => null): readonly StoryGroup[] {
     const first = this.groups[0]?.seq ?? 0;
     const known = [...chosen];
-    const decisions = known.filter(({ seq }) => seq >= first).slice(-GROUPS_MAX).map((one) => this.decision(one, carrierOf(one)));
+    const decisions = known.filter(({ seq }) => seq >= first).slice(-GROUPS_MAX).map((one) => decisionOf(this.protocol, one, carrierOf(one)));
     // Where members hold from the place of their own entry on, that it is decided says it all.
     const places = new Set(known.flatMap(({ sort, slot }) => (sort === 'members' ? [slot] : [])));
     const groups = this.groups.filter(({ from }) => from === undefined || !places.has(from));
     const all = [...groups, ...decisions].sort((a, b) => a.seq - b.seq).slice(-GROUPS_MAX);
-    return this.protocol.leaders ? all.reduce<StoryGroup[]>((told, group) => this.joined(told, group), []) : all;
-  }
-
-  /** In a log one slot is chosen after the other: what follows each other is one group. */
-  private joined(told: StoryGroup[], group: StoryGroup): StoryGroup[] {
-    const before = told.at(-1);
-    if (before?.tone !== 'chosen' || group.tone !== 'chosen') return [...told, group];
-    const lines = [before, group].flatMap(({ lines, brief }) => (brief === undefined ? lines : lines.map((line) => ({ ...line, text: brief }))));
-    const title = `${this.face.entries === undefined ? 'Commands' : capital(slotWord(this.protocol, 2))} are ${this.face.words.chosen}`;
-    const { seq, node, tone } = before;
-    return [...told.slice(0, -1), { seq, title, node, tone, lines: lines.slice(-LINES_IN_LOG) }];
-  }
-
-  private decision(chosen: ChosenWorld, carrier: number | null): StoryGroup {
-    const { seq, at, value, sort, slot, rank, quorum, learnedFirst } = chosen;
-    const { words } = this.face;
-    const what = carrier === null ? 'it' : `${slotWord(this.protocol)} ${carrier}, which comes after it,`;
-    const by = rank === null ? `In ${slotWord(this.protocol)} ${slot}` : `${nodeList(quorum) || 'No quorum'} ${words.held} ${what} ${this.at(rank)}`;
-    const text = `${by}. ${learnedFirst === null ? 'Nobody knows it yet.' : `${nameOf(learnedFirst)} was the first to know.`}`;
-    const { value: subject, fate } = fateOf(this.face, this.face.readableValue?.(value) ?? value);
-    const name = isPlain(subject) ? capital(subject) : subject;
-    if (!isDecided(chosen)) return { seq, title: `${name} is only taken to be ${fate}`, node: null, tone: 'broken', lines: [{ seq, at, text: `${by}.`, slot }] };
-    const title = sort === 'members' ? `${capital(name)} are ${fate}` : `${name} is ${fate}${placeText(this.protocol, chosen)}`;
-    return { seq, title, node: null, tone: 'chosen', lines: [{ seq, at, text, slot }], brief: `${capital(slotWord(this.protocol))} ${slot} · ${name}` };
+    return this.protocol.leaders ? inOneLog(this.protocol, all) : all;
   }
 
   private retold(note: string): string {
@@ -189,8 +164,8 @@ export class Story {
     return (retold?.(note) ?? note).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) => readableValue?.(members) ?? members);
   }
 
-  private at(rank: Rank, before: 'with' | 'at' = 'at'): string {
-    return rankPhrase(this.face.rank(rank), before);
+  private office(rank: Rank): string {
+    return rankPhrase(this.face.rank(rank), 'with');
   }
 
   /** One step often breaks several rules, of which the later ones say the same in the words of a specification. */
