@@ -53,6 +53,8 @@ export const useUi = defineStore('ui', () => {
   /** The settings. In a narrow window they take the room of the panels on the right, and are not remembered. */
   const columnOpen = remembered<boolean>('settings-open', false, (given) => typeof given === 'boolean');
   const narrowOpen = ref(false);
+  /** What the letters and numbers on the stage mean stands above the story, until it is closed. */
+  const primerOpen = remembered<boolean>('primer-open', true, (given) => typeof given === 'boolean');
   /** The name of a setting to go to, as soon as the settings are there. */
   const wantedSetting = ref<string | null>(null);
   const dialog = shallowRef<Dialog | null>(null);
@@ -157,6 +159,7 @@ export const useUi = defineStore('ui', () => {
     lowerFull.value = false;
     settingsOpen.value = false;
     side.value = 'auto';
+    primerOpen.value = true;
   }
 
   return {
@@ -168,6 +171,7 @@ export const useUi = defineStore('ui', () => {
     lowerFull,
     settingsOpen,
     wantedSetting,
+    primerOpen,
     sideOpen,
     dialog,
     presenting,

@@ -59,6 +59,7 @@ watch(
       </ul>
     </template>
   </section>
+  <slot v-else />
 </template>
 
 <style scoped>

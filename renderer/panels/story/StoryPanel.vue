@@ -14,6 +14,7 @@ import { useUi } from '../../stores/ui.ts';
 import { inStep } from '../../throttle.ts';
 import LessonCard from './LessonCard.vue';
 import { latestFilling, type StoryGroup } from './groups.ts';
+import PrimerCard from './PrimerCard.vue';
 import { Story } from './story.ts';
 
 /** So often the story goes on, wall ms: less often when time runs so fast that nobody could read along. */
@@ -89,7 +90,7 @@ onMounted(begin);
 <template>
   <div ref="panel" class="panel">
     <h2 class="sr-only">Story</h2>
-    <LessonCard />
+    <LessonCard><PrimerCard v-if="ui.primerOpen && run.session !== null" /></LessonCard>
     <div class="head">
       <span>{{ countText(groups.length) }} {{ groups.length === 1 ? 'part' : 'parts' }} of {{ countText(events) }} events</span>
       <button type="button" class="button ghost" @click="showAll">Show everything</button>

@@ -1,0 +1,63 @@
+<script setup lang="ts">
+/** For a newcomer: the letters and numbers on the stage, in words. */
+import { X } from '@lucide/vue';
+import { computed } from 'vue';
+import UiTip from '../../components/UiTip.vue';
+import { capital } from '../../moment-text.ts';
+import { useRun } from '../../stores/run.ts';
+import { useUi } from '../../stores/ui.ts';
+
+const run = useRun();
+const ui = useUi();
+/** The servers of a log wear no letters. */
+const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
+const numbers = computed(() => [...(run.face.words.rank === '' ? [] : [run.face.rank({ round: 2, node: 1 }).meaning]), run.face.slotMeaning(1)]);
+</script>
+
+<template>
+  <section class="primer" aria-label="How to read the stage">
+    <h3>How to read the stage</h3>
+    <UiTip text="Close. “Reset Layout” shows it again.">
+      <button type="button" class="button ghost square" aria-label="Close the key to the stage" @click="ui.primerOpen = false"><X aria-hidden="true" /></button>
+    </UiTip>
+    <p v-for="[role, { letter, deed }] in roles" :key="role"><b>{{ letter }}</b>{{ capital(role) }}: {{ deed }}.</p>
+    <p v-for="text in numbers" :key="text" class="number">{{ text }}</p>
+  </section>
+</template>
+
+<style scoped>
+.primer {
+  position: relative;
+  flex: none;
+  padding: var(--space-4) var(--space-5);
+  border-bottom: 1px solid var(--line);
+  background: var(--surface-2);
+}
+
+h3 {
+  margin-bottom: var(--space-1);
+  font-weight: 650;
+}
+
+.button {
+  position: absolute;
+  top: var(--space-2);
+  right: var(--space-3);
+}
+
+p {
+  color: var(--text-2);
+  line-height: 19px;
+}
+
+b {
+  display: inline-block;
+  width: 18px;
+  color: var(--text);
+  font-weight: 650;
+}
+
+.number {
+  margin-top: var(--space-1);
+}
+</style>
