@@ -42,12 +42,10 @@ const logHeight = computed({
   get: () => (ui.low && ui.logHeight === firstSizes.log ? LOG_LOW : ui.logHeight),
   set: (height) => (ui.logHeight = height),
 });
-/** Where a column would leave the stage too little room, the settings are a drawer over it. */
-const isDrawer = mediaQuery('(max-width: 799px)');
-const hasLeft = computed(() => ui.settingsOpen && !isDrawer.value && !ui.presenting);
+const hasLeft = computed(() => ui.settingsOpen && !ui.presenting);
 /** A room sees no panel but the answer to *Why?*. */
 const hasRight = computed(() => (ui.presenting ? why.question !== null : ui.sideOpen));
-const columns = computed(() => `${hasLeft.value ? `${ui.leftWidth}px ` : ''}minmax(0, 1fr)${hasRight.value ? ` ${ui.rightWidth}px` : ''}`);
+const columns = computed(() => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) ` : ''}minmax(0, 1fr)${hasRight.value ? ` ${ui.rightWidth}px` : ''}`);
 const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
 
 /** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
@@ -58,6 +56,7 @@ const whole = shallowRef<HTMLElement | null>(null);
 // What is asked for is shown, also where it opens out of sight.
 watch(() => ui.logOpen && ui.lowerTab, (open) => open !== false && void bringIn('.lower'));
 watch(() => ui.sideOpen && ui.tab, (open) => open !== false && void bringIn('.right'));
+watch(hasLeft, (open) => open && void bringIn('.left'));
 
 async function bringIn(part: string): Promise<void> {
   await nextTick();
@@ -119,9 +118,6 @@ onUnmounted(() => {
         <div id="stage" class="stage" :class="{ violated: checks.news.length > 0, past: run.past !== null, covered: ui.lowerFull && ui.logOpen && !ui.presenting }">
           <StageView />
           <component :is="around.NoteCard" v-if="around !== null" />
-          <Transition name="drawer">
-            <aside v-if="around !== null && isDrawer && ui.settingsOpen && !ui.presenting" class="drawer" aria-label="Settings"><SettingsColumn /></aside>
-          </Transition>
         </div>
         <PaneHandle v-if="ui.logOpen && !ui.presenting && !ui.lowerFull" v-model="logHeight" class="resize" label="Height of the lower panel" pane="below" :min="120" :max="640" :first="firstSizes.log" />
         <component :is="around.LowerPanel" v-if="around !== null" v-show="ui.logOpen && !ui.presenting" class="lower" :class="{ full: ui.lowerFull }" />
@@ -256,6 +252,7 @@ onUnmounted(() => {
   grid-row: 2;
   position: relative;
   display: grid;
+  container-type: size;
   overflow: hidden;
   min-width: 0;
   min-height: 0;
@@ -287,25 +284,6 @@ onUnmounted(() => {
   font-size: var(--size-s);
 }
 
-.drawer {
-  position: absolute;
-  z-index: var(--layer-drawer);
-  inset: 0 auto 0 0;
-  width: 264px;
-  border-right: 1px solid var(--line);
-  box-shadow: var(--shadow-3);
-}
-
-.drawer-enter-active,
-.drawer-leave-active {
-  transition: transform var(--slow) var(--ease);
-}
-
-.drawer-enter-from,
-.drawer-leave-to {
-  transform: translateX(-100%);
-}
-
 .window.scrolls {
   position: relative;
   grid-template-rows: max-content minmax(calc(500px + var(--lower)), 1fr);
@@ -318,12 +296,14 @@ onUnmounted(() => {
     grid-auto-rows: max(100%, 400px);
   }
 
+  .left,
   .right {
+    order: 1;
     grid-template-columns: minmax(0, 1fr);
     border-top: 1px solid var(--line);
   }
 
-  .right > [role='separator'] {
+  :is(.left, .right) > [role='separator'] {
     display: none;
   }
 }
@@ -348,7 +328,7 @@ onUnmounted(() => {
 }
 
 .presenting .stage.form-medium .node .how {
-  max-width: 128px;
+  max-width: 104px;
 }
 
 .presenting .stage .node.client .label {

@@ -60,7 +60,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
   const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const why = rank === null ? (face.outcome?.(value).why ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum)}.`;
+  const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   const lead = `${nameOfValue(subject)} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
   return { lead, tone: 'chosen', rest: knownText(world, chosen), why, value };

@@ -1,23 +1,25 @@
 <script setup lang="ts">
 /** What is written at this moment of the run. Of a question, the room's answers are counted, by hand or with digits. */
 import { Pencil, Play, X } from '@lucide/vue';
-import { onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue';
+import { computed, onMounted, onUnmounted, useTemplateRef } from 'vue';
 import UiTip from '../components/UiTip.vue';
 import { isTakingKeys } from '../keys.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
-
-/** On a lower stage than this it is smaller, px. */
-const LOW = 560;
+import { useCovering } from './useCovering.ts';
 
 const notes = useNotes();
 const ui = useUi();
 const members = useMembers();
 const stage = useStage();
-const card = useTemplateRef<HTMLElement>('card');
-const isLow = ref(false);
+/** It stands above the legend, if that is open: px. */
+const raised = computed(() => {
+  const legend = stage.cards.get('legend');
+  return legend === undefined ? 0 : legend.bottom - legend.top;
+});
+useCovering('note', useTemplateRef<HTMLElement>('card'), [raised, () => ui.presenting]);
 
 /** Before digits select nodes, and before Space plays. */
 function press(event: KeyboardEvent): void {
@@ -30,37 +32,12 @@ function press(event: KeyboardEvent): void {
   event.stopImmediatePropagation();
 }
 
-const observer = new ResizeObserver(measure);
-
-/** What it would cover makes room for it. */
-function measure(): void {
-  if (card.value === null) {
-    stage.note = null;
-    return;
-  }
-  const { offsetLeft: middle, offsetTop: top, offsetWidth: width, offsetHeight: height, parentElement } = card.value;
-  stage.note = { left: middle - width / 2, right: middle + width / 2, top, bottom: top + height };
-  isLow.value = parentElement!.clientHeight < LOW;
-}
-
-function observe(element: HTMLElement | null): void {
-  observer.disconnect();
-  if (element !== null) for (const one of [element, element.parentElement!]) observer.observe(one);
-  measure();
-}
-
-watch(card, observe, { flush: 'post' });
-
 onMounted(() => window.addEventListener('keydown', press, true));
-onUnmounted(() => {
-  window.removeEventListener('keydown', press, true);
-  observer.disconnect();
-  stage.note = null;
-});
+onUnmounted(() => window.removeEventListener('keydown', press, true));
 </script>
 
 <template>
-  <section v-if="notes.shown !== null" ref="card" class="note" :class="{ asking: notes.isAsking, presenting: ui.presenting, low: isLow, docked: members.can && !ui.presenting }" role="status" :aria-label="notes.isAsking ? 'Question' : 'Note'">
+  <section v-if="notes.shown !== null" ref="card" class="note" :class="{ asking: notes.isAsking, presenting: ui.presenting, docked: members.can && !ui.presenting }" :style="{ marginBottom: `${raised}px` }" role="status" :aria-label="notes.isAsking ? 'Question' : 'Note'">
     <p class="text selectable">{{ notes.shown.text }}</p>
     <ol v-if="notes.shown.answers" class="answers">
       <li v-for="(answer, i) in notes.shown.answers" :key="i">
@@ -153,15 +130,17 @@ kbd {
   gap: var(--space-1);
 }
 
-.low:not(.presenting) {
-  bottom: 46px;
-  gap: var(--space-2) var(--space-4);
-  padding: var(--space-2) var(--space-4);
-}
+@container (max-height: 559px) {
+  .note:not(.presenting) {
+    bottom: 46px;
+    gap: var(--space-2) var(--space-4);
+    padding: var(--space-2) var(--space-4);
+  }
 
-.low .text {
-  font-size: 15px;
-  line-height: 20px;
+  .text {
+    font-size: 15px;
+    line-height: 20px;
+  }
 }
 
 /* Beside those who come and go. */

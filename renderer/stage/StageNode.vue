@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** A server: a disc with its name and roles, and beside it the plate with what it holds; or a client: a square, and what it waits for. */
 import { Check, Crown, RotateCw, Snowflake, X } from '@lucide/vue';
-import { computed } from 'vue';
-import { fitted, isClient, nameOf } from '../../src/contract/index.ts';
+import { computed, ref, watch } from 'vue';
+import { isClient, nameOf } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
 import type { Form } from './look.ts';
 import type { Side } from './plate.ts';
+import { wishLine } from './wish-line.ts';
 
 const props = defineProps<{
   card: NodeCard;
@@ -27,10 +28,12 @@ const BOTH_MAX = 10;
 /** Letters of a row on a medium plate, and of a label that is cut short there. */
 const ROW_MAX = 11;
 const LABEL_SHORT = 4;
-/** Size of the type of a wish, and the room for each value in it, px. */
-const WISH = { size: 15, room: 78 };
 
-const cut = (text: string): string => fitted(text, WISH.size, WISH.room);
+const wish = computed(() => wishLine(props.card, props.form));
+
+/** It has just crashed, and its memory falls out of it. */
+const falling = ref(false);
+watch(() => props.card.up, (up) => (falling.value = !up && !props.card.starting));
 
 /** A label, as long as there is room for beside what it names. */
 function label(what: string, named: string): string {
@@ -89,6 +92,7 @@ function colourOf(node: number): string {
         <template v-else><i v-for="letter in card.roles" :key="letter">{{ letter }}</i></template>
       </span>
     </span>
+    <span v-if="falling" class="memory" aria-hidden="true" @animationend="falling = false" />
     <span v-if="card.leading" class="badge leader" :class="{ outdated: card.outdated !== '' }">
       <Crown /><template v-if="card.term !== '' && form !== 'tiny'">{{ card.term }}</template>
     </span>
@@ -119,10 +123,10 @@ function colourOf(node: number): string {
       </span>
     </template>
     <span v-else-if="!card.rows" v-show="card.wish !== '' && form !== 'tiny'" class="plate wish">
-      <span class="wanted">
-        <template v-if="form === 'full'">wants </template><s v-if="card.instead !== ''">{{ cut(card.wish) }}</s><template v-if="card.instead !== ''"> → </template>{{ cut(card.instead || card.wish) }}
+      <span class="wanted" :class="{ tight: wish.tight }">
+        <template v-if="wish.word">wants </template><template v-if="card.instead !== ''"><s>{{ wish.own }}</s> → </template>{{ wish.asked }}
       </span>
-      <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{ form === 'full' ? card.wishText : card.wishText.replace(/^because /, '') }}</span>
+      <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{ form === 'full' ? card.wishText : card.wishBrief }}</span>
     </span>
     <span v-else-if="form === 'small'" class="plate">
       <span class="row">
@@ -148,5 +152,6 @@ function colourOf(node: number): string {
 </template>
 
 <style scoped src="./node.css"></style>
+<style scoped src="./plate.css"></style>
 <style scoped src="./marks.css"></style>
 <style scoped src="./client.css"></style>

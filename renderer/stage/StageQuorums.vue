@@ -1,34 +1,19 @@
 <script setup lang="ts">
 /** What the two lines around nodes are: a quorum of each phase, and where they meet. */
 import { ChevronLeft, ChevronRight, X } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, useTemplateRef } from 'vue';
 import ActionButton from '../components/ActionButton.vue';
 import NodeDot from '../components/NodeDot.vue';
 import { useQuorums } from '../stores/quorums.ts';
-import { useRun } from '../stores/run.ts';
-import type { Layout } from './layout.ts';
+import type { Size } from '../use-size.ts';
 import type { PhaseShown, QuorumsShown } from './quorums.ts';
+import { useCovering } from './useCovering.ts';
 
-const props = defineProps<{ quorums: QuorumsShown; layout: Layout | null }>();
-const run = useRun();
+const props = defineProps<{ quorums: QuorumsShown; size: Size; top: number }>();
 const store = useQuorums();
 
-/** Room that the card takes in its corner, px; on a small stage it is short. */
-const CARD = { width: 236, height: 150 };
-const SHORT = { width: 196, height: 84 };
-const isShort = computed(() => props.layout !== null && (props.layout.height < 420 || props.layout.width < 760));
-
-/** In the corner where it covers fewer nodes; the right one is taken where servers come and go. */
-const isRight = computed(() => {
-  if (props.layout === null || run.protocol.membership) return false;
-  const { width, room, look, nodes } = props.layout;
-  const card = isShort.value ? SHORT : CARD;
-  const covered = (onRight: boolean) =>
-    [...nodes.values()].filter(
-      ({ x, y }) => y - look.radius < card.height + room.top && (onRight ? width - x : x) - look.radius < card.width,
-    ).length;
-  return covered(false) > covered(true);
-});
+const isShort = computed(() => props.size.height < 420 || props.size.width < 760);
+useCovering('quorums', useTemplateRef<HTMLElement>('card'), [() => props.top]);
 
 function placeText({ index, count, more }: PhaseShown): string {
   return `${index} of ${count}${more ? ' and more' : ''}`;
@@ -36,7 +21,7 @@ function placeText({ index, count, more }: PhaseShown): string {
 </script>
 
 <template>
-  <section class="card" :class="{ unsafe: quorums.unsafe, short: isShort, right: isRight }" :style="{ top: `${layout?.room.top ?? 0}px` }" aria-label="Quorums on the stage" data-no-drag>
+  <section ref="card" class="card" :class="{ unsafe: quorums.unsafe, short: isShort }" :style="{ top: `${top}px` }" aria-label="Quorums on the stage" data-no-drag>
     <header>
       <h2 class="truncate">{{ quorums.title }}</h2>
       <ActionButton name="quorums" look="ghost" square class="close"><template #icon><X aria-hidden="true" /></template></ActionButton>
@@ -81,11 +66,6 @@ function placeText({ index, count, more }: PhaseShown): string {
 
 .card :deep(button) {
   pointer-events: auto;
-}
-
-.right {
-  right: 12px;
-  left: auto;
 }
 
 /* On a small stage: who is in it stands on the nodes. */

@@ -18,7 +18,7 @@ import type { Point } from './geometry.ts';
 import type { Side } from './plate.ts';
 import HoldList from './HoldList.vue';
 import IslandCaption from './IslandCaption.vue';
-import { islandKey } from './layout.ts';
+import { islandKey, roomOf } from './layout.ts';
 import { neighbour } from './neighbour.ts';
 import StageDock from './StageDock.vue';
 import StageFooter from './StageFooter.vue';
@@ -68,7 +68,8 @@ const hasDragged = remembered<boolean>('hint-drag', false, (given) => typeof giv
 const hasDock = computed(() => members.can && !ui.presenting);
 const dockWidth = computed(() => (hasDock.value ? DOCK_WIDTH : 0));
 const edgeWidth = computed(() => dockWidth.value + (run.holding ? HOLD_WIDTH : 0));
-const arrangement = useArrangement(size, edgeWidth, computed(() => stage.note));
+const room = computed(() => roomOf(size.value.width, size.value.height, edgeWidth.value, !ui.presenting));
+const arrangement = useArrangement(size, room);
 const { layout, shown } = arrangement;
 const scene = useScene({
   root,
@@ -293,7 +294,7 @@ function showMenuFor(event: MouseEvent): void {
         ref="root"
         v-bind="$attrs"
         class="stage"
-        :class="[`form-${layout?.look.form ?? 'full'}`, { dragging: drag.held.value.length > 0, ready: isReady, fast: run.fast, knife: knife.isOut.value, pointing }]"
+        :class="[`form-${layout?.look.form ?? 'full'}`, { dragging: drag.held.value.length > 0, ready: isReady, fast: run.fast, knife: knife.isOut.value, binning: preview.onBin.value, hall: ui.presenting, pointing }]"
         :style="{ '--dock': `${edgeWidth}px` }"
         aria-label="Stage"
         @pointerdown="pointerDown"
@@ -375,8 +376,8 @@ function showMenuFor(event: MouseEvent): void {
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">{{ knife.text.value }}</p>
         <StageTip :packet="scene.tip.value" :link="scene.linkTip.value" :card="hoveredCard" :place="hoveredPlace" :size="size" />
         <StageFooter v-if="hasRun && !ui.presenting" :class="{ away: previewText !== '' || knife.isOut.value }" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
-        <StageQuorums v-if="quorums !== null" :quorums="quorums" :layout="layout" />
-        <p v-else-if="!hasDragged && previewText === '' && !ui.presenting && !run.holding && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.note === null" class="hint">
+        <StageQuorums v-if="quorums !== null" :quorums="quorums" :size="size" :top="room.top" />
+        <p v-else-if="!hasDragged && previewText === '' && !ui.presenting && !run.holding && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.cards.size === 0" class="hint">
           <Hand aria-hidden="true" />Drag a node off its island to cut its links
         </p>
         <StageNews />

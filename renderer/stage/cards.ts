@@ -66,6 +66,7 @@ export interface NodeCard {
   readonly instead: string;
   /** How far that is, or why: `2 of 3 promises`. */
   readonly wishText: string;
+  readonly wishBrief: string;
   /** Whose vote binds it, and whose rank that has; 0: nobody's. */
   readonly boundBy: NodeId;
   readonly boundOf: NodeId;
@@ -237,7 +238,7 @@ function rowsOf([first, second]: readonly [Fact, Fact?]): Rows {
   };
 }
 
-type Wished = Pick<NodeCard, 'wish' | 'instead' | 'wishText' | 'boundBy' | 'boundOf' | 'have' | 'goal' | 'vote' | 'voteRank' | 'voteOf'>;
+type Wished = Pick<NodeCard, 'wish' | 'instead' | 'wishText' | 'wishBrief' | 'boundBy' | 'boundOf' | 'have' | 'goal' | 'vote' | 'voteRank' | 'voteOf'>;
 
 function wishOf(world: World, face: Face, view: SlotView | undefined): Wished {
   const wish = view === undefined || face.wish === undefined || face.trying(view) === null ? null : face.wish(clusterOf(world), view);
@@ -247,6 +248,7 @@ function wishOf(world: World, face: Face, view: SlotView | undefined): Wished {
     wish: wish?.value ?? '',
     instead: wish?.instead ?? '',
     wishText: wish?.text ?? '',
+    wishBrief: wish?.brief ?? '',
     boundBy: wish?.bound?.node ?? 0,
     boundOf: wish?.bound?.of ?? 0,
     have: wish?.have ?? 0,

@@ -83,13 +83,13 @@ export class Halos {
 
   private arcsOf({ now, motion, countdown, hiddenTimer, reducedMotion }: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
     const arcs: Arc[] = [];
-    const small = motion.radius < 20;
+    const small = motion.radius <= 20;
     const isNamed = countdown !== undefined && !isClient(node.node);
     const timer = node.up ? nextTimer(node, (name) => (isNamed ? name === countdown : name !== hiddenTimer)) : null;
     if (timer !== null && now < timer.due) {
       const left = Math.min(1, (timer.due - now) / (timer.due - timer.setAt));
       const share = isNamed && reducedMotion ? Math.ceil(left * STEPS) / STEPS : left;
-      arcs.push({ out: 4.5, share, colour: palette.nodes[node.node]!, width: small ? 1.5 : 2, opacity: 0.55, round: true });
+      arcs.push({ out: small ? 1.75 : 4.5, share, colour: palette.nodes[node.node]!, width: small ? 1.5 : 2, opacity: 0.55, round: true });
     }
     const freeze = freezeOf(node);
     if (freeze !== null && now < freeze.until) {

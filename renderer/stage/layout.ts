@@ -3,7 +3,7 @@
  * overlap, and stay where they are as far as the others leave them the room. Pure.
  */
 import { isClient, type Groups, type NodeId } from '../../src/contract/index.ts';
-import { around, clamp, overlaps, shifted, type Point, type Rect } from './geometry.ts';
+import { around, clamp, shifted, type Point, type Rect } from './geometry.ts';
 import { homeOfClient } from './landing.ts';
 import { captionFor, looks, type CaptionForm, type CaptionSize, type Form, type Look } from './look.ts';
 import { pushApart, setInRows, type Parcel } from './pack.ts';
@@ -45,7 +45,7 @@ export interface Memory {
   readonly nodes: Readonly<Record<NodeId, Point>>;
 }
 
-interface LayoutRequest {
+export interface LayoutRequest {
   readonly groups: Groups;
   /** Size of the stage, px. */
   readonly width: number;
@@ -53,14 +53,15 @@ interface LayoutRequest {
   readonly memory: Memory | null;
   /** Where a person has put down these nodes, px: an island of just them stands there, if it can. */
   readonly drop: { readonly nodes: readonly NodeId[]; readonly at: Point } | null;
-  /** Room kept clear at the right edge besides, px: for the dock. @default 0 */
-  readonly dock?: number;
-  /** What else nothing may stand on: a card at the lower edge, px. @default nothing */
-  readonly card?: Rect | null;
+  /** Where islands may stand. @default all of the stage but its edges */
+  readonly room?: Rect;
 }
 
-/** Room kept clear at the edges, px; below stands the legend. */
-const MARGIN = { left: 12, right: 12, bottom: 46 };
+/** Room kept clear at the edges, px, and for the footer. */
+const MARGIN = { left: 12, right: 12, bottom: 4 };
+const FOOTER = 42;
+/** Without a footer the sentence is larger. */
+const HALL = 10;
 /** Above stands what happens now, on a stage of this height and more (StageHeadline.vue), px. */
 const HEADLINES = [
   { from: 620, top: 88 },
@@ -118,35 +119,20 @@ export function islandKey(nodes: readonly NodeId[]): string {
   return nodes.join(',');
 }
 
-/** Nothing is laid out in less height than this above a card, px. */
-const ABOVE_CARD = 110;
-/** Room between an island and a card, px. */
-const CARD_GAP = 8;
-
-/** The stage's room: where islands may stand. */
-export function roomOf(width: number, height: number, dock = 0): Rect {
-  const top = (HEADLINES.find(({ from }) => height >= from) ?? HEADLINES.at(-1)!).top;
+/** The stage's room: where islands may stand. @param dock kept clear at the right edge besides, px */
+export function roomOf(width: number, height: number, dock = 0, hasFooter = true): Rect {
+  const top = (HEADLINES.find(({ from }) => height >= from) ?? HEADLINES.at(-1)!).top + (hasFooter ? 0 : HALL);
   return {
     left: MARGIN.left,
     top,
     right: Math.max(MARGIN.left + 1, width - MARGIN.right - dock),
-    bottom: Math.max(top + 1, height - MARGIN.bottom),
+    bottom: Math.max(top + 1, height - MARGIN.bottom - (hasFooter ? FOOTER : 0)),
   };
-}
-
-/** Lays out the stage, above a card that would cover something. */
-export function layOutWith(card: Rect | null, request: LayoutRequest): Layout {
-  const layout = layOut(request);
-  const isCovered = card !== null && layout.islands.some(({ box, caption }) => overlaps(card, box) || overlaps(card, caption));
-  if (!isCovered || card.top - CARD_GAP - layout.room.top < ABOVE_CARD) return layout;
-  return layOut({ ...request, card });
 }
 
 /** Lays out the stage. Nothing overlaps with up to 15 servers in any partition from 480×360 px up, with 8 clients from 640×480. */
 export function layOut(request: LayoutRequest): Layout {
-  const { groups, width, height, dock, card } = request;
-  const sea = roomOf(width, height, dock);
-  const room = card == null ? sea : { ...sea, bottom: card.top - CARD_GAP };
+  const { groups, width, height, room = roomOf(width, height) } = request;
   const all = groups.flat().sort((a, b) => a - b);
   const home = homes(all);
   const wholeRoom = shrunk(room, SEA_SHARE * Math.min(1, SEA_NODES / all.length));

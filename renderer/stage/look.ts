@@ -22,7 +22,7 @@ export interface Look {
 const plates: Record<Form, { readonly width: number; readonly height: number; readonly gap: number; readonly pad: number }> = {
   full: { width: 134, height: 36, gap: 17, pad: 16 },
   medium: { width: 80, height: 32, gap: 14, pad: 12 },
-  small: { width: 62, height: 16, gap: 7, pad: 9 },
+  small: { width: 62, height: 16, gap: 13, pad: 7 },
   tiny: { width: 0, height: 0, gap: 0, pad: 9 },
 };
 

@@ -2,15 +2,14 @@
 import type { NodeId, Phase } from '../../src/contract/index.ts';
 import type { Look } from './look.ts';
 import type { Motion } from './motion.ts';
-import type { Side } from './plate.ts';
 import { blend, DIRECTIONS, outline, shorePath } from './shore.ts';
 
 /** Share of the way to its new outline that a hull flows in one second, as the exponent of a decay. */
 const FLOW = 14;
 /** A hull this near to where it should be, px, is there. */
 const REST = 0.2;
-/** Room between what a hull holds and its line, as a share of the room on an island: side by side, never on its shore. */
-const pads: Readonly<Record<Phase, number>> = { 1: 0.66, 2: 0.3 };
+/** Room between the discs and the line, as a share of the room on an island: side by side, and between a disc and its plate. */
+const pads: Readonly<Record<Phase, number>> = { 1: 0.9, 2: 0.6 };
 
 interface Hull {
   members: readonly NodeId[];
@@ -39,14 +38,14 @@ export class QuorumHulls {
    * @param moved whether any node has moved since the last time
    * @returns whether either has changed
    */
-  flow(motion: Motion, look: Look, sideOf: (node: NodeId) => Side, seconds: number, moved: boolean, atOnce: boolean): boolean {
+  flow(motion: Motion, look: Look, seconds: number, moved: boolean, atOnce: boolean): boolean {
     if (this.settled && !moved) return false;
     let left = 0;
     for (const phase of [1, 2] as const) {
       const { members, line } = this.hulls[phase];
       if (members.length === 0) continue;
-      const residents = members.map((node) => ({ node, x: motion.x[node]!, y: motion.y[node]!, side: sideOf(node) }));
-      outline(residents, { ...look, pad: look.pad * pads[phase] }, motion.radius, this.target, false);
+      const residents = members.map((node) => ({ node, x: motion.x[node]!, y: motion.y[node]!, side: 'below' as const }));
+      outline(residents, { ...look, plateWidth: 0, pad: look.pad * pads[phase] }, motion.radius, this.target, false);
       const part = atOnce || Number.isNaN(line[0]) ? 1 : 1 - Math.exp(-FLOW * seconds);
       if (part === 1) line.set(this.target);
       else left = Math.max(left, blend(line, this.target, part));

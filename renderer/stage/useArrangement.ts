@@ -2,9 +2,11 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import { sameGroups, type CommandPlace, type Groups, type NodeId } from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
+import { useStage } from '../stores/stage.ts';
 import type { Size } from '../use-size.ts';
 import type { Point, Rect } from './geometry.ts';
-import { centred, islandKey, layOutWith, remember, type Layout, type Memory } from './layout.ts';
+import { centred, islandKey, remember, type Layout, type Memory } from './layout.ts';
+import { layOutWith } from './make-room.ts';
 import { usePlaces } from './usePlaces.ts';
 
 /** A drop that main has not echoed yet. */
@@ -16,9 +18,10 @@ interface Pending {
   branches: boolean;
 }
 
-/** @param dock room for the dock at the right edge, px; `card`: what else is to be read on the stage, and where, px */
-export function useArrangement(size: Ref<Size>, dock: Ref<number>, card: Ref<Rect | null>) {
+/** @param room where islands may stand, px */
+export function useArrangement(size: Ref<Size>, room: Ref<Rect>) {
   const run = useRun();
+  const stage = useStage();
   const layout = shallowRef<Layout | null>(null);
   const pending = shallowRef<Pending | null>(null);
   const places = usePlaces();
@@ -47,12 +50,13 @@ export function useArrangement(size: Ref<Size>, dock: Ref<number>, card: Ref<Rec
     const known = drop === null && afresh ? places.recall(shown.value) : null;
     if (known !== null) memory = { islands: known, nodes: memory?.nodes ?? {} };
     arrangedAt = moment();
-    const request = { groups: shown.value, width, height, memory, drop, dock: dock.value };
+    const request = { groups: shown.value, width, height, memory, drop, room: room.value };
+    const cards = [...stage.cards.values()];
     byHand ||= drop !== null;
-    const found = layOutWith(card.value, request);
+    const found = layOutWith(cards, request);
     // Islands that commands make go out to one side, and would leave the other empty.
     const isNew = !byHand && shown.value.length > 1 && shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
-    layout.value = isNew ? layOutWith(card.value, { ...request, memory: centred(found) }) : found;
+    layout.value = isNew ? layOutWith(cards, { ...request, memory: centred(found) }) : found;
     memory = remember(layout.value);
     places.note(memory.islands);
   }
@@ -133,7 +137,7 @@ export function useArrangement(size: Ref<Size>, dock: Ref<number>, card: Ref<Rec
       else if (pending.value !== null) confirm();
     },
   );
-  watch([size, dock, card], () => arrange());
+  watch([room, () => stage.cards], () => arrange());
 
   return { layout, groups, shown, drop, put, reset };
 }

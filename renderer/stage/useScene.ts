@@ -133,7 +133,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     const flowed = shores.flow(motion, look, sideOf, seconds, moved, ui.reducedMotion);
     if (moved) placeNodes(motion);
     if (flowed || dirty) placeShores();
-    const hulled = hulls.flow(motion, look, sideOf, seconds, moved, ui.reducedMotion);
+    const hulled = hulls.flow(motion, look, seconds, moved, ui.reducedMotion);
     if (hulled) placeHulls();
     const isPlaying = run.playing && run.past === null;
     const touched = moved || flowed || stale;

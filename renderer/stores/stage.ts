@@ -18,6 +18,9 @@ interface Box {
   readonly bottom: number;
 }
 
+/** What can lie on the stage. */
+export type CardName = 'note' | 'legend' | 'quorums';
+
 export const useStage = defineStore('stage', () => {
   const run = useRun();
   /** The knife is put away, out as long as its key is held, or out until it is put away. */
@@ -29,8 +32,15 @@ export const useStage = defineStore('stage', () => {
   /** The direction chosen in the matrix of all links, while that is open. */
   const matrix = shallowRef<Direction | null>(null);
 
-  /** Where a note is to be read, px on the stage; `null`: there is none. */
-  const note = shallowRef<Box | null>(null);
+  /** Where cards lie on the stage. */
+  const cards = shallowRef<ReadonlyMap<CardName, Box>>(new Map());
+
+  /** @param box `null`: the card is gone */
+  function cover(name: CardName, box: Box | null): void {
+    if (JSON.stringify(box) === JSON.stringify(cards.value.get(name) ?? null)) return;
+    const others = [...cards.value].filter(([other]) => other !== name);
+    cards.value = new Map(box === null ? others : [...others, [name, box]]);
+  }
 
   /** Opens the particulars of a link. */
   function openLink(direction: Direction, place: Place): void {
@@ -63,5 +73,5 @@ export const useStage = defineStore('stage', () => {
     },
   );
 
-  return { knife, link, packet, matrix, note, openLink, openPacket, openMatrix };
+  return { knife, link, packet, matrix, cards, cover, openLink, openPacket, openMatrix };
 });

@@ -148,6 +148,8 @@ export interface Wish {
   readonly instead: string | null;
   /** `2 of 3 promises`; or why it may not have what it wants. */
   readonly text: string;
+  /** The same where there is little room. */
+  readonly brief: string;
   /** Whose vote binds it, and whose rank that vote has; `null`: nobody's that is to be seen. */
   readonly bound: { readonly node: NodeId; readonly of: NodeId } | null;
   /** How many answers it has, and how many it needs; 0: no number decides. */
@@ -218,8 +220,10 @@ export interface Face {
   wish?(cluster: Cluster, slot: SlotView): Wish | null;
   /** What happens in a slot that is not decided; 0: there is none yet. `null`: nothing. */
   now(cluster: Cluster, slot: number): Headline | null;
-  /** Where a decision is no value: what it is about, what became of that, `aborted`, and why, in a sentence. */
-  outcome?(value: string): { readonly value: string; readonly fate: string; readonly why: string };
+  /** Where a decision is no value: what it is about, and what became of that: `aborted`. */
+  outcome?(value: string): { readonly value: string; readonly fate: string };
+  /** Why it came to that, in a sentence. @param first who knew it first */
+  whyDecided?(cluster: Cluster, value: string, first: NodeId | null): string;
   /** A value as a person reads it. @default as it is */
   readableValue?(value: string): string;
   /** By kind of message: what somebody who sends it does, `asks for promises at 1.1`, where that is part of the story. */

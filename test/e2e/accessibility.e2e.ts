@@ -21,7 +21,7 @@ for (const size of SIZES) {
       }
       if (await person.openSettings()) {
         await expect(page.getByRole('slider', { name: 'Loss' })).toBeVisible();
-        await expectAccessible(person, 'the drawer of settings');
+        await expectAccessible(person, 'the settings');
         await page.getByRole('button', { name: 'Settings', exact: true }).click();
       }
 
@@ -61,11 +61,11 @@ for (const size of SIZES) {
       await page.getByRole('button', { name: /^Clock, disk and timers/ }).click();
       await expectAccessible(person, 'the faults of a node');
       await page.getByRole('button', { name: /^Clock, disk and timers/ }).click();
-      const isDrawer = await person.openSettings();
+      const wasClosed = await person.openSettings();
       await page.getByRole('button', { name: /^More faults/ }).click();
       await page.locator('[data-fault="latency"]').getByText('Trace', { exact: true }).first().click();
       await expectAccessible(person, 'all faults of the network');
-      if (isDrawer) {
+      if (wasClosed) {
         await page.getByRole('button', { name: 'Settings', exact: true }).click();
         await expect(page.getByRole('slider', { name: 'Loss' })).toHaveCount(0);
       }

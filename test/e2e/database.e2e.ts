@@ -194,5 +194,5 @@ for (const theme of ['Light', 'Dark'] as const) {
 /** Looks at the database and the settings as they are now; at the page around them accessibility.e2e.ts looks. */
 async function clean({ page }: Person, what: string): Promise<void> {
   await page.mouse.move(0, 0);
-  await expectAccessible({ page }, what, '.lower, .left, .drawer');
+  await expectAccessible({ page }, what, '.lower, .left');
 }

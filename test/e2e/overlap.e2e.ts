@@ -93,20 +93,27 @@ test('the nodes make room for a note', async ({ person }) => {
   }
 });
 
-test('the card of the quorums leaves the headline and the nodes to be read', async ({ person }) => {
-  const { app, page } = person;
-  await person.begin({ nodes: 5, seed: 41, speed: 1 });
-  await app.request('session:command', { type: 'propose', node: 1, value: 'red', slot: 1 });
-  await person.pause();
-  await page.keyboard.press('q');
-  await expect(page.getByRole('region', { name: 'Quorums on the stage' })).toBeVisible();
-  for (const [width, height] of SIZES) {
-    await app.resize(width, height);
-    await person.stageIsStill();
-    expect(await overlapping(person), `${width} × ${height}`).toEqual([]);
-  }
-  await page.keyboard.press('q');
-});
+for (const [protocol, nodes] of [['paxos', 5], ['paxos', 15], ['multipaxos', 5], ['multipaxos', 9]] as const) {
+  test(`${nodes} nodes of ${protocol} make room for the quorums and the legend`, async ({ person }) => {
+    const { app, page } = person;
+    await person.begin({ protocol, nodes, seed: 41, speed: 16 });
+    await expect.poll(() => person.clock()).toBeGreaterThan(6000);
+    await person.pause();
+    await page.keyboard.press('q');
+    await expect(page.getByRole('region', { name: 'Quorums on the stage' })).toBeVisible();
+    if (protocol !== 'paxos') await page.getByRole('button', { name: 'Legend' }).click();
+    for (const [width, height] of SIZES) {
+      await app.resize(width, height);
+      for (const tab of ['Stage', 'Log'] as const) {
+        await page.getByRole('tab', { name: tab, exact: true }).click();
+        await person.stageIsStill();
+        expect([await covered(person, '.stage .card'), await covered(person, '.kinds'), await overlapping(person)], `${width} × ${height}, ${tab}`).toEqual([[], [], []]);
+      }
+    }
+    if (protocol !== 'paxos') await page.getByRole('button', { name: 'Legend' }).click();
+    await page.keyboard.press('q');
+  });
+}
 
 test('the tools of a narrow stage stay in sight beside held packets, a cut and two islands', async ({ person }) => {
   const { app, page } = person;
@@ -175,6 +182,9 @@ for (const [protocol, nodes] of [['raft', 5], ['paxos', 15]] as const) {
     const from = await app.centre(2);
     const to = { x: from.x - 30, y: from.y + 20 };
     await app.drag(2, to, () => expect.poll(() => app.centre(2).then(({ x, y }) => Math.hypot(x - to.x, y - to.y))).toBeLessThan(8));
+    await page.keyboard.press('s');
+    await expect(page.getByRole('slider', { name: 'Loss' })).toBeInViewport();
+    expect([await covered(person, 'aside[aria-label="Settings"]'), await overlapping(person)]).toEqual([[], []]);
   });
 }
 

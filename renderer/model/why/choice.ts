@@ -3,7 +3,7 @@
  * proposer. A protocol without votes is told by what its nodes said to one another. Pure.
  */
 import { causesOf, compareRanks, coneOf, nameOf, sameRank, type AnyProtocol, type Rank, type ChosenWorld, type Flight, type Sign, type Trace, type World } from '../../../src/contract/index.ts';
-import { faceIn } from '../cluster.ts';
+import { clusterOf, faceIn } from '../cluster.ts';
 import { isDecided } from '../chosen.ts';
 import { votersOf } from '../voters.ts';
 import { fateOf } from '../words.ts';
@@ -30,7 +30,7 @@ export function whyChosen(known: Known): Explanation {
   if (!isDecided(chosen)) return { ...none, title: `Is ${value} ${words.chosen}?`, summary: `No: no quorum has ${words.held} it. ${namesOf(chosen.knownTo.keys())} only took it to be.` };
   const decided = trace.signs.find((sign) => sign.seq === chosen.seq && (sign.type === 'voted' || sign.type === 'knows'));
   if (decided === undefined) return { ...none, summary: 'It was so long ago that its packets are no longer kept here. Go to its moment to see them.' };
-  if (chosen.rank === null) return { ...none, summary: face.outcome?.(chosen.value).why ?? `Because ${nameOf(decided.node)} had heard all that it takes.`, reasons: heard(known, decided) };
+  if (chosen.rank === null) return { ...none, summary: face.whyDecided?.(clusterOf(world), chosen.value, chosen.learnedFirst) ?? `Because ${nameOf(decided.node)} had heard all that it takes.`, reasons: heard(known, decided) };
   if (face.entries !== undefined) return { ...none, ...whyEntry(known, value) };
   const all = votersOf(world).length;
   const summary = `Because ${numberText(chosen.quorum.length)} of ${numberText(all)} ${words.held} it at one ${words.rank}.`;

@@ -1,7 +1,7 @@
 /** Two-phase commit in its own words. */
 import { withoutRanks, type Cluster, type Face, type Fact, type Headline, type IslandStatus } from '../../protocol/face.ts';
 import { nameOf, type NodeId, type SlotView } from '../../protocol/protocol.ts';
-import { namesOf } from '../../protocol/rules.ts';
+import { namesOf, type RulesConfig } from '../../protocol/rules.ts';
 import { rules, waitText, type Message, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
@@ -42,9 +42,14 @@ function now({ servers }: Cluster, slot: number): Headline | null {
 }
 
 function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
-  const value = decided.slice(decided.indexOf(' ') + 1);
-  if (decided.startsWith('commit')) return { value, fate: 'committed', why: 'Every participant said yes.' };
-  return { value, fate: 'aborted', why: 'A participant said no, or the coordinator did not have every yes in time.' };
+  return { value: decided.slice(decided.indexOf(' ') + 1), fate: decided.startsWith('commit') ? 'committed' : 'aborted' };
+}
+
+/** Who says no knows the outcome before anybody else. */
+function whyDecided({ servers, config }: Cluster, decided: string, first: NodeId | null): string {
+  if (decided.startsWith('commit')) return 'Every participant said yes.';
+  if (first === null || first === servers[0]!.node) return 'The coordinator did not have every yes in time.';
+  return `${nameOf(first)} ${(config as RulesConfig).refuses === first ? 'said no' : 'was the first to abort it'}.`;
 }
 
 export const twophaseFace: Face = {
@@ -89,6 +94,7 @@ export const twophaseFace: Face = {
   },
   answers: ['yes', 'no'],
   outcome,
+  whyDecided,
   now,
   island,
   stuck: 'nothing can be committed',

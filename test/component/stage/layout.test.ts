@@ -2,7 +2,8 @@ import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
 import { CLIENT_FIRST, isClient, isolate, normalise, whole, type Groups, type NodeId } from '../../../src/contract/index.ts';
 import { around, overlaps, type Rect } from '../../../renderer/stage/geometry.ts';
-import { centred, layOut, layOutWith, remember, roomOf, type Layout } from '../../../renderer/stage/layout.ts';
+import { centred, layOut, remember, roomOf, type Layout } from '../../../renderer/stage/layout.ts';
+import { layOutWith } from '../../../renderer/stage/make-room.ts';
 import { discRect, plateRect } from '../../../renderer/stage/plate.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);
@@ -79,7 +80,7 @@ describe('layout', () => {
     const large = fc.record({ width: fc.integer({ min: 600, max: 1500 }), height: fc.integer({ min: 420, max: 1000 }) });
     fc.assert(
       fc.property(withClients, large, (groups, size) => {
-        expectNothingOverlaps(layOut({ groups, ...size, memory: null, drop: null, dock: 64 }));
+        expectNothingOverlaps(layOut({ groups, ...size, memory: null, drop: null, room: roomOf(size.width, size.height, 64) }));
       }),
       { numRuns: 150 },
     );
@@ -145,15 +146,23 @@ describe('layout', () => {
   it('makes room for a card that would cover something, and for no other', () => {
     const request = { groups: whole(nodesUpTo(5)), width: 1024, height: 520, memory: null, drop: null };
     const card = { left: 300, right: 724, top: 400, bottom: 474 };
-    const layout = layOutWith(card, request);
+    const layout = layOutWith([card], request);
     for (const { box, caption } of layout.islands) expect([overlaps(box, card), overlaps(caption, card)]).toEqual([false, false]);
     const aside = { ...card, left: 0, right: 40 };
-    expect(layOutWith(aside, request)).toEqual(layOut(request));
-    expect(layOutWith({ ...card, top: 120 }, request)).toEqual(layOut(request));
+    expect(layOutWith([aside], request)).toEqual(layOut(request));
+    expect(layOutWith([{ ...card, top: 120 }], request)).toEqual(layOut(request));
+  });
+
+  it('makes room for two cards at once, beside the one and above the other', () => {
+    const cards = [{ left: 12, right: 236, top: 88, bottom: 250 }, { left: 8, right: 1068, top: 640, bottom: 736 }];
+    for (const groups of [whole(nodesUpTo(5)), whole(nodesUpTo(15)), [[1, 2, 3], [4, 5], [6]]]) {
+      const { islands } = layOutWith(cards, { groups, width: 1080, height: 778, memory: null, drop: null });
+      expect(islands.flatMap(({ box, caption }) => cards.filter((card) => overlaps(box, card) || overlaps(caption, card)))).toEqual([]);
+    }
   });
 
   it('leaves the dock its room', () => {
-    const layout = layOut({ groups: whole(nodesUpTo(9)), width: 900, height: 500, memory: null, drop: null, dock: 70 });
+    const layout = layOut({ groups: whole(nodesUpTo(9)), width: 900, height: 500, memory: null, drop: null, room: roomOf(900, 500, 70) });
     for (const { box } of layout.islands) expect(box.right).toBeLessThanOrEqual(900 - 70 - 11.5);
   });
 

@@ -30,9 +30,9 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
   const isLong = instead !== null && instead.length > REPEATED_MAX;
-  const because = binding === null ? `because ${isLong ? 'it' : instead} may be chosen` : `because ${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
-  const text = phase === 'waiting' ? 'waits to retry' : instead !== null ? because : cluster.isChosen(slot.slot) && phase === 'accept' ? `heard ${tallyText({ have, goal }, phase)}` : tallyText({ have, goal }, phase);
-  return { value: wanted, instead, text, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
+  const reason = binding === null ? `${isLong ? 'it' : instead} may be chosen` : `${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
+  const brief = phase === 'waiting' ? 'waits to retry' : instead !== null ? reason : cluster.isChosen(slot.slot) && phase === 'accept' ? `heard ${tallyText({ have, goal }, phase)}` : tallyText({ have, goal }, phase);
+  return { value: wanted, instead, text: brief === reason ? `because ${reason}` : brief, brief, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
 }
 
 interface Binding {

@@ -1,0 +1,34 @@
+/** Islands make room for the cards that lie on the stage. Pure; px. */
+import { overlaps, type Rect } from './geometry.ts';
+import { layOut, type Layout, type LayoutRequest } from './layout.ts';
+import { looks } from './look.ts';
+
+/** Nothing is laid out in less height than this, px, or in a smaller share of the width. */
+const HEIGHT_MIN = 110;
+const WIDTH_SHARE_MIN = 0.5;
+/** Between an island and a card. */
+const GAP = 8;
+
+/** Lays out the stage beside the cards that would cover something: on the side of each where the nodes can be largest. */
+export function layOutWith(cards: readonly Rect[], request: LayoutRequest, layout = layOut(request)): Layout {
+  const card = cards.find((one) => layout.islands.some(({ box, caption }) => overlaps(one, box) || overlaps(one, caption)));
+  if (card === undefined) return layout;
+  const others = cards.filter((one) => one !== card);
+  const [best] = roomsBeside(card, layout.room)
+    .map((room) => layOutWith(others, { ...request, room }))
+    .sort((a, b) => looks.indexOf(a.look) - looks.indexOf(b.look) || areaOf(b.room) - areaOf(a.room));
+  return best ?? layOutWith(others, request, layout);
+}
+
+function roomsBeside(card: Rect, room: Rect): Rect[] {
+  return [
+    { ...room, bottom: card.top - GAP },
+    { ...room, top: card.bottom + GAP },
+    { ...room, left: card.right + GAP },
+    { ...room, right: card.left - GAP },
+  ].filter(({ left, top, right, bottom }) => bottom - top >= HEIGHT_MIN && right - left >= WIDTH_SHARE_MIN * (room.right - room.left));
+}
+
+function areaOf({ left, top, right, bottom }: Rect): number {
+  return (right - left) * (bottom - top);
+}

@@ -1,0 +1,59 @@
+/** What a node wears when it is forced, and when it crashes. */
+import { overlapping, SIZES } from './overlapping.ts';
+import { expect, test, type Person } from './person.ts';
+
+/** Lines beside nodes that reach into the sea, or that lose letters. */
+function astray({ page }: Person): Promise<string[]> {
+  return page.evaluate(() => {
+    const shores = [...document.querySelectorAll<SVGGeometryElement>('.shore')];
+    const stage = document.querySelector('.ground')!.getBoundingClientRect();
+    const isLand = (x: number, y: number) => shores.some((shore) => shore.isPointInFill(new DOMPoint(x - stage.left, y - stage.top)));
+    return [...document.querySelectorAll('.wish > *')].filter((line) => line.checkVisibility()).flatMap((line) => {
+      const range = document.createRange();
+      range.selectNodeContents(line);
+      const isAshore = [...range.getClientRects()].every(({ left, right, top, bottom }) => isLand(left, (top + bottom) / 2) && isLand(right, (top + bottom) / 2));
+      return isAshore && line.scrollWidth <= line.clientWidth ? [] : [line.textContent];
+    });
+  });
+}
+
+for (const [first, second] of [['red', 'blue'], ['a value that is rather long', 'and so is the other one']] as const) {
+  test(`a node that must ask for “${first}” says so on its island`, async ({ person }) => {
+    const { app, page } = person;
+    const command = (given: object) => app.request('session:command', given as never);
+    await person.begin({ nodes: 5, seed: 41, speed: 1 });
+    await person.pause();
+    await page.getByRole('tab', { name: 'Stage', exact: true }).click();
+    await command({ type: 'partition', groups: [[1, 3, 4], [2, 5]] });
+    await command({ type: 'propose', node: 1, value: first, slot: 1 });
+    while ((await page.locator('.chip.vote').count()) === 0) await app.request('transport:step', undefined);
+    await command({ type: 'partition', groups: [[1, 2, 5], [3, 4]] });
+    await command({ type: 'propose', node: 2, value: second, slot: 1 });
+    const forced = app.node(2).locator('.wanted s');
+    while ((await forced.count()) === 0) await app.request('transport:step', undefined);
+    for (const groups of [[[1, 2, 5], [3, 4]], [[1, 2, 3, 4, 5]], [[1, 3, 4, 5], [2]]]) {
+      await command({ type: 'partition', groups });
+      for (const [width, height] of SIZES) {
+        await app.resize(width, height);
+        await person.stageIsStill();
+        await expect(forced).toBeVisible();
+        await expect.poll(() => astray(person), `${width} × ${height}, ${groups.length} islands`).toEqual([]);
+        expect(await overlapping(person)).toEqual([]);
+      }
+    }
+  });
+}
+
+test('at a crash memory falls away, and the vote on the disk stays', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ nodes: 5, seed: 41, speed: 16 });
+  await app.request('session:command', { type: 'propose', node: 1, value: 'red', slot: 1 });
+  await expect(page.locator('.headline')).toContainText('Everybody knows it');
+  await person.pause();
+  await app.request('transport:set', { speed: 1 });
+  await app.node(2).evaluate((node) => node.addEventListener('animationend', ({ target }) => node.setAttribute('data-fell', (target as Element).className)));
+  await app.request('session:command', { type: 'crash', node: 2 });
+  await expect(app.node(2)).toHaveAttribute('data-fell', 'memory');
+  await expect(app.node(2).locator('.memory')).toHaveCount(0);
+  await expect(app.node(2).locator('.chip.vote')).toContainText('red');
+});
