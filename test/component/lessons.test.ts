@@ -4,27 +4,21 @@ import { headlineOf } from '../../renderer/model/headline.ts';
 import { briefText, countTexts, islandStatus } from '../../renderer/model/islands.ts';
 import { Changes } from '../../renderer/panels/story/changes.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
-import { slotInFocus } from '../../renderer/stage/cards.ts';
 import StageNews from '../../renderer/stage/StageNews.vue';
 import { useChecks } from '../../renderer/stores/checks.ts';
 import { tallyIn } from '../../src/protocols/raft/machine/members.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show, type Scene } from './mounting.ts';
+import { opened, sentenceOf } from './sentence.ts';
 
 const SECOND = 1_000_000;
 
 afterEach(clear);
 
 async function playedTo(name: string, seconds: number): Promise<Scene> {
-  const on = await scene();
-  await on.run.enter('Open', on.bridge.request('library:open', { name }));
+  const on = await opened(name);
   await play(on, seconds * SECOND);
   return on;
-}
-
-function headline({ run }: Scene): string {
-  const { lead, rest, why } = headlineOf(run.world!, slotInFocus(run.world!, null), false);
-  return `${lead} ${rest} ${why}`.trim();
 }
 
 describe('the sentence', () => {
@@ -32,10 +26,19 @@ describe('the sentence', () => {
     ['bridge', 10, 'Blue is chosen in instance 2. Everybody knows it.'],
     ['leader-without-votes', 9, 'n2 leads, but no island can choose. 2 of 5 acceptors, 2 needed to promise, 4 to vote: 2 more would do.'],
     ['figure-8', 13, '3 of 5 have entry 2, and it is not committed. It is of term 1.'],
-    ['one-said-no', 4, 'Red is aborted. Everybody knows it.'],
+    ['one-said-no', 4, 'Red is aborted. Everybody knows it. n3 said no.'],
     ['coordinator-gone', 9, 'n2 said yes, waits for n1. It can neither commit nor abort'],
   ])('of %s at %i s', async (name, seconds, text) => {
-    expect(headline(await playedTo(name, seconds))).toContain(text);
+    expect(sentenceOf(await playedTo(name, seconds))).toContain(text);
+  });
+
+  it('blames nobody for a vote that did not come in time', async () => {
+    const on = await scene();
+    await on.run.enter('New', on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }));
+    await on.run.command({ type: 'partition', groups: [[1, 2], [3]] });
+    await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+    await play(on, 4 * SECOND);
+    expect(sentenceOf(on)).toBe('Red is aborted. n1 and n2 know it. The coordinator did not have every yes in time.');
   });
 
   it('follows a proposal for a slot below the highest', async () => {
@@ -45,9 +48,9 @@ describe('the sentence', () => {
     await play(on, 6 * SECOND);
     await on.run.command({ type: 'propose', node: 2, value: 'blue', slot: 2 });
     await play(on, 0.2 * SECOND);
-    expect(headline(on)).toMatch(/^n2 wants blue\./);
+    expect(sentenceOf(on)).toMatch(/^n2 wants blue\./);
     await play(on, 6 * SECOND);
-    expect(headline(on)).toMatch(/^Blue is chosen in instance 2\./);
+    expect(sentenceOf(on)).toMatch(/^Blue is chosen in instance 2\./);
   });
 
   it('shortens a long value, and not what is said of it', async () => {

@@ -14,6 +14,7 @@ import { sentencesOf } from '../../src/protocols/paxos/machine/sentences.ts';
 import { library } from '../../src/scenario/library.ts';
 import { eventually } from '../support/eventually.ts';
 import { one, play, scene, settled, show, written, type Scene } from './mounting.ts';
+import { opened, sentenceOf } from './sentence.ts';
 import { clearStage, layStage } from './stage/stage-scene.ts';
 
 const SECOND = 1_000_000;
@@ -28,12 +29,6 @@ async function quiet(): Promise<Scene> {
   return on;
 }
 
-async function opened(name: string): Promise<Scene> {
-  const on = await scene();
-  await on.run.enter('Open', on.bridge.request('library:open', { name }));
-  return on;
-}
-
 async function twoPhase(): Promise<Scene> {
   const on = await scene();
   await on.run.enter('New', on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }));
@@ -42,10 +37,7 @@ async function twoPhase(): Promise<Scene> {
 }
 
 const ask = (on: Scene, node: number, value: string) => on.run.command({ type: 'propose', node, value, slot: 1 });
-const headline = (on: Scene) => {
-  const { lead, rest, why } = headlineOf(on.run.world!, 1, false);
-  return `${lead} ${rest} ${why}`.trim();
-};
+const headline = (on: Scene) => sentenceOf(on, 1);
 
 describe('what happens now', () => {
   it('is a wish, votes that are missing, a decision, and who knows it', async () => {
@@ -72,7 +64,7 @@ describe('what happens now', () => {
     expect(latestVotes(on.run.world!)).toMatchObject({ stage: 'promised', given: [3], needed: 3 });
     expect(on.run.face.election!(on.run.world!.nodes.get(3)!.view!.replica!)).toMatchObject({ have: 1, goal: 3 });
     await play(on, 2 * SECOND);
-    expect(headline(on)).toMatch(/^n3 leads\./);
+    expect(headline(on)).toMatch(/^n3 leads with ballot/);
   });
 
   it('says of a transaction why it is decided, and what is missing for the next', async () => {
@@ -131,7 +123,7 @@ describe('what happens now', () => {
 
   it('is who leads, in a replicated log', async () => {
     const on = await scene({ protocol: 'multipaxos', seed: 3, us: 12 * SECOND });
-    expect(headline(on)).toMatch(/^n\d leads\. With ballot \d\.\d\. \d+ slots are chosen/);
+    expect(headline(on)).toMatch(/^n\d leads with ballot \d\.\d\. \d+ slots are chosen/);
   });
 
   describe.each(['multipaxos', 'raft', 'zab'])('in %s', (protocol) => {

@@ -73,8 +73,8 @@ function now(cluster: Cluster): Headline {
   const open = (view?.slots ?? []).filter((slot) => slot.chosen === null && !cluster.isChosen(slot.slot) && trying(slot) !== null).length;
   const others = leaders.length > 1 ? ` ${nodeList(leaders.slice(1).map(({ node }) => node))} ${leaders.length > 2 ? 'lead' : 'leads'} only in ${leaders.length > 2 ? 'their' : 'its'} own opinion.` : '';
   return {
-    text: `${nameOf(leader.node)} leads.`,
-    why: `With ballot ${rankOf(leads!).text}. ${progressText(cluster, open, 'slot', 'chosen')}${others}`,
+    text: `${nameOf(leader.node)} leads with ballot ${rankOf(leads!).text}.`,
+    why: `${progressText(cluster, open, 'slot', 'chosen')}${others}`,
   };
 }
 

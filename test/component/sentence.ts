@@ -1,0 +1,15 @@
+/** A scenario of the library, and what stands above its stage. */
+import { headlineOf } from '../../renderer/model/headline.ts';
+import { slotInFocus } from '../../renderer/stage/cards.ts';
+import { scene, type Scene } from './mounting.ts';
+
+export async function opened(name: string): Promise<Scene> {
+  const on = await scene();
+  await on.run.enter('Open', on.bridge.request('library:open', { name }));
+  return on;
+}
+
+export function sentenceOf({ run }: Scene, slot = slotInFocus(run.world!, null)): string {
+  const { lead, rest, why } = headlineOf(run.world!, slot, false);
+  return `${lead} ${rest} ${why}`.trim();
+}

@@ -1,0 +1,70 @@
+/** What helps to read the stage: the legend, the key above the story, and a wish that has to fit. */
+import { afterEach, describe, expect, it } from 'vitest';
+import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
+import { briefCount, detailWithin } from '../../../renderer/stage/legend.ts';
+import StageLegend from '../../../renderer/stage/StageLegend.vue';
+import { wishLine } from '../../../renderer/stage/wish-line.ts';
+import { useUi } from '../../../renderer/stores/ui.ts';
+import { eventually } from '../../support/eventually.ts';
+import { clear, one, play, scene, settled, show } from '../mounting.ts';
+import { opened } from '../sentence.ts';
+
+afterEach(clear);
+
+describe('the legend', () => {
+  it('counts the packets of each kind', async () => {
+    const on = await scene({ seed: 3 });
+    await on.run.command({ type: 'client', settings: { enabled: false } });
+    show(StageLegend);
+    await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+    await play(on, 4_000_000);
+    const counts = () => [...document.querySelectorAll('.count')].slice(0, 5).map(({ textContent }) => textContent);
+    await eventually(() => expect(counts()).toEqual(['5', '5', '5', '25', '0']));
+  });
+
+  it('leaves out counts, and then names, where there is no room', () => {
+    expect([300, 220, 150].map((width) => detailWithin(width, ['prepare', 'promise'], [120, 12_000]))).toEqual(['counts', 'names', 'shapes']);
+    expect([999, 1000, 999_999, 3_200_000].map(briefCount)).toEqual(['999', '1k', '999k', '3M']);
+  });
+});
+
+describe('the key to the stage', () => {
+  it.each([
+    ['paxos', /Proposer.*Acceptor.*Learner.*Ballot 2\.1: round 2 of n1.*Instance 1/],
+    ['raft', /^How to read the stage\s*Term 2.*Entry 1/],
+    ['twophase', /Coordinator.*Participant[^\d]*Transaction 1/],
+  ])('is in the words of %s', async (protocol, words) => {
+    const on = await scene();
+    await on.run.newRun({ protocol, nodes: 3, seed: 7 });
+    show(StoryPanel);
+    expect(one('.primer').textContent).toMatch(words);
+  });
+
+  it('stays closed until the layout is reset', async () => {
+    await scene();
+    show(StoryPanel);
+    one('.primer button').click();
+    await settled();
+    expect(document.querySelector('.primer')).toBeNull();
+    useUi().resetLayout();
+    await settled();
+    expect(document.querySelector('.primer')).not.toBeNull();
+  });
+
+  it('gives way to the text of a scenario', async () => {
+    await opened('bridge');
+    show(StoryPanel);
+    await eventually(() => expect([...document.querySelectorAll('.primer, .lesson')].map(({ className }) => className)).toEqual(['lesson']));
+  });
+});
+
+it.each([
+  ['red', '', 'full', { word: true, tight: false, own: '', asked: 'red' }],
+  ['blue', 'red', 'full', { word: true, tight: false, own: 'blue', asked: 'red' }],
+  ['walnut', 'heron', 'full', { word: true, tight: true, own: 'walnut', asked: 'heron' }],
+  ['a value that is long', 'red', 'full', { word: false, tight: true, own: 'a value that…', asked: 'red' }],
+  ['a value that is long', 'and so is this one', 'medium', { word: false, tight: true, own: 'a va…', asked: 'and s…' }],
+  ['🙂'.repeat(20), '', 'small', { word: false, tight: true, own: '', asked: `${'🙂'.repeat(9)}…` }],
+] as const)('a wish for %s, then %s, fits a %s plate', (wish, instead, form, line) => {
+  expect(wishLine({ wish, instead }, form)).toEqual(line);
+});
