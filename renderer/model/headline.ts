@@ -72,7 +72,7 @@ function enoughText(world: World, quorum: readonly NodeId[]): string {
   if (quorum.some((node) => !voters.includes(node)) || !isQuorum(system, 2, voters, quorum)) return 'that was enough then';
   const share = `${quorum.length} of ${voters.length} ${quorum.length === 1 ? 'is' : 'are'}`;
   if (system.type !== 'majority' || quorum.length >= voters.length) return `${share} enough`;
-  return `${share} a majority. Any other includes one of them: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;
+  return `${share} a majority. Any two majorities share a node: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;
 }
 
 /** `n1 and n2 know it.` */

@@ -48,6 +48,8 @@ export interface Words {
   readonly phases: readonly [first: string, second: string];
   /** What a slot is called on the screen, one and several, where its name in files does not read well. @default that name */
   readonly slot?: readonly [one: string, several: string];
+  /** What a newcomer must know to read the stage, a sentence or two each. @default what a slot is */
+  readonly primer?: readonly string[];
 }
 
 /** What has to be said of a log whose entries can be overwritten until they are chosen, and keep the rank they came with. */

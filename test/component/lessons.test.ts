@@ -4,6 +4,7 @@ import { headlineOf } from '../../renderer/model/headline.ts';
 import { briefText, countTexts, islandStatus } from '../../renderer/model/islands.ts';
 import { Changes } from '../../renderer/panels/story/changes.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
+import { cardOf } from '../../renderer/stage/cards.ts';
 import StageNews from '../../renderer/stage/StageNews.vue';
 import { useChecks } from '../../renderer/stores/checks.ts';
 import { tallyIn } from '../../src/protocols/raft/machine/members.ts';
@@ -20,6 +21,17 @@ async function playedTo(name: string, seconds: number): Promise<Scene> {
   await play(on, seconds * SECOND);
   return on;
 }
+
+it('a forced wish still names the vote after that has been replaced', async () => {
+  const on = await playedTo('adopted-value', 5);
+  const reasons = new Set<string>();
+  for (let step = 0; step < 30; step++) {
+    await play(on, 0.1 * SECOND);
+    const { instead, wishText } = cardOf(on.run.world!, on.run.world!.nodes.get(5)!, { slot: 1, picked: false, now: 0, leaving: new Map() });
+    if (instead !== '') reasons.add(wishText.replace(/n\d/, 'n'));
+  }
+  expect([...reasons]).toEqual(['because n voted red at 1.1', 'because red had a vote at 1.1']);
+});
 
 describe('the sentence', () => {
   it.each([

@@ -11,7 +11,7 @@ const run = useRun();
 const ui = useUi();
 /** The servers of a log wear no letters. */
 const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
-const numbers = computed(() => [...(run.face.words.rank === '' ? [] : [run.face.rank({ round: 2, node: 1 }).meaning]), run.face.slotMeaning(1)]);
+const terms = computed(() => run.face.words.primer ?? [run.face.slotMeaning(1)]);
 </script>
 
 <template>
@@ -21,7 +21,7 @@ const numbers = computed(() => [...(run.face.words.rank === '' ? [] : [run.face.
       <button type="button" class="button ghost square" aria-label="Close the key to the stage" @click="ui.primerOpen = false"><X aria-hidden="true" /></button>
     </UiTip>
     <p v-for="[role, { letter, deed }] in roles" :key="role"><b>{{ letter }}</b>{{ capital(role) }}: {{ deed }}.</p>
-    <p v-for="text in numbers" :key="text" class="number">{{ text }}</p>
+    <p v-for="text in terms" :key="text" class="term">{{ text }}</p>
   </section>
 </template>
 
@@ -57,7 +57,7 @@ b {
   font-weight: 650;
 }
 
-.number {
+.term {
   margin-top: var(--space-1);
 }
 </style>

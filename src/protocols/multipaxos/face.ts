@@ -8,13 +8,13 @@ import { attemptOf, tallyText } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDeeds, logDuel } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
-import { ACCEPTED, ALL_ROLES, cellOf, fact, held, isBegun, roles, slotRows, trying, words } from '../paxos-family/face/words.ts';
+import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, fact, held, isBegun, roles, slotRows, trying, words } from '../paxos-family/face/words.ts';
 import type { PaxosReplica, PaxosSlot } from '../paxos-family/view.ts';
 
 const slotMeaning = (slot: number): string => `Slot ${slot}: one entry of the log. The servers agree on each entry separately.`;
 
 export const multipaxosFace: Face = {
-  words,
+  words: { ...words, primer: [BALLOTS, 'The leader has one command chosen in each slot of a log. Every server applies them in order.'] },
   roles,
   rolesAt: () => ALL_ROLES,
   costs: {
@@ -82,7 +82,7 @@ function nobodyLeads(cluster: Cluster): Headline {
   const [first, ...others] = candidaciesIn(cluster);
   if (first === undefined) return { text: 'Nobody leads.', why: 'A server that hears no leader for long enough asks for promises.' };
   const { ballot, goal } = first;
-  const asks = `asks for promises at ${rankOf(ballot).text}, and has ${tallyText({ have: first.promises.length, goal }, 'prepare')}.`;
+  const asks = `asks for promises at ballot ${rankOf(ballot).text}, and has ${tallyText({ have: first.promises.length, goal }, 'prepare')}.`;
   if (others.length === 0) return { text: `${nameOf(ballot.node)} wants to lead.`, why: `It ${asks}` };
   const all = [first, ...others].map((one) => one.ballot.node).sort((a, b) => a - b);
   return { text: `${nodeList(all)} want to lead.`, why: `${nameOf(ballot.node)} has the highest ballot: it ${asks}` };

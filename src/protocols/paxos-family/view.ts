@@ -23,6 +23,8 @@ export interface Proposing {
   readonly value: string | null;
   readonly promises: readonly NodeId[];
   readonly accepts: readonly NodeId[];
+  /** The ballot of the highest vote that the promises have told of. @default none */
+  readonly reported?: Ballot;
   /** How often a higher ballot came between. @default 0 */
   readonly overtaken?: number;
 }

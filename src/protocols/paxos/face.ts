@@ -4,7 +4,7 @@ import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { deeds, nowOf, wishOf } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
-import { ACCEPTED, ALL_ROLES, cellOf, held, isBegun, roles, slotRows, trying, words } from '../paxos-family/face/words.ts';
+import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, held, isBegun, roles, slotRows, trying, words } from '../paxos-family/face/words.ts';
 import type { PaxosSlot, Role } from '../paxos-family/view.ts';
 import { LEARN } from './machine/learner.ts';
 import { LATEST_SHOWN } from './machine/view.ts';
@@ -15,7 +15,7 @@ const slotMeaning = (instance: number): string => `Instance ${instance}: one run
 const FORCED = /^(?:must|had to) propose (\S+) = ("(?:[^"\\]|\\.)*"), not its own (".*") \(instance \d+\)$/s;
 
 export const paxosFace: Face = {
-  words,
+  words: { ...words, primer: [BALLOTS, 'Each instance chooses one value, for good. The next instance starts from nothing.'] },
   roles,
   rolesAt: (config, index) => (config as { readonly roles?: readonly (readonly Role[])[] } | null)?.roles?.[index] ?? ALL_ROLES,
   costs: {

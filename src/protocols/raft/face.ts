@@ -178,6 +178,7 @@ export const raftFace: Face = {
     proposer: 'leader',
     asking: 'The leader appends it to its log, and copies it to the others.',
     rank: 'term',
+    primer: ['A term numbers an election. At most one server leads in it.', 'The leader copies the entries of its log to the others. What is committed stays, for good.'],
     phases: ['Elections', 'Replication'],
     slot: ['entry', 'entries'],
   },

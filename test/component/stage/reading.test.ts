@@ -30,8 +30,8 @@ describe('the legend', () => {
 
 describe('the key to the stage', () => {
   it.each([
-    ['paxos', /Proposer.*Acceptor.*Learner.*Ballot 2\.1: round 2 of n1.*Instance 1/],
-    ['raft', /^How to read the stage\s*Term 2.*Entry 1/],
+    ['paxos', /Proposer.*Acceptor.*Learner.*2\.1 is round 2 of n1.*Each instance/],
+    ['raft', /^How to read the stage\s*A term.*committed/],
     ['twophase', /Coordinator.*Participant[^\d]*Transaction 1/],
   ])('is in the words of %s', async (protocol, words) => {
     const on = await scene();

@@ -30,7 +30,7 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
   const isLong = instead !== null && instead.length > REPEATED_MAX;
-  const reason = binding === null ? `${isLong ? 'it' : instead} may be chosen` : `${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
+  const reason = binding === null ? `${isLong ? 'it' : instead} ${proposing.reported === undefined ? 'may be chosen' : `had a vote at ${formatBallot(proposing.reported)}`}` : `${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
   const brief = phase === 'waiting' ? 'waits to retry' : instead !== null ? reason : cluster.isChosen(slot.slot) && phase === 'accept' ? `heard ${tallyText({ have, goal }, phase)}` : tallyText({ have, goal }, phase);
   return { value: wanted, instead, text: brief === reason ? `because ${reason}` : brief, brief, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
 }
@@ -56,7 +56,7 @@ interface Asked {
   readonly value?: string;
 }
 
-const prepare = ({ ballot }: Asked): string => `asks for promises at ${formatBallot(ballot)}`;
+const prepare = ({ ballot }: Asked): string => `asks for promises at ballot ${formatBallot(ballot)}`;
 
 /** In a log each slot has an accept of its own: only the election is told. */
 export const logDeeds = { prepare };
@@ -98,7 +98,7 @@ function attemptLine(cluster: Cluster, { node, proposing }: Attempt): Headline {
   const { have, goal } = tallyOf(cluster, proposing);
   const at = formatBallot(ballot);
   if (phase === 'waiting') return { text: `${name} waits before it tries again.`, why: 'Another proposer came between, with a higher ballot.' };
-  if (phase === 'prepare') return { text: `${name} wants ${wanted}.`, why: `It asks for promises at ${at}, and has ${tallyText({ have, goal }, phase)}.` };
+  if (phase === 'prepare') return { text: `${name} wants ${wanted}.`, why: `It asks for promises at ballot ${at}, and has ${tallyText({ have, goal }, phase)}.` };
   const left = goal - have;
   const text = left > 0 ? `${name} needs ${numbers[left] ?? left} more vote${left === 1 ? '' : 's'}.` : `${name} asks for votes.`;
   const asks = value === null || value === wanted ? '' : `It wanted ${wanted}, but must ask for ${value}. `;

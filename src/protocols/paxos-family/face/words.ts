@@ -5,6 +5,8 @@ import type { SlotView } from '../../../protocol/protocol.ts';
 import type { PaxosSlot, Role } from '../view.ts';
 import { rankOf } from './ranks.ts';
 
+export const BALLOTS = 'A ballot numbers an attempt: 2.1 is round 2 of n1. A node that has promised one refuses all lower ones.';
+
 export const words: Words = {
   chosen: 'chosen',
   held: 'accepted',

@@ -91,6 +91,7 @@ function slotView(state: PaxosState, instance: number): PaxosSlot {
           value: attempt.value,
           promises: attempt.promises.slice(),
           accepts: votersAt(state, instance, attempt.ballot),
+          ...(isBallot(attempt.reportedBallot) && { reported: attempt.reportedBallot }),
           overtaken: attempt.preemptions,
         }
       : null,
