@@ -14,7 +14,7 @@ import { useChecks } from './stores/checks.ts';
 import { useFiles } from './stores/files.ts';
 import { useRun } from './stores/run.ts';
 import { mediaQuery } from './stores/remembered.ts';
-import { firstSizes, useUi } from './stores/ui.ts';
+import { firstSizes, RIGHT_MIN, useUi } from './stores/ui.ts';
 import { useWhy } from './stores/why.ts';
 import { monoLoaded } from './tokens.ts';
 
@@ -126,7 +126,7 @@ onUnmounted(() => {
       </main>
 
       <aside v-if="hasRight" class="right" aria-label="Cluster state">
-        <PaneHandle v-model="ui.rightWidth" label="Width of the panels" pane="right" :min="300" :max="520" :first="firstSizes.right" />
+        <PaneHandle v-model="ui.rightWidth" label="Width of the panels" pane="right" :min="RIGHT_MIN" :max="520" :first="firstSizes.right" />
         <component :is="around.SidePanel" v-if="around !== null" />
         <div v-else class="blank" />
       </aside>

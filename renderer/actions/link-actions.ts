@@ -1,6 +1,6 @@
 /** What is done to links: cutting and mending directions, patterns of cuts, settings of their own. */
 import { Grid3x3, Link } from '@lucide/vue';
-import { cutFaults, isClient, type CommandPlace, type CutFault, type Direction, type NodeId } from '../../src/contract/index.ts';
+import { cutFaults, isClient, type CommandPlace, type CutFault, type Direction, type NodeId, type presets } from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 import { useStage } from '../stores/stage.ts';
 import type { Action } from './action.ts';
@@ -55,3 +55,8 @@ export const linkActions: readonly Action[] = [
     perform: () => useStage().openMatrix(),
   },
 ];
+
+/** Sets all faults of the network at once. */
+export function choosePreset({ label, network }: (typeof presets)[number]): Done {
+  return useRun().command({ type: 'network', settings: { ...network } }, `Preset ${label}`);
+}

@@ -2,6 +2,7 @@
 /** Takes a picture of a view: to the clipboard, or to a file. It has no ground of its own, so it fits on any slide. */
 import { Camera } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
+import { useFindable } from '../findable.ts';
 import { useFiles } from '../stores/files.ts';
 import MenuButton from './MenuButton.vue';
 
@@ -34,13 +35,18 @@ async function save(kind: 'svg' | 'png'): Promise<void> {
   const data = kind === 'svg' ? props.svg() : await png();
   if (data !== null) await files.savePicture(props.name, kind, data);
 }
+
+const offers = [
+  { verb: 'Copy', end: '', perform: copy },
+  { verb: 'Save', end: ' (SVG)…', perform: () => save('svg') },
+  { verb: 'Save', end: ' (PNG)…', perform: () => save('png') },
+];
+useFindable(() => (props.disabled ? [] : offers.map(({ verb, end, perform }) => ({ title: `${verb} picture of the ${props.name}${end}`, about: 'take a camera', perform }))));
 </script>
 
 <template>
   <MenuButton label="Take a picture" look="ghost square" :disabled="disabled">
     <template #icon><Camera aria-hidden="true" /></template>
-    <DropdownMenuItem class="menu-item" @select="copy">Copy picture</DropdownMenuItem>
-    <DropdownMenuItem class="menu-item" @select="save('svg')">Save picture (SVG)…</DropdownMenuItem>
-    <DropdownMenuItem class="menu-item" @select="save('png')">Save picture (PNG)…</DropdownMenuItem>
+    <DropdownMenuItem v-for="{ verb, end, perform } in offers" :key="verb + end" class="menu-item" @select="perform">{{ verb }} picture{{ end }}</DropdownMenuItem>
   </MenuButton>
 </template>

@@ -11,10 +11,12 @@ import { useHistory } from '../stores/history.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
+import { marksOf, sentencesOf, timeOf } from './find-moments.ts';
 import { everything, search, type Found } from './find.ts';
 
 /** More are not listed: a letter more finds them. */
 const SHOWN_MAX = 60;
+const SENTENCES_FROM = 3;
 
 const emit = defineEmits<{ close: [] }>();
 const run = useRun();
@@ -36,16 +38,16 @@ const all = computed(() =>
     run,
     ui,
     scenarios: scenarios.value,
-    marks: history.marks(),
-    open: (entry) => files.openFromLibrary(entry),
-    seek: (seq) => history.seek(seq),
+    files,
     select(node) {
       selection.selectNode(node);
       ui.tab = 'node';
     },
   }),
 );
-const shown = computed(() => search(all.value, typed.value).slice(0, SHOWN_MAX));
+/** The story is read once, when enough has been typed to look for a sentence. */
+const sentences = shallowRef<readonly Found[] | null>(null);
+const shown = computed(() => [...timeOf(typed.value, run, history), ...search([...all.value, ...marksOf(history), ...(sentences.value ?? [])], typed.value)].slice(0, SHOWN_MAX));
 
 function choose(one: Found | undefined): void {
   if (one === undefined) return;
@@ -63,7 +65,10 @@ function key(event: KeyboardEvent): void {
   void nextTick(() => list.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }));
 }
 
-watch(typed, () => (at.value = 0));
+watch(typed, ({ length }) => {
+  at.value = 0;
+  if (length >= SENTENCES_FROM) sentences.value ??= sentencesOf(run, history);
+});
 onMounted(async () => {
   field.value?.focus();
   scenarios.value = await files.library();

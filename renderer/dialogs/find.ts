@@ -1,14 +1,15 @@
-/** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings, moments. */
-import { nameOf, nodeFaults, protocols, type LibraryEntry, type Mark, type NodeId } from '../../src/contract/index.ts';
+/** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings. */
+import { nameOf, nodeFaults, presets, protocols, type LibraryEntry, type NodeId } from '../../src/contract/index.ts';
 import type { useActions } from '../actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
-import { cutPattern, patternsFor } from '../actions/link-actions.ts';
+import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
+import { offered } from '../findable.ts';
 import { actingFaults } from '../model/freeze.ts';
 import { slotWord } from '../model/words.ts';
-import { capital, preciseTime } from '../moment-text.ts';
 import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import type { Config } from '../panels/settings/protocol-settings.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
+import type { useFiles } from '../stores/files.ts';
 import { useKinds } from '../stores/kinds.ts';
 import type { useRun } from '../stores/run.ts';
 import { lowerTabs, sideTabs, type useUi } from '../stores/ui.ts';
@@ -32,16 +33,11 @@ interface Sources {
   readonly run: ReturnType<typeof useRun>;
   readonly ui: ReturnType<typeof useUi>;
   readonly scenarios: readonly LibraryEntry[];
-  readonly marks: readonly Mark[];
-  open(entry: LibraryEntry): unknown;
-  seek(seq: number): unknown;
+  readonly files: ReturnType<typeof useFiles>;
   select(node: number): unknown;
 }
 
-/** Moments offered, the latest. */
-const MOMENTS_MAX = 200;
-
-export function everything({ actions, ids, run, ui, scenarios, marks, open, seek, select }: Sources): Found[] {
+export function everything({ actions, ids, run, ui, scenarios, files, select }: Sources): Found[] {
   const general = ids.filter(({ perNode, id }) => perNode !== true && id !== 'find').map(({ id }): Found => {
     const { action, title, blocked, perform } = actions.bind(id);
     return { id, title, kind: 'Action', about: `${id} ${action.meaning}`, chord: action.chordsText === undefined ? action.chords?.[0] : undefined, blocked, perform };
@@ -55,12 +51,13 @@ export function everything({ actions, ids, run, ui, scenarios, marks, open, seek
     ...viewsOf(run, ui),
     ...nodes,
     ...protocols.map(({ name, title }): Found => ({ id: `protocol ${name}`, title: `New run of ${title}…`, kind: 'Protocol', about: `${name} seed`, perform: () => ui.open({ name: 'new-run', protocol: name }) })),
-    ...scenarios.map((entry): Found => ({ id: entry.name, title: entry.title, kind: 'Scenario', about: `${entry.group} ${entry.name} ${entry.description}`, perform: () => open(entry) })),
+    ...scenarios.map((entry): Found => ({ id: entry.name, title: entry.title, kind: 'Scenario', about: `${entry.group} ${entry.name} ${entry.description}`, perform: () => files.openFromLibrary(entry) })),
     ...settingsOf(run, ui),
     ...run.actors.flatMap((node) => menuOf(run, node)),
     ...patternsOf(run, []),
     ...legendOf(run),
-    ...marks.slice(-MOMENTS_MAX).reverse().map((mark): Found => ({ id: `moment ${mark.seq} ${mark.kind}`, title: /^[nc]\d/.test(mark.text) ? mark.text : capital(mark.text), kind: preciseTime(mark.at), perform: () => seek(mark.seq + 1) })),
+    ...offered().map((offer): Found => ({ ...offer, id: offer.title, kind: 'Action' })),
+    ...filesOf(files),
   ];
 }
 
@@ -109,16 +106,28 @@ function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
   return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) }, ...below, ...beside];
 }
 
-function settingsOf({ protocol, world }: Sources['run'], ui: Sources['ui']): Found[] {
-  return (world === null ? [] : settingNames(protocol, world.config as Config)).map((name) => ({
-    id: `setting ${name}`,
-    title: name,
-    kind: 'Setting',
-    perform() {
-      ui.settingsOpen = true;
-      ui.wantedSetting = name;
-    },
-  }));
+function filesOf(files: Sources['files']): Found[] {
+  return [
+    { id: 'copy-command', title: 'Copy as command', kind: 'Action', about: 'terminal replay', perform: files.copyCommand },
+    ...files.recent.filter(({ branches }) => branches > 0).map((one): Found => ({ id: `recent ${one.id}`, title: one.name, kind: 'Recent run', about: 'recent runs', perform: () => files.openRecent(one) })),
+  ];
+}
+
+function settingsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
+  const named = run.world === null ? [] : settingNames(run.protocol, run.world.config as Config);
+  return [
+    ...named.map(({ name, within, about }): Found => ({
+      id: `setting ${within ?? ''} ${name}`,
+      title: within === undefined ? name : `${within}: ${name}`,
+      kind: 'Setting',
+      about,
+      perform() {
+        ui.settingsOpen = true;
+        ui.wantedSetting = { name, within };
+      },
+    })),
+    ...presets.map((preset): Found => ({ id: `preset ${preset.name}`, title: `Network preset: ${preset.label}`, kind: 'Setting', blocked: run.locked, perform: () => choosePreset(preset) })),
+  ];
 }
 
 /** Those with every word that was typed: first where the title begins with it, then where it has them all, then by what is said of them. */

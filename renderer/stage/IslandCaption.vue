@@ -68,6 +68,9 @@ function openMenu(event: MouseEvent): void {
   font-size: var(--size-s);
   line-height: 18px;
   text-align: center;
+  /* The line around a quorum passes behind it. */
+  paint-order: stroke;
+  -webkit-text-stroke: 3px var(--sea);
   cursor: grab;
   translate: -50% 0;
   touch-action: none;

@@ -6,6 +6,7 @@ import UiTip from '../components/UiTip.vue';
 import { isTakingKeys } from '../keys.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
+import { useRun } from '../stores/run.ts';
 import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
 import { useCovering } from './useCovering.ts';
@@ -13,13 +14,14 @@ import { useCovering } from './useCovering.ts';
 const notes = useNotes();
 const ui = useUi();
 const members = useMembers();
+const run = useRun();
 const stage = useStage();
 /** It stands above the legend, if that is open: px. */
 const raised = computed(() => {
   const legend = stage.cards.get('legend');
   return legend === undefined ? 0 : legend.bottom - legend.top;
 });
-useCovering('note', useTemplateRef<HTMLElement>('card'), [raised, () => ui.presenting]);
+useCovering('note', useTemplateRef<HTMLElement>('card'), [raised, () => ui.presenting, () => run.holding]);
 
 /** Before digits select nodes, and before Space plays. */
 function press(event: KeyboardEvent): void {
@@ -37,7 +39,7 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
 </script>
 
 <template>
-  <section v-if="notes.shown !== null" ref="card" class="note" :class="{ asking: notes.isAsking, presenting: ui.presenting, docked: members.can && !ui.presenting }" :style="{ marginBottom: `${raised}px` }" role="status" :aria-label="notes.isAsking ? 'Question' : 'Note'">
+  <section v-if="notes.shown !== null" ref="card" class="note" :class="{ asking: notes.isAsking, presenting: ui.presenting, docked: members.can && !ui.presenting, holding: run.holding }" :style="{ marginBottom: `${raised}px` }" role="status" :aria-label="notes.isAsking ? 'Question' : 'Note'">
     <p class="text selectable">{{ notes.shown.text }}</p>
     <ol v-if="notes.shown.answers" class="answers">
       <li v-for="(answer, i) in notes.shown.answers" :key="i">
@@ -146,5 +148,11 @@ kbd {
 /* Beside those who come and go. */
 .docked {
   max-width: min(560px, calc(100% - 156px));
+}
+
+/* Beside the list of what waits. */
+.holding {
+  left: calc(50% - 152px);
+  max-width: min(560px, calc(100% - 328px));
 }
 </style>

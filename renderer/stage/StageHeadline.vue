@@ -128,7 +128,7 @@ strong {
 @container (max-height: 619px) {
   .headline,
   .questions {
-    top: 12px;
+    top: 6px;
   }
 
   .now {
@@ -138,6 +138,12 @@ strong {
   }
 
   .why {
+    margin-top: 0;
+    font-size: clamp(11px, var(--room) / (0.5 * var(--letters)), 14px);
+    line-height: 18px;
+  }
+
+  .hall .why {
     display: none;
   }
 }
@@ -145,7 +151,7 @@ strong {
 /* 56 px on a screen of 1920 × 1080. */
 @container (min-width: 1000px) and (430px <= height < 620px) {
   .hall {
-    top: 6px;
+    top: 8px;
   }
 
   .hall .now {
@@ -160,6 +166,10 @@ strong {
   .headline.holding .now {
     line-height: 1.2;
     white-space: normal;
+  }
+
+  .holding .why {
+    display: none;
   }
 }
 
@@ -191,6 +201,10 @@ strong {
     --size: 16px;
 
     line-height: 24px;
+  }
+
+  .why {
+    display: none;
   }
 
   .questions .button {

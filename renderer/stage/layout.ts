@@ -60,12 +60,10 @@ export interface LayoutRequest {
 /** Room kept clear at the edges, px, and for the footer. */
 const MARGIN = { left: 12, right: 12, bottom: 4 };
 const FOOTER = 42;
-/** Without a footer the sentence is larger. */
-const HALL = 10;
 /** Above stands what happens now, on a stage of this height and more (StageHeadline.vue), px. */
 const HEADLINES = [
   { from: 620, top: 88 },
-  { from: 430, top: 46 },
+  { from: 430, top: 60 },
   { from: 0, top: 30 },
 ];
 /** Least room between two islands with their captions, px. */
@@ -121,7 +119,7 @@ export function islandKey(nodes: readonly NodeId[]): string {
 
 /** The stage's room: where islands may stand. @param dock kept clear at the right edge besides, px */
 export function roomOf(width: number, height: number, dock = 0, hasFooter = true): Rect {
-  const top = (HEADLINES.find(({ from }) => height >= from) ?? HEADLINES.at(-1)!).top + (hasFooter ? 0 : HALL);
+  const top = (HEADLINES.find(({ from }) => height >= from) ?? HEADLINES.at(-1)!).top;
   return {
     left: MARGIN.left,
     top,

@@ -12,11 +12,14 @@ const FRAGMENTS = 6;
 /** The newest are named; more words at a time could not be read. */
 const NAMED_MAX = 6;
 /** Room for a cause, px: of several in one place, the newest is named. */
-const NAME = { width: 84, height: 13 } as const;
+const NAME = { width: 96, height: 15 } as const;
+/** Size of its type, and that for a lecture hall, px. */
+const TYPE = 10.5;
+const HALL_TYPE = 13;
 /** Each has a sticker of its own; more of them are painted on the canvas that all share. */
 const STICKERS_MAX = 12;
 /** Room for the pieces, and for the longest cause beside them, px. */
-const WIDTH = 196;
+const WIDTH = 232;
 const HEIGHT = 76;
 
 /** The cause in a word or two. */
@@ -37,6 +40,7 @@ export interface BreakScene {
   /** Wall time, ms. */
   readonly wall: number;
   readonly reducedMotion: boolean;
+  readonly presenting: boolean;
 }
 
 export class BreakPainter {
@@ -70,7 +74,7 @@ export class BreakPainter {
    * @param crowd the canvas that all share; `null`: each has its sticker
    * @param radius of a packet, px
    */
-  paint(breaks: readonly Loss[], { motion, wall, reducedMotion }: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
+  paint(breaks: readonly Loss[], { motion, wall, reducedMotion, presenting }: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
     const { spot, stickers } = this;
     const named = this.named(breaks);
     for (let n = 0; n < breaks.length; n++) {
@@ -87,6 +91,7 @@ export class BreakPainter {
       context.strokeStyle = palette.danger;
       context.lineWidth = 1.75;
       cross(context, { x, y }, radius * 0.45);
+      context.font = `600 ${presenting ? HALL_TYPE : TYPE}px ${palette.font}`;
       if (named.has(loss)) paintName(context, causeWords[loss.cause], { x, y }, radius + 3, sideOf(motion, loss, spot), palette);
       context.globalAlpha = 1;
     }
@@ -131,7 +136,6 @@ function sideOf(motion: Motion, loss: Loss, at: Point): Point {
 /** Over a halo of land, so that it can be read on a link. @param gap from the middle of the pieces, px */
 function paintName(c: CanvasRenderingContext2D, text: string, at: Point, gap: number, side: Point, palette: Palette): void {
   const y = at.y + side.y * gap;
-  c.font = `600 10.5px ${palette.font}`;
   c.textAlign = side.x === 0 ? 'center' : side.x > 0 ? 'left' : 'right';
   c.textBaseline = side.y > 0 ? 'top' : 'bottom';
   c.lineWidth = 3;

@@ -44,6 +44,8 @@ interface SceneOptions {
 type Bound = Element | ComponentPublicInstance | null;
 
 const packetRadii: Record<Form, number> = { full: 9.5, medium: 9, small: 8, tiny: 6.5 };
+/** In a lecture hall their letters are as large as the smallest words, unless the nodes are hardly larger. */
+const hallRadii: Record<Form, number> = { full: 10.7, medium: 10.7, small: 10.7, tiny: 8 };
 /** What a hand does on the stage. */
 const gestures = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const;
 /** More device pixels than this per CSS pixel cannot be seen and cost time. */
@@ -115,7 +117,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     const now = layout.value;
     if (now === null || motion === null) return;
     motion.aim(now, atOnce);
-    painter?.usePacketRadius(packetRadii[now.look.form]);
+    painter?.usePacketRadius((ui.presenting ? hallRadii : packetRadii)[now.look.form]);
     place();
   }
 
@@ -170,6 +172,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       countdown: run.face.countdown,
       hiddenTimer: kinds.hiddenTimer,
       reducedMotion: ui.reducedMotion,
+      presenting: ui.presenting,
       fast: run.fast,
       slow: !isPlaying || (speed !== 'max' && speed < 1),
     };

@@ -1,6 +1,6 @@
 /** The window itself: theme, toasts, what is open. What is worth keeping is kept in localStorage. */
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { NodeId, Problem, WindowArgument } from '../../src/contract/index.ts';
 import { mediaQuery, remembered } from './remembered.ts';
 
@@ -33,6 +33,10 @@ export interface Toast {
 const TOASTS_MAX = 4;
 /** Pixels. */
 export const firstSizes = { left: 264, right: 360, log: 280 } as const;
+export const RIGHT_MIN = 300;
+/** The stage's share of the window, and the most that the bar above and the time below take of its height, px. */
+const STAGE_SHARE = 0.6;
+const BARS = 147;
 const themes: readonly Theme[] = ['system', 'light', 'dark'];
 
 /** Whether a toast goes by itself. */
@@ -55,8 +59,8 @@ export const useUi = defineStore('ui', () => {
   const narrowOpen = ref(false);
   /** What the letters and numbers on the stage mean stands above the story, until it is closed. */
   const primerOpen = remembered<boolean>('primer-open', true, (given) => typeof given === 'boolean');
-  /** The name of a setting to go to, as soon as the settings are there. */
-  const wantedSetting = ref<string | null>(null);
+  /** A setting to go to, as soon as the settings are there, and the fault of which it is a field. */
+  const wantedSetting = shallowRef<{ readonly name: string; readonly within: string | undefined } | null>(null);
   const dialog = shallowRef<Dialog | null>(null);
   /** Only the stage, what happens now, and time: for a lecture hall. */
   const presenting = shallowRef(false);
@@ -67,7 +71,7 @@ export const useUi = defineStore('ui', () => {
   const toastsHeight = ref(0);
   /** Sizes of the panes, pixels. */
   const leftWidth = paneSize('left');
-  const rightWidth = paneSize('right');
+  const keptRight = paneSize('right');
   const logHeight = paneSize('log');
   let nextToast = 1;
 
@@ -75,7 +79,18 @@ export const useUi = defineStore('ui', () => {
   const reducedMotion = mediaQuery('(prefers-reduced-motion: reduce)');
   const narrow = mediaQuery('(max-width: 1199px)');
   const low = mediaQuery('(max-height: 699px)');
-  const slim = mediaQuery('(max-width: 1099px)');
+  const narrowest = mediaQuery('(max-width: 1099px)');
+  const view = shallowRef({ width: window.innerWidth, height: window.innerHeight });
+  const measure = () => (view.value = { width: window.innerWidth, height: window.innerHeight });
+  window.addEventListener('resize', measure);
+  onScopeDispose(() => window.removeEventListener('resize', measure));
+  const sideRoom = computed(() => roomBesideStage(view.value.width, view.value.height));
+  const slim = computed(() => narrowest.value || sideRoom.value < RIGHT_MIN);
+  /** Until somebody has said how wide they are to be, the panels on the right leave the stage its share. */
+  const rightWidth = computed({
+    get: () => (keptRight.value === firstSizes.right ? Math.min(firstSizes.right, Math.max(RIGHT_MIN, sideRoom.value)) : keptRight.value),
+    set: (width) => (keptRight.value = width),
+  });
   const sideOpen = computed({
     get: () => !narrowOpen.value && (side.value === 'auto' ? !slim.value : side.value === 'shown'),
     set(shown: boolean) {
@@ -197,6 +212,11 @@ export const useUi = defineStore('ui', () => {
     resetLayout,
   };
 });
+
+/** Width that the stage can spare in a window of this size, px. */
+function roomBesideStage(width: number, height: number): number {
+  return Math.floor(width - (STAGE_SHARE * width * height) / Math.max(1, height - BARS));
+}
 
 function paneSize(pane: keyof typeof firstSizes) {
   return remembered<number>(`size.${pane}`, firstSizes[pane], (given) => typeof given === 'number' && given > 0 && given < 2000);

@@ -1,6 +1,5 @@
-/** The story of a run, the sentence of what happens now, and the one field that finds everything. */
+/** The story of a run, and the sentence of what happens now. */
 import { afterEach, describe, expect, it } from 'vitest';
-import FindDialog from '../../renderer/dialogs/FindDialog.vue';
 import { latestVotes } from '../../renderer/compare/latest-votes.ts';
 import { headlineOf } from '../../renderer/model/headline.ts';
 import { countTexts, islandStatus } from '../../renderer/model/islands.ts';
@@ -50,9 +49,9 @@ describe('what happens now', () => {
       const now = headline(on);
       if (now !== told.at(-1)) told.push(now);
     }
-    expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at 1\.1, and has [01] of 3 promises\.$/);
+    expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at ballot 1\.1, and has [01] of 3 promises\.$/);
     expect(told).toContainEqual(expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/));
-    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any other includes one of them: that keeps a second value out\.$/);
+    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any two majorities share a node: that keeps a second value out\.$/);
   });
 
   it('is who wants to lead a log, and how many promises it has', async () => {
@@ -60,7 +59,7 @@ describe('what happens now', () => {
     await on.run.enter('New', on.bridge.request('session:new', { protocol: 'multipaxos', nodes: 5, seed: 7 }));
     await play(on, 1000);
     for (let step = 0; step < 100 && headline(on).startsWith('Nobody leads'); step++) await play(on, 50_000);
-    expect(headline(on)).toBe('n3 wants to lead. It asks for promises at 1.3, and has 1 of 3 promises.');
+    expect(headline(on)).toBe('n3 wants to lead. It asks for promises at ballot 1.3, and has 1 of 3 promises.');
     expect(latestVotes(on.run.world!)).toMatchObject({ stage: 'promised', given: [3], needed: 3 });
     expect(on.run.face.election!(on.run.world!.nodes.get(3)!.view!.replica!)).toMatchObject({ have: 1, goal: 3 });
     await play(on, 2 * SECOND);
@@ -227,7 +226,7 @@ describe('the story', () => {
     const titles = [...document.querySelectorAll('.story h3')].map(({ textContent }) => textContent);
     expect(titles).toEqual(['n1 wants red', 'Red is chosen', 'n4 and n5 are cut off', 'n1 crashed']);
     const first = [...document.querySelector('.story li')!.querySelectorAll('.line')].map((line) => line.firstElementChild!.textContent);
-    expect(first).toEqual(expect.arrayContaining(['You ask it for red.', 'It asks for promises at 1.1.', 'It asks for votes for red at 1.1.']));
+    expect(first).toEqual(expect.arrayContaining(['You ask it for red.', 'It asks for promises at ballot 1.1.', 'It asks for votes for red at 1.1.']));
     document.querySelector<HTMLButtonElement>('.story li .line')!.click();
     await settled();
     expect(on.run.past).not.toBeNull();
@@ -332,40 +331,5 @@ describe('the story of a log', () => {
     await written();
     expect(about(/members/i).map(([title]) => title)).toEqual(['Members n1 n2 are committed']);
     expect(about(/^n3 /).map(([title]) => title)).toEqual(['n3 was removed']);
-  });
-});
-
-describe('find or do', () => {
-  it('does an action to a node that was typed, and goes to a setting', async () => {
-    const on = await quiet();
-    show(FindDialog);
-    await settled();
-    const field = one<HTMLInputElement>('[role="combobox"]');
-    const type = async (text: string) => {
-      field.value = text;
-      field.dispatchEvent(new Event('input'));
-      await settled();
-    };
-    await type('latency');
-    expect(one('[role="option"][aria-selected="true"]').textContent).toContain('Latency');
-    await type('crash n3');
-    expect(one('[role="option"][aria-selected="true"]').textContent).toContain('Crash n3');
-    field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
-    await settled();
-    expect(on.run.world!.nodes.get(3)!.up).toBe(false);
-    for (const [typed, title] of [['diagram', 'Diagram'], ['show everything', 'Log'], ['ballots', 'Ballots'], ['zoom in', 'Zoom in'], ['raft', 'New run of Raft…'], ['partition', 'Heal the network'], ['legend', 'Show packets: query']]) {
-      await type(typed!);
-      expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent), typed).toContain(title);
-    }
-    for (const typed of ['freeze n2', 'n2 slow disk', 'n2 clock', 'n2 fire timer', 'n2 cut deaf']) {
-      await type(typed);
-      expect(one('[role="option"][aria-selected="true"]').textContent, typed).toMatch(/^n2: /);
-    }
-    await type('history');
-    field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
-    await settled();
-    expect([on.ui.logOpen, on.ui.lowerTab]).toEqual([true, 'history']);
-    await type('no such thing');
-    expect(document.body.textContent).toContain('Nothing has this name.');
   });
 });

@@ -63,3 +63,16 @@ test('a presentation answers why, and Escape closes the answer first', async ({ 
   await expect(page.getByRole('region', { name: 'Why' })).toBeHidden();
   await expect(page.getByRole('banner')).toBeHidden();
 });
+
+test('the stage has three fifths of the window, and says why under its sentence', async ({ launch }) => {
+  const app = await launch();
+  const { page } = app;
+  await app.request('session:new', { protocol: 'multipaxos', nodes: 5, seed: 7 });
+  await app.request('transport:set', { playing: true, speed: 8 });
+  await expect(page.locator('.headline .now')).toContainText('leads');
+  for (const [width, height] of [[1024, 600], [1100, 800], [1200, 700], [1280, 720], [1280, 800], [1366, 768], [1440, 900]] as const) {
+    await app.resize(width, height);
+    await expect.poll(() => page.locator('#stage').evaluate((stage) => stage.clientWidth * stage.clientHeight), `${width} × ${height}`).toBeGreaterThanOrEqual(0.6 * width * height);
+    await expect(page.locator('.headline .why')).toBeVisible();
+  }
+});

@@ -3,6 +3,7 @@
 import { ChevronsDown, ChevronsUp, X } from '@lucide/vue';
 import { computed, provide, reactive, ref, watch, type Component } from 'vue';
 import UiTip from '../../components/UiTip.vue';
+import { useFindable } from '../../findable.ts';
 import { onDemand } from '../../on-demand.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi, type LowerTab } from '../../stores/ui.ts';
@@ -41,6 +42,16 @@ const title = computed(() => labelOfView(ui.lowerTab, slotWord(run.protocol, 2))
 const isShown = (view: LowerTab): boolean => ui.logOpen && ui.lowerTab === view;
 const seen = reactive(new Set<LowerTab>());
 watch([() => ui.logOpen, () => ui.lowerTab], () => ui.logOpen && seen.add(ui.lowerTab), { immediate: true });
+useFindable(() => [
+  {
+    title: `${ui.logOpen && ui.lowerFull ? 'Usual' : 'Full'} height for ${title.value}`,
+    about: 'lower panel, room of the stage',
+    perform() {
+      ui.lowerFull = !(ui.logOpen && ui.lowerFull);
+      ui.logOpen = true;
+    },
+  },
+]);
 </script>
 
 <template>

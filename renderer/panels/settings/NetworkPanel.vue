@@ -3,6 +3,7 @@
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
 import { everyFault, linkFaults, presets, type LinkFault, type NetworkSettings } from '../../../src/contract/index.ts';
+import { choosePreset } from '../../actions/link-actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiSection from '../../components/UiSection.vue';
 import UiTip from '../../components/UiTip.vue';
@@ -32,7 +33,7 @@ function isSame(a: NetworkSettings, b: NetworkSettings): boolean {
 
 function choose(name: unknown): void {
   const preset = presets.find((candidate) => candidate.name === name);
-  if (preset !== undefined) void run.command({ type: 'network', settings: { ...preset.network } }, `Preset ${preset.label}`);
+  if (preset !== undefined) void choosePreset(preset);
 }
 </script>
 

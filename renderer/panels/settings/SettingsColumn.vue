@@ -18,10 +18,10 @@ const hasLoad = computed(() => run.protocol.propose === null);
 
 watch(
   [column, () => ui.wantedSetting],
-  ([element, name]) => {
-    if (element === null || name === null) return;
+  ([element, wanted]) => {
+    if (element === null || wanted === null) return;
     ui.wantedSetting = null;
-    void reveal(element, name);
+    void reveal(element, wanted.name, wanted.within);
   },
   { flush: 'post' },
 );

@@ -3,16 +3,19 @@ import { nextTick } from 'vue';
 
 const CONTROLS = ':is(input, button, textarea)';
 
-export async function reveal(column: HTMLElement, name: string): Promise<void> {
-  let control = controlOf(column, name);
+/** @param within the fault of which it is a field; where that hides the field for now, its first control has the focus */
+export async function reveal(column: HTMLElement, name: string, within?: string): Promise<void> {
+  let control = controlOf(column, within ?? name);
   for (const group of column.querySelectorAll<HTMLElement>('.more[aria-expanded="false"]')) {
     if (control !== undefined) break;
     group.click();
     await nextTick();
-    control = controlOf(column, name);
+    control = controlOf(column, within ?? name);
     if (control === undefined) group.click();
   }
   await nextTick();
+  const fault = within === undefined ? null : control?.closest<HTMLElement>('[data-setting]');
+  if (fault != null) control = controlOf(fault, name) ?? control;
   control?.scrollIntoView({ block: 'center' });
   control?.focus();
 }

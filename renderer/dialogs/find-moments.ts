@@ -1,0 +1,49 @@
+/** Moments to be found: marks of the timeline, sentences of the story, and a time that was typed. */
+import type { LogRow, Mark } from '../../src/contract/index.ts';
+import { capital, preciseTime } from '../moment-text.ts';
+import { Story } from '../panels/story/story.ts';
+import type { Ring } from '../ring.ts';
+import type { useHistory } from '../stores/history.ts';
+import type { useRun } from '../stores/run.ts';
+import type { Found } from './find.ts';
+
+type Run = ReturnType<typeof useRun>;
+type History = ReturnType<typeof useHistory>;
+
+/** Marks offered, the latest. */
+const MARKS_MAX = 200;
+/** `3`, `3.5 s`, `0:05`, `01:02.300`. */
+const TIME = /^(?:(\d+):)?(\d+(?:[.,]\d+)?) ?s?$/;
+
+export function marksOf(history: History): Found[] {
+  const titleOf = ({ text }: Mark): string => (/^[nc]\d/.test(text) ? text : capital(text));
+  return history.marks().slice(-MARKS_MAX).reverse().map((mark) => ({ id: `moment ${mark.seq} ${mark.kind}`, title: titleOf(mark), kind: preciseTime(mark.at), perform: () => history.seek(mark.seq + 1) }));
+}
+
+/** The latest first. Reads all that the window keeps of the run. */
+export function sentencesOf(run: Run, history: History): Found[] {
+  const { rows, session, world } = run;
+  if (session === null || world === null) return [];
+  const story = new Story(run.protocol, run.face, new Set(), session);
+  for (let position = rows.start; position < rows.end; position++) story.take(rows.at(position)!, world);
+  const told = story.told([]).flatMap(({ title, lines }) => lines.map((line) => ({ ...line, title })));
+  return told.reverse().map(({ seq, at, text, title }, i) => ({ id: `sentence ${i}`, title: `${title}: ${text}`, kind: preciseTime(at), perform: () => history.seek(seq + 1) }));
+}
+
+/** The moment of what was typed, if that is a time. */
+export function timeOf(typed: string, run: Run, history: History): Found[] {
+  const [, minutes = '0', seconds] = TIME.exec(typed.trim()) ?? [];
+  if (seconds === undefined) return [];
+  const at = Math.round((60 * Number(minutes) + Number(seconds.replace(',', '.'))) * 1_000_000);
+  const blocked = at > Math.max(run.frameNow, history.scale().at(history.total)) ? 'The run has not got so far.' : null;
+  return [{ id: 'time', title: `Go to ${preciseTime(at)}`, kind: 'Moment', blocked, perform: () => blocked ?? history.seek(eventsUpTo(run.liveRows(), at) ?? history.scale().seqAt(at)) }];
+}
+
+/** How many events there were by then; `null`: the rows do not go back so far. */
+function eventsUpTo(rows: Ring<LogRow>, at: number): number | null {
+  for (let position = rows.end - 1; position >= rows.start; position--) {
+    const { event } = rows.at(position)!;
+    if (event.at <= at) return event.seq + 1;
+  }
+  return null;
+}

@@ -1,0 +1,107 @@
+/** The one field that finds everything. */
+import { afterEach, expect, it } from 'vitest';
+import FindDialog from '../../renderer/dialogs/FindDialog.vue';
+import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
+import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
+import StagePicture from '../../renderer/stage/StagePicture.vue';
+import { presets } from '../../src/contract/index.ts';
+import { eventually } from '../support/eventually.ts';
+import { clear, one, play, scene, settled, show } from './mounting.ts';
+import { opened } from './sentence.ts';
+
+const SECOND = 1_000_000;
+
+afterEach(clear);
+
+async function type(text: string): Promise<void> {
+  const field = one<HTMLInputElement>('[aria-label="Find or do"][role="combobox"]');
+  field.value = text;
+  field.dispatchEvent(new Event('input'));
+  await settled();
+}
+
+async function enter(): Promise<void> {
+  one('[aria-label="Find or do"][role="combobox"]').dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+  await settled();
+}
+
+const first = (): string => one('[role="option"][aria-selected="true"] .truncate').textContent;
+
+it('does an action to a node that was typed, and finds views', async () => {
+  const on = await scene({ seed: 3 });
+  await on.run.command({ type: 'client', settings: { enabled: false } });
+  await play(on, SECOND);
+  show(FindDialog);
+  await settled();
+  await type('latency');
+  expect(one('[role="option"][aria-selected="true"]').textContent).toContain('Latency');
+  await type('crash n3');
+  expect(one('[role="option"][aria-selected="true"]').textContent).toContain('Crash n3');
+  await enter();
+  expect(on.run.world!.nodes.get(3)!.up).toBe(false);
+  for (const [typed, title] of [['diagram', 'Diagram'], ['show everything', 'Log'], ['ballots', 'Ballots'], ['zoom in', 'Zoom in'], ['raft', 'New run of Raft…'], ['partition', 'Heal the network'], ['legend', 'Show packets: query']]) {
+    await type(typed!);
+    expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent), typed).toContain(title);
+  }
+  for (const typed of ['freeze n2', 'n2 slow disk', 'n2 clock', 'n2 fire timer', 'n2 cut deaf']) {
+    await type(typed);
+    expect(one('[role="option"][aria-selected="true"]').textContent, typed).toMatch(/^n2: /);
+  }
+  await type('history');
+  await enter();
+  expect([on.ui.logOpen, on.ui.lowerTab]).toEqual([true, 'history']);
+  await type('no such thing');
+  expect(document.body.textContent).toContain('Nothing has this name.');
+});
+
+it.each([
+  ['copy as command', 'Copy as command'],
+  ['take a picture', 'Copy picture of the stage'],
+  ['full height', 'Full height for Log'],
+  ['exponential', 'Latency'],
+])('finds “%s”, which stands in a menu or a panel', async (typed, title) => {
+  await scene({ seed: 3 });
+  show(StagePicture);
+  show(LowerPanel);
+  show(FindDialog);
+  await settled();
+  await type(typed);
+  expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent)).toContain(title);
+});
+
+it('sets a preset of the network, and goes to one field of a fault', async () => {
+  const on = await scene({ seed: 3 });
+  show(SettingsColumn);
+  const dialog = show(FindDialog);
+  await settled();
+  await type('lan preset');
+  await enter();
+  await eventually(() => expect(on.run.world!.network).toMatchObject(presets.find(({ label }) => label === 'LAN')!.network));
+  await type('classroom');
+  await enter();
+  await type('longest');
+  expect(first()).toBe('Latency: Longest');
+  const entered = enter();
+  // It would keep the focus.
+  dialog.unmount();
+  await entered;
+  await eventually(() => expect(document.activeElement?.closest('.setting')?.textContent).toContain('Longest'));
+});
+
+it('goes to a sentence of the story, and to a time', async () => {
+  const on = await opened('adopted-value');
+  await play(on, 8 * SECOND);
+  show(FindDialog);
+  await settled();
+  await type('gives up blue');
+  await enter();
+  await eventually(() => expect(on.run.rows.at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'note', node: 5 }));
+  for (const typed of ['3', '3.000 s', '00:03']) {
+    await type(typed);
+    expect(first()).toBe('Go to 3.000 s');
+  }
+  await enter();
+  await eventually(() => expect([-1, 0].map((by) => on.run.liveRows().at(on.run.past!.seq + by)!.event.at <= 3 * SECOND)).toEqual([true, false]));
+  await type('1:30');
+  expect(one('[role="option"]').title).toBe('The run has not got so far.');
+});
