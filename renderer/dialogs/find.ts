@@ -114,7 +114,7 @@ function filesOf(files: Sources['files']): Found[] {
 }
 
 function settingsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
-  const named = run.world === null ? [] : settingNames(run.protocol, run.world.config as Config);
+  const named = run.world === null ? [] : settingNames(run.protocol, run.world.config as Config, run.world.network);
   return [
     ...named.map(({ name, within, about }): Found => ({
       id: `setting ${within ?? ''} ${name}`,
@@ -126,7 +126,7 @@ function settingsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
         ui.wantedSetting = { name, within };
       },
     })),
-    ...presets.map((preset): Found => ({ id: `preset ${preset.name}`, title: `Network preset: ${preset.label}`, kind: 'Setting', blocked: run.locked, perform: () => choosePreset(preset) })),
+    ...presets.map((preset): Found => ({ id: `preset ${preset.name}`, title: `Network preset: ${preset.label}`, kind: 'Action', blocked: run.locked, perform: () => choosePreset(preset) })),
   ];
 }
 

@@ -85,6 +85,8 @@ const RADIUS_SHARE = 0.075;
  */
 const SEA_SHARE = 0.06;
 const SEA_NODES = 5;
+/** Above and below it is this much of that: height is what a stage lacks. */
+const SEA_UPRIGHT = 0.6;
 /** A room so wide has sea enough at its sides, and no height to spare. */
 const WIDE_ASPECT = 2;
 /** Width to height of the ring of a whole cluster, at most. */
@@ -321,7 +323,7 @@ function atHome(group: readonly NodeId[], room: Rect, home: ReadonlyMap<NodeId, 
 
 function shrunk(rect: Rect, share: number): Rect {
   const x = (rect.right - rect.left) * share;
-  const y = rect.right - rect.left > WIDE_ASPECT * (rect.bottom - rect.top) ? 0 : (rect.bottom - rect.top) * share;
+  const y = rect.right - rect.left > WIDE_ASPECT * (rect.bottom - rect.top) ? 0 : (rect.bottom - rect.top) * share * SEA_UPRIGHT;
   return { left: rect.left + x, right: rect.right - x, top: rect.top + y, bottom: rect.bottom - y };
 }
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** All fields of one fault, made from its description: a new fault needs nothing here. */
 import { computed } from 'vue';
-import type { Fault, FaultSettings, Field, FieldValue } from '../../../src/contract/index.ts';
+import type { Fault, FaultSettings, FieldValue } from '../../../src/contract/index.ts';
 import ChoiceSetting from './ChoiceSetting.vue';
-import { applies, patchOf } from './fault-fields.ts';
+import { patchOf, shownFields } from './fault-fields.ts';
 import LatencyCurve from './LatencyCurve.vue';
 import ListSetting from './ListSetting.vue';
 import NumberSetting from './NumberSetting.vue';
@@ -12,16 +12,8 @@ import RunFieldset from './RunFieldset.vue';
 const props = defineProps<{ fault: Fault }>();
 const settings = defineModel<FaultSettings>({ required: true });
 
-/** Words first, then what they leave to be said in numbers. */
-const fields = computed(() => {
-  const all = Object.entries(props.fault.fields).filter(([, field]) => applies(field, settings.value));
-  return [...all.filter(isChoice), ...all.filter((entry) => !isChoice(entry))];
-});
-const lastChoice = computed(() => fields.value.findLastIndex(isChoice));
-
-function isChoice([, field]: readonly [string, Field]): boolean {
-  return field.type === 'choice';
-}
+const fields = computed(() => shownFields(props.fault, settings.value));
+const lastChoice = computed(() => fields.value.findLastIndex(([, { type }]) => type === 'choice'));
 
 function set(name: string, value: FieldValue): void {
   settings.value = { ...settings.value, ...patchOf(props.fault, settings.value, name, value) };

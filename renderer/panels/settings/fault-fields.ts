@@ -105,6 +105,12 @@ export function applies(field: Field | Setting, settings: { readonly [field: str
   return field.when === undefined || field.when.is.includes(String(settings[field.when.field]));
 }
 
+/** The fields that matter, by name: words first, then what they leave to be said in numbers. */
+export function shownFields({ fields }: Fault, settings: FaultSettings): [string, Field][] {
+  const all = Object.entries(fields).filter(([, field]) => applies(field, settings));
+  return [...all.filter(([, { type }]) => type === 'choice'), ...all.filter(([, { type }]) => type !== 'choice')];
+}
+
 /**
  * The settings to send when one field of a fault changes. Of two fields that are the bounds of a range, moving one beyond
  * the other takes the other along; so does a choice that lets the upper one matter again.

@@ -3,7 +3,7 @@ import { nextTick } from 'vue';
 
 const CONTROLS = ':is(input, button, textarea)';
 
-/** @param within the fault of which it is a field; where that hides the field for now, its first control has the focus */
+/** @param within the fault of which it is a field */
 export async function reveal(column: HTMLElement, name: string, within?: string): Promise<void> {
   let control = controlOf(column, within ?? name);
   for (const group of column.querySelectorAll<HTMLElement>('.more[aria-expanded="false"]')) {
