@@ -25,7 +25,7 @@ const ui = useUi();
 const stage = useTemplateRef<HTMLElement>('stage');
 const scope = createScope(clusterBridge(useBridge(), props.info, props.cluster, { together: () => comparison.together, followed: comparison.tell, onFrame: comparison.onFrame, acknowledge: comparison.acknowledge }));
 // A stage among others: no dock, no legend, nothing that is said once for all of them.
-scope.ui.presenting = true;
+scope.ui.presenting = scope.ui.compared = true;
 defineExpose({ run: scope.run });
 const hasVotes = computed(() => scope.run.protocol.votes !== undefined);
 

@@ -15,6 +15,8 @@ const HOME_WORTH = 0.5;
 const NEARNESS_WORTH = 0.12;
 /** What runs down around a client, px. A small look has no room for it to spare. */
 const TIMER_RING = 7;
+/** How far a leader's badge stands out to the left of its disc, less the clearance, px. */
+const CROWN = 18;
 /** The corner of each client, in eighths of a turn clockwise from the right: the lower corners first, then the upper. */
 const corners = [3, 1, 5, 7, 2, 4, 0, 6];
 
@@ -25,7 +27,7 @@ export function homeOfClient(client: NodeId): number {
 
 /** Places for the clients of an island beside its servers; `aspect`: width to height that the island should keep to. */
 export function landings(clients: readonly NodeId[], servers: readonly Place[], look: Look, aspect: number): Place[] {
-  const taken = servers.flatMap((place) => rectsOf(look, place));
+  const taken = servers.flatMap((place) => [...rectsOf(look, place), ...crownOf(look, place)]);
   const ring = ringAround(servers);
   const places: Place[] = [];
   for (const node of clients) {
@@ -89,6 +91,11 @@ function ringAround(servers: readonly Place[]): [number, number] {
 function beyond([rx, ry]: readonly [number, number], c: number, s: number): number {
   if (rx === 0 || ry === 0) return 0;
   return 1 / Math.hypot(c / rx, s / ry);
+}
+
+/** Any server may come to lead. The smallest look has no room to keep clear for that, and a smaller badge. */
+function crownOf({ form, radius }: Look, { x, y }: Place): Rect[] {
+  return form === 'tiny' ? [] : [{ left: x - radius - CROWN, right: x, top: y - radius, bottom: y - radius }];
 }
 
 function rectsOf(look: Look, place: Place): Rect[] {

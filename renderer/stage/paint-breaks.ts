@@ -40,7 +40,7 @@ export interface BreakScene {
   /** Wall time, ms. */
   readonly wall: number;
   readonly reducedMotion: boolean;
-  readonly presenting: boolean;
+  readonly inHall: boolean;
 }
 
 export class BreakPainter {
@@ -74,7 +74,7 @@ export class BreakPainter {
    * @param crowd the canvas that all share; `null`: each has its sticker
    * @param radius of a packet, px
    */
-  paint(breaks: readonly Loss[], { motion, wall, reducedMotion, presenting }: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
+  paint(breaks: readonly Loss[], { motion, wall, reducedMotion, inHall }: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
     const { spot, stickers } = this;
     const named = this.named(breaks);
     for (let n = 0; n < breaks.length; n++) {
@@ -91,7 +91,7 @@ export class BreakPainter {
       context.strokeStyle = palette.danger;
       context.lineWidth = 1.75;
       cross(context, { x, y }, radius * 0.45);
-      context.font = `600 ${presenting ? HALL_TYPE : TYPE}px ${palette.font}`;
+      context.font = `600 ${inHall ? HALL_TYPE : TYPE}px ${palette.font}`;
       if (named.has(loss)) paintName(context, causeWords[loss.cause], { x, y }, radius + 3, sideOf(motion, loss, spot), palette);
       context.globalAlpha = 1;
     }

@@ -117,7 +117,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     const now = layout.value;
     if (now === null || motion === null) return;
     motion.aim(now, atOnce);
-    painter?.usePacketRadius((ui.presenting ? hallRadii : packetRadii)[now.look.form]);
+    painter?.usePacketRadius((ui.inHall ? hallRadii : packetRadii)[now.look.form]);
     place();
   }
 
@@ -172,7 +172,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       countdown: run.face.countdown,
       hiddenTimer: kinds.hiddenTimer,
       reducedMotion: ui.reducedMotion,
-      presenting: ui.presenting,
+      inHall: ui.inHall,
       fast: run.fast,
       slow: !isPlaying || (speed !== 'max' && speed < 1),
     };

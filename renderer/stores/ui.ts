@@ -64,6 +64,8 @@ export const useUi = defineStore('ui', () => {
   const dialog = shallowRef<Dialog | null>(null);
   /** Only the stage, what happens now, and time: for a lecture hall. */
   const presenting = shallowRef(false);
+  /** This stage is one of several: it is as bare as a presented one, but is read from near. */
+  const compared = shallowRef(false);
   /** Something else has the whole window, and the keys. */
   const covered = shallowRef(false);
   const toasts = shallowRef<readonly Toast[]>([]);
@@ -190,6 +192,8 @@ export const useUi = defineStore('ui', () => {
     sideOpen,
     dialog,
     presenting,
+    compared,
+    inHall: computed(() => presenting.value && !compared.value),
     covered,
     present,
     zoom,

@@ -64,6 +64,7 @@ for (const protocol of ['multipaxos', 'raft', 'zab', 'twophase']) {
           await page.getByRole('tab', { name: tab, exact: true }).click();
           await person.stageIsStill();
           expect(await overlapping(person), `${width} × ${height}, ${tab}, ${islands.length} islands`).toEqual([]);
+          if (protocol !== 'twophase') expect((await covered(person, '.badge.leader')).filter((name) => name.startsWith('c')), `${width} × ${height}, ${tab}`).toEqual([]);
         }
       }
     }
