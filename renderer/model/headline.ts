@@ -7,7 +7,7 @@ import { carrierOf } from './entries.ts';
 import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { quorumsOf, votersOf } from './voters.ts';
-import { chosenWord, fateOf, isPlain, placeText, rankPhrase, readable, slotWord } from './words.ts';
+import { chosenWord, fateOf, isPlain, placeText, rankPhrase, readable, shortened, slotWord } from './words.ts';
 
 export interface Headline {
   /** What is settled comes first and has a colour of its own: `Red is chosen.` */
@@ -48,7 +48,7 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
 }
 
 function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorld, other: string): Headline {
-  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${shortened(other)}" and "${shortened(value)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
+  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${shortened(other, VALUE_MAX)}" and "${shortened(value, VALUE_MAX)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
 }
 
 function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
@@ -104,13 +104,8 @@ function vainText(world: World, now: string): string | null {
 
 /** A word begins the sentence; anything else stands as it was written. */
 function nameOfValue(value: string): string {
-  const short = shortened(value);
+  const short = shortened(value, VALUE_MAX);
   return isPlain(short) ? capital(short) : `"${short}"`;
-}
-
-function shortened(value: string): string {
-  const letters = [...value];
-  return letters.length > VALUE_MAX ? `${letters.slice(0, VALUE_MAX - 1).join('').trimEnd()}…` : value;
 }
 
 function listOf(nodes: readonly NodeId[]): string {

@@ -44,3 +44,9 @@ export function placeText(protocol: Pick<AnyProtocol, 'name' | 'slotName' | 'lea
 export function readable({ entries, readableValue }: Face, value: string): string {
   return entries === undefined ? value : (readableValue?.(value) ?? value);
 }
+
+/** At most so many letters of a text, the last of them `…` if it has more. */
+export function shortened(text: string, most: number): string {
+  const letters = [...text];
+  return letters.length > most ? `${letters.slice(0, most - 1).join('').trimEnd()}…` : text;
+}

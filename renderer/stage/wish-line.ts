@@ -1,4 +1,5 @@
 /** What a node wants, in one line that stays on its island. Pure. */
+import { shortened } from '../model/words.ts';
 import type { NodeCard } from './cards.ts';
 import type { Form } from './look.ts';
 
@@ -27,16 +28,11 @@ export function wishLine({ wish, instead }: Pick<NodeCard, 'wish' | 'instead'>, 
   const { usual, tight } = LETTERS[form];
   if (instead === '') {
     const before = form === 'full' || WORD + wish.length <= usual ? WORD : 0;
-    return { word: before > 0, tight: before + wish.length > usual, own: '', asked: cut(wish, tight - before) };
+    return { word: before > 0, tight: before + wish.length > usual, own: '', asked: shortened(wish, tight - before) };
   }
   const both = wish.length + ARROW + instead.length;
   const word = form === 'full' && WORD + both <= tight;
   const room = tight - ARROW;
-  const asked = cut(instead, Math.max(Math.ceil(room / 2), room - wish.length));
-  return { word, tight: (word ? WORD : 0) + both > usual, own: cut(wish, room - [...asked].length), asked };
-}
-
-function cut(text: string, most: number): string {
-  const letters = [...text];
-  return letters.length <= most ? text : `${letters.slice(0, most - 1).join('').trimEnd()}…`;
+  const asked = shortened(instead, Math.max(Math.ceil(room / 2), room - wish.length));
+  return { word, tight: (word ? WORD : 0) + both > usual, own: shortened(wish, room - [...asked].length), asked };
 }

@@ -29,10 +29,21 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
   const { have, goal } = tallyOf(cluster, proposing);
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
-  const isLong = instead !== null && instead.length > REPEATED_MAX;
-  const reason = binding === null ? `${isLong ? 'it' : instead} ${proposing.reported === undefined ? 'may be chosen' : `had a vote at ${formatBallot(proposing.reported)}`}` : `${nameOf(binding.node)} voted ${isLong ? 'so' : instead} at ${formatBallot(binding.accepted.ballot)}`;
-  const brief = phase === 'waiting' ? 'waits to retry' : instead !== null ? reason : cluster.isChosen(slot.slot) && phase === 'accept' ? `heard ${tallyText({ have, goal }, phase)}` : tallyText({ have, goal }, phase);
-  return { value: wanted, instead, text: brief === reason ? `because ${reason}` : brief, brief, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
+  const wish = { value: wanted, instead, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
+  if (phase !== 'waiting' && instead !== null) {
+    const brief = reasonFor(instead, binding, proposing.reported);
+    return { ...wish, text: `because ${brief}`, brief };
+  }
+  const heard = cluster.isChosen(slot.slot) && phase === 'accept' ? 'heard ' : '';
+  const text = phase === 'waiting' ? 'waits to retry' : heard + tallyText({ have, goal }, phase);
+  return { ...wish, text, brief: text };
+}
+
+/** The vote that forces a value on a proposer, with its voter as long as that still has it. */
+function reasonFor(value: string, binding: Binding | null, reported: Ballot | undefined): string {
+  const isLong = value.length > REPEATED_MAX;
+  if (binding !== null) return `${nameOf(binding.node)} voted ${isLong ? 'so' : value} at ${formatBallot(binding.accepted.ballot)}`;
+  return `${isLong ? 'it' : value} ${reported === undefined ? 'may be chosen' : `had a vote at ${formatBallot(reported)}`}`;
 }
 
 interface Binding {
