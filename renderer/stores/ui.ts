@@ -37,6 +37,8 @@ export const RIGHT_MIN = 300;
 /** The stage's share of the window, and the most that the bar above and the time below take of its height, px. */
 const STAGE_SHARE = 0.6;
 const BARS = 147;
+/** In place of a size that nobody has set. */
+const UNSAID = 0;
 const themes: readonly Theme[] = ['system', 'light', 'dark'];
 
 /** Whether a toast goes by itself. */
@@ -73,7 +75,7 @@ export const useUi = defineStore('ui', () => {
   const toastsHeight = ref(0);
   /** Sizes of the panes, pixels. */
   const leftWidth = paneSize('left');
-  const keptRight = paneSize('right');
+  const keptRight = paneSize('right', UNSAID);
   const logHeight = paneSize('log');
   let nextToast = 1;
 
@@ -90,7 +92,7 @@ export const useUi = defineStore('ui', () => {
   const slim = computed(() => narrowest.value || sideRoom.value < RIGHT_MIN);
   /** Until somebody has said how wide they are to be, the panels on the right leave the stage its share. */
   const rightWidth = computed({
-    get: () => (keptRight.value === firstSizes.right ? Math.min(firstSizes.right, Math.max(RIGHT_MIN, sideRoom.value)) : keptRight.value),
+    get: () => (keptRight.value === UNSAID ? Math.min(firstSizes.right, Math.max(RIGHT_MIN, sideRoom.value)) : keptRight.value),
     set: (width) => (keptRight.value = width),
   });
   const sideOpen = computed({
@@ -170,7 +172,7 @@ export const useUi = defineStore('ui', () => {
   /** Gives every pane its first size. */
   function resetLayout(): void {
     leftWidth.value = firstSizes.left;
-    rightWidth.value = firstSizes.right;
+    keptRight.value = UNSAID;
     logHeight.value = firstSizes.log;
     logOpen.value = false;
     lowerFull.value = false;
@@ -222,6 +224,6 @@ function roomBesideStage(width: number, height: number): number {
   return Math.floor(width - (STAGE_SHARE * width * height) / Math.max(1, height - BARS));
 }
 
-function paneSize(pane: keyof typeof firstSizes) {
-  return remembered<number>(`size.${pane}`, firstSizes[pane], (given) => typeof given === 'number' && given > 0 && given < 2000);
+function paneSize(pane: keyof typeof firstSizes, first: number = firstSizes[pane]) {
+  return remembered<number>(`size.${pane}`, first, (given) => typeof given === 'number' && given > 0 && given < 2000);
 }

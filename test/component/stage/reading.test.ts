@@ -4,7 +4,7 @@ import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
 import { briefCount, detailWithin } from '../../../renderer/stage/legend.ts';
 import StageLegend from '../../../renderer/stage/StageLegend.vue';
 import { wishLine } from '../../../renderer/stage/wish-line.ts';
-import { useUi } from '../../../renderer/stores/ui.ts';
+import { firstSizes, useUi } from '../../../renderer/stores/ui.ts';
 import { eventually } from '../../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from '../mounting.ts';
 import { opened } from '../sentence.ts';
@@ -67,4 +67,14 @@ it.each([
   ['🙂'.repeat(20), '', 'small', { word: false, tight: true, own: '', asked: `${'🙂'.repeat(9)}…` }],
 ] as const)('a wish for %s, then %s, fits a %s plate', (wish, instead, form, line) => {
   expect(wishLine({ wish, instead }, form)).toEqual(line);
+});
+
+it('the panels on the right keep any width that is set, until the layout is reset', async () => {
+  const { ui } = await scene();
+  const own = ui.rightWidth;
+  expect(own).toBeLessThan(firstSizes.right);
+  ui.rightWidth = firstSizes.right;
+  expect(ui.rightWidth).toBe(firstSizes.right);
+  ui.resetLayout();
+  expect(ui.rightWidth).toBe(own);
 });
