@@ -1,12 +1,13 @@
 /**
  * Packets at their true progress. Each flies on a sticker that is painted once and then only moved, by the compositor while
- * time runs evenly; a crowd is painted on one canvas, from sprites.
+ * time runs evenly; a crowd is painted on one canvas, from sprites. Those that stand still make room for each other.
  */
 import { directionKey, packetProgress, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
 import type { Lanes } from './flight.ts';
-import type { Point } from './geometry.ts';
+import { around, rectBetween, type Point } from './geometry.ts';
 import type { Palette } from './palette.ts';
 import { colourOf, Sprites } from './sprites.ts';
+import { ABREAST_GAP, ABREAST_MAX, standApart, type Disc, type Standing } from './stand-apart.ts';
 import { Sticker } from './sticker.ts';
 
 export interface PacketScene {
@@ -15,6 +16,8 @@ export interface PacketScene {
   readonly now: number;
   /** Wall time, ms. */
   readonly wall: number;
+  /** Virtual time passes. */
+  readonly playing: boolean;
   /** Virtual µs in a wall ms, while time runs evenly and no node moves; otherwise 0. */
   readonly rate: number;
   /** Packet whose tooltip or menu is open. */
@@ -30,8 +33,8 @@ export interface PacketHit extends Point {
 
 /** More packets than this are a crowd. */
 const STICKERS_MAX = 48;
-/** Above this many in flight, packets become dots: letters could not be read any more. */
-const LETTERS_MAX = 700;
+/** A crowd that would fill more than this share of the room between the nodes is drawn as dots: its letters could not be read. */
+const FILL_MAX = 0.25;
 /** A packet this near to the pointer, px, is meant by it. */
 const REACH = 13;
 /** A held packet that has hardly left stands this far outside the disc, in radii, and those after it in a row. */
@@ -39,9 +42,6 @@ const FIRST_IN_ROW = 1.5;
 const NEXT_IN_ROW = 2.1;
 /** Share of the way that a row takes at most: beyond it they stand on one another. */
 const ROW_MAX = 0.8;
-/** Packets that travel together fly side by side: so many at most, and so many radii apart. */
-const ABREAST_MAX = 3;
-const ABREAST_GAP = 2.1;
 /** Nearer than so many radii, one would cover the letter of the other. */
 const COVERS = 1.5;
 /** How far outside a packet its mark is, px. */
@@ -69,7 +69,12 @@ interface Seen {
   readonly y: number[];
   /** How far that is beside its lane; nothing in a crowd. */
   readonly aside: number[];
+  /** There is no room for more of it than a dot. */
+  readonly dot: boolean[];
 }
+
+/** What says where packets are. */
+export type PacketMoment = Pick<PacketScene, 'world' | 'now' | 'playing' | 'hidden'>;
 
 export class Packets {
   private readonly parent: Element;
@@ -85,8 +90,12 @@ export class Packets {
   private readonly standing = new Uint8Array(32 * 32);
   private readonly spot = { x: 0, y: 0 };
   private ratio = 1;
+  /** The crowd is drawn as dots. While it moves, it stays so until it is no crowd any more: it would flicker. */
+  private dots = false;
   /** They are drawn this large, px. */
   radius = 0;
+  /** The actors between which they fly. */
+  discs: readonly Disc[] = [];
 
   /** @param ownerOf whose colour a packet has; 0: nobody's */
   constructor(parent: Element, kinds: readonly MessageKind[], palette: Palette, lanes: Lanes, ownerOf: Packets['ownerOf']) {
@@ -112,22 +121,28 @@ export class Packets {
   }
 
   /** The packets that can be seen, and whether there are too many for stickers. */
-  seen({ world, now, hidden }: Pick<PacketScene, 'world' | 'now' | 'hidden'>): { readonly seen: Seen; readonly crowded: boolean } {
-    const seen: Seen = { packets: [], x: [], y: [], aside: [] };
+  seen({ world, now, playing, hidden }: PacketMoment): { readonly seen: Seen; readonly crowded: boolean } {
+    const seen: Seen = { packets: [], x: [], y: [], aside: [], dot: [] };
+    const still = new Map<number, Standing>();
     this.standing.fill(0);
     for (const packet of world.packets.values()) {
-      if (hidden.has(packet.kind) || !this.place(world, packet, now)) continue;
+      const progress = hidden.has(packet.kind) ? null : this.progressOf(world, packet, now);
+      if (progress === null) continue;
+      if (packet.held || !playing) still.set(seen.packets.length, { packet, progress });
+      this.lanes.point(packet.from, packet.to, progress, this.spot);
       seen.packets.push(packet);
       seen.x.push(this.spot.x);
       seen.y.push(this.spot.y);
     }
     const crowded = seen.packets.length > STICKERS_MAX;
-    if (!crowded) this.spread(seen, now);
+    this.dots = crowded && ((playing && this.dots) || this.fills(seen.packets.length));
+    if (playing && !crowded) this.spread(seen, now);
+    if (still.size > 0 && !this.dots) this.part(seen, still);
     return { seen, crowded };
   }
 
   /** @param crowd the canvas that all share; `null`: each has its sticker */
-  paint({ packets, x, y, aside }: Seen, scene: PacketScene, crowd: CanvasRenderingContext2D | null): void {
+  paint({ packets, x, y, aside, dot }: Seen, scene: PacketScene, crowd: CanvasRenderingContext2D | null): void {
     const now = new Set(crowd === null ? packets.map(({ packet }) => packet) : []);
     for (const [packet, flying] of this.flying) {
       if (now.has(packet)) continue;
@@ -136,18 +151,18 @@ export class Packets {
       this.flying.delete(packet);
       this.spare.push(flying);
     }
-    const dots = packets.length > LETTERS_MAX;
     for (let i = 0; i < packets.length; i++) {
       const packet = packets[i]!;
       const isMarked = packet.packet === scene.marked;
-      if (crowd === null) this.move(this.flyingOf(packet, isMarked), packet, scene, { x: x[i]!, y: y[i]! }, aside[i]!);
-      else this.draw(crowd, packet, isMarked, dots, x[i]!, y[i]!);
+      const isDot = this.dots || dot[i] === true;
+      if (crowd === null) this.move(this.flyingOf(packet, isMarked, isDot), packet, scene, { x: x[i]!, y: y[i]! }, aside[i] ?? 0);
+      else this.draw(crowd, packet, isMarked, isDot, x[i]!, y[i]!);
     }
   }
 
-  /** The packet nearest to a point at virtual time `now` (µs), if one is within reach. */
-  at(world: World, now: number, at: Point, hidden: ReadonlySet<number>): PacketHit | null {
-    const { packets, x, y } = this.seen({ world, now, hidden }).seen;
+  /** The packet nearest to a point, if one is within reach. */
+  at(moment: PacketMoment, at: Point): PacketHit | null {
+    const { packets, x, y } = this.seen(moment).seen;
     let nearest = -1;
     let least = REACH * REACH;
     for (let i = 0; i < packets.length; i++) {
@@ -159,14 +174,29 @@ export class Packets {
     return nearest < 0 ? null : { packet: packets[nearest]!, x: x[nearest]!, y: y[nearest]! };
   }
 
+  private fills(count: number): boolean {
+    const { left, top, right, bottom } = around(this.discs.map((disc) => rectBetween(disc, disc)));
+    return count * (ABREAST_GAP * this.radius) ** 2 > FILL_MAX * (right - left) * (bottom - top);
+  }
+
+  /** @param still the packets that do not move, by their place in `seen` */
+  private part({ x, y, dot }: Seen, still: ReadonlyMap<number, Standing>): void {
+    const places = standApart([...still.values()], this.discs, this.lanes, this.radius);
+    [...still.keys()].forEach((i, n) => {
+      const place = places[n]!;
+      if (place === null) dot[i] = true;
+      else [x[i], y[i]] = [place.x, place.y];
+    });
+  }
+
   /** Puts packets beside those that they would cover all the way. One that overtakes another keeps to its lane. */
   private spread({ packets, x, y, aside }: Seen, now: number): void {
     const near = COVERS * this.radius;
     const isWith = (i: number, j: number): boolean => {
       const [one, other] = [packets[i]!, packets[j]!];
-      if (one.from !== other.from || one.to !== other.to || one.held !== other.held || Math.hypot(x[i]! - x[j]!, y[i]! - y[j]!) >= near) return false;
+      if (one.from !== other.from || one.to !== other.to || one.held || other.held || Math.hypot(x[i]! - x[j]!, y[i]! - y[j]!) >= near) return false;
       const apartAt = (at: number): number => Math.abs(packetProgress(one, at) - packetProgress(other, at)) * this.lanes.lengthOf(one.from, one.to);
-      return one.held || apartAt(Math.max(now, Math.min(one.due, other.due))) < near;
+      return apartAt(Math.max(now, Math.min(one.due, other.due))) < near;
     };
     for (let i = 0; i < packets.length; i++) {
       let before = 0;
@@ -197,8 +227,8 @@ export class Packets {
     flying.sticker.glide(way, wall, ms);
   }
 
-  private flyingOf(packet: PacketWorld, marked: boolean): Flying {
-    const look = `${this.ownerOf(packet)} ${packet.kind} ${packet.duplicateOf === null} ${packet.held} ${marked}`;
+  private flyingOf(packet: PacketWorld, marked: boolean, dot: boolean): Flying {
+    const look = `${this.ownerOf(packet)} ${packet.kind} ${packet.duplicateOf === null} ${packet.held} ${marked} ${dot}`;
     let flying = this.flying.get(packet.packet);
     if (flying === undefined) {
       // One that was painted for such a packet need not be painted again.
@@ -210,7 +240,7 @@ export class Packets {
     }
     if (flying.look !== look) {
       const context = flying.sticker.begin();
-      if (context !== null) this.draw(context, packet, marked, false, 0, 0);
+      if (context !== null) this.draw(context, packet, marked, dot, 0, 0);
       flying.look = look;
     }
     return flying;
@@ -241,15 +271,14 @@ export class Packets {
     c.fillRect(right + r * 0.07, below - r * 0.28, r * 0.17, r * 0.56);
   }
 
-  /** Where a packet is, into `spot`; false when it is not to be seen, or who sent or should get it is not there any more. For all packets in turn, `standing` empty before. */
-  private place(world: World, packet: PacketWorld, now: number): boolean {
+  /** How far a packet is on its lane; `null` when it is not to be seen, or who sent or should get it is not there any more. For all packets in turn, `standing` empty before. */
+  private progressOf(world: World, packet: PacketWorld, now: number): number | null {
     const { from, to, held } = packet;
-    if (from === to || !world.nodes.has(from) || !world.nodes.has(to)) return false;
+    if (from === to || !world.nodes.has(from) || !world.nodes.has(to)) return null;
     const progress = packetProgress(packet, now);
+    if (held) return this.standsAt(from, to, progress);
     // Between two frames the clock runs on: it has arrived, and main will say so in a moment.
-    if (progress === 1 && !held) return false;
-    this.lanes.point(from, to, held ? this.standsAt(from, to, progress) : progress, this.spot);
-    return true;
+    return progress === 1 ? null : progress;
   }
 
   /** Where a held packet stands: never under a disc, but where it can be seen and pressed. */

@@ -6,10 +6,10 @@
 import { directionKey, isClient, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
 import { SvgContext } from '../svg-context.ts';
 import { Lanes } from './flight.ts';
-import type { Point } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
 import { Halos, type HaloScene } from './halos.ts';
 import { HIGHEST, type Motion } from './motion.ts';
-import { Packets, type PacketHit, type PacketScene } from './packets.ts';
+import { Packets, type PacketHit, type PacketMoment, type PacketScene } from './packets.ts';
 import { BreakPainter, type BreakScene } from './paint-breaks.ts';
 import { LinkPainter, type LinkScene } from './paint-links.ts';
 import { paintThreads, type Thread } from './paint-threads.ts';
@@ -19,8 +19,6 @@ import { Pulses, type PulseScene } from './pulses.ts';
 import type { Again } from './useLoop.ts';
 
 export interface Scene extends Omit<LinkScene, 'busy'>, BreakScene, HaloScene, PacketScene, PulseScene {
-  /** Virtual time passes. */
-  readonly playing: boolean;
   /** From the vote that binds a proposer to the proposer, in the colour of the vote's rank. */
   readonly threads: readonly Thread[];
   /** What led to the moment, or the value, that is explained. */
@@ -35,6 +33,8 @@ export interface Places {
   readonly air: Element;
   /** For a crowd, as large as the stage. */
   readonly crowd: HTMLCanvasElement;
+  /** What words must not be painted on, at a wall time. */
+  readonly taken: (wall: number) => readonly Rect[];
 }
 
 /** Lost packets are painted so often, wall ms: every other frame of most screens. */
@@ -74,7 +74,7 @@ export class Painter {
     const colourOf = (packet: PacketWorld): string => this.packets.colourOf(packet);
     this.halos = new Halos(halos);
     this.pulses = new Pulses(halos, colourOf);
-    this.breaks = new BreakPainter(breaks, this.lanes, colourOf);
+    this.breaks = new BreakPainter(breaks, this.lanes, colourOf, places.taken);
   }
 
   /** Takes all that it has painted off the page. */
@@ -121,6 +121,7 @@ export class Painter {
         this.lanes.set(a, b, motion.x, motion.y, motion.reach(a) + 2, motion.reach(b) + 2);
       }
     }
+    this.packets.discs = nodes.map((node) => ({ node, x: motion.x[node]!, y: motion.y[node]!, reach: motion.reach(node) }));
     this.halos.follow(motion);
   }
 
@@ -153,9 +154,9 @@ export class Painter {
     return flying || pulsing || (scene.playing && !this.halos.empty) ? LOOK_MS : null;
   }
 
-  /** The packet nearest to a point at virtual time `now` (µs), if one is within reach. */
-  packetAt(world: World, now: number, at: Point, hidden: ReadonlySet<number>): PacketHit | null {
-    return this.packets.at(world, now, at, hidden);
+  /** The packet nearest to a point, if one is within reach. */
+  packetAt(moment: PacketMoment, at: Point): PacketHit | null {
+    return this.packets.at(moment, at);
   }
 
   private paintGround(scene: Scene): void {

@@ -21,6 +21,7 @@ import type { LinkTip, PacketTip } from './scene.ts';
 import { arrowsOf } from './paint-arrows.ts';
 import { footOf, shorePath } from './shore.ts';
 import { Shores, type ShownIsland } from './shores.ts';
+import { takenRoomOf } from './taken-room.ts';
 import { translation } from './translation.ts';
 import type { Size } from '../use-size.ts';
 import { useLoop, type Again } from './useLoop.ts';
@@ -44,8 +45,8 @@ interface SceneOptions {
 type Bound = Element | ComponentPublicInstance | null;
 
 const packetRadii: Record<Form, number> = { full: 9.5, medium: 9, small: 8, tiny: 6.5 };
-/** In a lecture hall their letters are as large as the smallest words, unless the nodes are hardly larger. */
-const hallRadii: Record<Form, number> = { full: 10.7, medium: 10.7, small: 10.7, tiny: 8 };
+/** In a lecture hall their letters are as large as the smallest words. */
+const HALL_RADIUS = 10.7;
 /** What a hand does on the stage. */
 const gestures = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const;
 /** More device pixels than this per CSS pixel cannot be seen and cost time. */
@@ -117,7 +118,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     const now = layout.value;
     if (now === null || motion === null) return;
     motion.aim(now, atOnce);
-    painter?.usePacketRadius((ui.inHall ? hallRadii : packetRadii)[now.look.form]);
+    painter?.usePacketRadius(ui.inHall ? HALL_RADIUS : packetRadii[now.look.form]);
     place();
   }
 
@@ -173,6 +174,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       hiddenTimer: kinds.hiddenTimer,
       reducedMotion: ui.reducedMotion,
       inHall: ui.inHall,
+      room: layout.value!.room,
       fast: run.fast,
       slow: !isPlaying || (speed !== 'max' && speed < 1),
     };
@@ -222,7 +224,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
   function find(at: Point | null): { readonly packet: PacketHit | null; readonly link: Pair | null } {
     const world = run.painted();
     if (at === null || world === null || motion === null) return { packet: null, link: null };
-    const packet = painter?.packetAt(world, run.now(), at, kinds.hidden) ?? null;
+    const packet = painter?.packetAt({ world, now: run.now(), playing: run.playing && run.past === null, hidden: kinds.hidden }, at) ?? null;
     return { packet, link: packet === null ? linkAt(world, motion, at) : null };
   }
 
@@ -364,5 +366,5 @@ function placesIn(stage: HTMLElement): Places | null {
   const ground = stage.querySelector('.links');
   const air = stage.querySelector('.air');
   const crowd = stage.querySelector<HTMLCanvasElement>('.crowd');
-  return ground === null || air === null || crowd === null || crowd.getContext('2d') === null ? null : { ground, air, crowd };
+  return ground === null || air === null || crowd === null || crowd.getContext('2d') === null ? null : { ground, air, crowd, taken: takenRoomOf(stage) };
 }

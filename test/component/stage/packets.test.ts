@@ -28,7 +28,7 @@ function stage() {
   lanes.set(1, 2, [0, 100, 500], [0, 100, 300], 40, 40);
   const packets = new Packets(air, protocolNamed('paxos').messages, readPalette(document.body), lanes, () => 1);
   return (now: number, wall: number, rate: number, shown = packet) => {
-    const scene = { world: worldOf(shown), now, wall, rate, marked: null, hidden: new Set<number>() };
+    const scene = { world: worldOf(shown), now, wall, rate, playing: true, marked: null, hidden: new Set<number>() };
     packets.paint(packets.seen(scene).seen, scene, null);
     return air.querySelector('canvas')!.style.transform;
   };
@@ -71,8 +71,9 @@ function apart(second: Partial<PacketWorld>) {
   const packets = new Packets(document.createElement('div'), [], readPalette(document.body), lanes, () => 1);
   packets.radius = 10;
   const world = worldOf(packet, { ...packet, packet: 2, ...second });
-  const { x, y } = packets.seen({ world, now: 200_000, hidden: new Set() }).seen;
-  expect(packets.at(world, 200_000, { x: x[1]!, y: y[1]! }, new Set())!.packet.packet).toBe(2);
+  const moment = { world, now: 200_000, playing: true, hidden: new Set<number>() };
+  const { x, y } = packets.seen(moment).seen;
+  expect(packets.at(moment, { x: x[1]!, y: y[1]! })!.packet.packet).toBe(2);
   return Math.round(Math.hypot(x[1]! - x[0]!, y[1]! - y[0]!));
 }
 

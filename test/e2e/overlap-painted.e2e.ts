@@ -1,0 +1,74 @@
+/** What is painted on the stage covers nothing that is written there: packets in a pause, and why packets are lost. */
+import { SIZES } from './overlapping.ts';
+import { expect, test, type Person } from './person.ts';
+
+/** How many packets are in sight, and what the letter of one lies on. */
+function underPackets({ page }: Person): Promise<{ packets: number; covered: string[] }> {
+  return page.evaluate(() => {
+    const packets = [...document.querySelectorAll('.packets canvas')].filter((canvas) => canvas.checkVisibility({ visibilityProperty: true }));
+    const middles = packets.map((canvas) => canvas.getBoundingClientRect()).map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 }));
+    const covered = middles.flatMap(({ x, y }, i) => [
+      ...middles.slice(0, i).flatMap((other) => (Math.hypot(other.x - x, other.y - y) < 13 ? ['a packet'] : [])),
+      ...[...document.querySelectorAll('.stage .disc')].flatMap((disc) => {
+        const { left, top, width } = disc.getBoundingClientRect();
+        return Math.hypot(left + width / 2 - x, top + width / 2 - y) < width / 2 + 6 ? [disc.textContent] : [];
+      }),
+    ]);
+    return { packets: packets.length, covered };
+  });
+}
+
+for (const nodes of [5, 9]) {
+  test(`packets that one of ${nodes} nodes has just sent to all can each be read`, async ({ person }) => {
+    const { app, page } = person;
+    await person.begin({ nodes, seed: 41, speed: 16 });
+    await person.pause();
+    await page.keyboard.press('h');
+    await expect(page.getByText('Time is stopped.')).toBeVisible();
+    await app.request('session:command', { type: 'propose', node: 2, value: 'red', slot: 1 });
+    await app.request('transport:step', { due: true });
+    await expect(page.getByRole('button', { name: new RegExp(`prepare.*n2.*n${nodes}`) }).first()).toBeAttached();
+    for (const [width, height] of SIZES.slice(1)) {
+      await app.resize(width, height);
+      await person.stageIsStill();
+      const { packets, covered } = await underPackets(person);
+      expect(packets).toBeGreaterThanOrEqual(nodes - 1);
+      expect(covered, `${width} × ${height}`).toEqual([]);
+    }
+    await page.keyboard.press('h');
+  });
+}
+
+test('why a packet was lost is written on no node and no caption', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 41, speed: 4 });
+  await app.request('session:command', { type: 'partition', groups: [[1], [2], [3], [4, 5]] });
+  for (const [width, height] of SIZES) {
+    await app.resize(width, height);
+    await person.stageIsStill();
+    const painted = page.evaluate(
+      () =>
+        new Promise<{ text: string; on: string[] }[]>((done) => {
+          const found: { text: string; on: string[] }[] = [];
+          const { prototype } = CanvasRenderingContext2D;
+          const fillText = Reflect.get(prototype, 'fillText');
+          prototype.fillText = function (text, x, y) {
+            fillText.call(this, text, x, y);
+            if (this.canvas.closest('.breaks') === null) return;
+            const canvas = this.canvas.getBoundingClientRect();
+            const [across, down, half] = [canvas.x + canvas.width / 2 + x, canvas.y + canvas.height / 2 + y, this.measureText(text).width / 2];
+            const on = [...document.querySelectorAll('.stage .disc, .stage .caption, .headline .now')].filter((element) => {
+              const { left, top, right, bottom } = element.getBoundingClientRect();
+              return across - half < right && left < across + half && down - 4 < bottom && top < down + 4;
+            });
+            if (found.push({ text, on: on.map((element) => element.textContent) }) < 200) return;
+            prototype.fillText = fillText;
+            done(found);
+          };
+        }),
+    );
+    const found = await painted;
+    expect(found.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^link to n\d cut$/));
+    expect(found.filter(({ on }) => on.length > 0), `${width} × ${height}`).toEqual([]);
+  }
+});
