@@ -9,11 +9,12 @@ import {
   createWorld,
   logRow,
   mainMessages,
-  readEvents,
+  splitEvents,
   type Frame,
   type LogRow,
   type LossCause,
   type Moment,
+  type PackedEvents,
   type PacketWorld,
   type Problem,
   type SessionInfo,
@@ -21,8 +22,8 @@ import {
   type Transport,
   type World,
 } from '../src/contract/index.ts';
+import { LogRows, type EventRecord } from './log-rows.ts';
 import { sentence } from './moment-text.ts';
-import { Ring } from './ring.ts';
 
 /** Rows of the log that are kept. */
 export const ROWS_MAX = 50_000;
@@ -52,7 +53,7 @@ export interface Arrival {
 export interface FeedState {
   session: SessionInfo | null;
   world: World | null;
-  readonly rows: Ring<LogRow>;
+  readonly rows: LogRows;
   readonly losses: Loss[];
   readonly arrivals: Arrival[];
   /** Virtual time of the last frame, µs. */
@@ -102,7 +103,7 @@ export function createFeed(options: FeedOptions): Feed {
   const state: FeedState = {
     session: null,
     world: null,
-    rows: new Ring(ROWS_MAX),
+    rows: new LogRows(ROWS_MAX),
     losses: [],
     arrivals: [],
     now: 0,
@@ -198,16 +199,13 @@ export function createFeed(options: FeedOptions): Feed {
     const world = state.world;
     if (world === null) throw new Error('a frame came before its run');
     const at = wall();
-    for (const event of readEvents(frame.events)) {
-      const row = logRow(world, event);
+    foldRows(world, frame.events, (row, record) => {
       if (row.packet !== null) trace(row, at);
-      applyEvent(world, event);
       // A snapshot comes with events that may have been seen already.
-      if (event.seq > lastSeq) {
-        state.rows.push(row);
-        lastSeq = event.seq;
-      }
-    }
+      if (row.event.seq <= lastSeq) return;
+      state.rows.push(row, record);
+      lastSeq = row.event.seq;
+    });
     for (const { node, view } of frame.views) applyView(world, node, view);
     forget(state.losses, at);
     forget(state.arrivals, at);
@@ -244,15 +242,12 @@ export function createFeed(options: FeedOptions): Feed {
   }
 
   function fillIn({ world, events }: Moment): void {
-    const older: LogRow[] = [];
-    for (const event of readEvents(events)) {
-      older.push(logRow(world, event));
-      applyEvent(world, event);
-    }
+    const older: [LogRow, EventRecord][] = [];
+    foldRows(world, events, (row, record) => older.push([row, record]));
     const { rows } = state;
-    const newer = Array.from({ length: rows.length }, (_, i) => rows.at(rows.start + i)!).filter(({ event }) => event.seq >= world.seq);
+    const newer = rows.copy().filter(([{ event }]) => event.seq >= world.seq);
     rows.clear();
-    for (const row of [...older, ...newer]) rows.push(row);
+    for (const [row, record] of [...older, ...newer]) rows.push(row, record);
     lastSeq = Math.max(lastSeq, world.seq - 1);
   }
 
@@ -269,6 +264,17 @@ export function createFeed(options: FeedOptions): Feed {
   }
 
   return { state, attach, begin, fillIn, stop };
+}
+
+/** Folds events into a world, and tells of the row of each. @throws CodecError when they cannot be read */
+export function foldRows(world: World, events: PackedEvents, take: (row: LogRow, record: EventRecord) => void): void {
+  let before = events.baseAt;
+  splitEvents(events, events.count, (event, from, to) => {
+    const row = logRow(world, event);
+    applyEvent(world, event);
+    take(row, { bytes: events.bytes, from, to, before });
+    before = event.at;
+  });
 }
 
 /** It only says what time it is. */

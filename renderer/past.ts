@@ -1,6 +1,6 @@
 /** A moment of the past as the window shows it: the same fold as live, over the events around that moment. */
-import { applyEvent, applyView, forkWorld, logRow, readEvents, type LogRow, type Moment, type World } from '../src/contract/index.ts';
-import type { Arrival, Loss } from './feed.ts';
+import { applyView, forkWorld, type LogRow, type Moment, type World } from '../src/contract/index.ts';
+import { foldRows, type Arrival, type Loss } from './feed.ts';
 import { Ring } from './ring.ts';
 
 export interface Past {
@@ -24,19 +24,10 @@ export interface Past {
  */
 export function pastOf({ seq, at, world, events, ahead, views }: Moment, wall: number, before: Past | null): Past {
   const rows = new Ring<LogRow>(Math.max(1, events.count + ahead.count));
-  for (const event of readEvents(events)) {
-    rows.push(logRow(world, event));
-    applyEvent(world, event);
-  }
+  foldRows(world, events, (row) => rows.push(row));
   const last = rows.at(rows.end - 1);
   for (const { node, view } of views) applyView(world, node, view);
-  if (ahead.count > 0) {
-    const later = forkWorld(world);
-    for (const event of readEvents(ahead)) {
-      rows.push(logRow(later, event));
-      applyEvent(later, event);
-    }
-  }
+  if (ahead.count > 0) foldRows(forkWorld(world), ahead, (row) => rows.push(row));
   const same = before !== null && before.seq === seq;
   return { seq, at, world, rows, ...(same ? { losses: before.losses, arrivals: before.arrivals } : tracesOf(last, wall)) };
 }

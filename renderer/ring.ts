@@ -1,18 +1,25 @@
-/** A list that keeps the newest `capacity` items. Positions count from the first item ever pushed and stay valid. */
-export class Ring<T> {
+/** The newest `capacity` items of a list. Positions count from the first item ever pushed and stay valid. */
+export interface Kept<T> {
+  readonly capacity: number;
+  /** Position of the oldest item kept, and that after the newest: how many were ever pushed. */
+  readonly start: number;
+  readonly end: number;
+  readonly length: number;
+  /** `undefined` when it is not kept any more, or not there yet. */
+  at(position: number): T | undefined;
+}
+
+export class Ring<T> implements Kept<T> {
   readonly capacity: number;
   private readonly items: T[] = [];
-  /** Position after the newest item: how many were ever pushed. */
   end = 0;
-  private cleared = 0;
 
   constructor(capacity: number) {
     this.capacity = capacity;
   }
 
-  /** Position of the oldest item kept. */
   get start(): number {
-    return Math.max(this.cleared, this.end - this.capacity);
+    return Math.max(0, this.end - this.capacity);
   }
 
   get length(): number {
@@ -24,15 +31,8 @@ export class Ring<T> {
     this.end++;
   }
 
-  /** The item at a position; `undefined` when it is not kept any more, or not there yet. */
   at(position: number): T | undefined {
     if (position < this.start || position >= this.end) return undefined;
     return this.items[position % this.capacity];
-  }
-
-  /** Forgets everything. Positions go on from where they were. */
-  clear(): void {
-    this.cleared = this.end;
-    this.items.length = 0;
   }
 }

@@ -2,7 +2,7 @@
 import type { LogRow, Mark } from '../../src/contract/index.ts';
 import { capital, preciseTime } from '../moment-text.ts';
 import { Story } from '../panels/story/story.ts';
-import type { Ring } from '../ring.ts';
+import type { Kept } from '../ring.ts';
 import type { useHistory } from '../stores/history.ts';
 import type { useRun } from '../stores/run.ts';
 import type { Found } from './find.ts';
@@ -40,7 +40,7 @@ export function timeOf(typed: string, run: Run, history: History): Found[] {
 }
 
 /** How many events there were by then; `null`: the rows do not go back so far. */
-function eventsUpTo(rows: Ring<LogRow>, at: number): number | null {
+function eventsUpTo(rows: Kept<LogRow>, at: number): number | null {
   for (let position = rows.end - 1; position >= rows.start; position--) {
     const { event } = rows.at(position)!;
     if (event.at <= at) return event.seq + 1;

@@ -1,9 +1,10 @@
 /** What has happened, as the diagram shows it and as causes are followed. Kept up only while somebody looks at it. */
 import { defineStore } from 'pinia';
 import { onMounted, onUnmounted, shallowRef, watch } from 'vue';
-import { STRETCH_EVENTS, Trace, type Overview } from '../../src/contract/index.ts';
+import { STRETCH_EVENTS, Trace, type LogRow, type Overview } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { pastOf } from '../past.ts';
+import type { Kept } from '../ring.ts';
 import { throttled } from '../throttle.ts';
 import { useRun } from './run.ts';
 
@@ -28,7 +29,7 @@ export const useTrace = defineStore('trace', () => {
   let asking = false;
   let more: number | null = null;
   let users = 0;
-  let rows = run.liveRows();
+  let rows: Kept<LogRow> = run.liveRows();
   /** Position of the row to be read next. */
   let read = 0;
 

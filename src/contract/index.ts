@@ -39,7 +39,7 @@ export {
   type Phase,
   type QuorumSystem,
 } from '../protocol/quorum.ts';
-export { Reader } from '../protocol/codec.ts';
+export { Reader, Writer } from '../protocol/codec.ts';
 export {
   actorNamed,
   CLIENT_FIRST,
@@ -133,7 +133,7 @@ export {
   restartDisks,
   type RestartDisk,
 } from '../cluster/events.ts';
-export { readEvents } from '../cluster/event-log.ts';
+export { readEvent, readEvents, splitEvents, type PackedEvents } from '../cluster/packed-events.ts';
 export { STRETCH_EVENTS, type Overview } from '../cluster/overview.ts';
 export { clientDefaults, type ClientSettings } from '../cluster/client-settings.ts';
 export type { Command, PacketAction } from '../cluster/commands.ts';

@@ -29,14 +29,22 @@ export interface LogRow {
 
 /** The row of an event; `world` is the world *before* the event is folded in, or, for `send`, either. */
 export function logRow(world: World, event: RunEvent): LogRow {
+  const { type } = event;
+  const about = type === 'duplicate' ? event.of : type === 'deliver' || type === 'lost' || type === 'held' || type === 'retimed' ? event.packet : null;
+  return rowWith(event, about === null ? null : (world.packets.get(about) ?? null));
+}
+
+/** The same, for an event whose packet is known; `null`: it is about none. */
+export function rowWith(event: RunEvent, packet: PacketWorld | null): LogRow {
   switch (event.type) {
     case 'send':
       return { event, group: 'messages', nodes: [event.node, event.to], packet: null };
     case 'deliver':
     case 'lost':
-      return packetRow(event, world.packets.get(event.packet) ?? null);
     case 'duplicate':
-      return packetRow(event, world.packets.get(event.of) ?? null);
+    case 'held':
+    case 'retimed':
+      return packetRow(event, packet);
     case 'request':
     case 'reply':
       return { event, group: 'requests', nodes: [event.node], packet: null };
@@ -71,9 +79,6 @@ export function logRow(world: World, event: RunEvent): LogRow {
       return { event, group: 'faults', nodes: [event.node, event.peer], packet: null };
     case 'synced':
       return { event, group: 'disk', nodes: [event.node], packet: null };
-    case 'held':
-    case 'retimed':
-      return packetRow(event, world.packets.get(event.packet) ?? null);
     case 'link':
       return { event, group: 'faults', nodes: [event.from, event.to], packet: null };
     case 'cut':

@@ -2,7 +2,7 @@
 import { reactive, watch } from 'vue';
 import { sentence, type LogRow, type NodeId } from '../../../src/contract/index.ts';
 import { pastOf } from '../../past.ts';
-import type { Ring } from '../../ring.ts';
+import type { Kept } from '../../ring.ts';
 import { useRun } from '../../stores/run.ts';
 
 export interface EventSentence {
@@ -14,7 +14,7 @@ export interface EventSentence {
 }
 
 /** The row of event `seq`; `undefined` when it is not kept. */
-export function rowOf(rows: Ring<LogRow>, seq: number): LogRow | undefined {
+export function rowOf(rows: Kept<LogRow>, seq: number): LogRow | undefined {
   let low = rows.start;
   let high = rows.end;
   while (low < high) {

@@ -3,14 +3,14 @@
  * burst of events holds up the screen: 50,000 rows are looked at once, new ones as they come, and never all again.
  */
 import type { LogRow } from '../../../src/contract/index.ts';
-import type { Ring } from '../../ring.ts';
+import type { Kept } from '../../ring.ts';
 import { passes, type LogFilter, type TextTest } from './log-filter.ts';
 
 /** Rows between two looks at the clock. */
 const CHUNK = 256;
 
 export class LogIndex {
-  private readonly rows: Ring<LogRow>;
+  private readonly rows: Kept<LogRow>;
   private readonly sentenceOf: (row: LogRow) => string;
   private filter: LogFilter;
   private test: TextTest | null;
@@ -26,7 +26,7 @@ export class LogIndex {
   /** Everything before this is still to be looked at, backwards. */
   private behind: number;
 
-  constructor(rows: Ring<LogRow>, sentenceOf: (row: LogRow) => string, filter: LogFilter, test: TextTest | null, always: number | null = null) {
+  constructor(rows: Kept<LogRow>, sentenceOf: (row: LogRow) => string, filter: LogFilter, test: TextTest | null, always: number | null = null) {
     this.always = always;
     this.rows = rows;
     this.sentenceOf = sentenceOf;

@@ -1,0 +1,139 @@
+/**
+ * The latest rows of a run that goes on. They are kept packed, a page at a time, and unpacked when somebody reads them: as
+ * objects they take eight times the memory.
+ */
+import { readEvent, Reader, rowWith, Writer, type LogRow, type PacketWorld } from '../src/contract/index.ts';
+import type { Kept } from './ring.ts';
+
+const PAGE_ROWS = 256;
+
+/** Where the record of an event stands: in `bytes[from … to)`, with its time counted from `before`, µs. */
+export interface EventRecord {
+  readonly bytes: Uint8Array;
+  readonly from: number;
+  readonly to: number;
+  readonly before: number;
+}
+
+interface Page {
+  readonly bytes: Uint8Array;
+  /** Unpacked; `null`: nobody has read them lately. */
+  rows: LogRow[] | null;
+  /** Since the last page was filled. */
+  read: boolean;
+}
+
+export class LogRows implements Kept<LogRow> {
+  readonly capacity: number;
+  end = 0;
+  private cleared = 0;
+  /** Full pages, and the position of the first row of the first. */
+  private pages: Page[] = [];
+  private first = 0;
+  /** The page that is being filled. */
+  private open: LogRow[] = [];
+  private readonly writer = new Writer();
+
+  constructor(capacity: number) {
+    this.capacity = capacity;
+  }
+
+  get start(): number {
+    return Math.max(this.cleared, this.end - this.capacity);
+  }
+
+  get length(): number {
+    return this.end - this.start;
+  }
+
+  push(row: LogRow, { bytes, from, to, before }: EventRecord): void {
+    const { writer } = this;
+    writer.uint(row.event.seq);
+    writer.uint(before);
+    writer.raw(bytes, from, to);
+    writePacket(writer, row.packet);
+    this.end++;
+    if (this.open.push(row) === PAGE_ROWS) this.turnPage();
+  }
+
+  at(position: number): LogRow | undefined {
+    if (position < this.start || position >= this.end) return undefined;
+    const index = position - this.first;
+    const page = this.pages[Math.floor(index / PAGE_ROWS)];
+    if (page === undefined) return this.open[index % PAGE_ROWS];
+    page.read = true;
+    page.rows ??= Array.from(rowsIn(page.bytes), ([row]) => row);
+    return page.rows[index % PAGE_ROWS];
+  }
+
+  /** Forgets everything. Positions go on from where they were. */
+  clear(): void {
+    this.cleared = this.first = this.end;
+    this.pages = [];
+    this.open = [];
+    this.writer.clear();
+  }
+
+  /** All rows, each with what it can be pushed by again. */
+  copy(): [LogRow, EventRecord][] {
+    const pages = [...this.pages.map(({ bytes }) => bytes), this.writer.view().slice()];
+    return pages.flatMap((bytes) => [...rowsIn(bytes)]).slice(this.start - this.first);
+  }
+
+  private turnPage(): void {
+    for (const page of this.pages) {
+      if (!page.read) page.rows = null;
+      page.read = false;
+    }
+    this.pages.push({ bytes: this.writer.view().slice(), rows: this.open, read: false });
+    this.open = [];
+    this.writer.clear();
+    for (; this.first + PAGE_ROWS <= this.start; this.first += PAGE_ROWS) this.pages.shift();
+  }
+}
+
+function* rowsIn(bytes: Uint8Array): Generator<[LogRow, EventRecord]> {
+  for (const reader = new Reader(bytes); !reader.done; ) {
+    const [seq, before, from] = [reader.uint(), reader.uint(), reader.at];
+    const event = readEvent(reader, seq, before);
+    const record = { bytes, from, to: reader.at, before };
+    yield [rowWith(event, readPacket(reader)), record];
+  }
+}
+
+/** The share of a packet's way, as its bytes. */
+const share = new Float64Array(1);
+const shareBytes = new Uint8Array(share.buffer);
+
+const NONE = 0;
+/** It has flown evenly since it was sent. */
+const EVEN = 1;
+const RETIMED = 2;
+const HELD = 3;
+
+function writePacket(writer: Writer, one: PacketWorld | null): void {
+  if (one === null) return writer.byte(NONE);
+  const { packet, from, to, kind, sentAt, due, body, duplicateOf, goneAt, gone, held } = one;
+  const way = held ? HELD : gone === 0 && goneAt === sentAt ? EVEN : RETIMED;
+  for (const number of [way, packet, from, to, kind, sentAt, due - sentAt, duplicateOf === null ? 0 : duplicateOf + 1, body.length]) writer.uint(number);
+  writer.raw(body, 0, body.length);
+  if (way === EVEN) return;
+  writer.uint(goneAt);
+  share[0] = gone;
+  writer.raw(shareBytes, 0, shareBytes.length);
+}
+
+function readPacket(reader: Reader): PacketWorld | null {
+  const way = reader.uint();
+  if (way === NONE) return null;
+  const [packet, from, to, kind, sentAt] = [reader.uint(), reader.uint(), reader.uint(), reader.uint(), reader.uint()];
+  const [due, copied, body] = [sentAt + reader.uint(), reader.uint(), bytesIn(reader, reader.uint())];
+  const goneAt = way === EVEN ? sentAt : reader.uint();
+  if (way === EVEN) share[0] = 0;
+  else shareBytes.set(bytesIn(reader, shareBytes.length));
+  return { packet, from, to, kind, sentAt, due, body, duplicateOf: copied === 0 ? null : copied - 1, goneAt, gone: share[0]!, held: way === HELD };
+}
+
+function bytesIn(reader: Reader, count: number): Uint8Array {
+  return reader.bytes.subarray(reader.skip(count), reader.at);
+}
