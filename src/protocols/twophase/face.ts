@@ -1,12 +1,12 @@
 /** Two-phase commit in its own words. */
-import { withoutRanks, type Cluster, type Face, type Fact, type Headline, type IslandStatus } from '../../protocol/face.ts';
+import { withoutRanks, type Cluster, type Face, type Fact, type Headline, type IslandStatus, type Wish } from '../../protocol/face.ts';
 import { nameOf, type NodeId, type SlotView } from '../../protocol/protocol.ts';
 import { namesOf, type RulesConfig } from '../../protocol/rules.ts';
 import { rules, waitText, type Message, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
 const fact = (text: string, what = ''): Fact => ({ what, rank: null, text });
-const said = (slot: SlotView | undefined): string => ({ asked: 'prepare', ready: 'yes', commit: 'yes', abort: '', none: '' })[at(slot)?.stage ?? 'none'];
+const said = (slot: SlotView | undefined): string => ({ asked: 'prepare', ready: 'yes', commit: '', abort: '', none: '' })[at(slot)?.stage ?? 'none'];
 
 /** Everybody is needed, and who has said yes waits for the coordinator. */
 function island({ servers, reaches }: Cluster, nodes: readonly NodeId[]): IslandStatus {
@@ -41,6 +41,14 @@ function now({ servers }: Cluster, slot: number): Headline | null {
   return { text, why: `It can neither commit nor abort: only the coordinator can tell it which${servers[0]!.up ? '' : ', and that is down'}.`, pressing: true };
 }
 
+/** What the coordinator asks for, and how many have said yes. */
+function wish({ servers }: Cluster, slot: SlotView): Wish | null {
+  const { stage, value, missing } = at(slot)!;
+  const [have, goal] = [servers.length - 1 - missing.length, servers.length - 1];
+  const text = `${have} of ${goal} votes`;
+  return stage === 'asked' ? { value, instead: null, bound: null, have, goal, text, brief: text } : null;
+}
+
 function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
   return { value: decided.slice(decided.indexOf(' ') + 1), fate: decided.startsWith('commit') ? 'committed' : 'aborted' };
 }
@@ -63,6 +71,7 @@ export const twophaseFace: Face = {
     asking: 'The coordinator asks every participant. If all say yes, the transaction is committed.',
     rank: '',
     phases: ['Votes', 'Outcome'],
+    primer: ['All servers commit a transaction, or none does.'],
   },
   roles: {
     coordinator: { letter: 'C', deed: 'asks the others, and decides', meaning: 'Coordinator: asks every participant, and tells them the outcome.' },
@@ -83,7 +92,7 @@ export const twophaseFace: Face = {
     title: 'Votes',
     none: 'What each server has said, and what it knows, appears here when there is a transaction.',
     columns: [
-      { title: 'Said', meaning: 'What the server has said to the coordinator.', ranked: false, cell: ({ view }, slot) => fact(said(view?.slots.find((one) => one.slot === slot))) },
+      { title: 'Said', meaning: 'What the server has said, as long as it does not know the outcome.', ranked: false, cell: ({ view }, slot) => fact(said(view?.slots.find((one) => one.slot === slot))) },
       { title: 'Knows', meaning: 'The outcome, once the server knows it.', ranked: false, cell: ({ view }, slot) => fact(view?.slots.find((one) => one.slot === slot)?.chosen?.value ?? '') },
     ],
   },
@@ -93,6 +102,8 @@ export const twophaseFace: Face = {
     no: ({ value }: Message) => `cannot commit ${value}`,
   },
   answers: ['yes', 'no'],
+  owner: (_, from, to) => Math.min(from, to),
+  wish,
   outcome,
   whyDecided,
   now,

@@ -32,7 +32,7 @@ describe('the key to the stage', () => {
   it.each([
     ['paxos', /Proposer.*Acceptor.*Learner.*2\.1 is round 2 of n1.*Each instance/],
     ['raft', /^How to read the stage\s*A term.*committed/],
-    ['twophase', /Coordinator.*Participant[^\d]*Transaction 1/],
+    ['twophase', /Coordinator.*Participant[^\d]*All servers commit a transaction/],
   ])('is in the words of %s', async (protocol, words) => {
     const on = await scene();
     await on.run.newRun({ protocol, nodes: 3, seed: 7 });
