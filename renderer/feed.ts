@@ -42,6 +42,8 @@ export interface Loss {
   /** Share of its way, 0 to 1, that it had gone. */
   readonly progress: number;
   readonly at: number;
+  /** Virtual time, µs. */
+  readonly when: number;
 }
 
 /** A packet that arrived a moment ago. */
@@ -207,13 +209,14 @@ export function createFeed(options: FeedOptions): Feed {
       lastSeq = row.event.seq;
     });
     for (const { node, view } of frame.views) applyView(world, node, view);
-    forget(state.losses, at);
+    // What was lost at the moment at which the run stands is still shown.
+    if (state.losses.at(-1)?.when !== frame.now || state.losses.length > TRACES_MAX) forget(state.losses, at);
     forget(state.arrivals, at);
   }
 
   function trace({ event, packet }: LogRow, at: number): void {
     if (packet === null) return;
-    if (event.type === 'lost') state.losses.push({ packet, cause: event.cause, progress: event.progress, at });
+    if (event.type === 'lost') state.losses.push({ packet, cause: event.cause, progress: event.progress, at, when: event.at });
     if (event.type === 'deliver') state.arrivals.push({ packet, at });
   }
 

@@ -1,7 +1,7 @@
 /** A moment of the past as the window shows it: the same fold as live, over the events around that moment. */
 import { applyView, forkWorld, type LogRow, type Moment, type World } from '../src/contract/index.ts';
 import { foldRows, type Arrival, type Loss } from './feed.ts';
-import { Ring } from './ring.ts';
+import { Ring, type Kept } from './ring.ts';
 
 export interface Past {
   /** The run after so many events. */
@@ -32,12 +32,23 @@ export function pastOf({ seq, at, world, events, ahead, views }: Moment, wall: n
   return { seq, at, world, rows, ...(same ? { losses: before.losses, arrivals: before.arrivals } : tracesOf(last, wall)) };
 }
 
+/** How many events there were by a virtual time, µs; `null`: the rows begin later. */
+export function eventsUpTo(rows: Kept<LogRow>, at: number): number | null {
+  let [low, high] = [rows.start, rows.end];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (rows.at(middle)!.event.at <= at) low = middle + 1;
+    else high = middle;
+  }
+  return low === rows.start ? null : rows.at(low - 1)!.event.seq + 1;
+}
+
 function tracesOf(row: LogRow | undefined, at: number): Pick<Past, 'losses' | 'arrivals'> {
   const packet = row?.packet ?? null;
   if (row === undefined || packet === null) return { losses: [], arrivals: [] };
   const { event } = row;
   return {
-    losses: event.type === 'lost' ? [{ packet, cause: event.cause, progress: event.progress, at }] : [],
+    losses: event.type === 'lost' ? [{ packet, cause: event.cause, progress: event.progress, at, when: event.at }] : [],
     arrivals: event.type === 'deliver' ? [{ packet, at }] : [],
   };
 }

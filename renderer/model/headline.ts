@@ -63,7 +63,18 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   const lead = `${nameOfValue(subject)} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
-  return { lead, tone: 'chosen', rest: knownText(world, chosen), why, value };
+  return { lead, tone: 'chosen', value, ...(forcedLine(world, face, chosen) ?? { rest: knownText(world, chosen), why }) };
+}
+
+/** Somebody comes too late with another value, and has to ask for the one that is chosen. */
+function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld): Pick<Headline, 'rest' | 'why'> | null {
+  for (const { node, up, view } of world.nodes.values()) {
+    const own = up && node !== rank?.node ? view?.slots.find((one) => one.slot === slot) : undefined;
+    const wish = own === undefined || face.trying(own) === null ? null : face.wish?.(clusterOf(world), own);
+    if (wish?.instead !== value || !wish.text.startsWith('because')) continue;
+    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${shortened(wish.value, VALUE_MAX)}, and gives that up ${wish.text}. So what is ${face.words.chosen} stays.` };
+  }
+  return null;
 }
 
 /** `3 of 5 are enough`; and what a majority is for. */
@@ -90,6 +101,8 @@ export function knownText(world: World, chosen: ChosenWorld): string {
 function stuckLine(world: World, face: Face): { readonly text: string; readonly why: string } | null {
   const islands = world.groups.map((nodes) => islandStatus(world, nodes));
   if (islands.some(({ able }) => able)) return null;
+  const servers = votersOf(world).flatMap((node) => world.nodes.get(node) ?? []);
+  if (servers.some(({ incarnation }) => incarnation === 0)) return { text: 'The nodes are starting.', why: `So far: ${servers.filter(({ up }) => up).length} of ${servers.length}.` };
   const lacks = lackText(islands.reduce((most, one) => (one.strength > most.strength ? one : most)));
   const leader = leaderOf(world);
   const text = leader === null ? capital(face.stuck) : `${nameOf(leader.node)} leads, but ${face.stuck}`;

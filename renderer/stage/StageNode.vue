@@ -57,6 +57,11 @@ const value = computed(() => {
 });
 /** What stands on a small plate: not what the badge on the rim says already. */
 const brief = computed(() => (value.value === '' || value.value === props.card.chosen ? props.card.value1 : value.value));
+/** A number or a name that would say nothing beside a rank has its label instead: `votes 2/5`. */
+const named = computed(() => {
+  const { counts, progress, what2 } = props.card;
+  return counts && !progress && what2 !== '' && /^[\d/n]+$/.test(brief.value) ? `${label(what2, brief.value)} ${brief.value}` : '';
+});
 const client = computed(() => isClient(props.card.node));
 
 const faults = computed(() =>
@@ -107,14 +112,14 @@ function colourOf(node: number): string {
     <span v-if="quorums !== ''" class="quorums">
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>
     </span>
-    <svg v-if="card.goal > 0 && form !== 'tiny'" class="tally" :class="{ trial: card.trial }" viewBox="-50 -50 100 100" aria-hidden="true">
+    <svg v-if="card.goal > 0" class="tally" :class="{ trial: card.trial }" viewBox="-50 -50 100 100" aria-hidden="true">
       <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
     <span v-if="card.chosen !== ''" class="chip">
-      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="form !== 'tiny'" class="text">{{ card.chosen }}</span>
+      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="form !== 'tiny'" class="text">{{ form === 'full' ? card.chosen : card.chosenBrief }}</span>
     </span>
-    <span v-else-if="card.vote !== '' && form !== 'tiny'" class="chip vote" :style="{ '--of': colourOf(card.voteOf) }">
-      <span class="text">{{ card.vote }}</span><span v-if="form !== 'small'" class="at">{{ card.voteRank }}</span>
+    <span v-else-if="card.vote !== ''" class="chip vote" :style="{ '--of': colourOf(card.voteOf || card.node) }">
+      <span v-if="form !== 'tiny'" class="text">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
     </span>
     <template v-if="client">
       <span v-if="form === 'full' || form === 'medium'" class="plate">
@@ -130,8 +135,8 @@ function colourOf(node: number): string {
     </span>
     <span v-else-if="form === 'small'" class="plate">
       <span class="row">
-        <b v-if="short.rank !== '' || brief === ''" class="rank" :style="{ '--of': colourOf(short.of) }">{{ short.rank || '–' }}</b>
-        <span class="text"><Check v-if="card.progress" class="tick" />{{ brief }}</span>
+        <b v-if="named === '' && (short.rank !== '' || brief === '')" class="rank" :style="{ '--of': colourOf(short.of) }">{{ short.rank || '–' }}</b>
+        <span class="text"><Check v-if="card.progress" class="tick" />{{ named || brief }}</span>
       </span>
     </span>
     <span v-else-if="form !== 'tiny'" class="plate">

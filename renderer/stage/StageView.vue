@@ -112,6 +112,7 @@ const isParted = computed(() => shown.value.length > 1);
 watch(shown, () => drag.follow());
 watch([cuts, heals], () => scene.showChanges(cuts.value, heals.value));
 watch(threads, scene.showThreads);
+watch(cards, scene.rewritten);
 watch(
   () => run.session?.run,
   () => {

@@ -23,7 +23,7 @@ import { slotAtWork } from '../model/slots.ts';
 import { hasRoles, rolesOf } from '../model/voters.ts';
 import { rankPhrase, readable } from '../model/words.ts';
 
-/** With more nodes, only those that want something have a colour. */
+/** With more servers, only those that want something have a colour. */
 const COLOURED_MAX = 9;
 
 /** Everything a node shows. Strings, numbers and flags only, so that a node whose card is the same need not be drawn again. */
@@ -75,6 +75,8 @@ export interface NodeCard {
   readonly goal: number;
   /** They bind nobody yet. */
   readonly trial: boolean;
+  /** It wants to be elected. */
+  readonly stands: boolean;
   /** Whom it has voted for in an election that it has not heard the end of; 0: nobody else. */
   readonly votedFor: NodeId;
   /** What it has voted for in the slot in focus, the rank of the vote and whose that is; empty for nothing. */
@@ -91,6 +93,8 @@ export interface NodeCard {
   readonly counts: boolean;
   /** What it knows to be chosen in the slot in focus; empty for nothing. */
   readonly chosen: string;
+  /** Of a decision about a value, without that value. */
+  readonly chosenBrief: string;
   /** No quorum has chosen it: the node is wrong. */
   readonly mistaken: boolean;
   readonly incarnation: number;
@@ -144,6 +148,9 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leavi
   // In a log, one slot more is chosen all the time: only of one that was picked it is worth saying.
   const isNews = replica === undefined || picked;
   const isWhole = !isNews && face.logRows !== undefined;
+  const election = electionOf(world, face, node);
+  const wants = leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
+  const chosen = isNews ? readable(face, knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
   const card = {
     node: node.node,
     up: node.up,
@@ -158,12 +165,13 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leavi
     status: node.up ? (node.view?.status ?? '') : '',
     ...(isClient(node.node) ? clientRows(node) : rowsOf(isWhole ? face.logRows!(replica, node.up) : face.slotRows(roles, view))),
     ...wishOf(world, face, replica === undefined ? view : undefined),
-    ...electionOf(world, face, node),
+    ...election,
     decider: isNews && world.chosen.get(slot)?.quorum.includes(node.node) === true,
-    calm: world.nodes.size > COLOURED_MAX && !isClient(node.node) && leadingOf(world, node.node) === null && (view === undefined || face.trying(view) === null),
+    calm: !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
     rows: isClient(node.node) || replica !== undefined || face.wish === undefined,
     counts: isWhole,
-    chosen: isNews ? readable(face, knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '',
+    chosen,
+    chosenBrief: chosen.slice(0, chosen.length - (face.outcome?.(chosen).value.length ?? 0)).trim(),
     mistaken: isMistaken(world.chosen.get(slot)),
     incarnation: node.incarnation,
     error: node.error ?? '',
@@ -260,13 +268,13 @@ function wishOf(world: World, face: Face, view: SlotView | undefined): Wished {
 }
 
 /** Votes for a leader. A vote is shown while whoever has it is still in its round, and on the same island: else it would look like a link. */
-function electionOf(world: World, face: Face, { node, up, view }: NodeWorld): Pick<NodeCard, 'trial' | 'votedFor'> & Partial<Pick<NodeCard, 'have' | 'goal'>> {
+function electionOf(world: World, face: Face, { node, up, view }: NodeWorld): Pick<NodeCard, 'trial' | 'votedFor' | 'stands'> & Partial<Pick<NodeCard, 'have' | 'goal'>> {
   const election = !up || view?.replica === undefined ? null : (face.election?.(view.replica) ?? null);
-  if (election === null) return { trial: false, votedFor: 0 };
+  if (election === null) return { trial: false, votedFor: 0, stands: false };
   const { round, vote, have, goal, trial } = election;
   const other = vote === null || vote === node || !connected(world.groups, node, vote) ? undefined : world.nodes.get(vote);
   const its = other?.up === true && other.view?.replica !== undefined ? face.election!(other.view.replica) : null;
-  return { have, goal, trial, votedFor: its !== null && its.round === round && its.vote === vote ? vote! : 0 };
+  return { have, goal, trial, stands: vote === node || trial, votedFor: its !== null && its.round === round && its.vote === vote ? vote! : 0 };
 }
 
 function isMistaken(chosen: ChosenWorld | undefined): boolean {

@@ -4,6 +4,7 @@ import type { NodeId } from '../../src/contract/index.ts';
 
 /** How long a lost packet is seen breaking, wall ms. */
 export const BREAK_MS = 900;
+const STANDING_AGE = 0.1;
 
 /** Where on its link a lost packet broke: where it was, or at the disc of the node that was down. */
 export function brokeAt(loss: Pick<Loss, 'cause' | 'progress'>): number {
@@ -14,6 +15,11 @@ export function brokeAt(loss: Pick<Loss, 'cause' | 'progress'>): number {
 export function ageOf(at: number, wall: number, lasts: number): number {
   const age = (wall - at) / lasts;
   return age < 0 ? 0 : age > 1 ? 1 : age;
+}
+
+/** The same for a lost packet. While the run stands at the moment of the loss, it fades no further than can be read. */
+export function lossAge({ at, when }: Pick<Loss, 'at' | 'when'>, { wall, now, playing }: { readonly wall: number; readonly now: number; readonly playing: boolean }): number {
+  return Math.min(ageOf(at, wall, BREAK_MS), !playing && when === now ? STANDING_AGE : 1);
 }
 
 /** Quick at first, 0 to 1. */

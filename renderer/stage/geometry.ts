@@ -36,6 +36,11 @@ export function rectBetween(a: Point, b: Point): Rect {
   };
 }
 
+/** The square that reaches so far from a point. */
+export function squareAround({ x, y }: Point, reach: number): Rect {
+  return { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
+}
+
 export function clamp(value: number, min: number, max: number): number {
   return value < min ? min : value > max ? max : value;
 }

@@ -4,7 +4,7 @@
  */
 import { directionKey, packetProgress, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
 import type { Lanes } from './flight.ts';
-import { around, rectBetween, type Point } from './geometry.ts';
+import { around, squareAround, type Point, type Rect } from './geometry.ts';
 import type { Palette } from './palette.ts';
 import { colourOf, Sprites } from './sprites.ts';
 import { ABREAST_GAP, ABREAST_MAX, standApart, type Disc, type Standing } from './stand-apart.ts';
@@ -35,6 +35,8 @@ export interface PacketHit extends Point {
 const STICKERS_MAX = 48;
 /** A crowd that would fill more than this share of the room between the nodes is drawn as dots: its letters could not be read. */
 const FILL_MAX = 0.25;
+/** Smaller packets count as being of this radius, px: their letters are harder to read. */
+const READABLE = 9.5;
 /** A packet this near to the pointer, px, is meant by it. */
 const REACH = 13;
 /** A held packet that has hardly left stands this far outside the disc, in radii, and those after it in a row. */
@@ -96,6 +98,8 @@ export class Packets {
   radius = 0;
   /** The actors between which they fly. */
   discs: readonly Disc[] = [];
+  /** Words and lost packets, for which packets make room in a pause. */
+  words: readonly Rect[] = [];
 
   /** @param ownerOf whose colour a packet has; 0: nobody's */
   constructor(parent: Element, kinds: readonly MessageKind[], palette: Palette, lanes: Lanes, ownerOf: Packets['ownerOf']) {
@@ -175,17 +179,15 @@ export class Packets {
   }
 
   private fills(count: number): boolean {
-    const { left, top, right, bottom } = around(this.discs.map((disc) => rectBetween(disc, disc)));
-    return count * (ABREAST_GAP * this.radius) ** 2 > FILL_MAX * (right - left) * (bottom - top);
+    const { left, top, right, bottom } = around(this.discs.map((disc) => squareAround(disc, 0)));
+    return count * (ABREAST_GAP * Math.max(this.radius, READABLE)) ** 2 > FILL_MAX * (right - left) * (bottom - top);
   }
 
   /** @param still the packets that do not move, by their place in `seen` */
   private part({ x, y, dot }: Seen, still: ReadonlyMap<number, Standing>): void {
-    const places = standApart([...still.values()], this.discs, this.lanes, this.radius);
+    const places = standApart([...still.values()], this, this.lanes, this.radius);
     [...still.keys()].forEach((i, n) => {
-      const place = places[n]!;
-      if (place === null) dot[i] = true;
-      else [x[i], y[i]] = [place.x, place.y];
+      ({ x: x[i], y: y[i], dot: dot[i] } = places[n]!);
     });
   }
 

@@ -1,8 +1,8 @@
-/** Lost packets: each falls to pieces where it was lost, and for a moment the cause stands beside it. */
+/** Lost packets: each falls to pieces where it was lost, and the cause stands beside it: for a moment, or until the run goes on. */
 import type { World } from '../../src/contract/index.ts';
 import type { Loss } from '../feed.ts';
 import { causesOf, type Cause } from './causes.ts';
-import { ageOf, BREAK_MS, brokeAt, easeOut, type Lanes } from './flight.ts';
+import { ageOf, BREAK_MS, brokeAt, easeOut, lossAge, type Lanes } from './flight.ts';
 import type { Point, Rect } from './geometry.ts';
 import { cross } from './paint-links.ts';
 import type { Palette } from './palette.ts';
@@ -20,9 +20,13 @@ const HEIGHT = 76;
 
 export interface BreakScene {
   readonly world: World;
-  /** Where words may stand. */
+  /** Where words may stand, and what they must not cover. */
   readonly room: Rect;
+  readonly taken: readonly Rect[];
   readonly losses: readonly Loss[];
+  /** Virtual time, µs, and whether it passes. */
+  readonly now: number;
+  readonly playing: boolean;
   /** Wall time, ms. */
   readonly wall: number;
   readonly reducedMotion: boolean;
@@ -33,15 +37,13 @@ export class BreakPainter {
   private readonly parent: Element;
   private readonly colourOf: (packet: Loss['packet']) => string;
   private readonly lanes: Lanes;
-  private readonly taken: (wall: number) => readonly Rect[];
   private stickers: Sticker[] = [];
   private ratio = 1;
 
-  constructor(parent: Element, lanes: Lanes, colourOf: (packet: Loss['packet']) => string, taken: BreakPainter['taken']) {
+  constructor(parent: Element, lanes: Lanes, colourOf: (packet: Loss['packet']) => string) {
     this.parent = parent;
     this.lanes = lanes;
     this.colourOf = colourOf;
-    this.taken = taken;
   }
 
   /** Forgets all that was painted. @param ratio device pixels per CSS pixel */
@@ -51,21 +53,23 @@ export class BreakPainter {
     this.stickers = [];
   }
 
-  /** The lost packets that are still seen, and whether there are too many for stickers. */
-  seen({ world, losses, wall }: BreakScene): { readonly breaks: readonly Loss[]; readonly crowded: boolean } {
-    const breaks = losses.filter(({ packet: { from, to }, at }) => wall - at < BREAK_MS && from !== to && world.nodes.has(from) && world.nodes.has(to));
-    return { breaks, crowded: breaks.length > STICKERS_MAX };
+  /** The lost packets that are still seen, whether there are too many for stickers, and whether any still changes. */
+  seen(scene: Omit<BreakScene, 'taken'>): { readonly breaks: readonly Loss[]; readonly crowded: boolean; readonly fading: boolean } {
+    const { world, losses, wall } = scene;
+    const breaks = losses.filter((loss) => lossAge(loss, scene) < 1).filter(({ packet: { from, to } }) => from !== to && world.nodes.has(from) && world.nodes.has(to));
+    return { breaks, crowded: breaks.length > STICKERS_MAX, fading: breaks.some((loss) => lossAge(loss, scene) === ageOf(loss.at, wall, BREAK_MS)) };
   }
 
   /**
    * @param crowd the canvas that all share; `null`: each has its sticker
    * @param radius of a packet, px
    */
-  paint(breaks: readonly Loss[], { room, wall, reducedMotion, inHall }: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
+  paint(breaks: readonly Loss[], scene: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
     const { stickers } = this;
+    const { room, taken, reducedMotion, inHall } = scene;
     const type = inHall ? HALL_TYPE : TYPE;
     const places = breaks.map((loss) => this.placeOf(loss));
-    const causes = breaks.length === 0 ? [] : causesOf(breaks, places, { type, gap: radius + 3, room, taken: this.taken(wall) });
+    const causes = breaks.length === 0 ? [] : causesOf(breaks, places, { type, gap: radius + 3, room, taken });
     for (let n = 0; n < breaks.length; n++) {
       const loss = breaks[n]!;
       const [spot, cause] = [places[n]!, causes[n]];
@@ -73,7 +77,7 @@ export class BreakPainter {
       const context = crowd ?? stickers[n]!.begin();
       if (context === null) continue;
       const { x, y } = crowd === null ? { x: 0, y: 0 } : spot;
-      const age = ageOf(loss.at, wall, BREAK_MS);
+      const age = lossAge(loss, scene);
       context.fillStyle = this.colourOf(loss.packet);
       context.globalAlpha = (1 - age) ** 1.4;
       paintPieces(context, loss.packet.packet, x, y, radius, age, reducedMotion);
@@ -87,7 +91,7 @@ export class BreakPainter {
     for (let n = crowd === null ? breaks.length : 0; n < stickers.length; n++) stickers[n]!.hide();
   }
 
-  private placeOf(loss: Loss): Point {
+  placeOf(loss: Loss): Point {
     const at = { x: 0, y: 0 };
     this.lanes.point(loss.packet.from, loss.packet.to, brokeAt(loss), at);
     return at;

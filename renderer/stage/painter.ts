@@ -6,7 +6,7 @@
 import { directionKey, isClient, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
 import { SvgContext } from '../svg-context.ts';
 import { Lanes } from './flight.ts';
-import type { Point, Rect } from './geometry.ts';
+import { squareAround, type Point } from './geometry.ts';
 import { Halos, type HaloScene } from './halos.ts';
 import { HIGHEST, type Motion } from './motion.ts';
 import { Packets, type PacketHit, type PacketMoment, type PacketScene } from './packets.ts';
@@ -16,9 +16,10 @@ import { paintThreads, type Thread } from './paint-threads.ts';
 import { paintArrows, type Arrow } from './paint-arrows.ts';
 import type { Palette } from './palette.ts';
 import { Pulses, type PulseScene } from './pulses.ts';
+import type { TakenRoom } from './taken-room.ts';
 import type { Again } from './useLoop.ts';
 
-export interface Scene extends Omit<LinkScene, 'busy'>, BreakScene, HaloScene, PacketScene, PulseScene {
+export interface Scene extends Omit<LinkScene, 'busy'>, Omit<BreakScene, 'taken'>, HaloScene, PacketScene, PulseScene {
   /** From the vote that binds a proposer to the proposer, in the colour of the vote's rank. */
   readonly threads: readonly Thread[];
   /** What led to the moment, or the value, that is explained. */
@@ -33,8 +34,7 @@ export interface Places {
   readonly air: Element;
   /** For a crowd, as large as the stage. */
   readonly crowd: HTMLCanvasElement;
-  /** What words must not be painted on, at a wall time. */
-  readonly taken: (wall: number) => readonly Rect[];
+  readonly taken: TakenRoom;
 }
 
 /** Lost packets are painted so often, wall ms: every other frame of most screens. */
@@ -74,7 +74,7 @@ export class Painter {
     const colourOf = (packet: PacketWorld): string => this.packets.colourOf(packet);
     this.halos = new Halos(halos);
     this.pulses = new Pulses(halos, colourOf);
-    this.breaks = new BreakPainter(breaks, this.lanes, colourOf, places.taken);
+    this.breaks = new BreakPainter(breaks, this.lanes, colourOf);
   }
 
   /** Takes all that it has painted off the page. */
@@ -135,8 +135,12 @@ export class Painter {
       this.groundAt = wall;
       this.paintGround(scene);
     }
-    const { seen, crowded } = this.packets.seen(scene);
+    const { taken } = this.places;
+    const { radius } = this.packets;
     const broken = this.breaks.seen(scene);
+    if (broken.breaks.length > 0 || (!scene.playing && scene.world.packets.size > 0)) taken.look(wall, !scene.playing);
+    this.packets.words = scene.playing ? [] : [...taken.words, ...broken.breaks.map((loss) => squareAround(this.breaks.placeOf(loss), radius))];
+    const { seen, crowded } = this.packets.seen(scene);
     const crowd = crowded || broken.crowded ? this.beginCrowd() : null;
     if (crowd === null && !this.places.crowd.hidden) this.places.crowd.hidden = true;
     this.packets.paint(seen, scene, crowded ? crowd : null);
@@ -145,12 +149,13 @@ export class Painter {
       this.halosAt = wall;
       this.halos.paint(scene, this.palette);
     }
-    if (changed || broken.crowded || broken.breaks.length === 0 || wall - this.breaksAt >= BREAKS_MS) {
+    if (changed || !scene.playing || broken.crowded || broken.breaks.length === 0 || wall - this.breaksAt >= BREAKS_MS) {
       this.breaksAt = wall;
-      this.breaks.paint(broken.breaks, scene, broken.crowded ? crowd : null, this.palette, this.packets.radius);
+      const standing = scene.playing ? [] : seen.x.map((x, i) => squareAround({ x, y: seen.y[i]! }, radius));
+      this.breaks.paint(broken.breaks, { ...scene, taken: [...taken.words, ...taken.discs, ...standing] }, broken.crowded ? crowd : null, this.palette, radius);
     }
     const flying = scene.playing && seen.packets.length > 0;
-    if (broken.breaks.length > 0 || (flying && (crowded || scene.rate === 0))) return 0;
+    if (broken.fading || (flying && (crowded || scene.rate === 0))) return 0;
     return flying || pulsing || (scene.playing && !this.halos.empty) ? LOOK_MS : null;
   }
 

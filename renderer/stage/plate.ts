@@ -1,6 +1,6 @@
 /** The room one actor takes: its disc or square, and its plate beside it. Pure; px. */
 import { isClient, type NodeId } from '../../src/contract/index.ts';
-import { shifted, type Rect } from './geometry.ts';
+import { shifted, squareAround, type Rect } from './geometry.ts';
 import type { Form, Look } from './look.ts';
 
 /** Where the plate of a node stands: outwards, so that no link inside the ring crosses it; a client's is below. */
@@ -31,9 +31,8 @@ export function reachOf(node: NodeId, radius: number): number {
 }
 
 /** An actor's disc or square, as the square around it. */
-export function discRect(look: Look, { node, x, y }: Standing): Rect {
-  const reach = reachOf(node, look.radius);
-  return { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
+export function discRect(look: Look, place: Standing): Rect {
+  return squareAround(place, reachOf(place.node, look.radius));
 }
 
 /** An actor's plate, or `null` when the look has none; `radius` of a disc now. */

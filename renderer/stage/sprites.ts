@@ -7,7 +7,8 @@ type Variant = 'plain' | 'duplicate' | 'dot';
 
 /** Room for one sprite in radii, from its middle to its edge. */
 const REACH = 1.7;
-const DOT_RADIUS = 0.42;
+/** Of a dot, in radii. */
+export const DOT_RADIUS = 0.42;
 
 export class Sprites {
   /** All kinds in a row, drawn when the first is needed: every canvas costs the page a millisecond of waiting. */
@@ -75,6 +76,8 @@ function drawPacket(
   context.fillStyle = colour;
   if (variant === 'dot') {
     context.fill(new Path2D(shapePath('circle', radius * DOT_RADIUS)));
+    context.fillStyle = palette.island;
+    if (hollow) context.fill(new Path2D(shapePath('circle', (radius * DOT_RADIUS) / 2)));
     return;
   }
   const path = new Path2D(shapePath(kind.shape, radius));

@@ -21,7 +21,7 @@ import type { LinkTip, PacketTip } from './scene.ts';
 import { arrowsOf } from './paint-arrows.ts';
 import { footOf, shorePath } from './shore.ts';
 import { Shores, type ShownIsland } from './shores.ts';
-import { takenRoomOf } from './taken-room.ts';
+import { TakenRoom } from './taken-room.ts';
 import { translation } from './translation.ts';
 import type { Size } from '../use-size.ts';
 import { useLoop, type Again } from './useLoop.ts';
@@ -317,6 +317,8 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       struck = nextStruck;
       repaint();
     },
+    /** Something else is written beside the nodes: packets that stand make room for it. */
+    rewritten: () => (run.playing && run.past === null ? undefined : repaint()),
     showThreads(next: Scene['threads']): void {
       threads = next;
       repaint();
@@ -366,5 +368,5 @@ function placesIn(stage: HTMLElement): Places | null {
   const ground = stage.querySelector('.links');
   const air = stage.querySelector('.air');
   const crowd = stage.querySelector<HTMLCanvasElement>('.crowd');
-  return ground === null || air === null || crowd === null || crowd.getContext('2d') === null ? null : { ground, air, crowd, taken: takenRoomOf(stage) };
+  return ground === null || air === null || crowd === null || crowd.getContext('2d') === null ? null : { ground, air, crowd, taken: new TakenRoom(stage) };
 }

@@ -5,13 +5,19 @@ import { expect, test, type Person } from './person.ts';
 /** How many packets are in sight, and what the letter of one lies on. */
 function underPackets({ page }: Person): Promise<{ packets: number; covered: string[] }> {
   return page.evaluate(() => {
-    const packets = [...document.querySelectorAll('.packets canvas')].filter((canvas) => canvas.checkVisibility({ visibilityProperty: true }));
-    const middles = packets.map((canvas) => canvas.getBoundingClientRect()).map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 }));
-    const covered = middles.flatMap(({ x, y }, i) => [
-      ...middles.slice(0, i).flatMap((other) => (Math.hypot(other.x - x, other.y - y) < 13 ? ['a packet'] : [])),
+    const packets = [...document.querySelectorAll<HTMLCanvasElement>('.packets canvas')].filter((canvas) => canvas.checkVisibility({ visibilityProperty: true }));
+    const middles = packets.map((canvas) => {
+      const { x, y, width, height } = canvas.getBoundingClientRect();
+      const row = canvas.getContext('2d')!.getImageData(0, canvas.height >> 1, canvas.width, 1).data;
+      const painted = row.filter((alpha, i) => i % 4 === 3 && alpha > 0).length / canvas.width;
+      // The letter, without the rim around it.
+      return { x: x + width / 2, y: y + height / 2, reach: 0.35 * painted * width };
+    });
+    const covered = middles.flatMap(({ x, y, reach }, i) => [
+      ...middles.slice(0, i).flatMap((other) => (Math.hypot(other.x - x, other.y - y) < reach + other.reach ? ['a packet'] : [])),
       ...[...document.querySelectorAll('.stage .disc')].flatMap((disc) => {
         const { left, top, width } = disc.getBoundingClientRect();
-        return Math.hypot(left + width / 2 - x, top + width / 2 - y) < width / 2 + 6 ? [disc.textContent] : [];
+        return Math.hypot(left + width / 2 - x, top + width / 2 - y) < width / 2 + reach ? [disc.textContent] : [];
       }),
     ]);
     return { packets: packets.length, covered };

@@ -1,17 +1,22 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { ageOf, brokeAt, Lanes } from '../../../renderer/stage/flight.ts';
+import { ageOf, brokeAt, Lanes, lossAge } from '../../../renderer/stage/flight.ts';
 import type { Loss } from '../../../renderer/feed.ts';
 
 describe('a lost packet', () => {
   const place = { goneAt: 0, gone: 0, held: false };
   const packet = { packet: 1, from: 1, to: 2, kind: 0, sentAt: 0, due: 100, body: new Uint8Array(), duplicateOf: null, ...place };
-  const lost = (cause: Loss['cause'], progress: number): Loss => ({ packet, cause, progress, at: 0 });
+  const lost = (cause: Loss['cause'], progress: number): Loss => ({ packet, cause, progress, at: 0, when: 50 });
 
   it('breaks where it was lost, or at the node that was down', () => {
     expect(brokeAt(lost('loss', 0.3))).toBe(0.3);
     expect(brokeAt(lost('cut', 0.8))).toBe(0.8);
     expect(brokeAt(lost('dead', 0.4))).toBe(1);
+  });
+
+  it('stays to be read while the run stands at its loss', () => {
+    const ageAt = (now: number, playing: boolean) => lossAge(lost('cut', 0.5), { wall: 60_000, now, playing });
+    expect([ageAt(50, false), ageAt(51, false), ageAt(50, true)]).toEqual([0.1, 1, 1]);
   });
 
   it('fades from fresh to gone', () => {

@@ -2,6 +2,7 @@
 import * as fc from '../../support/properties.ts';
 import { expect, it } from 'vitest';
 import { Lanes } from '../../../renderer/stage/flight.ts';
+import type { Rect } from '../../../renderer/stage/geometry.ts';
 import { Packets } from '../../../renderer/stage/packets.ts';
 import { readPalette } from '../../../renderer/stage/palette.ts';
 import { standApart, type Standing } from '../../../renderer/stage/stand-apart.ts';
@@ -15,7 +16,7 @@ function ring(count: number, across = 230) {
   const lanes = new Lanes(count);
   const [x, y] = [[0, ...discs.map((disc) => disc.x)], [0, ...discs.map((disc) => disc.y)]];
   for (const a of discs) for (const b of discs) if (a !== b) lanes.set(a.node, b.node, x, y, REACH + 2, REACH + 2);
-  return { discs, lanes, place: (standing: Standing[]) => standApart(standing, discs, lanes, RADIUS) };
+  return { discs, lanes, place: (standing: Standing[], words: Rect[] = []) => standApart(standing, { discs, words }, lanes, RADIUS) };
 }
 
 const packetOf = (packet: number, from: number, to: number, held = false) => ({ packet, from, to, held, kind: 0, gone: 0, goneAt: 0, due: 1000 }) as PacketWorld;
@@ -24,15 +25,22 @@ const distance = (a: { x: number; y: number }, b: { x: number; y: number }) => M
 it('finds a place for each of two packets that a node has just sent to eight others', () => {
   const { discs, place } = ring(9);
   const places = place(Array.from({ length: 16 }, (_, i) => ({ packet: packetOf(i, 1, 2 + (i % 8)), progress: 0 })));
-  expect(places).not.toContain(null);
-  for (const at of places) expect(distance(at!, discs[0]!)).toBeLessThan(140);
+  expect(places.filter(({ dot }) => dot)).toEqual([]);
+  for (const at of places) expect(distance(at, discs[0]!)).toBeLessThan(140);
 });
 
 it('leaves a packet that covers nothing at its true place', () => {
   const { lanes, place } = ring(5);
   const at = { x: 0, y: 0 };
   lanes.point(1, 3, 0.4, at);
-  expect(place([{ packet: packetOf(1, 1, 3), progress: 0.4 }])).toEqual([at]);
+  expect(place([{ packet: packetOf(1, 1, 3), progress: 0.4 }])).toEqual([{ ...at, dot: false }]);
+});
+
+it('moves a packet out from under words', () => {
+  const { place } = ring(4);
+  const [at] = place([{ packet: packetOf(1, 1, 3), progress: 0.2 }], [{ left: -60, right: 60, top: -130, bottom: -110 }]);
+  expect(at!.dot).toBe(false);
+  expect(Math.abs(at!.y + 120)).toBeGreaterThanOrEqual(10 + RADIUS);
 });
 
 it('puts no packet on a node or on another packet', () => {
@@ -40,7 +48,7 @@ it('puts no packet on a node or on another packet', () => {
   const { discs, place } = ring(9);
   fc.assert(
     fc.property(fc.array(one, { minLength: 1, maxLength: 60 }), (all) => {
-      const places = place(all.map(({ from, ahead, progress, held }, i) => ({ packet: packetOf(i, from + 1, ((from + ahead) % 9) + 1, held), progress }))).filter((at) => at !== null);
+      const places = place(all.map(({ from, ahead, progress, held }, i) => ({ packet: packetOf(i, from + 1, ((from + ahead) % 9) + 1, held), progress }))).filter(({ dot }) => !dot);
       expect(Math.min(...places.flatMap((at, i) => places.slice(0, i).map((other) => distance(at, other))))).toBeGreaterThan(2 * RADIUS);
       expect(Math.min(...places.flatMap((at) => discs.map((disc) => distance(at, disc))))).toBeGreaterThan(REACH + RADIUS);
     }),
@@ -51,7 +59,7 @@ it('keeps the order of the packets on a lane', () => {
   const { discs, place } = ring(4);
   const places = place([0.02, 0, 0.03, 0.01].map((progress, i) => ({ packet: packetOf(i, 1, 3), progress })));
   // The lane goes straight down.
-  const [second, last, first, third] = places.map((at) => at!.y - discs[0]!.y);
+  const [second, last, first, third] = places.map((at) => at.y - discs[0]!.y);
   expect([last, third, second, first]).toEqual([last!, third!, second!, first!].sort((a, b) => a - b));
 });
 

@@ -34,9 +34,8 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
     const brief = reasonFor(instead, binding, proposing.reported);
     return { ...wish, text: `because ${brief}`, brief };
   }
-  const heard = cluster.isChosen(slot.slot) && phase === 'accept' ? 'heard ' : '';
-  const text = phase === 'waiting' ? 'waits to retry' : heard + tallyText({ have, goal }, phase);
-  return { ...wish, text, brief: text };
+  const text = phase === 'waiting' ? 'waits to retry' : tallyText({ have, goal }, phase);
+  return cluster.isChosen(slot.slot) && phase === 'accept' ? { ...wish, text: `heard ${text}`, brief: `heard ${have} of ${goal}` } : { ...wish, text, brief: text };
 }
 
 /** The vote that forces a value on a proposer, with its voter as long as that still has it. */
