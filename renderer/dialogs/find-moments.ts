@@ -1,8 +1,8 @@
 /** Moments to be found: marks of the timeline, sentences of the story, and a time that was typed. */
-import type { LogRow, Mark } from '../../src/contract/index.ts';
+import type { Mark } from '../../src/contract/index.ts';
 import { capital, preciseTime } from '../moment-text.ts';
+import { isMoment } from '../panels/story/groups.ts';
 import { Story } from '../panels/story/story.ts';
-import type { Kept } from '../ring.ts';
 import type { useHistory } from '../stores/history.ts';
 import type { useRun } from '../stores/run.ts';
 import type { Found } from './find.ts';
@@ -26,8 +26,8 @@ export function sentencesOf(run: Run, history: History): Found[] {
   if (session === null || world === null) return [];
   const story = new Story(run.protocol, run.face, new Set(), session);
   for (let position = rows.start; position < rows.end; position++) story.take(rows.at(position)!, world);
-  const told = story.told([]).flatMap(({ title, lines }) => lines.map((line) => ({ ...line, title })));
-  return told.reverse().map(({ seq, at, text, title }, i) => ({ id: `sentence ${i}`, title: `${title}: ${text}`, kind: preciseTime(at), perform: () => history.seek(seq + 1) }));
+  const told = story.told(world.chosen.values()).flatMap((group) => [...(isMoment(group) ? [group] : []), ...group.lines.map((line) => ({ ...line, title: `${group.title}: ${line.text}` }))]);
+  return told.reverse().map(({ seq, at, title }, i) => ({ id: `sentence ${i}`, title, kind: preciseTime(at), perform: () => history.seek(seq + 1) }));
 }
 
 /** The moment of what was typed, if that is a time. */
@@ -36,14 +36,5 @@ export function timeOf(typed: string, run: Run, history: History): Found[] {
   if (seconds === undefined) return [];
   const at = Math.round((60 * Number(minutes) + Number(seconds.replace(',', '.'))) * 1_000_000);
   const blocked = at > Math.max(run.frameNow, history.scale().at(history.total)) ? 'The run has not got so far.' : null;
-  return [{ id: 'time', title: `Go to ${preciseTime(at)}`, kind: 'Moment', blocked, perform: () => blocked ?? history.seek(eventsUpTo(run.liveRows(), at) ?? history.scale().seqAt(at)) }];
-}
-
-/** How many events there were by then; `null`: the rows do not go back so far. */
-function eventsUpTo(rows: Kept<LogRow>, at: number): number | null {
-  for (let position = rows.end - 1; position >= rows.start; position--) {
-    const { event } = rows.at(position)!;
-    if (event.at <= at) return event.seq + 1;
-  }
-  return null;
+  return [{ id: 'time', title: `Go to ${preciseTime(at)}`, kind: 'Moment', blocked, perform: () => blocked ?? history.seekTime(at) }];
 }

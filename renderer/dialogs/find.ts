@@ -10,7 +10,7 @@ import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import type { Config } from '../panels/settings/protocol-settings.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
 import type { useFiles } from '../stores/files.ts';
-import { useKinds } from '../stores/kinds.ts';
+import { isGossip, useKinds } from '../stores/kinds.ts';
 import type { useRun } from '../stores/run.ts';
 import { lowerTabs, sideTabs, type useUi } from '../stores/ui.ts';
 
@@ -88,7 +88,13 @@ function patternsOf(run: Sources['run'], around: readonly NodeId[]): Found[] {
 
 function legendOf({ protocol }: Sources['run']): Found[] {
   const kinds = useKinds();
-  return protocol.messages.map(({ name }, kind) => ({ id: `kind ${name}`, title: `${kinds.hidden.has(kind) ? 'Show' : 'Hide'} packets: ${name}`, kind: 'Legend', perform: () => kinds.toggle(kind) }));
+  return protocol.messages.map((one, kind) => ({
+    id: `kind ${one.name}`,
+    title: `${kinds.hidden.has(kind) ? 'Show' : 'Hide'} packets: ${one.name}`,
+    kind: 'Legend',
+    about: isGossip(one) ? 'gossip' : '',
+    perform: () => kinds.toggle(kind),
+  }));
 }
 
 function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
@@ -130,10 +136,11 @@ function settingsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
   ];
 }
 
-/** Those with every word that was typed: first where the title begins with it, then where it has them all, then by what is said of them. */
+/** Those with every word that was typed: first by their titles, then by what is said of them; in both, first where the words stand together, and at the beginning. */
 export function search(all: readonly Found[], typed: string): readonly Found[] {
   const words = typed.toLowerCase().split(/\s+/).filter((word) => word !== '');
   const has = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
-  const rankOf = ({ title, kind }: Found): number => (!has(`${title} ${kind}`) ? 2 : words.length > 0 && title.toLowerCase().startsWith(words[0]!) ? 0 : 1);
+  const placeIn = (text: string): number => (text.toLowerCase().includes(words.join(' ')) ? 0 : 2) + (text.toLowerCase().startsWith(words[0] ?? '') ? 0 : 1);
+  const rankOf = ({ title, kind, about = '' }: Found): number => (has(`${title} ${kind}`) ? placeIn(title) : 4 + placeIn(about));
   return all.filter(({ title, kind, about = '' }) => has(`${title} ${kind} ${about}`)).sort((a, b) => rankOf(a) - rankOf(b));
 }

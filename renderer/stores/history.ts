@@ -4,9 +4,9 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { mainMessages, type DatedExpectation, type Exactness, type Mark, type TimelineNews } from '../../src/contract/index.ts';
+import { mainMessages, readEvents, STRETCH_EVENTS, type DatedExpectation, type Exactness, type Mark, type TimelineNews } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
-import { pastOf } from '../past.ts';
+import { eventsUpTo, pastOf } from '../past.ts';
 import { countUpTo, TimeScale } from '../time-scale.ts';
 import { createReplaying } from './replaying.ts';
 import { useRun } from './run.ts';
@@ -35,6 +35,8 @@ export const useHistory = defineStore('history', () => {
     const at = run.past?.at ?? Infinity;
     return judged.value.map((one): DatedExpectation => (one.since > at ? { ...one, state: 'open', why: '' } : one));
   });
+  /** After how many events each conditional command of the script was carried out. */
+  const conditioned = shallowRef<readonly number[]>([]);
   /** When each event happened, as far as this window has heard. */
   const scale = new TimeScale();
   /** The moment on its way to the screen. */
@@ -74,7 +76,7 @@ export const useHistory = defineStore('history', () => {
       marks = [];
       scale.clear();
       exactness.value = unknown;
-      judged.value = [];
+      judged.value = conditioned.value = [];
       const waiting = early.filter((news) => news.run === now);
       early = early.filter((news) => news.run > (now ?? -1));
       waiting.forEach(take);
@@ -105,6 +107,7 @@ export const useHistory = defineStore('history', () => {
     }
     if (told.state !== state || told.checked !== checked || told.divergence !== divergence) exactness.value = told;
     if (JSON.stringify(news.expectations) !== JSON.stringify(judged.value)) judged.value = news.expectations;
+    if (news.conditioned.join() !== conditioned.value.join()) conditioned.value = news.conditioned;
     // While the run plays, the timeline is redrawn with its frames anyway.
     if (news.reset || news.marks.length > 0 || !run.playing) version.value++;
   }
@@ -158,6 +161,21 @@ export const useHistory = defineStore('history', () => {
     aim.value = wanted;
     run.leaveLive();
     void ask(AROUND);
+  }
+
+  /** Shows the run as it was at a virtual time, µs. */
+  async function seekTime(at: number): Promise<void> {
+    const known = eventsUpTo(run.liveRows(), at);
+    if (known !== null || run.session === null) return seek(known ?? 0);
+    // Before the rows that are kept: the history says in which stretch it is, and has that again.
+    const [mine, { run: number }] = [generation, run.session];
+    const overview = await run.answered('Show that moment', bridge.request('history:overview', { run: number }));
+    if (!overview.ok || mine !== generation) return;
+    let seq = Math.max(0, overview.value.stretches.findLastIndex((stretch) => stretch.at <= at)) * STRETCH_EVENTS;
+    const moment = await run.answered('Show that moment', bridge.request('history:seek', { run: number, seq, before: 0, after: STRETCH_EVENTS }));
+    if (!moment.ok || mine !== generation) return;
+    for (const event of readEvents(moment.value.ahead)) if (event.at <= at) seq++;
+    seek(seq);
   }
 
   async function ask(around: { readonly before: number; readonly after: number }): Promise<void> {
@@ -239,6 +257,7 @@ export const useHistory = defineStore('history', () => {
     version,
     exactness,
     expectations,
+    conditioned,
     total,
     position,
     aim,
@@ -246,6 +265,7 @@ export const useHistory = defineStore('history', () => {
     marks: (): readonly Mark[] => marks,
     scale: (): TimeScale => scale,
     seek,
+    seekTime,
     grab,
     release,
     stops,

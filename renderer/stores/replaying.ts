@@ -1,7 +1,7 @@
 /** The past played again as it was, at the speed of the run, until it has caught up with the present. Nothing in it changes. */
 import { ref, type Ref } from 'vue';
 import type { SynodBridge } from '../../src/contract/index.ts';
-import { pastOf, type Past } from '../past.ts';
+import { eventsUpTo, pastOf, type Past } from '../past.ts';
 import type { useRun } from './run.ts';
 
 /** Events that are had with a moment: enough to know when the next one comes. */
@@ -81,9 +81,7 @@ function reached({ seq, rows }: Past, wanted: number): { readonly seq: number; r
   const last = rows.at(rows.end - 1)?.event;
   if (last === undefined || last.seq < seq) return { seq, until: wanted };
   const until = Math.min(wanted, last.at);
-  let position = rows.end;
-  while (position > rows.start && rows.at(position - 1)!.event.at > until) position--;
-  return { seq: Math.max(seq, (rows.at(position - 1)?.event.seq ?? seq - 1) + 1), until };
+  return { seq: Math.max(seq, eventsUpTo(rows, until) ?? seq), until };
 }
 
 /** The same moment a little later: packets are farther on their way, and no event is passed. */

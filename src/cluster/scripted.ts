@@ -1,5 +1,5 @@
 /** The commands of a script, as plain data. */
-import type { Command } from './commands.ts';
+import type { Command, JournalEntry } from './commands.ts';
 import type { Condition } from './patterns.ts';
 
 /** In the command of a script, a node can be the leader (leader-word.ts). */
@@ -15,3 +15,8 @@ export interface ConditionalCommand {
 }
 
 export type ScriptedCommand = TimedCommand | ConditionalCommand;
+
+/** After how many events each of the conditional commands has had its turn. */
+export function conditionedIn(journal: readonly JournalEntry[], script: readonly ScriptedCommand[] = []): number[] {
+  return journal.filter(({ scripted }) => scripted !== undefined && 'when' in (script[scripted] ?? {})).map(({ seq }) => seq);
+}

@@ -76,6 +76,8 @@ export interface TimelineNews {
   readonly reset: boolean;
   readonly exactness: Exactness;
   readonly expectations: readonly DatedExpectation[];
+  /** After how many events each conditional command of the script was carried out, or refused. */
+  readonly conditioned: readonly number[];
 }
 
 /** A run after its first `seq` events. */

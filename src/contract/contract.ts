@@ -330,6 +330,7 @@ const timelineShape = z.object({
   reset: z.boolean(),
   exactness: z.object({ state: z.enum(['checking', 'exact', 'diverged']), checked: z.int().min(0) }),
   expectations: z.array(z.object({ text: z.string(), state: z.enum(['open', 'met', 'broken', 'not-evaluated']), why: z.string() })),
+  conditioned: z.array(z.int().min(0)),
 });
 
 const branchesShape = z.array(

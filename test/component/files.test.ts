@@ -180,7 +180,7 @@ describe('exactness', () => {
   it('says where the run went another way, both sentences side by side', async () => {
     const { seq, at } = on.bridge.cluster.scheduler.log;
     const divergence = { seq: 7, happened: 'n1 saved promised 1.1', replayed: 'n1 saved promised 2.1' };
-    on.bridge.emit('timeline', { run: 1, seq, at, chosen: 0, marks: [], reset: false, expectations: [], exactness: { state: 'diverged', checked: 7, divergence } });
+    on.bridge.emit('timeline', { run: 1, seq, at, chosen: 0, marks: [], reset: false, expectations: [], conditioned: [], exactness: { state: 'diverged', checked: 7, divergence } });
     show(ExactTick);
     show(ExactnessDialog);
     await settled();

@@ -105,3 +105,26 @@ it('goes to a sentence of the story, and to a time', async () => {
   await type('1:30');
   expect(one('[role="option"]').title).toBe('The run has not got so far.');
 });
+
+it('goes to a time before the rows that are kept', async () => {
+  const on = await scene({ seed: 3, us: 90 * SECOND });
+  const rows = on.run.liveRows();
+  const events = Array.from({ length: rows.length }, (_, i) => rows.at(i)!.event).filter(({ at }) => at <= 60 * SECOND).length;
+  expect(events).toBeGreaterThan(1000);
+  rows.clear();
+  await on.history.seekTime(60 * SECOND);
+  await eventually(() => expect(on.run.past?.seq).toBe(events));
+});
+
+it('finds decisions and headings of the story, and prefers words that stand together', async () => {
+  const on = await scene();
+  await on.run.enter('New', on.bridge.request('session:new', { protocol: 'raft', nodes: 5, seed: 7 }));
+  await play(on, 12 * SECOND);
+  show(FindDialog);
+  await settled();
+  const expected = { 'put x7': /put x7/, 'entry 2': /entry 2/i, 'n3 asks for votes': /^n3 asks for votes in term 1$/, 'show everything': /^Log$/, 'gossip': /^Show packets/ };
+  for (const [typed, title] of Object.entries(expected)) {
+    await type(typed);
+    expect(first()).toMatch(title);
+  }
+});

@@ -34,7 +34,7 @@ import { scenarioRun } from '../../src/scenario/start.ts';
 import { InlineHome, isOfComparison, isOfHome } from './inline-home.ts';
 import { BranchTree } from './branch-tree.ts';
 import { InlineLab, isOfLab } from './inline-lab.ts';
-import { clusterAt, comparisonOf, exactnessOf, expectationsOf, linearizationOf, marksOf, momentOf } from './past.ts';
+import { clusterAt, comparisonOf, exactnessOf, linearizationOf, marksOf, momentOf, overviewOf, scenarioNews } from './past.ts';
 
 type Listener = (message: never) => void;
 
@@ -162,7 +162,7 @@ export class InlineBridge implements SynodBridge {
       marks: marksOf(this.cluster),
       reset: true,
       exactness: exactnessOf(this.past, this.cluster),
-      expectations: expectationsOf(this.expected, this.cluster),
+      ...scenarioNews(this.expected, this.cluster),
     });
   }
 
@@ -318,7 +318,7 @@ export class InlineBridge implements SynodBridge {
         return momentOf(run, this.past, this.cluster, seq, before, after);
       }
       case 'history:overview':
-        return { stretches: [], at: 0, seq: 0 };
+        return overviewOf(this.cluster);
       case 'history:inspect': {
         const { seq, node } = windowRequests[channel].parse(argument);
         return clusterAt(this.past, seq).inspect(node);

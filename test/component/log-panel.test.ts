@@ -98,6 +98,21 @@ describe('log', () => {
     expect(on.selection.node).toBe(Number(/^n(\d)/.exec(texts()[0]!)![1]));
   });
 
+  it('says that it has looked through the latest events only, and forgets a selection of older ones', async () => {
+    const on = await scene({ us: 20 * SECOND });
+    show(LogPanel);
+    await onlyDecisions();
+    await scrolledTo(0);
+    one('.place:first-child .row').dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
+    await eventually(() => one('button[aria-label="Copy the selected event"]'));
+    on.run.liveRows().clear();
+    await on.run.command({ type: 'crash', node: 2 });
+    await eventually(() => expect(one('.nothing').textContent).toMatch(/^None of the \d+ latest events matches this filter/));
+    one('button[aria-label^="Copy the events that are listed"]').click();
+    await settled();
+    expect(on.bridge.home.copied).toBeNull();
+  });
+
   it('copies the events that are selected, or all that are listed', async () => {
     const on = await scene({ us: 20 * SECOND });
     show(LogPanel);

@@ -2,6 +2,8 @@
  * The past of a run by executing it again from its header and journal, as simply as can be: what the history thread does
  * with checkpoints, for runs that are short enough to do without.
  */
+import { OverviewMaker, type Overview } from '../../src/cluster/overview.ts';
+import { conditionedIn } from '../../src/cluster/scripted.ts';
 import { applyEvent, createWorld, type Comparison, type DatedExpectation, type Exactness, type Linearization, type Mark, type Moment } from '../../src/contract/index.ts';
 import { differencesOf } from '../../src/cluster/world-differences.ts';
 import { readEvents, splitEvents, type PackedEvents } from '../../src/cluster/event-log.ts';
@@ -35,6 +37,12 @@ export function clusterAt({ run }: RunPast, seq: number): InlineCluster {
 /** All events of a run so far. */
 export function eventsOf(cluster: InlineCluster): PackedEvents {
   return cluster.scheduler.log.since({ chunk: 0, offset: 0, seq: 0, at: 0 })!;
+}
+
+export function overviewOf(live: InlineCluster): Overview {
+  const maker = new OverviewMaker();
+  for (const event of readEvents(eventsOf(live))) maker.take(event);
+  return maker.overview;
 }
 
 export function momentOf(number: number, past: RunPast, live: InlineCluster, seq: number, before: number, after: number): Moment {
@@ -85,7 +93,7 @@ export function exactnessOf(past: RunPast, live: InlineCluster): Exactness {
   return { state: 'diverged', checked: 0, divergence: { seq: 0, happened: null, replayed: null } };
 }
 
-export function expectationsOf(expected: Expected | null, live: InlineCluster): readonly DatedExpectation[] {
+function expectationsOf(expected: Expected | null, live: InlineCluster): readonly DatedExpectation[] {
   if (expected === null) return [];
   const judge = new ExpectationJudge(expected, protocolNamed(live.scheduler.header.protocol));
   for (const event of readEvents(eventsOf(live))) judge.take(event);
@@ -137,4 +145,9 @@ function told(cluster: InlineCluster, until: number) {
 function parted(packed: PackedEvents, count: number): readonly [PackedEvents, PackedEvents] {
   const rest = splitEvents(packed, Math.min(count, packed.count), () => {});
   return [{ ...packed, count: packed.count - rest.count, bytes: packed.bytes.slice(0, packed.bytes.length - rest.bytes.length) }, rest];
+}
+
+/** How far a scenario has got. */
+export function scenarioNews(expected: Expected | null, live: InlineCluster) {
+  return { expectations: expectationsOf(expected, live), conditioned: conditionedIn(live.scheduler.journal, live.scheduler.header.script) };
 }

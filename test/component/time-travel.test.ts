@@ -347,5 +347,5 @@ describe('log in the past', () => {
 
 function news({ bridge, history }: Scene) {
   const { seq, at } = bridge.cluster.scheduler.log;
-  return { run: bridge.run, seq, at, marks: [], reset: false, exactness: history.exactness, expectations: [] };
+  return { run: bridge.run, seq, at, marks: [], reset: false, exactness: history.exactness, expectations: [], conditioned: [] };
 }

@@ -104,3 +104,19 @@ test('a lecture begins at 0, with all nodes up, and an election that cannot succ
   await app.request('transport:set', { playing: true });
   await expect(page.getByText(/^n\d leads in term \d+\.$/)).toBeVisible();
 });
+
+test('the diagram shows a time that was typed, also one of which the window keeps no events', async ({ person }) => {
+  const { page } = person;
+  await person.begin({ nodes: 9, seed: 3, speed: 64, client: { enabled: true } });
+  await expect.poll(() => person.clock()).toBeGreaterThan(800_000);
+  await person.pause();
+  await page.getByRole('tab', { name: 'Stage', exact: true }).click();
+  for (const seconds of [700, 20, 50]) {
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByRole('combobox', { name: 'Find or do' }).fill(`${seconds} s`);
+    await page.keyboard.press('Enter');
+    await expect.poll(async () => Math.floor((seconds * 1000 - (await person.clock())) / 2000)).toBe(0);
+    await page.getByRole('tab', { name: 'Diagram' }).click();
+    await expect(page.getByRole('button', { name: 'Follow the latest' })).toHaveAttribute('aria-pressed', 'false');
+  }
+});

@@ -211,11 +211,8 @@ onUnmounted(() => {
 watch([() => kept.version, view, pointed, () => kinds.hidden, () => cone.lit, () => selection.node, () => run.playing, () => run.past], paintSoon);
 watch(() => run.session?.run, look.reset);
 watch(seenNow, (seen, before) => (seen.from !== before?.from || seen.until !== before.until) && kept.lookBack(seen));
-// A moment that was chosen elsewhere is to be seen here.
-watch(
-  () => run.past?.at,
-  (at) => at !== undefined && look.reveal(at),
-);
+// A moment that was chosen elsewhere is to be seen here, also when the panel or the events around it come later.
+watch([() => run.past?.at, now, () => look.width.value > 0], ([at]) => at !== undefined && look.reveal(at));
 </script>
 
 <template>

@@ -5,6 +5,7 @@ import { computed, nextTick, onUnmounted, ref, shallowRef, watch } from 'vue';
 import type { LogRow, NodeId } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useFixedRows } from '../../fixed-rows.ts';
+import { countText } from '../../moment-text.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
@@ -70,6 +71,15 @@ const visible = computed(() => {
     }
   }
   return rows;
+});
+
+/** Of a long run, not all events are looked through. */
+const nothingText = computed(() => {
+  void version.value;
+  const { length } = run.rows;
+  if (length === 0) return 'Events appear here, one sentence each.';
+  if (length >= run.liveSeq) return 'No event matches this filter.';
+  return `None of the ${countText(length)} ${run.past === null ? 'latest events' : 'events around this moment'} matches this filter. The timeline leads to the others.`;
 });
 
 /** Where a row stands in a past whose last event was `moment - 1`. */
@@ -282,7 +292,7 @@ onUnmounted(() => request !== null && cancelAnimationFrame(request));
           </div>
         </div>
       </div>
-      <p v-if="count === 0" class="nothing">{{ run.rows.length === 0 ? 'Events appear here, one sentence each.' : 'No event matches this filter.' }}</p>
+      <p v-if="count === 0" class="nothing">{{ nothingText }}</p>
       <button v-if="!following && run.past === null" type="button" class="pill" @click="follow">
         <ArrowDown class="icon" aria-hidden="true" />Latest<span v-if="unseen > 0">· {{ unseen > 999 ? '999+' : unseen }} new</span>
       </button>

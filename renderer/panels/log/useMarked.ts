@@ -28,7 +28,9 @@ export function useMarked(index: () => LogIndex, version: Readonly<Ref<number>>,
     void version.value;
     if (marked.value === null) return null;
     const { begun, ended } = marked.value;
-    return { from: index().countBefore(Math.min(begun, ended)), until: index().countBefore(Math.max(begun, ended) + 1) };
+    const [from, until] = [index().countBefore(Math.min(begun, ended)), index().countBefore(Math.max(begun, ended) + 1)];
+    // They may be filtered out, or no longer kept.
+    return from === until ? null : { from, until };
   });
 
   const label = computed(() => {
@@ -67,7 +69,7 @@ export function useMarked(index: () => LogIndex, version: Readonly<Ref<number>>,
       const row = run.rows.at(index().at(at)!);
       if (row !== undefined) lines.push(`${clockText(row.event.at)}\t${sentenceOf(row)}`);
     }
-    void files.copy(lines.join('\n'));
+    if (lines.length > 0) void files.copy(lines.join('\n'));
   }
 
   /** Words that are selected in a sentence are copied as anywhere. */

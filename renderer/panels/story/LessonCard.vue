@@ -2,7 +2,7 @@
 /** What the scenario is about, what happens next in it, and what it expects: beside the stage, as long as it runs. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
-import { commandText, type LibraryEntry } from '../../../src/contract/index.ts';
+import { commandText, latencyText, patternText, type LibraryEntry } from '../../../src/contract/index.ts';
 import NodeText from '../../components/NodeText.vue';
 import { capital, preciseTime } from '../../moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
@@ -25,12 +25,21 @@ const lesson = computed<Pick<LibraryEntry, 'title' | 'description'> | null>(() =
 });
 /** In steps of 100 ms: the list is not drawn anew with every frame. */
 const now = computed(() => Math.floor(run.frameNow / 100_000) * 100_000);
-const next = computed(() =>
-  (run.session?.header.script ?? [])
-    .flatMap((one) => ('at' in one && one.at > now.value ? [{ at: one.at, text: capital(commandText(one.command)) }] : []))
-    .sort((a, b) => a.at - b.at)
-    .slice(0, NEXT_MAX),
-);
+const done = computed(() => history.conditioned.filter((seq) => run.past === null || seq < run.past.seq).length);
+const next = computed(() => {
+  let [at, conditional] = [0, 0];
+  const waiting = (run.session?.header.script ?? []).flatMap((one) => {
+    // One that waits for a condition stands behind the command that is written before it.
+    if ('at' in one) at = one.at;
+    return ('at' in one ? at > now.value : conditional++ >= done.value) ? [{ one, at }] : [];
+  });
+  return waiting.sort((a, b) => a.at - b.at).slice(0, NEXT_MAX).map(({ one }) => {
+    const text = capital(commandText(one.command));
+    if ('at' in one) return { text, time: preciseTime(one.at) };
+    const { pattern, count, plus } = one.when;
+    return { text: `${text}, ${plus === 0 ? '' : `${latencyText(plus)} `}after “${patternText(pattern, run.protocol, count)}”`, time: '' };
+  });
+});
 
 // Only when it is needed: the main process reads every scenario for it, and passes on no frame meanwhile.
 watch(
@@ -47,7 +56,7 @@ watch(
     <template v-if="next.length > 0">
       <h4>Next</h4>
       <ul>
-        <li v-for="one in next" :key="`${one.at} ${one.text}`"><NodeText :text="one.text" /><time class="mono">{{ preciseTime(one.at) }}</time></li>
+        <li v-for="({ text, time }, i) in next" :key="i"><NodeText :text="text" /><time v-if="time !== ''" class="mono">{{ time }}</time></li>
       </ul>
     </template>
     <template v-if="history.expectations.length > 0">

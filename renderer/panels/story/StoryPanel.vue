@@ -13,7 +13,7 @@ import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { inStep } from '../../throttle.ts';
 import LessonCard from './LessonCard.vue';
-import { latestFilling, type StoryGroup } from './groups.ts';
+import { isMoment, latestFilling, type StoryGroup } from './groups.ts';
 import PrimerCard from './PrimerCard.vue';
 import { Story } from './story.ts';
 
@@ -64,8 +64,8 @@ function goOn(): void {
   groups.value = told;
 }
 
-function writtenIn({ seq: first, title, lines }: StoryGroup): string {
-  return `${first} ${title}\n${lines.map(({ seq, text }) => `${seq} ${text}`).join('\n')}`;
+function writtenIn({ seq: first, title, lines, gap }: StoryGroup): string {
+  return `${first} ${title} ${gap}\n${lines.map(({ seq, text }) => `${seq} ${text}`).join('\n')}`;
 }
 
 /** `4.16`: seconds, as short as can be. */
@@ -111,8 +111,12 @@ onMounted(begin);
     >
       <ol :class="{ fast: run.fast && isWhole }" aria-label="Story">
         <li v-for="group in shown" :key="`${group.seq} ${group.title}`" v-memo="[group.written]" :class="group.tone" :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }">
-          <h3><NodeText :text="group.title" /></h3>
-          <button v-for="line in group.lines" :key="`${line.seq} ${line.slot ?? 0}`" type="button" class="line" aria-description="Shows this moment" @click="history.seek(line.seq + 1)">
+          <div v-if="isMoment(group)" class="moment">
+            <h3><button type="button" aria-description="Shows this moment" @click="history.seek(group.seq + 1)"><NodeText :text="group.title" /></button></h3>
+            <time class="mono">{{ timeText(group.at) }}</time>
+          </div>
+          <h3 v-else><NodeText :text="group.title" /></h3>
+          <button v-for="(line, i) in group.lines" :key="`${line.seq} ${line.slot ?? 0}`" type="button" class="line" :class="{ gap: i === group.gap }" :aria-description="`Shows this moment${i === group.gap ? '. Lines before it are left out' : ''}`" @click="history.seek(line.seq + 1)">
             <NodeText :text="line.text" /><time class="mono">{{ timeText(line.at) }}</time>
           </button>
         </li>
@@ -226,7 +230,8 @@ h3 {
   overflow-wrap: anywhere;
 }
 
-.line {
+.line,
+.moment {
   display: grid;
   grid-template-columns: minmax(0, 1fr) auto;
   gap: var(--space-4);
@@ -236,15 +241,48 @@ h3 {
   border: 0;
   border-radius: var(--radius-1);
   background: none;
-  color: var(--text-2);
-  font-size: var(--size-m);
-  line-height: 19px;
   text-align: left;
   overflow-wrap: anywhere;
   user-select: text;
 }
 
-.line:hover {
+.line {
+  position: relative;
+  color: var(--text-2);
+  font-size: var(--size-m);
+  line-height: 19px;
+}
+
+.moment {
+  align-items: baseline;
+  padding-block: 0;
+}
+
+.moment button {
+  width: 100%;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: inherit;
+  text-align: left;
+  user-select: text;
+}
+
+.gap {
+  margin-top: 16px;
+}
+
+.gap::before {
+  content: '…' / '';
+  position: absolute;
+  top: -21px;
+  left: 6px;
+  color: var(--text-3);
+}
+
+.line:hover,
+.moment:hover {
   background: var(--surface-2);
 }
 

@@ -11,33 +11,40 @@ export interface StoryLine {
 }
 
 export interface StoryGroup {
+  /** The event with which it began, and its virtual time, µs. */
   readonly seq: number;
+  readonly at: number;
   readonly title: string;
   /** Who it is about; `null`: the cluster. */
   readonly node: NodeId | null;
   readonly tone: 'node' | 'fault' | 'chosen' | 'broken';
   readonly lines: readonly StoryLine[];
-  /** Of a decision: what stands for it among others. */
-  readonly brief?: string;
+  /** Lines are left out before the one at this place. */
+  readonly gap?: number;
   /** Of a change of members: the slot from which on it holds. */
   readonly from?: number;
 }
 
 /** One that goes on. */
 export interface OpenGroup extends StoryGroup {
-  /** When it began, µs. */
-  readonly at: number;
   title: string;
+  gap?: number;
   from?: number;
   readonly lines: StoryLine[];
 }
 
-/** Lines remembered of a group, the latest. */
+/** Lines remembered of a group: the first, which says how it began, and the latest. */
 const LINES_MAX = 8;
 
-export function addLine({ lines }: OpenGroup, line: StoryLine): void {
-  lines.push(line);
-  if (lines.length > LINES_MAX) lines.shift();
+export function addLine(group: OpenGroup, line: StoryLine): void {
+  if (group.lines.push(line) <= LINES_MAX) return;
+  group.gap = 1;
+  group.lines.splice(group.gap, 1);
+}
+
+/** Whether its title tells of an event that none of its lines leads to. */
+export function isMoment({ seq, tone, lines }: StoryGroup): boolean {
+  return tone !== 'chosen' && lines[0]?.seq !== seq;
 }
 
 /** The least heights of a group without its lines, and of a line, px. */

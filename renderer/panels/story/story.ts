@@ -111,7 +111,8 @@ export class Story {
       case 'violation':
         return this.breach(event);
       case 'reply':
-        return this.face.wish === undefined || this.configured.delete(event.node) ? undefined : this.say(event, event.node, this.textOf(row, event.node));
+        // Where an outcome is decided, a reply only says that the asking has begun.
+        return this.face.wish === undefined || this.face.outcome !== undefined || this.configured.delete(event.node) ? undefined : this.say(event, event.node, this.textOf(row, event.node));
       case 'partition': {
         const others = cutOff(event.groups).flat().sort((a, b) => a - b);
         const title = others.length === 0 ? 'All islands are joined' : `${nodeList(others)} ${others.length === 1 ? 'is' : 'are'} cut off`;
@@ -151,12 +152,13 @@ export class Story {
   told(chosen: Iterable<ChosenWorld>, carrierOf: (chosen: ChosenWorld) => number | null = () => null): readonly StoryGroup[] {
     const first = this.groups[0]?.seq ?? 0;
     const known = [...chosen];
-    const decisions = known.filter(({ seq }) => seq >= first).slice(-GROUPS_MAX).map((one) => decisionOf(this.protocol, one, carrierOf(one)));
     // Where members hold from the place of their own entry on, that it is decided says it all.
     const places = new Set(known.flatMap(({ sort, slot }) => (sort === 'members' ? [slot] : [])));
     const groups = this.groups.filter(({ from }) => from === undefined || !places.has(from));
-    const all = [...groups, ...decisions].sort((a, b) => a.seq - b.seq).slice(-GROUPS_MAX);
-    return this.protocol.leaders ? inOneLog(this.protocol, all) : all;
+    const since = known.filter(({ seq }) => seq >= first);
+    const tell = (one: ChosenWorld): StoryGroup => decisionOf(this.protocol, one, carrierOf(one));
+    const decisions = this.protocol.leaders ? inOneLog(this.protocol, since, groups, tell) : since.slice(-GROUPS_MAX).map(tell);
+    return [...groups, ...decisions].sort((a, b) => a.seq - b.seq).slice(-GROUPS_MAX);
   }
 
   private retold(note: string): string {

@@ -9,6 +9,7 @@ import type { RunEvent } from '../../cluster/events.ts';
 import { OverviewMaker, type Overview } from '../../cluster/overview.ts';
 import { firstDifference } from '../../cluster/packed-events.ts';
 import type { NodeInspection, Place, Run, RunHeader } from '../../cluster/run.ts';
+import { conditionedIn } from '../../cluster/scripted.ts';
 import type { DatedExpectation, Mark, Moment } from '../../cluster/timeline.ts';
 import { applyEvent, applyView, createWorld, forkWorld, type World } from '../../cluster/world.ts';
 import type { AnyProtocol, NodeId } from '../../protocol/protocol.ts';
@@ -203,11 +204,12 @@ export class History {
   /** What is new since the last time it was asked; `null` for nothing. */
   news(): RawNews | null {
     if (this.held === null) return null;
-    const { number, marks, watch, world } = this.held;
+    const { number, marks, watch, world, head } = this.held;
     const { divergence, checked, total, seq } = this;
     const state = divergence !== null ? 'diverged' : checked < total ? 'checking' : 'exact';
     const expectations = watch?.dated() ?? [];
-    const brief = JSON.stringify([checked, total, state, marks.length, seq, expectations]);
+    const conditioned = conditionedIn(head.scheduler.journal, head.scheduler.header.script);
+    const brief = JSON.stringify([checked, total, state, marks.length, seq, expectations, conditioned]);
     if (!this.reset && brief === this.told) return null;
     const news: RawNews = {
       run: number,
@@ -218,6 +220,7 @@ export class History {
       reset: this.reset,
       exactness: { state, checked, divergence },
       expectations,
+      conditioned,
     };
     this.told = brief;
     this.marksTold = marks.length;

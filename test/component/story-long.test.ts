@@ -1,0 +1,108 @@
+/** The story of a run in which much happens, and what the stage says of its nodes. */
+import { afterEach, describe, expect, it } from 'vitest';
+import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
+import { cardOf } from '../../renderer/stage/cards.ts';
+import { eventually } from '../support/eventually.ts';
+import { clear, one, play, scene, settled, show, type Scene } from './mounting.ts';
+import { opened, sentenceOf } from './sentence.ts';
+
+const SECOND = 1_000_000;
+
+afterEach(clear);
+
+async function begun(protocol: string, nodes: number, more = {}): Promise<Scene> {
+  const on = await scene();
+  await on.run.enter('New', on.bridge.request('session:new', { protocol, nodes, seed: 7, ...more }));
+  return on;
+}
+
+const texts = (selector: string): string[] => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+const cardsOf = ({ run }: Scene, slot = 1) => run.nodes.map((node) => cardOf(run.world!, run.world!.nodes.get(node)!, { slot, picked: false, now: 0, leaving: new Map() }));
+
+describe('the story', () => {
+  it('keeps a crash in sight behind a hundred entries, says that some are left out, and leads to the crash', async () => {
+    const on = await begun('raft', 5);
+    await play(on, 9 * SECOND);
+    await on.run.command({ type: 'crash', node: 1 });
+    await play(on, 400 * SECOND);
+    expect(on.run.world!.chosenCount).toBeGreaterThan(100);
+    show(StoryPanel);
+    await eventually(() => expect(texts('.story h3').slice(-2)).toEqual(['n1 crashed', 'Entries are committed']));
+    expect(texts('.story li:last-child .line').map((text) => Number(/\d+/.exec(text)![0]) - on.run.world!.chosenCount)).toEqual([-3, -2, -1, 0]);
+    expect(texts('.story li:last-child .line.gap')).toEqual(texts('.story li:last-child .line').slice(0, 1));
+    one('.story h3 button', 'n1 crashed').click();
+    await eventually(() => expect(on.run.liveRows().at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'crash', node: 1 }));
+  });
+
+  it('keeps what was asked for, however often it is tried', async () => {
+    const on = await begun('paxos', 3, { client: { enabled: false } });
+    await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });
+    await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+    await play(on, 200 * SECOND);
+    show(StoryPanel);
+    await eventually(() => expect(texts('.story li:last-child .line')).toHaveLength(8));
+    const [first, second] = document.querySelectorAll('.story li:last-child .line');
+    expect(first!.textContent).toContain('You ask it for red.');
+    expect(second!.classList).toContain('gap');
+  });
+
+  it('of a scenario announces what waits for a condition, until it has happened', async () => {
+    const on = await opened('coordinator-gone');
+    show(StoryPanel);
+    const next = () => texts('.lesson ul:first-of-type li');
+    await play(on, 0.7 * SECOND);
+    await eventually(() => expect(next()).toEqual([expect.stringMatching(/^Crash of n1.*, after “2 yes sent”$/), expect.stringMatching(/^Restart of n1/)]));
+    await play(on, 2 * SECOND);
+    on.bridge.tellTimeline();
+    await eventually(() => expect(next()).toEqual([expect.stringMatching(/^Restart of n1/)]));
+    on.history.seek(8);
+    await eventually(() => expect(next()).toContainEqual(expect.stringMatching(/^Crash of n1/)));
+  });
+});
+
+describe('the sentence', () => {
+  it('does not take nodes that are starting for lost', async () => {
+    const on = await scene({ seed: 7, us: SECOND });
+    on.history.seek(1);
+    await eventually(() => expect(on.run.past?.seq).toBe(1));
+    expect(sentenceOf(on)).toBe('The nodes are starting. So far: 1 of 5.');
+  });
+
+  it('tells of a proposer that comes after the decision', async () => {
+    const on = await begun('paxos', 5, { client: { enabled: false } });
+    await on.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+    await play(on, 3 * SECOND);
+    await on.run.command({ type: 'propose', node: 4, value: 'blue', slot: 1 });
+    await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5]] });
+    const told = new Set<string>();
+    for (let step = 0; step < 40; step++) told.add((await play(on, 0.1 * SECOND), sentenceOf(on, 1)));
+    expect([...told]).toContainEqual(expect.stringMatching(/^Red is chosen\. n4 must ask for it too\. It wanted blue, and gives that up because n\d voted red at 1\.1\./));
+    expect([...told].at(-1)).toContain('Everybody knows it.');
+  });
+});
+
+describe('nodes', () => {
+  it('of two-phase commit wear the wish of the coordinator, its tally, the votes and the outcome', async () => {
+    const on = await opened('all-said-yes');
+    await play(on, 1.2 * SECOND);
+    expect(cardsOf(on).map(({ wish, wishText, vote }) => [wish, wishText, vote]).slice(0, 2)).toEqual([['red', expect.stringMatching(/^0 of \d votes$/), ''], ['', '', 'red']]);
+    await play(on, 3 * SECOND);
+    expect(cardsOf(on)[1]).toMatchObject({ chosen: 'commit red', chosenBrief: 'commit', vote: '' });
+  });
+
+  it('keep their colours up to nine servers, with clients or without', async () => {
+    const on = await begun('raft', 9);
+    await play(on, 6 * SECOND);
+    expect(cardsOf(on).filter(({ calm }) => calm)).toEqual([]);
+  });
+
+  it('of a larger cluster have a colour while they want to lead', async () => {
+    const on = await begun('raft', 11);
+    await settled();
+    for (let step = 0; step < 100 && !cardsOf(on).some(({ goal }) => goal > 0); step++) await play(on, 0.1 * SECOND);
+    const coloured = cardsOf(on).filter(({ calm }) => !calm);
+    expect(coloured).not.toEqual([]);
+    expect(coloured).toEqual(cardsOf(on).filter(({ goal }) => goal > 0));
+  });
+});
