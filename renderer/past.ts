@@ -11,7 +11,7 @@ export interface Past {
   readonly world: World;
   /** The latest events up to the moment, and some that come after it. */
   readonly rows: Ring<LogRow>;
-  /** What the last event did to a packet, for the painter. */
+  /** What was lost at this moment, and the packet that the last event delivered, for the painter. */
   readonly losses: Loss[];
   readonly arrivals: Arrival[];
 }
@@ -25,11 +25,11 @@ export interface Past {
 export function pastOf({ seq, at, world, events, ahead, views }: Moment, wall: number, before: Past | null): Past {
   const rows = new Ring<LogRow>(Math.max(1, events.count + ahead.count));
   foldRows(world, events, (row) => rows.push(row));
-  const last = rows.at(rows.end - 1);
+  const traces = tracesOf(rows, wall);
   for (const { node, view } of views) applyView(world, node, view);
   if (ahead.count > 0) foldRows(forkWorld(world), ahead, (row) => rows.push(row));
   const same = before !== null && before.seq === seq;
-  return { seq, at, world, rows, ...(same ? { losses: before.losses, arrivals: before.arrivals } : tracesOf(last, wall)) };
+  return { seq, at, world, rows, ...(same ? { losses: before.losses, arrivals: before.arrivals } : traces) };
 }
 
 /** How many events there were by a virtual time, µs; `null`: the rows begin later. */
@@ -43,12 +43,12 @@ export function eventsUpTo(rows: Kept<LogRow>, at: number): number | null {
   return low === rows.start ? null : rows.at(low - 1)!.event.seq + 1;
 }
 
-function tracesOf(row: LogRow | undefined, at: number): Pick<Past, 'losses' | 'arrivals'> {
-  const packet = row?.packet ?? null;
-  if (row === undefined || packet === null) return { losses: [], arrivals: [] };
-  const { event } = row;
-  return {
-    losses: event.type === 'lost' ? [{ packet, cause: event.cause, progress: event.progress, at, when: event.at }] : [],
-    arrivals: event.type === 'deliver' ? [{ packet, at }] : [],
-  };
+function tracesOf(rows: Kept<LogRow>, at: number): Pick<Past, 'losses' | 'arrivals'> {
+  const last = rows.at(rows.end - 1);
+  const losses: Loss[] = [];
+  for (let position = rows.end - 1; position >= rows.start && rows.at(position)!.event.at === last!.event.at; position--) {
+    const { event, packet } = rows.at(position)!;
+    if (event.type === 'lost' && packet !== null) losses.unshift({ packet, cause: event.cause, progress: event.progress, at, when: event.at });
+  }
+  return { losses, arrivals: last?.event.type === 'deliver' && last.packet !== null ? [{ packet: last.packet, at }] : [] };
 }

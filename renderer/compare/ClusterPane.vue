@@ -114,7 +114,7 @@ onUnmounted(scope.close);
         <span class="truncate about">{{ capital(votes.rank) }}<span class="slot">{{ slotText }}</span></span>
         <b :class="votes.stage">{{ tally }}</b>
       </template>
-      <span v-else>{{ !hasVotes ? 'No votes to count in this protocol' : 'No votes yet' }}</span>
+      <span v-else>{{ !hasVotes ? 'No rounds to compare in this protocol' : 'No votes yet' }}</span>
     </div>
     <div ref="stage" class="stage" />
   </section>

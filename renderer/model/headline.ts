@@ -72,7 +72,7 @@ function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld
     const own = up && node !== rank?.node ? view?.slots.find((one) => one.slot === slot) : undefined;
     const wish = own === undefined || face.trying(own) === null ? null : face.wish?.(clusterOf(world), own);
     if (wish?.instead !== value || !wish.text.startsWith('because')) continue;
-    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${shortened(wish.value, VALUE_MAX)}, and gives that up ${wish.text}. So what is ${face.words.chosen} stays.` };
+    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${shortened(wish.value, VALUE_MAX)}, and gives that up ${wish.text}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}` };
   }
   return null;
 }
@@ -82,7 +82,8 @@ function enoughText(world: World, quorum: readonly NodeId[]): string {
   const [system, voters] = [quorumsOf(world), votersOf(world)];
   if (quorum.some((node) => !voters.includes(node)) || !isQuorum(system, 2, voters, quorum)) return 'that was enough then';
   const share = `${quorum.length} of ${voters.length} ${quorum.length === 1 ? 'is' : 'are'}`;
-  if (system.type !== 'majority' || quorum.length >= voters.length) return `${share} enough`;
+  // Once a rule is broken, a majority keeps nothing out.
+  if (system.type !== 'majority' || quorum.length >= voters.length || world.violations.length > 0) return `${share} enough`;
   return `${share} a majority. Any two majorities share a node: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;
 }
 

@@ -116,7 +116,7 @@ function colourOf(node: number): string {
       <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
     <span v-if="card.chosen !== ''" class="chip">
-      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="form !== 'tiny'" class="text">{{ form === 'full' ? card.chosen : card.chosenBrief }}</span>
+      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="form !== 'tiny'" class="text">{{ card.chosenBrief }}</span>
     </span>
     <span v-else-if="card.vote !== ''" class="chip vote" :style="{ '--of': colourOf(card.voteOf || card.node) }">
       <span v-if="form !== 'tiny'" class="text">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>

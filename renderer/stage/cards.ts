@@ -164,7 +164,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leavi
     roles: replica === undefined ? roles.map((role) => face.roles[role]!.letter).join('') : '',
     status: node.up ? (node.view?.status ?? '') : '',
     ...(isClient(node.node) ? clientRows(node) : rowsOf(isWhole ? face.logRows!(replica, node.up) : face.slotRows(roles, view))),
-    ...wishOf(world, face, replica === undefined ? view : undefined),
+    ...wishOf(world, face, replica === undefined ? view : undefined, node.up),
     ...election,
     decider: isNews && world.chosen.get(slot)?.quorum.includes(node.node) === true,
     calm: !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
@@ -248,8 +248,8 @@ function rowsOf([first, second]: readonly [Fact, Fact?]): Rows {
 
 type Wished = Pick<NodeCard, 'wish' | 'instead' | 'wishText' | 'wishBrief' | 'boundBy' | 'boundOf' | 'have' | 'goal' | 'vote' | 'voteRank' | 'voteOf'>;
 
-function wishOf(world: World, face: Face, view: SlotView | undefined): Wished {
-  const wish = view === undefined || face.wish === undefined || face.trying(view) === null ? null : face.wish(clusterOf(world), view);
+function wishOf(world: World, face: Face, view: SlotView | undefined, up: boolean): Wished {
+  const wish = !up || view === undefined || face.wish === undefined || face.trying(view) === null ? null : face.wish(clusterOf(world), view);
   const held = view === undefined || face.wish === undefined ? null : face.held(view);
   const rank = rankOf(face, held?.rank ?? null);
   return {

@@ -24,6 +24,8 @@ export interface BreakScene {
   readonly room: Rect;
   readonly taken: readonly Rect[];
   readonly losses: readonly Loss[];
+  /** Kinds of packets that are not drawn. */
+  readonly hidden: ReadonlySet<number>;
   /** Virtual time, µs, and whether it passes. */
   readonly now: number;
   readonly playing: boolean;
@@ -55,8 +57,8 @@ export class BreakPainter {
 
   /** The lost packets that are still seen, whether there are too many for stickers, and whether any still changes. */
   seen(scene: Omit<BreakScene, 'taken'>): { readonly breaks: readonly Loss[]; readonly crowded: boolean; readonly fading: boolean } {
-    const { world, losses, wall } = scene;
-    const breaks = losses.filter((loss) => lossAge(loss, scene) < 1).filter(({ packet: { from, to } }) => from !== to && world.nodes.has(from) && world.nodes.has(to));
+    const { world, losses, hidden, wall } = scene;
+    const breaks = losses.filter((loss) => lossAge(loss, scene) < 1).filter(({ packet: { from, to, kind } }) => !hidden.has(kind) && from !== to && world.nodes.has(from) && world.nodes.has(to));
     return { breaks, crowded: breaks.length > STICKERS_MAX, fading: breaks.some((loss) => lossAge(loss, scene) === ageOf(loss.at, wall, BREAK_MS)) };
   }
 

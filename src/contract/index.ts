@@ -134,6 +134,7 @@ export {
   type RestartDisk,
 } from '../cluster/events.ts';
 export { patternText } from '../cluster/pattern-text.ts';
+export type { ScriptedCommand } from '../cluster/scripted.ts';
 export { readEvent, readEvents, splitEvents, type PackedEvents } from '../cluster/packed-events.ts';
 export { STRETCH_EVENTS, type Overview } from '../cluster/overview.ts';
 export { clientDefaults, type ClientSettings } from '../cluster/client-settings.ts';

@@ -60,7 +60,38 @@ describe('the story', () => {
   });
 });
 
+describe('the order of the story', () => {
+  it('goes on with the first wish of a node that refuses a second', async () => {
+    const on = await begun('paxos', 3, { client: { enabled: false } });
+    await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });
+    for (const value of ['red', 'blue']) await on.run.command({ type: 'propose', node: 1, value, slot: 1 });
+    await play(on, 5 * SECOND);
+    show(StoryPanel);
+    await eventually(() => expect(texts('.story li').slice(-2)).toEqual([expect.stringMatching(/^n1 wants red.*at ballot 2\.1/), expect.stringMatching(/^n1 wants blue.*already proposing "red" in instance 1\.[\d.]+$/)]));
+  });
+
+  it('does not date knowledge back to the decision', async () => {
+    await play(await opened('crash-before-accepted'), 12 * SECOND);
+    show(StoryPanel);
+    await eventually(() => expect(texts('.story .chosen .line')[0]).toMatch(/accepted it at 1\.1\. Later, n\d was the first to know/));
+  });
+
+  it('announces a healing behind its partition', async () => {
+    await play(await opened('zab-truncated'), 4.7 * SECOND);
+    show(StoryPanel);
+    await eventually(() => expect(texts('.lesson ul:first-of-type li')[0]).toMatch(/^Partition/));
+  });
+});
+
 describe('the sentence', () => {
+  it('promises no safety after a rule is broken', async () => {
+    const on = await opened('broken-heedless');
+    await play(on, 5.9 * SECOND);
+    expect(sentenceOf(on)).toContain('keeps a second value out');
+    await play(on, 0.4 * SECOND);
+    expect(sentenceOf(on)).toMatch(/^Red is chosen.* are enough\.$/);
+  });
+
   it('does not take nodes that are starting for lost', async () => {
     const on = await scene({ seed: 7, us: SECOND });
     on.history.seek(1);
@@ -82,6 +113,20 @@ describe('the sentence', () => {
   });
 });
 
+it('the past has every packet that was lost at its moment', async () => {
+  const on = await opened('adopted-value');
+  await play(on, 3 * SECOND);
+  await on.history.seekTime(1.7 * SECOND);
+  await eventually(() => expect(on.run.past?.losses.map(({ packet }) => packet.to)).toEqual([3, 4, 5, 3, 4, 5]));
+});
+
+it('the table of two-phase commit says what each has said', async () => {
+  const on = await opened('all-said-yes');
+  await play(on, 5 * SECOND);
+  const [said] = on.run.face.table.columns;
+  expect(on.run.nodes.slice(0, 2).map((node) => said!.cell(on.run.world!.nodes.get(node)!, 1)?.text)).toEqual(['commit', 'yes']);
+});
+
 describe('nodes', () => {
   it('of two-phase commit wear the wish of the coordinator, its tally, the votes and the outcome', async () => {
     const on = await opened('all-said-yes');
@@ -89,6 +134,12 @@ describe('nodes', () => {
     expect(cardsOf(on).map(({ wish, wishText, vote }) => [wish, wishText, vote]).slice(0, 2)).toEqual([['red', expect.stringMatching(/^0 of \d votes$/), ''], ['', '', 'red']]);
     await play(on, 3 * SECOND);
     expect(cardsOf(on)[1]).toMatchObject({ chosen: 'commit red', chosenBrief: 'commit', vote: '' });
+  });
+
+  it('want nothing while they are down', async () => {
+    const on = await opened('coordinator-gone');
+    await play(on, 5 * SECOND);
+    expect(cardsOf(on)[0]).toMatchObject({ up: false, wish: '', goal: 0 });
   });
 
   it('keep their colours up to nine servers, with clients or without', async () => {

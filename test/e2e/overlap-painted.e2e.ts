@@ -47,7 +47,7 @@ for (const nodes of [5, 9]) {
 
 test('why a packet was lost is written on no node and no caption', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 41, speed: 4 });
+  await person.begin({ seed: 41, speed: 4, client: { enabled: true } });
   await app.request('session:command', { type: 'partition', groups: [[1], [2], [3], [4, 5]] });
   for (const [width, height] of SIZES) {
     await app.resize(width, height);

@@ -2,7 +2,7 @@
 /** What the scenario is about, what happens next in it, and what it expects: beside the stage, as long as it runs. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
-import { commandText, latencyText, patternText, type LibraryEntry } from '../../../src/contract/index.ts';
+import { commandText, latencyText, patternText, type LibraryEntry, type ScriptedCommand } from '../../../src/contract/index.ts';
 import NodeText from '../../components/NodeText.vue';
 import { capital, preciseTime } from '../../moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
@@ -27,11 +27,12 @@ const lesson = computed<Pick<LibraryEntry, 'title' | 'description'> | null>(() =
 const now = computed(() => Math.floor(run.frameNow / 100_000) * 100_000);
 const done = computed(() => history.conditioned.filter((seq) => run.past === null || seq < run.past.seq).length);
 const next = computed(() => {
-  let [at, conditional] = [0, 0];
-  const waiting = (run.session?.header.script ?? []).flatMap((one) => {
-    // One that waits for a condition stands behind the command that is written before it.
-    if ('at' in one) at = one.at;
-    return ('at' in one ? at > now.value : conditional++ >= done.value) ? [{ one, at }] : [];
+  let [latest, conditional] = [0, 0];
+  const waiting = (run.session?.header.script ?? []).flatMap((one): { readonly one: ScriptedCommand; readonly at: number }[] => {
+    // One that waits for a condition stands behind the commands that are written before it.
+    if (!('at' in one)) return conditional++ < done.value ? [] : [{ one, at: latest }];
+    latest = Math.max(latest, one.at);
+    return one.at > now.value ? [{ one, at: one.at }] : [];
   });
   return waiting.sort((a, b) => a.at - b.at).slice(0, NEXT_MAX).map(({ one }) => {
     const text = capital(commandText(one.command));

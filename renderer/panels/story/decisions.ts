@@ -11,11 +11,12 @@ const LINES_IN_LOG = 4;
 
 /** @param carrier the slot by whose votes it was decided, if that is another */
 export function decisionOf(protocol: AnyProtocol, chosen: ChosenWorld, carrier: number | null): StoryGroup {
-  const { seq, at, value, sort, slot, rank, quorum, learnedFirst } = chosen;
+  const { seq, at, value, sort, slot, rank, quorum, learnedFirst, knownTo } = chosen;
   const face = faceOf(protocol);
   const what = carrier === null ? 'it' : `${slotWord(protocol)} ${carrier}, which comes after it,`;
   const by = rank === null ? `In ${slotWord(protocol)} ${slot}` : `${nodeList(quorum) || 'No quorum'} ${face.words.held} ${what} ${rankPhrase(face.rank(rank), 'at')}`;
-  const text = `${by}. ${learnedFirst === null ? 'Nobody knows it yet.' : `${nameOf(learnedFirst)} was the first to know.`}`;
+  const later = rank !== null && (knownTo.get(learnedFirst ?? 0) ?? at) > at ? 'Later, ' : '';
+  const text = `${by}. ${learnedFirst === null ? 'Nobody knows it yet.' : `${later}${nameOf(learnedFirst)} was the first to know.`}`;
   const { name, fate } = subjectOf(face, value);
   if (!isDecided(chosen)) return { seq, at, title: `${name} is only taken to be ${fate}`, node: null, tone: 'broken', lines: [{ seq, at, text: `${by}.`, slot }] };
   const title = sort === 'members' ? `${capital(name)} are ${fate}` : `${name} is ${fate}${placeText(protocol, chosen)}`;

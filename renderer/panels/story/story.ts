@@ -33,6 +33,8 @@ export class Story {
   private readonly current = new Map<NodeId, OpenGroup>();
   /** The group of what a node was asked for last. */
   private readonly wishes = new Map<NodeId, OpenGroup>();
+  /** The group that the latest request took the place of. */
+  private interrupted: { readonly request: number; readonly group: OpenGroup } | null = null;
   /** What a node that leads, or wants to, did last to that end. */
   private readonly deeds = new Map<NodeId, string>();
   /** They have noted something since they last began to follow. */
@@ -68,6 +70,7 @@ export class Story {
     this.next = event.seq + 1;
     switch (event.type) {
       case 'request':
+        this.interrupted = this.wishes.has(event.node) ? { request: event.request, group: this.wishes.get(event.node)! } : null;
         return this.ask(row, event.node, event.client, event.body);
       case 'invoke':
         return this.unanswered.ask(event, isPersons(event.session) ? this.open(event, `${nameOf(event.node)} asks: ${describeOperation(JSON.parse(event.operation))}`, event.node, 'node') : null);
@@ -111,8 +114,7 @@ export class Story {
       case 'violation':
         return this.breach(event);
       case 'reply':
-        // Where an outcome is decided, a reply only says that the asking has begun.
-        return this.face.wish === undefined || this.face.outcome !== undefined || this.configured.delete(event.node) ? undefined : this.say(event, event.node, this.textOf(row, event.node));
+        return this.face.wish === undefined || this.configured.delete(event.node) ? undefined : this.reply(event, this.textOf(row, event.node));
       case 'partition': {
         const others = cutOff(event.groups).flat().sort((a, b) => a - b);
         const title = others.length === 0 ? 'All islands are joined' : `${nodeList(others)} ${others.length === 1 ? 'is' : 'are'} cut off`;
@@ -199,6 +201,15 @@ export class Story {
     const who = isOpen ? 'It is asked' : client === 'you' ? 'You ask it' : client === 'client' ? 'A client asks it' : capital(`${client} asks it`);
     if (typeof value !== 'string') return this.begin(row.event, isOpen ? `${nameOf(node)} is asked: ${this.protocol.describeRequest(JSON.parse(body))}` : capital(sentence(this.protocol, row)), node, 'node');
     this.wishes.set(node, this.open(row.event, `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`, node, 'node', `${who} for ${value}.`));
+  }
+
+  /** A node that refuses a request goes on with what it wanted before. */
+  private reply(event: Extract<LogRow['event'], { type: 'reply' }>, text: string): void {
+    const { node, request, reply } = event;
+    // Where an outcome is decided, any other reply only says that the asking has begun.
+    if (!reply.ok || this.face.outcome === undefined) this.say(event, node, text);
+    if (reply.ok || this.interrupted?.request !== request) return;
+    for (const groups of [this.current, this.wishes]) groups.set(node, this.interrupted.group);
   }
 
   private begin(event: LogRow['event'], title: string, node: NodeId | null, tone: StoryGroup['tone'], text?: string): void {

@@ -2,7 +2,9 @@
 import { expect, it } from 'vitest';
 import type { Loss } from '../../../renderer/feed.ts';
 import { causesOf } from '../../../renderer/stage/causes.ts';
+import { Lanes } from '../../../renderer/stage/flight.ts';
 import type { Rect } from '../../../renderer/stage/geometry.ts';
+import { BreakPainter } from '../../../renderer/stage/paint-breaks.ts';
 
 const room = { left: 0, top: 0, right: 800, bottom: 600 };
 const at = { x: 400, y: 300 };
@@ -26,4 +28,10 @@ it('is left out where every side is taken', () => {
 it('is that of the newest, of several in one place', () => {
   const causes = causesOf([lost('loss'), lost('dead'), lost('corrupt')], [at, { x: 100, y: 100 }, at], { type: 10, gap: 12, room, taken: [] });
   expect(Array.from(causes, (cause) => cause?.text)).toEqual([undefined, 'node down', 'wrong checksum']);
+});
+
+it('is not shown of a kind that the legend hides', () => {
+  const losses = [0, 1].map((kind) => ({ packet: { from: 1, to: 2, kind }, at: 0, when: 0 }));
+  const scene = { world: { nodes: new Set([1, 2]) }, losses, hidden: new Set([0]), wall: 0, now: 0, playing: true };
+  expect(new BreakPainter(document.body, new Lanes(2), () => '').seen(scene as never).breaks).toEqual([losses[1]]);
 });
