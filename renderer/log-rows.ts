@@ -1,6 +1,6 @@
 /**
  * The latest rows of a run that goes on. They are kept packed, a page at a time, and unpacked when somebody reads them: as
- * objects they take eight times the memory.
+ * objects they would be most of what the page keeps.
  */
 import { readEvent, Reader, rowWith, Writer, type LogRow, type PacketWorld } from '../src/contract/index.ts';
 import type { Kept } from './ring.ts';

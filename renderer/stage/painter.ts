@@ -138,8 +138,9 @@ export class Painter {
     const { taken } = this.places;
     const { radius } = this.packets;
     const broken = this.breaks.seen(scene);
-    if (broken.breaks.length > 0 || (!scene.playing && scene.world.packets.size > 0)) taken.look(wall, !scene.playing);
-    this.packets.words = scene.playing ? [] : [...taken.words, ...broken.breaks.map((loss) => squareAround(this.breaks.placeOf(loss), radius))];
+    if (broken.breaks.length > 0 || (!scene.playing && scene.world.packets.size > 0)) taken.look(wall, changed || !scene.playing);
+    const pieces = scene.playing ? [] : broken.breaks.map((loss) => squareAround(this.breaks.placeOf(loss), radius));
+    this.packets.words = scene.playing ? [] : [...taken.words, ...pieces];
     const { seen, crowded } = this.packets.seen(scene);
     const crowd = crowded || broken.crowded ? this.beginCrowd() : null;
     if (crowd === null && !this.places.crowd.hidden) this.places.crowd.hidden = true;
@@ -152,7 +153,7 @@ export class Painter {
     if (changed || !scene.playing || broken.crowded || broken.breaks.length === 0 || wall - this.breaksAt >= BREAKS_MS) {
       this.breaksAt = wall;
       const standing = scene.playing ? [] : seen.x.map((x, i) => squareAround({ x, y: seen.y[i]! }, radius));
-      this.breaks.paint(broken.breaks, { ...scene, taken: [...taken.words, ...taken.discs, ...standing] }, broken.crowded ? crowd : null, this.palette, radius);
+      this.breaks.paint(broken.breaks, { ...scene, taken: [...taken.words, ...taken.discs, ...pieces, ...standing] }, broken.crowded ? crowd : null, this.palette, radius);
     }
     const flying = scene.playing && seen.packets.length > 0;
     if (broken.fading || (flying && (crowded || scene.rate === 0))) return 0;
