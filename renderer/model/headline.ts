@@ -71,8 +71,8 @@ function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld
   for (const { node, up, view } of world.nodes.values()) {
     const own = up && node !== rank?.node ? view?.slots.find((one) => one.slot === slot) : undefined;
     const wish = own === undefined || face.trying(own) === null ? null : face.wish?.(clusterOf(world), own);
-    if (wish?.instead !== value || !wish.text.startsWith('because')) continue;
-    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${shortened(wish.value, VALUE_MAX)}, and gives that up ${wish.text}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}` };
+    if (wish?.instead !== value || wish.bound === null) continue;
+    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${shortened(wish.value, VALUE_MAX)}, and gives that up for the vote of ${nameOf(wish.bound.node)}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}` };
   }
   return null;
 }

@@ -108,7 +108,7 @@ describe('the sentence', () => {
     await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5]] });
     const told = new Set<string>();
     for (let step = 0; step < 40; step++) told.add((await play(on, 0.1 * SECOND), sentenceOf(on, 1)));
-    expect([...told]).toContainEqual(expect.stringMatching(/^Red is chosen\. n4 must ask for it too\. It wanted blue, and gives that up because n\d voted red at 1\.1\./));
+    expect([...told]).toContainEqual(expect.stringMatching(/^Red is chosen\. n4 must ask for it too\. It wanted blue, and gives that up for the vote of n[1-3]\./));
     expect([...told].at(-1)).toContain('Everybody knows it.');
   });
 });
@@ -124,7 +124,7 @@ it('the table of two-phase commit says what each has said', async () => {
   const on = await opened('all-said-yes');
   await play(on, 5 * SECOND);
   const [said] = on.run.face.table.columns;
-  expect(on.run.nodes.slice(0, 2).map((node) => said!.cell(on.run.world!.nodes.get(node)!, 1)?.text)).toEqual(['commit', 'yes']);
+  expect(on.run.nodes.slice(0, 2).map((node) => said!.cell(on.run.world!.nodes.get(node)!, 1))).toMatchObject([{ text: 'commit' }, { text: 'yes' }]);
 });
 
 describe('nodes', () => {
