@@ -1,5 +1,5 @@
 /**
- * The latest rows of a run that goes on. They are kept packed, a page at a time, and unpacked when somebody reads them: as
+ * The latest rows of a live run. They are kept packed, a page at a time, and unpacked when somebody reads them: as
  * objects they would be most of what the page keeps.
  */
 import { readEvent, Reader, rowWith, Writer, type LogRow, type PacketWorld } from '../src/contract/index.ts';
@@ -66,7 +66,7 @@ export class LogRows implements Kept<LogRow> {
     return page.rows[index % PAGE_ROWS];
   }
 
-  /** Forgets everything. Positions go on from where they were. */
+  /** Forgets everything. Positions continue from where they were. */
   clear(): void {
     this.cleared = this.first = this.end;
     this.pages = [];

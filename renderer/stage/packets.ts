@@ -1,6 +1,6 @@
 /**
  * Packets at their true progress. Each flies on a sticker that is painted once and then only moved, by the compositor while
- * time runs evenly; a crowd is painted on one canvas, from sprites. Those that stand still make room for each other.
+ * time runs evenly; a crowd is painted on one canvas, from sprites. Paused and held packets make room for each other.
  */
 import { directionKey, packetProgress, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
 import type { Lanes } from './flight.ts';

@@ -1,4 +1,4 @@
-/** Lost packets: each falls to pieces where it was lost, and the cause stands beside it: for a moment, or until the run goes on. */
+/** Lost packets: each falls to pieces where it was lost, and the cause stands beside it: for a moment, or until the run continues. */
 import type { World } from '../../src/contract/index.ts';
 import type { Loss } from '../feed.ts';
 import { causesOf, type Cause } from './causes.ts';

@@ -1,4 +1,4 @@
-/** Places for packets that stand still: each beside the nodes and the others, as near to its true place as can be. Pure; px. */
+/** Places for paused and held packets: each beside the nodes and the others, as near to its true place as can be. Pure; px. */
 import { directionKey, isClient, type NodeId, type PacketWorld } from '../../src/contract/index.ts';
 import type { Lanes } from './flight.ts';
 import { clamp, type Point, type Rect } from './geometry.ts';

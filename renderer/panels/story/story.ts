@@ -203,7 +203,7 @@ export class Story {
     this.wishes.set(node, this.open(row.event, `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`, node, 'node', `${who} for ${value}.`));
   }
 
-  /** A node that refuses a request goes on with what it wanted before. */
+  /** A node that refuses a request continues with what it wanted before. */
   private reply(event: Extract<LogRow['event'], { type: 'reply' }>, text: string): void {
     const { node, request, reply } = event;
     // Where an outcome is decided, any other reply only says that the asking has begun.

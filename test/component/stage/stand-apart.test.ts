@@ -1,4 +1,4 @@
-/** Packets that stand still can each be read and pressed, and stay near their true places. */
+/** Paused and held packets can each be read and pressed, and stay near their true places. */
 import * as fc from '../../support/properties.ts';
 import { expect, it } from 'vitest';
 import { Lanes } from '../../../renderer/stage/flight.ts';
