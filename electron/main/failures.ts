@@ -14,6 +14,9 @@ const RELOADS_MAX = 3;
 /** Set to `off`, no box waits for a click: tests and servers have nobody to give it. */
 const DIALOGS_VARIABLE = 'SYNOD_DIALOGS';
 
+/** A logout ends Chromium's other processes together with this one: that is no crash. */
+let quitting = false;
+
 /** Where errors are written down. */
 export function errorLog(): string {
   return join(app.getPath('userData'), 'logs', 'errors.log');
@@ -91,7 +94,7 @@ export function failureText(error: unknown, file: string): string {
 export function reloadAfterCrash(window: BrowserWindow): void {
   let crashes = 0;
   window.webContents.on('render-process-gone', (_event, details) => {
-    if (details.reason === 'clean-exit' || window.isDestroyed()) return;
+    if (details.reason === 'clean-exit' || quitting || window.isDestroyed()) return;
     record(new Error(`the window's process ended: ${details.reason} (${details.exitCode})`));
     if (++crashes > RELOADS_MAX) {
       endWithError(
@@ -111,7 +114,8 @@ export function reloadAfterCrash(window: BrowserWindow): void {
 
 /** Chromium starts its own processes again; what happened to them helps to understand a report. */
 export function recordCrashes(): void {
+  app.once('before-quit', () => (quitting = true));
   app.on('child-process-gone', (_event, { type, reason, exitCode, name }) => {
-    if (reason !== 'clean-exit') record(new Error(`the process “${name ?? type}” ended: ${reason} (${exitCode})`));
+    if (reason !== 'clean-exit' && !quitting) record(new Error(`the process “${name ?? type}” ended: ${reason} (${exitCode})`));
   });
 }

@@ -117,7 +117,7 @@ function program(): Program {
 /** Opens the window. @returns the program, once it is loaded */
 function open(): Promise<Running> {
   // Chromium would end the program at once when a signal comes twice, as Ctrl+C does through npm.
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => app.quit());
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, quitOnSignal);
   lockSession(session.defaultSession);
   serveApp(session.defaultSession, join(outDir, 'renderer'));
   const window = openWindow(join(outDir, 'preload', 'preload.cjs'), join(app.getPath('userData'), 'window.json'));
@@ -131,6 +131,15 @@ function open(): Promise<Running> {
     });
   }).then(() => begin(window));
   return running;
+}
+
+/**
+ * A logout, or a terminal that is closed, signals Chromium's other processes too. It then cannot start the one for graphics
+ * again, and at the third attempt it would abort the program while that closes the run.
+ */
+function quitOnSignal(): void {
+  app.commandLine.appendSwitch('disable-gpu-process-crash-limit');
+  app.quit();
 }
 
 function begin(window: BrowserWindow): Running {

@@ -8,6 +8,9 @@ const signal = (...signals: readonly NodeJS.Signals[]) => (app: SynodApp) => {
   for (const name of signals) app.electron.process().kill(name);
 };
 
+/** To Chromium's other processes too. */
+const signalAll = (name: NodeJS.Signals) => (app: SynodApp) => process.kill(-app.electron.process().pid!, name);
+
 /** How the app ends, and whether it has time to close the run. The number of nodes tells the runs apart. */
 const ways: readonly [name: string, nodes: number, closed: boolean, end: (app: SynodApp) => unknown][] = [
   ['closing the window', 2, true, (app) => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.close())],
@@ -15,16 +18,18 @@ const ways: readonly [name: string, nodes: number, closed: boolean, end: (app: S
   ['SIGHUP', 4, true, signal('SIGHUP')],
   ['Ctrl+C, which npm hands on as well', 5, true, signal('SIGINT', 'SIGINT')],
   ['kill -9', 6, false, signal('SIGKILL')],
+  ['a logout', 7, true, signalAll('SIGTERM')],
+  ['closing the terminal', 8, true, signalAll('SIGHUP')],
 ];
 
 test('a run survives every end of the app, and opens from the menu', async ({ launch, folder: userData }) => {
-  for (const [, nodes, , end] of ways) {
+  for (const [name, nodes, closed, end] of ways) {
     const app = await launch({ userData, args: ['--nodes', String(nodes)] });
     await app.request('session:command', { type: 'crash', node: 2 });
     const gone = once(app.electron.process(), 'exit');
     // The answer may go down with the program.
     void Promise.resolve(end(app)).catch(() => {});
-    await gone;
+    expect(await gone, name).toEqual(closed ? [0, null] : [null, 'SIGKILL']);
   }
   const last = await launch({ userData, args: ['--nodes', '1'] });
   const found = await last.request('recent:list', undefined);
