@@ -46,6 +46,8 @@ const NEXT_IN_ROW = 2.1;
 const ROW_MAX = 0.8;
 /** Nearer than so many radii, one would cover the letter of the other. */
 const COVERS = 1.5;
+/** A packet that flies behind others is drawn at most this share of the way behind its true place. */
+const LAG_MAX = 0.5;
 /** How far outside a packet its mark is, px. */
 const MARK = 6;
 
@@ -60,8 +62,8 @@ interface Flying {
   look: string;
   /** When it arrives as it glides now, wall ms; `null`: it does not glide. */
   arrives: number | null;
-  /** How far beside its lane it glides, px. */
-  aside: number;
+  /** How many travel with it and have their places before it. */
+  ahead: number;
 }
 
 /** Where the packets are that can be seen, px. */
@@ -69,8 +71,8 @@ interface Seen {
   readonly packets: PacketWorld[];
   readonly x: number[];
   readonly y: number[];
-  /** How far that is beside its lane; nothing in a crowd. */
-  readonly aside: number[];
+  /** How many travel with it and have their places before it; nothing for dots, and for those that do not move. */
+  readonly ahead: number[];
   /** There is no room for more of it than a dot. */
   readonly dot: boolean[];
 }
@@ -126,7 +128,7 @@ export class Packets {
 
   /** The packets that can be seen, and whether there are too many for stickers. */
   seen({ world, now, playing, hidden }: PacketMoment): { readonly seen: Seen; readonly crowded: boolean } {
-    const seen: Seen = { packets: [], x: [], y: [], aside: [], dot: [] };
+    const seen: Seen = { packets: [], x: [], y: [], ahead: [], dot: [] };
     const still = new Map<number, Standing>();
     this.standing.fill(0);
     for (const packet of world.packets.values()) {
@@ -140,13 +142,13 @@ export class Packets {
     }
     const crowded = seen.packets.length > STICKERS_MAX;
     this.dots = crowded && ((playing && this.dots) || this.fills(seen.packets.length));
-    if (playing && !crowded) this.spread(seen, now);
+    if (playing && !this.dots) this.spread(seen, now);
     if (still.size > 0 && !this.dots) this.part(seen, still);
     return { seen, crowded };
   }
 
   /** @param crowd the canvas that all share; `null`: each has its sticker */
-  paint({ packets, x, y, aside, dot }: Seen, scene: PacketScene, crowd: CanvasRenderingContext2D | null): void {
+  paint({ packets, x, y, ahead, dot }: Seen, scene: PacketScene, crowd: CanvasRenderingContext2D | null): void {
     const now = new Set(crowd === null ? packets.map(({ packet }) => packet) : []);
     for (const [packet, flying] of this.flying) {
       if (now.has(packet)) continue;
@@ -159,7 +161,7 @@ export class Packets {
       const packet = packets[i]!;
       const isMarked = packet.packet === scene.marked;
       const isDot = this.dots || dot[i] === true;
-      if (crowd === null) this.move(this.flyingOf(packet, isMarked, isDot), packet, scene, { x: x[i]!, y: y[i]! }, aside[i] ?? 0);
+      if (crowd === null) this.move(this.flyingOf(packet, isMarked, isDot), packet, scene, { x: x[i]!, y: y[i]! }, ahead[i] ?? 0);
       else this.draw(crowd, packet, isMarked, isDot, x[i]!, y[i]!);
     }
   }
@@ -192,40 +194,46 @@ export class Packets {
   }
 
   /** Puts packets beside those that they would cover all the way. One that overtakes another keeps to its lane. */
-  private spread({ packets, x, y, aside }: Seen, now: number): void {
-    const near = COVERS * this.radius;
-    const isWith = (i: number, j: number): boolean => {
-      const [one, other] = [packets[i]!, packets[j]!];
-      if (one.from !== other.from || one.to !== other.to || one.held || other.held || Math.hypot(x[i]! - x[j]!, y[i]! - y[j]!) >= near) return false;
-      const apartAt = (at: number): number => Math.abs(packetProgress(one, at) - packetProgress(other, at)) * this.lanes.lengthOf(one.from, one.to);
-      return apartAt(Math.max(now, Math.min(one.due, other.due))) < near;
-    };
-    for (let i = 0; i < packets.length; i++) {
-      let before = 0;
-      for (let j = 0; j < i; j++) if (isWith(i, j)) before++;
-      aside.push((before % ABREAST_MAX) * ABREAST_GAP * this.radius);
-    }
-    packets.forEach(({ from, to }, i) => {
-      const spot = { x: x[i]!, y: y[i]! };
-      this.lanes.aside(from, to, aside[i]!, spot);
-      [x[i], y[i]] = [spot.x, spot.y];
+  private spread({ packets, x, y, ahead }: Seen, now: number): void {
+    const byLane = new Map<number, PacketWorld[]>();
+    packets.forEach((packet, i) => {
+      if (packet.held) return;
+      const key = directionKey(packet.from, packet.to);
+      const others = byLane.get(key) ?? [];
+      ahead[i] = others.filter((other) => this.travelsWith(packet, other, now)).length;
+      byLane.set(key, [...others, packet]);
+      this.formUp(packet, ahead[i], now, this.spot);
+      ({ x: x[i], y: y[i] } = this.spot);
     });
   }
 
-  private move(flying: Flying, packet: PacketWorld, { now, wall, rate }: PacketScene, { x, y }: Point, aside: number): void {
+  /** Of two packets on one lane: they are near now, and still when the first arrives. */
+  private travelsWith(one: PacketWorld, other: PacketWorld, now: number): boolean {
+    const length = this.lanes.lengthOf(one.from, one.to);
+    const isNearAt = (at: number): boolean => Math.abs(packetProgress(one, at) - packetProgress(other, at)) * length < COVERS * this.radius;
+    return isNearAt(now) && isNearAt(Math.max(now, Math.min(one.due, other.due)));
+  }
+
+  /** Writes into `out` where a packet flies at a time: beside those that are `ahead`, or in a row behind them. */
+  private formUp(packet: PacketWorld, ahead: number, at: number, out: { x: number; y: number }): void {
+    const { from, to } = packet;
+    const gap = ABREAST_GAP * this.radius;
+    const lag = Math.min(LAG_MAX, (Math.floor(ahead / ABREAST_MAX) * gap) / this.lanes.lengthOf(from, to));
+    this.lanes.point(from, to, Math.max(0, packetProgress(packet, at) - lag), out);
+    this.lanes.aside(from, to, (ahead % ABREAST_MAX) * gap, out);
+  }
+
+  private move(flying: Flying, packet: PacketWorld, { now, wall, rate }: PacketScene, { x, y }: Point, ahead: number): void {
     if (rate === 0 || packet.held || now < packet.goneAt) {
       flying.arrives = null;
       return flying.sticker.moveTo(x, y);
     }
     const ms = (packet.due - now) / rate;
-    if (flying.arrives !== null && flying.aside === aside && Math.abs(wall + ms - flying.arrives) <= DRIFT_MS) return;
+    if (flying.arrives !== null && flying.ahead === ahead && Math.abs(wall + ms - flying.arrives) <= DRIFT_MS) return;
     flying.arrives = wall + ms;
-    flying.aside = aside;
+    flying.ahead = ahead;
     const way = Array.from({ length: WAY }, () => ({ x: 0, y: 0 }));
-    way.forEach((point, i) => {
-      this.lanes.point(packet.from, packet.to, packetProgress(packet, now + ((packet.due - now) * i) / (WAY - 1)), point);
-      this.lanes.aside(packet.from, packet.to, aside, point);
-    });
+    way.forEach((point, i) => this.formUp(packet, ahead, now + ((packet.due - now) * i) / (WAY - 1), point));
     flying.sticker.glide(way, wall, ms);
   }
 
@@ -237,7 +245,7 @@ export class Packets {
       const like = this.spare.findIndex((one) => one.look === look);
       flying = this.spare.splice(like < 0 ? this.spare.length - 1 : like, 1)[0];
       const side = 2 * (this.radius + MARK + 2);
-      flying ??= { sticker: new Sticker(this.parent, side, side, this.ratio), look: '', arrives: null, aside: 0 };
+      flying ??= { sticker: new Sticker(this.parent, side, side, this.ratio), look: '', arrives: null, ahead: 0 };
       this.flying.set(packet.packet, flying);
     }
     if (flying.look !== look) {

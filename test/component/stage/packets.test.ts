@@ -85,3 +85,21 @@ it('puts packets that travel together side by side, where each can be pressed', 
 it('leaves a packet on its lane while it overtakes another', () => {
   expect(apart({ goneAt: 150_000, due: 250_000 })).toBe(0);
 });
+
+it.each([
+  ['seven on one lane', 7, 0],
+  ['the same in a crowd', 7, 50],
+])('lets no packet cover another that it travels with: %s', (_, together, others) => {
+  const lanes = new Lanes(2);
+  const [x, y] = [[0, 100, 900], [0, 100, 900]];
+  for (const [from, to] of [[1, 2], [2, 1]] as const) lanes.set(from, to, x, y, 40, 40);
+  const packets = new Packets(document.createElement('div'), [], readPalette(document.body), lanes, () => 1);
+  packets.radius = 10;
+  packets.discs = [1, 2].map((node) => ({ node, x: x[node]!, y: y[node]!, reach: 40 }));
+  const all = Array.from({ length: together + others }, (_, i) => ({ ...packet, packet: i + 1, ...(i >= together && { from: 2, to: 1 }) }));
+  const { seen, crowded } = packets.seen({ world: worldOf(...all), now: 200_000, playing: true, hidden: new Set() });
+  expect(crowded).toBe(others > 0);
+  for (let i = 0; i < together; i++) {
+    for (let j = 0; j < i; j++) expect(Math.hypot(seen.x[i]! - seen.x[j]!, seen.y[i]! - seen.y[j]!)).toBeGreaterThan(20);
+  }
+});
