@@ -3,7 +3,7 @@
  * objects they would be most of what the page keeps.
  */
 import { readEvent, Reader, rowWith, Writer, type LogRow, type PacketWorld } from '../src/contract/index.ts';
-import type { Kept } from './ring.ts';
+import type { Kept } from './kept.ts';
 
 const PAGE_ROWS = 256;
 
@@ -26,7 +26,6 @@ interface Page {
 export class LogRows implements Kept<LogRow> {
   readonly capacity: number;
   end = 0;
-  private cleared = 0;
   /** Full pages, and the position of the first row of the first. */
   private pages: Page[] = [];
   private first = 0;
@@ -39,7 +38,7 @@ export class LogRows implements Kept<LogRow> {
   }
 
   get start(): number {
-    return Math.max(this.cleared, this.end - this.capacity);
+    return Math.max(this.first, this.end - this.capacity);
   }
 
   get length(): number {
@@ -68,7 +67,7 @@ export class LogRows implements Kept<LogRow> {
 
   /** Forgets everything. Positions continue from where they were. */
   clear(): void {
-    this.cleared = this.first = this.end;
+    this.first = this.end;
     this.pages = [];
     this.open = [];
     this.writer.clear();

@@ -1,7 +1,7 @@
 /** A moment of the past as the window shows it: the same fold as live, over the events around that moment. */
-import { applyView, forkWorld, type LogRow, type Moment, type World } from '../src/contract/index.ts';
+import { applyView, forkWorld, partitionPoint, type LogRow, type Moment, type World } from '../src/contract/index.ts';
 import { foldRows, type Arrival, type Loss } from './feed.ts';
-import { Ring, type Kept } from './ring.ts';
+import { keptWhole, type Kept } from './kept.ts';
 
 export interface Past {
   /** The run after so many events. */
@@ -10,7 +10,7 @@ export interface Past {
   readonly at: number;
   readonly world: World;
   /** The latest events up to the moment, and some that come after it. */
-  readonly rows: Ring<LogRow>;
+  readonly rows: Kept<LogRow>;
   /** What was lost at this moment, and the packet that the last event delivered, for the painter. */
   readonly losses: Loss[];
   readonly arrivals: Arrival[];
@@ -23,31 +23,26 @@ export interface Past {
  * @throws Error when events are missing, CodecError when they cannot be read
  */
 export function pastOf({ seq, at, world, events, ahead, views }: Moment, wall: number, before: Past | null): Past {
-  const rows = new Ring<LogRow>(Math.max(1, events.count + ahead.count));
+  const rows: LogRow[] = [];
   foldRows(world, events, (row) => rows.push(row));
   const traces = tracesOf(rows, wall);
   for (const { node, view } of views) applyView(world, node, view);
   if (ahead.count > 0) foldRows(forkWorld(world), ahead, (row) => rows.push(row));
   const same = before !== null && before.seq === seq;
-  return { seq, at, world, rows, ...(same ? { losses: before.losses, arrivals: before.arrivals } : traces) };
+  return { seq, at, world, rows: keptWhole(rows), ...(same ? { losses: before.losses, arrivals: before.arrivals } : traces) };
 }
 
 /** How many events there were by a virtual time, µs; `null`: the rows begin later. */
 export function eventsUpTo(rows: Kept<LogRow>, at: number): number | null {
-  let [low, high] = [rows.start, rows.end];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (rows.at(middle)!.event.at <= at) low = middle + 1;
-    else high = middle;
-  }
-  return low === rows.start ? null : rows.at(low - 1)!.event.seq + 1;
+  const next = partitionPoint(rows.start, rows.end, (position) => rows.at(position)!.event.at <= at);
+  return next === rows.start ? null : rows.at(next - 1)!.event.seq + 1;
 }
 
-function tracesOf(rows: Kept<LogRow>, at: number): Pick<Past, 'losses' | 'arrivals'> {
-  const last = rows.at(rows.end - 1);
+function tracesOf(rows: readonly LogRow[], at: number): Pick<Past, 'losses' | 'arrivals'> {
+  const last = rows.at(-1);
   const losses: Loss[] = [];
-  for (let position = rows.end - 1; position >= rows.start && rows.at(position)!.event.at === last!.event.at; position--) {
-    const { event, packet } = rows.at(position)!;
+  for (let position = rows.length - 1; position >= 0 && rows[position]!.event.at === last!.event.at; position--) {
+    const { event, packet } = rows[position]!;
     if (event.type === 'lost' && packet !== null) losses.unshift({ packet, cause: event.cause, progress: event.progress, at, when: event.at });
   }
   return { losses, arrivals: last?.event.type === 'deliver' && last.packet !== null ? [{ packet: last.packet, at }] : [] };

@@ -1,4 +1,5 @@
 /** When the events of a run happened, between those of which the window knows it: for labels, never to go by. */
+import { countUpTo } from '../src/contract/index.ts';
 
 /** Points kept; when there are more, every other one goes. */
 const POINTS_MAX = 8192;
@@ -41,16 +42,4 @@ export class TimeScale {
   clear(): void {
     this.points = [];
   }
-}
-
-/** How many items at the beginning of a list, ascending by `key`, are at most `limit`. */
-export function countUpTo<T>(items: readonly T[], limit: number, key: (item: T) => number): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (key(items[middle]!) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

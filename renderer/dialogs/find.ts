@@ -1,5 +1,5 @@
 /** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings. */
-import { nameOf, nodeFaults, presets, protocols, type LibraryEntry, type NodeId } from '../../src/contract/index.ts';
+import { gossipIn, nameOf, nodeFaults, presets, protocols, type LibraryEntry, type NodeId } from '../../src/contract/index.ts';
 import type { useActions } from '../actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
@@ -10,7 +10,7 @@ import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import type { Config } from '../panels/settings/protocol-settings.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
 import type { useFiles } from '../stores/files.ts';
-import { isGossip, useKinds } from '../stores/kinds.ts';
+import { useKinds } from '../stores/kinds.ts';
 import type { useRun } from '../stores/run.ts';
 import { lowerTabs, sideTabs, type useUi } from '../stores/ui.ts';
 
@@ -88,11 +88,12 @@ function patternsOf(run: Sources['run'], around: readonly NodeId[]): Found[] {
 
 function legendOf({ protocol }: Sources['run']): Found[] {
   const kinds = useKinds();
+  const gossip = gossipIn(protocol.messages);
   return protocol.messages.map((one, kind) => ({
     id: `kind ${one.name}`,
     title: `${kinds.hidden.has(kind) ? 'Show' : 'Hide'} packets: ${one.name}`,
     kind: 'Legend',
-    about: isGossip(one) ? 'gossip' : '',
+    about: gossip.has(kind) ? 'gossip' : '',
     perform: () => kinds.toggle(kind),
   }));
 }

@@ -4,10 +4,10 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { mainMessages, readEvents, STRETCH_EVENTS, type DatedExpectation, type Exactness, type Mark, type TimelineNews } from '../../src/contract/index.ts';
+import { countUpTo, mainMessages, readEvents, STRETCH_EVENTS, type DatedExpectation, type Exactness, type Mark, type TimelineNews } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { eventsUpTo, pastOf } from '../past.ts';
-import { countUpTo, TimeScale } from '../time-scale.ts';
+import { TimeScale } from '../time-scale.ts';
 import { createReplaying } from './replaying.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';

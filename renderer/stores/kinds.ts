@@ -1,13 +1,9 @@
 /** Which kinds of packets the stage and the story show. Gossip is left out until somebody wants to see it. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { MessageKind } from '../../src/contract/index.ts';
+import { gossipIn } from '../../src/contract/index.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
-
-export function isGossip({ family, routine }: MessageKind): boolean {
-  return family === 'learn' || routine === true;
-}
 
 export const useKinds = defineStore('kinds', () => {
   const run = useRun();
@@ -35,7 +31,7 @@ export const useKinds = defineStore('kinds', () => {
 
   watch(
     () => run.protocol,
-    ({ messages }) => (chosen.value = new Set(messages.flatMap((one, kind) => (isGossip(one) ? [kind] : [])))),
+    ({ messages }) => (chosen.value = gossipIn(messages)),
     { immediate: true },
   );
 

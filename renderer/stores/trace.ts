@@ -4,7 +4,7 @@ import { onMounted, onUnmounted, shallowRef, watch } from 'vue';
 import { STRETCH_EVENTS, Trace, type LogRow, type Overview } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { pastOf } from '../past.ts';
-import type { Kept } from '../ring.ts';
+import type { Kept } from '../kept.ts';
 import { throttled } from '../throttle.ts';
 import { useRun } from './run.ts';
 

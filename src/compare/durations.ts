@@ -1,4 +1,5 @@
 /** How long requests took, of which ranks are asked again and again while more come. */
+import { countUpTo } from '../protocol/bisect.ts';
 import type { Latency } from './measured.ts';
 
 export class Durations {
@@ -52,15 +53,4 @@ function merged(a: readonly number[], b: readonly number[]): readonly number[] {
   }
   while (i < a.length) all.push(a[i++]!);
   return all;
-}
-
-/** How many are at most `limit`. @param values ascending */
-function countUpTo(values: readonly number[], limit: number): number {
-  let [low, high] = [0, values.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (values[middle]! <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

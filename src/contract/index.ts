@@ -39,11 +39,13 @@ export {
   type Phase,
   type QuorumSystem,
 } from '../protocol/quorum.ts';
+export { countBelow, countUpTo, partitionPoint } from '../protocol/bisect.ts';
 export { Reader, Writer } from '../protocol/codec.ts';
 export {
   actorNamed,
   CLIENT_FIRST,
   CLIENTS_MAX,
+  gossipIn,
   isClient,
   nameOf,
   NODES_MAX,

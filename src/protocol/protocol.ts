@@ -103,6 +103,11 @@ export interface MessageKind {
   readonly meaning: string;
 }
 
+/** The kinds of message that only spread the news, or say that somebody is there: pictures leave them out at first. */
+export function gossipIn(messages: readonly MessageKind[]): Set<number> {
+  return new Set(messages.flatMap(({ family, routine }, kind) => (family === 'learn' || routine === true ? [kind] : [])));
+}
+
 /** What a person sees of one slot (instance, log position) at one node; protocols add what their faces read. */
 export interface SlotView {
   readonly slot: number;

@@ -3,13 +3,17 @@ import { describe, expect, it } from 'vitest';
 import { firstFilter, passes, routineKinds, textTest, type LogFilter } from '../../renderer/panels/log/log-filter.ts';
 import { LogIndex } from '../../renderer/panels/log/log-index.ts';
 import { sentenceCache, stretches } from '../../renderer/panels/log/sentences.ts';
-import { Ring } from '../../renderer/ring.ts';
-import { applyEvent, createWorld, faceOf, logGroups, logRow, protocolNamed, readEvents, sentence, type LogRow } from '../../src/contract/index.ts';
+import { foldRows } from '../../renderer/feed.ts';
+import { LogRows, type EventRecord } from '../../renderer/log-rows.ts';
+import { createWorld, faceOf, logGroups, protocolNamed, sentence, type LogRow } from '../../src/contract/index.ts';
 import { InlineBridge } from './harness.ts';
 
 const sentenceOf = sentenceCache(() => protocolNamed('paxos'));
 const everything: LogFilter = { ...firstFilter, groups: new Set(logGroups) };
 const still = (): number => 0;
+
+const records = new Map<LogRow, EventRecord>();
+const push = (kept: LogRows, row: LogRow): void => kept.push(row, records.get(row)!);
 
 /** The rows of a real run, made as the feed makes them. */
 function rowsOf(us: number, nodes = 5, protocol = 'paxos'): LogRow[] {
@@ -17,23 +21,23 @@ function rowsOf(us: number, nodes = 5, protocol = 'paxos'): LogRow[] {
   bridge.cluster.runUntil(us);
   const world = createWorld(bridge.cluster.scheduler.header);
   const rows: LogRow[] = [];
-  for (const event of readEvents(bridge.frame().events)) {
-    rows.push(logRow(world, event));
-    applyEvent(world, event);
-  }
+  foldRows(world, bridge.frame().events, (row, record) => {
+    rows.push(row);
+    records.set(row, record);
+  });
   return rows;
 }
 
 const rows = rowsOf(30_000_000);
 
-function shown(index: LogIndex, ring: Ring<LogRow>): LogRow[] {
-  return Array.from({ length: index.length }, (_, i) => ring.at(index.at(i)!)!);
+function shown(index: LogIndex, kept: LogRows): LogRow[] {
+  return Array.from({ length: index.length }, (_, i) => kept.at(index.at(i)!)!);
 }
 
-function filled(capacity: number, given: readonly LogRow[]): Ring<LogRow> {
-  const ring = new Ring<LogRow>(capacity);
-  for (const row of given) ring.push(row);
-  return ring;
+function filled(capacity: number, given: readonly LogRow[]): LogRows {
+  const kept = new LogRows(capacity);
+  for (const row of given) push(kept, row);
+  return kept;
 }
 
 describe('log filter', () => {
@@ -95,51 +99,51 @@ describe('log filter', () => {
 
 describe('log index', () => {
   it('gives the rows that pass, oldest first', () => {
-    const ring = filled(50_000, rows);
-    const index = new LogIndex(ring, sentenceOf, firstFilter, null);
+    const kept = filled(50_000, rows);
+    const index = new LogIndex(kept, sentenceOf, firstFilter, null);
     index.advance(1, still);
-    expect(shown(index, ring)).toEqual(rows.filter((row) => passes(firstFilter, row)));
+    expect(shown(index, kept)).toEqual(rows.filter((row) => passes(firstFilter, row)));
     expect(index.pending).toBe(false);
   });
 
   it('filters by sentence', () => {
-    const ring = filled(50_000, rows);
+    const kept = filled(50_000, rows);
     const { test } = textTest('is chosen');
-    const index = new LogIndex(ring, sentenceOf, everything, test);
+    const index = new LogIndex(kept, sentenceOf, everything, test);
     index.advance(1, still);
-    expect(shown(index, ring)).toEqual(rows.filter((row) => sentenceOf(row).includes('is chosen')));
+    expect(shown(index, kept)).toEqual(rows.filter((row) => sentenceOf(row).includes('is chosen')));
   });
 
   it('looks at no row twice while rows come in', () => {
-    const ring = new Ring<LogRow>(50_000);
+    const kept = new LogRows(50_000);
     let looks = 0;
-    const index = new LogIndex(ring, sentenceOf, everything, () => ++looks > 0);
+    const index = new LogIndex(kept, sentenceOf, everything, () => ++looks > 0);
     for (const row of rows) {
-      ring.push(row);
+      push(kept, row);
       index.advance(1, still);
     }
     expect(looks).toBe(rows.length);
   });
 
   it('stops when its time is up, newest rows first, and comes to its end later', () => {
-    const ring = filled(50_000, rows);
+    const kept = filled(50_000, rows);
     let wall = 0;
-    const index = new LogIndex(ring, sentenceOf, everything, null);
+    const index = new LogIndex(kept, sentenceOf, everything, null);
     const { prepended } = index.advance(1, () => wall++);
     expect(prepended).toBeGreaterThan(0);
     expect(index.pending).toBe(true);
-    expect(ring.at(index.at(index.length - 1)!)).toBe(rows.at(-1));
+    expect(kept.at(index.at(index.length - 1)!)).toBe(rows.at(-1));
     while (index.pending) index.advance(1, () => wall++);
-    expect(shown(index, ring)).toEqual(rows);
+    expect(shown(index, kept)).toEqual(rows);
   });
 
   it('tells how many rows went at the beginning, so that what is read can stay in place', () => {
-    const ring = filled(100, rows.slice(0, 100));
-    const index = new LogIndex(ring, sentenceOf, everything, null);
+    const kept = filled(100, rows.slice(0, 100));
+    const index = new LogIndex(kept, sentenceOf, everything, null);
     index.advance(1, still);
-    for (const row of rows.slice(100, 130)) ring.push(row);
+    for (const row of rows.slice(100, 130)) push(kept, row);
     expect(index.advance(1, still)).toEqual({ dropped: 30, prepended: 0 });
-    expect(shown(index, ring)).toEqual(rows.slice(30, 130));
+    expect(shown(index, kept)).toEqual(rows.slice(30, 130));
   });
 
   it('holds just the passing rows that are kept, whatever happens in between', () => {
@@ -154,13 +158,13 @@ describe('log index', () => {
     );
     fc.assert(
       fc.property(steps, (given) => {
-        const ring = new Ring<LogRow>(300);
+        const kept = new LogRows(300);
         let filter = firstFilter;
         let pushed = 0;
         let wall = 0;
-        const index = new LogIndex(ring, sentenceOf, filter, null);
+        const index = new LogIndex(kept, sentenceOf, filter, null);
         for (const step of given) {
-          if ('push' in step) for (let i = 0; i < step.push; i++) ring.push(rows[pushed++ % rows.length]!);
+          if ('push' in step) for (let i = 0; i < step.push; i++) push(kept, rows[pushed++ % rows.length]!);
           else if ('budget' in step) index.advance(step.budget, () => wall++);
           else {
             filter = 'nodes' in step ? { ...filter, nodes: new Set(step.nodes) } : { ...filter, groups: new Set(step.groups) };
@@ -169,18 +173,18 @@ describe('log index', () => {
         }
         do index.advance(1, () => wall++);
         while (index.pending);
-        const kept = Array.from({ length: ring.length }, (_, i) => ring.at(ring.start + i)!);
-        expect(shown(index, ring)).toEqual(kept.filter((row) => passes(filter, row)));
+        const all = Array.from({ length: kept.length }, (_, i) => kept.at(kept.start + i)!);
+        expect(shown(index, kept)).toEqual(all.filter((row) => passes(filter, row)));
       }),
     );
   });
 
   it('looks at each of 50,000 rows once, and then at new ones only', () => {
     const many = Array.from({ length: 50_000 }, (_, i) => rows[i % rows.length]!);
-    const ring = filled(50_000, many);
+    const kept = filled(50_000, many);
     let looks = 0;
     const test = (): boolean => ++looks > 0;
-    const index = new LogIndex(ring, sentenceOf, firstFilter, test);
+    const index = new LogIndex(kept, sentenceOf, firstFilter, test);
     let wall = 0;
     const advance = (): void => {
       do index.advance(1, () => wall++);
@@ -189,7 +193,7 @@ describe('log index', () => {
     advance();
     const first = looks;
     expect(first).toBeLessThanOrEqual(50_000);
-    ring.push(rows[0]!);
+    push(kept, rows[0]!);
     advance();
     expect(looks - first).toBeLessThanOrEqual(1);
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { clusterMarks, clusterNear, momentAt, placeOf, TRACK_PAD } from '../../renderer/panels/timeline/clusters.ts';
 import { labelsOf } from '../../renderer/panels/timeline/labels.ts';
 import { preciseTime } from '../../renderer/moment-text.ts';
-import { countUpTo, TimeScale } from '../../renderer/time-scale.ts';
+import { TimeScale } from '../../renderer/time-scale.ts';
 import type { Mark, MarkKind } from '../../src/contract/index.ts';
 
 const mark = (seq: number, kind: MarkKind): Mark => ({ seq, at: seq * 1000, kind, node: null, text: `${kind} ${seq}` });
@@ -66,11 +66,6 @@ describe('time scale', () => {
     for (let seq = 1; seq <= 40_000; seq += 2) scale.add(seq, seq * 10);
     for (let seq = 2; seq <= 400; seq += 2) scale.add(seq, seq * 10);
     for (const seq of [1, 200, 20_000, 39_999]) expect(scale.at(seq)).toBeCloseTo(seq * 10, 6);
-  });
-
-  it('counts up to a limit', () => {
-    const items = [1, 3, 3, 7];
-    expect([0, 1, 3, 6, 7].map((limit) => countUpTo(items, limit, (item) => item))).toEqual([0, 1, 3, 3, 4]);
   });
 });
 

@@ -1,8 +1,8 @@
 /** What the events behind a violation say: from the log as far as it is kept, else from the past of the run. */
 import { reactive, watch } from 'vue';
-import { sentence, type LogRow, type NodeId } from '../../../src/contract/index.ts';
+import { partitionPoint, sentence, type LogRow, type NodeId } from '../../../src/contract/index.ts';
 import { pastOf } from '../../past.ts';
-import type { Kept } from '../../ring.ts';
+import type { Kept } from '../../kept.ts';
 import { useRun } from '../../stores/run.ts';
 
 export interface EventSentence {
@@ -15,14 +15,7 @@ export interface EventSentence {
 
 /** The row of event `seq`; `undefined` when it is not kept. */
 export function rowOf(rows: Kept<LogRow>, seq: number): LogRow | undefined {
-  let low = rows.start;
-  let high = rows.end;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (rows.at(middle)!.event.seq < seq) low = middle + 1;
-    else high = middle;
-  }
-  const found = rows.at(low);
+  const found = rows.at(partitionPoint(rows.start, rows.end, (position) => rows.at(position)!.event.seq < seq));
   return found?.event.seq === seq ? found : undefined;
 }
 

@@ -2,8 +2,8 @@
  * Which rows of the log pass the filter. Found a slice at a time, newest first, so that no change of the filter and no
  * burst of events holds up the screen: 50,000 rows are looked at once, new ones as they come, and never all again.
  */
-import type { LogRow } from '../../../src/contract/index.ts';
-import type { Kept } from '../../ring.ts';
+import { partitionPoint, type LogRow } from '../../../src/contract/index.ts';
+import type { Kept } from '../../kept.ts';
 import { passes, type LogFilter, type TextTest } from './log-filter.ts';
 
 /** Rows between two looks at the clock. */
@@ -54,16 +54,8 @@ export class LogIndex {
 
   /** How many passing rows at the beginning belong to events before `seq`. */
   countBefore(seq: number): number {
-    let low = 0;
-    let high = this.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const position = this.at(middle)!;
-      // A row that is no longer kept is older than all that are.
-      if ((this.rows.at(position)?.event.seq ?? -1) < seq) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    // A row that is no longer kept is older than all that are.
+    return partitionPoint(0, this.length, (index) => (this.rows.at(this.at(index)!)?.event.seq ?? -1) < seq);
   }
 
   /** Looks at everything anew, newest first. */

@@ -1,5 +1,5 @@
 /** How the fields of a fault or a protocol are shown, typed and slid. Shares as per cent, times in milliseconds, the rest as they are. */
-import type { Fault, FaultSettings, Field, FieldValue, ListField, NumberRange, Setting } from '../../../src/contract/index.ts';
+import { countBelow, type Fault, type FaultSettings, type Field, type FieldValue, type ListField, type NumberRange, type Setting } from '../../../src/contract/index.ts';
 
 type Unit = NumberRange['unit'];
 
@@ -46,13 +46,7 @@ export function stopsOf(field: NumberRange): readonly number[] {
 /** The stop nearest to a value. */
 export function toSlider(field: NumberRange, value: number): number {
   const stops = stopsOf(field);
-  let low = 0;
-  let high = stops.length - 1;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (stops[middle]! < value) low = middle + 1;
-    else high = middle;
-  }
+  const low = Math.min(countBelow(stops, value), stops.length - 1);
   return low > 0 && value - stops[low - 1]! < stops[low]! - value ? low - 1 : low;
 }
 

@@ -1,9 +1,8 @@
 /** What is chosen, as the story tells it. Pure. */
-import { faceOf, nameOf, nodeList, type AnyProtocol, type ChosenWorld, type Face } from '../../../src/contract/index.ts';
+import { countUpTo, faceOf, nameOf, nodeList, type AnyProtocol, type ChosenWorld, type Face } from '../../../src/contract/index.ts';
 import { isDecided } from '../../model/chosen.ts';
 import { fateOf, isPlain, placeText, rankPhrase, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
-import { countUpTo } from '../../time-scale.ts';
 import type { StoryGroup } from './groups.ts';
 
 /** Commands told of a log that fills. */

@@ -1,4 +1,5 @@
 /** Which of several operations is better tried first: any order of them is right, but a good guess is seldom taken back. */
+import { countBelow } from '../../protocol/bisect.ts';
 import type { Call } from './history.ts';
 import { sightings, valueName } from './seen.ts';
 
@@ -10,7 +11,7 @@ export function ranksOf(calls: readonly Call[]): number[] {
   const seen = sightings(calls);
   const firstSeen = (key: string, value: string, from: number): number => {
     const places = seen.get(valueName(key, value)) ?? [];
-    return places[lowerBound(places, from)] ?? 0;
+    return places[countBelow(places, from)] ?? 0;
   };
   const written = new Map<number, Map<string, string>>();
   for (const { operation } of calls) {
@@ -33,15 +34,4 @@ export function ranksOf(calls: readonly Call[]): number[] {
         return result === null ? Infinity : 0;
     }
   });
-}
-
-/** The index of the first that is not below `from`. */
-function lowerBound(sorted: readonly number[], from: number): number {
-  let low = 0;
-  for (let high = sorted.length; low < high; ) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle]! < from) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -4,6 +4,7 @@
  * neither do two values of a key of which each would have to be there before the other. (The zones of Gibbons and Korach,
  * *Testing Shared Memories*; a swap ends the reign of one value and begins that of another.)
  */
+import { countBelow } from '../../protocol/bisect.ts';
 import type { Call } from './history.ts';
 import { failedToSwap } from './model.ts';
 
@@ -61,13 +62,7 @@ function overlap(reigns: readonly Reign[]): boolean {
 
 /** The last that begins before that place. */
 function lastBefore(sorted: readonly Reign[], place: number): Reign | undefined {
-  let low = 0;
-  for (let high = sorted.length; low < high; ) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle]!.firstReturn < place) low = middle + 1;
-    else high = middle;
-  }
-  return sorted[low - 1];
+  return sorted[countBelow(sorted, place, ({ firstReturn }) => firstReturn) - 1];
 }
 
 /** By key, and by value. */

@@ -8,7 +8,7 @@ import { animationOf } from '../../picture/handout/animation.ts';
 import { playedOf, type Played, type PlayedLine } from '../../picture/handout/data.ts';
 import { pageOf } from '../../picture/handout/page.ts';
 import { lightInks, svgOf } from '../../picture/svg.ts';
-import type { AnyProtocol, NodeId } from '../../protocol/protocol.ts';
+import { gossipIn, type AnyProtocol, type NodeId } from '../../protocol/protocol.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { Format, Subject } from './format.ts';
 
@@ -72,7 +72,7 @@ export const svg = drawn('svg', ({ title, protocol, actors, trace, world, from: 
   const shapes = drawDiagram({
     ...{ trace, view, messages: protocol.messages, chosen: [...world.chosen.values()], chosenWord: faceOf(protocol).words.chosen },
     readable: faceOf(protocol).readableValue,
-    hidden: new Set(protocol.messages.flatMap(({ family, routine }, kind) => (family === 'learn' || routine === true ? [kind] : []))),
+    hidden: gossipIn(protocol.messages),
     ...{ lit: null, numbers: [], node: null, now: trace.until, moment: null, pointed: null, timeText: tickText, overview: null },
   });
   return svgOf(shapes, { width, height, title: title || protocol.title, ink: (token) => lightInks[token] ?? 'none' });

@@ -6,6 +6,7 @@ import type { JournalEntry } from '../../cluster/commands.ts';
 import type { StretchCounts } from '../../cluster/overview.ts';
 import type { Place } from '../../cluster/run.ts';
 import { forkWorld, type World } from '../../cluster/world.ts';
+import { countUpTo } from '../../protocol/bisect.ts';
 import type { ClusterCheckpoint } from '../inline.ts';
 
 /** Events between two checkpoints, while there are few. */
@@ -65,13 +66,13 @@ export class Past {
 
   /** A time up to which the run can go in whole windows without passing event `seq`, µs. */
   timeBefore(seq: number): number {
-    return this.gapTimes[lastAtMost(this.gapSeqs, seq)] ?? 0;
+    return this.gapTimes[countUpTo(this.gapSeqs, seq) - 1] ?? 0;
   }
 
   /** Forgets what came after a checkpoint. */
   cut(checkpoint: PastCheckpoint): void {
     this.checkpoints.length = this.checkpoints.indexOf(checkpoint) + 1;
-    const gaps = lastAtMost(this.gapSeqs, checkpoint.seq) + 1;
+    const gaps = countUpTo(this.gapSeqs, checkpoint.seq);
     this.gapSeqs.length = gaps;
     this.gapTimes.length = gaps;
   }
@@ -112,16 +113,4 @@ export function keptWorld(world: World): World {
     world.packets.set(number, { ...packet, body: packet.body.slice() });
   }
   return forkWorld(world);
-}
-
-/** Index of the last number that is at most `limit`; -1 without one. @param numbers ascending. */
-function lastAtMost(numbers: readonly number[], limit: number): number {
-  let low = 0;
-  let high = numbers.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (numbers[middle]! <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
 }

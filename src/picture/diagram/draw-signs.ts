@@ -1,10 +1,11 @@
 /** What stands on the lanes of a diagram: what was asked for, votes, what is chosen and who knows it, timers and saves. */
+import { countBelow } from '../../protocol/bisect.ts';
 import type { ChosenWorld } from '../../cluster/world.ts';
 import type { NodeId } from '../../protocol/protocol.ts';
 import { textWidth, type Shape } from '../shapes.ts';
 import { inkOf, type DiagramDrawn } from './drawn.ts';
 import type { Sign } from './trace.ts';
-import { AXIS, firstFrom, NAMES, xOf, yOf, type DiagramView } from './view.ts';
+import { AXIS, NAMES, xOf, yOf, type DiagramView } from './view.ts';
 
 const PALE = 0.16;
 const TEXT = 11;
@@ -42,7 +43,7 @@ class Written {
 export function drawSigns(drawn: DiagramDrawn, small: boolean): Shape[] {
   const { trace, view, lit, chosen } = drawn;
   const end = view.from + (view.width - NAMES) / view.scale;
-  const [first, last] = [view.from, end + 1].map((time) => firstFrom(trace.signs, time, ({ at }) => at));
+  const [first, last] = [view.from, end + 1].map((time) => countBelow(trace.signs, time, ({ at }) => at));
   const signs = trace.signs.slice(first, last).filter(({ node }) => view.lanes.includes(node));
   const votes = signs.filter(({ type }) => type === 'voted');
   const decisions = new Map(chosen.filter(({ seq, at }) => at >= view.from && at <= end && seq > 0).map((one) => [one.seq, one]));

@@ -2,6 +2,7 @@
  * Draws the part of a diagram that is in sight: a lane for each node, packets as slanted arrows. What is too dense to be
  * read is drawn as what it amounts to, so that the work is bounded by the width of the picture.
  */
+import { countBelow } from '../../protocol/bisect.ts';
 import { nameOf, type MessageKind } from '../../protocol/protocol.ts';
 import { hasLetter, letterDrop, shapePath } from '../signs.ts';
 import { textWidth, type Shape } from '../shapes.ts';
@@ -9,7 +10,7 @@ import { drawSigns } from './draw-signs.ts';
 import { drawDensity, drawLanes, drawOverview, drawPartings, drawTicks } from './draw-lanes.ts';
 import { inkOf, type DiagramDrawn } from './drawn.ts';
 import type { Flight } from './trace.ts';
-import { arrowOf, AXIS, firstFrom, NAMES, xOf, yOf, type DiagramView, type Point } from './view.ts';
+import { arrowOf, AXIS, NAMES, xOf, yOf, type DiagramView, type Point } from './view.ts';
 
 /** So many arrows at most have a sign, a head, or a line of their own. */
 const LIMITS = { signs: 140, heads: 900, lines: 2500 } as const;
@@ -57,7 +58,7 @@ export function flightsIn({ trace, view, hidden }: Pick<DiagramDrawn, 'trace' | 
   const { flights, longest } = trace;
   const end = view.from + (view.width - NAMES) / view.scale;
   const found: Flight[] = [];
-  for (let i = firstFrom(flights, view.from - longest, ({ sentAt }) => sentAt); i < flights.length; i++) {
+  for (let i = countBelow(flights, view.from - longest, ({ sentAt }) => sentAt); i < flights.length; i++) {
     const flight = flights[i]!;
     if (flight.sentAt > end) break;
     if (flight.until >= view.from && flight.from !== flight.to && flight.fate !== 'unknown' && !hidden.has(flight.kind)) found.push(flight);

@@ -52,15 +52,3 @@ export function distance({ x, y }: Point, [a, b]: readonly [Point, Point]): numb
   const share = length === 0 ? 0 : Math.max(0, Math.min(1, ((x - a.x) * dx + (y - a.y) * dy) / length));
   return Math.hypot(x - a.x - share * dx, y - a.y - share * dy);
 }
-
-/** The index of the first of these, which are in the order of their times, that is not before `at`. */
-export function firstFrom<T>(all: readonly T[], at: number, timeOf: (one: T) => number): number {
-  let low = 0;
-  let high = all.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (timeOf(all[middle]!) < at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}

@@ -1,8 +1,9 @@
 /** Draws the part of a picture that is in sight: what is too small to be told apart is drawn once. */
+import { countBelow } from '../../../protocol/bisect.ts';
 import { describeOperation, describeResult } from '../../../service/operation.ts';
 import type { Call } from '../history.ts';
 import { drawFaults, drawFaultShades } from './draw-faults.ts';
-import { firstFrom, lowerBound, type Bar, type Lane, type Picture } from './layout.ts';
+import { firstFrom, type Bar, type Lane, type Picture } from './layout.ts';
 import { fitted, textWidth, type Shape } from '../../../picture/shapes.ts';
 import { AXIS, headHeight, NAMES, placeAt, xOf, type Drawn } from './view.ts';
 
@@ -165,9 +166,8 @@ function orderShapes(drawn: Drawn): Shape[] {
   const { order, picture, view } = drawn;
   if (order === null) return [];
   const { places, calls } = order;
-  const place = (i: number): number => places[i]!;
-  const first = Math.max(0, lowerBound(places.length, place, view.from) - 1);
-  const end = Math.min(places.length, lowerBound(places.length, place, placeAt(view, view.width)) + 1);
+  const first = Math.max(0, countBelow(places, view.from) - 1);
+  const end = Math.min(places.length, countBelow(places, placeAt(view, view.width)) + 1);
   if (end - first > POINTS_MAX) return [];
   const points = Array.from({ length: end - first }, (_, i): [number, number] => {
     return [xOf(view, places[first + i]!), barBox(drawn, picture.bars[calls[first + i]!]!.lane).y];

@@ -2,6 +2,7 @@
  * Where the operations of a history stand in a picture of it: bars from invocation to response, in lanes by client, and
  * points in them at which an order has them take effect. No pixels: places are times in µs, or numbers if no times are known.
  */
+import { countBelow } from '../../../protocol/bisect.ts';
 import type { FaultSpan } from '../faults.ts';
 import type { Call, History } from '../history.ts';
 
@@ -90,7 +91,7 @@ export function barAt(lane: Lane, place: number, slack: number): Bar | null {
 
 /** The index of the first of the bars that does not end before a place. @param bars of one lane */
 export function firstFrom(bars: readonly Bar[], place: number): number {
-  return lowerBound(bars.length, (i) => bars[i]!.to, place);
+  return countBelow(bars, place, ({ to }) => to);
 }
 
 /**
@@ -120,17 +121,6 @@ export function placeOrder({ bars, to }: Picture, calls: readonly number[]): Ord
     i = end;
   }
   return { calls, places, positions: new Map(calls.map((index, position) => [index, position])) };
-}
-
-/** The index of the first of `count` ascending numbers that is not below a limit. */
-export function lowerBound(count: number, numberAt: (index: number) => number, limit: number): number {
-  let low = 0;
-  for (let high = count; low < high; ) {
-    const middle = (low + high) >> 1;
-    if (numberAt(middle) < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** A lane of the client, from `first` on, that is free then; `undefined`: another is needed. */

@@ -1,0 +1,25 @@
+/** Binary search. */
+
+/**
+ * The first index from `from` on for which `isBefore` is false; `to` when it holds for all before that.
+ * @param isBefore true up to some index, and false from there on
+ */
+export function partitionPoint(from: number, to: number, isBefore: (index: number) => boolean): number {
+  let low = from;
+  for (let high = to; low < high; ) {
+    const middle = low + ((high - low) >> 1);
+    if (isBefore(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** How many items have a key of at most `limit`. @param items ascending by their keys */
+export function countUpTo<T>(items: readonly T[], limit: number, keyOf: (item: T) => number = Number): number {
+  return partitionPoint(0, items.length, (i) => keyOf(items[i]!) <= limit);
+}
+
+/** How many items have a key below `limit`: the index of the first that has not. @param items ascending by their keys */
+export function countBelow<T>(items: readonly T[], limit: number, keyOf: (item: T) => number = Number): number {
+  return partitionPoint(0, items.length, (i) => keyOf(items[i]!) < limit);
+}

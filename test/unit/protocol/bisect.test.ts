@@ -1,0 +1,19 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { countBelow, countUpTo, partitionPoint } from '../../../src/protocol/bisect.ts';
+
+it('counts as a filter does', () => {
+  const small = fc.integer({ min: 0, max: 9 });
+  fc.assert(
+    fc.property(fc.array(small), small, (numbers, limit) => {
+      numbers.sort((a, b) => a - b);
+      expect(countUpTo(numbers, limit)).toBe(numbers.filter((one) => one <= limit).length);
+      expect(countBelow(numbers, limit, (one) => 2 * one)).toBe(numbers.filter((one) => 2 * one < limit).length);
+    }),
+    { seed: 1 },
+  );
+});
+
+it('searches positions beyond 32 bits', () => {
+  expect(partitionPoint(2 ** 33, 2 ** 33 + 100, (position) => position < 2 ** 33 + 7)).toBe(2 ** 33 + 7);
+});
