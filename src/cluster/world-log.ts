@@ -17,7 +17,7 @@ type Of<Type extends RunEvent['type']> = Extract<RunEvent, { type: Type }>;
 
 /** A term of office begins, or ends. */
 export function lead(world: World, { node, rank, on, at, seq }: Of<'lead'>): void {
-  const before = endTerms(world, node, at);
+  const before = endTerms(world, { node, at, seq });
   if (!on) {
     world.terms = before;
     return;
@@ -27,8 +27,9 @@ export function lead(world: World, { node, rank, on, at, seq }: Of<'lead'>): voi
 }
 
 /** A node went down: what is in its memory only is gone. */
-export function forget(world: World, node: NodeId, at: number): void {
-  world.terms = endTerms(world, node, at);
+export function forget(world: World, event: Of<'crash'>): void {
+  const { node } = event;
+  world.terms = endTerms(world, event);
   for (const [id, request] of world.requests) if (request.node === node) world.requests.delete(id);
   for (const [key, operation] of world.operations) {
     if (operation.client !== node || operation.result !== null) continue;
@@ -76,9 +77,9 @@ export function respond(world: World, { node, session, sequence, result, at }: O
   world.settled.add(key);
 }
 
-function endTerms(world: World, node: NodeId, at: number): World['terms'] {
+function endTerms(world: World, { node, at, seq }: Pick<Of<'crash'>, 'node' | 'at' | 'seq'>): World['terms'] {
   if (!world.terms.some((term) => term.node === node && term.until === null)) return world.terms;
-  return world.terms.map((term) => (term.node === node && term.until === null ? { ...term, until: at } : term));
+  return world.terms.map((term) => (term.node === node && term.until === null ? { ...term, until: at, untilSeq: seq } : term));
 }
 
 function keepLatest<T>(kept: Map<number, T>, slot: number, one: T, max: number): void {

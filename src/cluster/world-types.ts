@@ -88,6 +88,8 @@ export interface Term {
   readonly seq: number;
   /** When it ended, µs, by its own word or by a crash; `null` while it goes on, if only in the node's own opinion. */
   readonly until: number | null;
+  /** The event that ended it. */
+  readonly untilSeq?: number;
 }
 
 /** An operation of a client. Never changed in place. */

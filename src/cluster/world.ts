@@ -176,7 +176,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       node.applied = 0;
       node.error = event.error === '' ? null : event.error;
       node.timers.clear();
-      forget(world, event.node, event.at);
+      forget(world, event);
       break;
     }
     case 'apply':

@@ -35,9 +35,9 @@ let request: number | null = null;
 
 const colour = useTokens(band, paintSoon);
 
-function ends({ seq, until }: TermSpan): { readonly left: number; readonly right: number } {
+function ends({ seq, untilSeq }: TermSpan): { readonly left: number; readonly right: number } {
   const left = placeOf(seq + 1, props.total, width.value);
-  const end = until === null ? props.total : history.scale().seqAt(until);
+  const end = untilSeq === undefined ? props.total : untilSeq + 1;
   return { left, right: Math.max(left + LENGTH_MIN, placeOf(end, props.total, width.value)) };
 }
 

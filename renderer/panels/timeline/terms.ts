@@ -18,6 +18,7 @@ export interface TermSpan {
   /** Virtual time, µs; `null` while it goes on. */
   readonly from: number;
   readonly until: number | null;
+  readonly untilSeq?: number | undefined;
   /** 0, or 1 where another goes on below it. */
   readonly lane: 0 | 1;
 }
@@ -45,24 +46,25 @@ export class TermMemory {
 
   /** All terms, seen or marked, ascending, each in its lane. */
   spans(face: Face, marks: readonly Mark[]): TermSpan[] {
-    const spans = [...this.seen.values()].map(({ node, rank: own, seq, from, until }) => {
+    const spans = [...this.seen.values()].map(({ node, rank: own, seq, from, until, untilSeq }) => {
       const rank = face.rank(own);
-      return { node, text: `${nameOf(node)} ${rank.name ?? rank.text}`, deed: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`, seq, from, until };
+      return { node, text: `${nameOf(node)} ${rank.name ?? rank.text}`, deed: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`, seq, from, until, untilSeq };
     });
     const marked = marks.flatMap((mark, index) => {
       if (mark.kind !== 'leader' || mark.node === null || this.seen.has(mark.seq)) return [];
-      return [{ node: mark.node, text: nameOf(mark.node), deed: nameOf(mark.node), seq: mark.seq, from: mark.at, until: endAfter(marks, index) }];
+      const end = endAfter(marks, index);
+      return [{ node: mark.node, text: nameOf(mark.node), deed: nameOf(mark.node), seq: mark.seq, from: mark.at, until: end?.at ?? null, untilSeq: end?.seq }];
     });
     return inLanes([...spans, ...marked].sort((a, b) => a.seq - b.seq));
   }
 }
 
-/** When the term that a mark began must have ended, as far as the marks tell. */
-function endAfter(marks: readonly Mark[], index: number): number | null {
+/** By which mark the term that another began must have ended. */
+function endAfter(marks: readonly Mark[], index: number): Mark | null {
   const { node } = marks[index]!;
   for (let i = index + 1; i < marks.length; i++) {
-    const { kind, node: whose, at } = marks[i]!;
-    if (kind === 'leader' || (kind === 'crash' && whose === node)) return at;
+    const { kind, node: whose } = marks[i]!;
+    if (kind === 'leader' || (kind === 'crash' && whose === node)) return marks[i]!;
   }
   return null;
 }

@@ -65,9 +65,9 @@ describe('terms of office', () => {
   it('begin, and end by word, by another of the same node, or by a crash; nobody else ends them', () => {
     const world = fold(lead(10, 1, 1), lead(20, 2, 2), lead(30, 1, 1, false), lead(40, 2, 4), crash(50, 2), crash(60, 3));
     expect(world.terms).toEqual([
-      { node: 1, rank: { round: 1, node: 1 }, from: 10, seq: 0, until: 30 },
-      { node: 2, rank: { round: 2, node: 2 }, from: 20, seq: 1, until: 40 },
-      { node: 2, rank: { round: 4, node: 2 }, from: 40, seq: 3, until: 50 },
+      { node: 1, rank: { round: 1, node: 1 }, from: 10, seq: 0, until: 30, untilSeq: 2 },
+      { node: 2, rank: { round: 2, node: 2 }, from: 20, seq: 1, until: 40, untilSeq: 3 },
+      { node: 2, rank: { round: 4, node: 2 }, from: 40, seq: 3, until: 50, untilSeq: 4 },
     ]);
     expect(goOn(world, lead(70, 3, 9, false)).terms).toHaveLength(3);
   });
