@@ -6,6 +6,7 @@ import { clusterOf, faceIn, rankOf } from './cluster.ts';
 import { carrierOf } from './entries.ts';
 import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
+import { isNews, tallyAt } from './slots.ts';
 import { quorumsOf, votersOf } from './voters.ts';
 import { chosenWord, fateOf, isPlain, placeText, rankPhrase, readable, shortened, slotWord } from './words.ts';
 
@@ -28,8 +29,9 @@ const VALUE_MAX = 28;
  * @param slot in focus; 0: there is none yet
  * @param picked the person has chosen it
  * @param scripted a scenario proposes by itself
+ * @param fast the run plays too fast to follow single slots of a log
  */
-export function headlineOf(world: World, slot: number, picked: boolean, scripted = false): Headline {
+export function headlineOf(world: World, slot: number, picked: boolean, scripted = false, fast = false): Headline {
   const face = faceIn(world);
   const chosen = world.chosen.get(slot);
   const isLog = [...world.nodes.values()].some(({ view }) => view?.replica !== undefined);
@@ -40,11 +42,23 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
   if (stuck !== null) return { lead: '', tone: 'open', rest: stuck.text, why: stuck.why };
   if (own !== null) {
     const obstacle = vainText(world, own.text);
-    return { lead: '', tone: 'open', rest: obstacle === null ? own.text : own.text.replace(/\.$/, ', but in vain.'), why: obstacle ?? own.why };
+    if (obstacle !== null) return { lead: '', tone: 'open', rest: own.text.replace(/\.$/, ', but in vain.'), why: obstacle };
+    const line: Headline = { lead: '', tone: 'open', rest: own.text, why: own.why };
+    return isLog && !fast && !own.pressing ? slotLine(world, face, slot, line) : line;
   }
   return slot === 0
     ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.' }
     : { lead: '', tone: 'open', rest: 'Nothing is being decided.', why: 'Nobody is asking for anything right now.' };
+}
+
+/** While one server leads undisputed, the news is what becomes of its latest slot. @param usual what is said of the leader */
+function slotLine(world: World, face: Face, slot: number, usual: Headline): Headline {
+  const [term, rival] = world.terms.filter(({ until }) => until === null);
+  const chosen = world.chosen.get(slot);
+  if (term === undefined || rival !== undefined || !isNews(world, slot)) return usual;
+  if (chosen !== undefined && chosen.seq > term.seq) return chosenLine(world, face, chosen);
+  const tally = tallyAt(world, world.nodes.get(term.node)!, slot);
+  return tally === null ? usual : { ...usual, why: `${usual.why} ${nameOf(term.node)} has ${tally.text} for ${slotWord(protocolNamed(world.protocol))} ${slot}.` };
 }
 
 function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorld, other: string): Headline {

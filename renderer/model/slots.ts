@@ -1,6 +1,10 @@
 /** What nodes show of slots, put together over the cluster. Pure. */
-import { protocolNamed, type NodeId, type NodeWorld, type SlotView, type World } from '../../src/contract/index.ts';
+import { protocolNamed, type NodeId, type NodeWorld, type SlotView, type Tally, type World } from '../../src/contract/index.ts';
+import { knownTo } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
+
+/** A decision in a log is news for so long, µs: until all know it, on the usual network. */
+const NEWS_US = 3_000_000;
 
 /** What a node shows of a slot; `null` when nothing, or nothing any more. */
 export function slotOf(node: NodeWorld, slot: number): SlotView | null {
@@ -27,6 +31,18 @@ export function slotAtWork(world: World, highest: number): number {
   for (const chosen of world.chosen.values()) if (chosen.seq > last.seq) last = chosen;
   const open = latestAttempt(world)?.slot ?? 0;
   return open > world.chosenLetGo ? open : last.slot;
+}
+
+/** Whether a slot of a log is worth telling of: it is open, has just been decided, or nobody knows that it has. */
+export function isNews(world: World, slot: number): boolean {
+  const chosen = world.chosen.get(slot);
+  return chosen === undefined ? slot > world.chosenLetGo : world.at - chosen.at < NEWS_US || knownTo(world, chosen).length === 0;
+}
+
+/** The answers that a node has about a slot, while it asks for them. */
+export function tallyAt(world: World, node: NodeWorld, slot: number): Tally | null {
+  const view = node.up ? slotOf(node, slot) : null;
+  return view === null ? null : (faceIn(world).attempt(clusterOf(world), view)?.tally ?? null);
 }
 
 /** What a leader has in flight: the slots that it is working on and does not know to be chosen; `null` when nobody has. */

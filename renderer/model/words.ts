@@ -40,9 +40,9 @@ export function placeText(protocol: Pick<AnyProtocol, 'name' | 'slotName' | 'lea
   return slot > 1 && rank !== null && !protocol.leaders ? ` in ${slotWord(protocol)} ${slot}` : '';
 }
 
-/** A value as a person reads it. Where others read the log by it, it stands as it is. */
-export function readable({ entries, readableValue }: Face, value: string): string {
-  return entries === undefined ? value : (readableValue?.(value) ?? value);
+/** A value as a person reads it. */
+export function readable({ readableValue }: Face, value: string): string {
+  return readableValue?.(value) ?? value;
 }
 
 /** At most so many letters of a text, the last of them `…` if it has more. */

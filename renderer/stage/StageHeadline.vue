@@ -44,18 +44,18 @@ const question = computed(() => {
 const isScripted = computed(() => run.session?.header.script?.some(({ command }) => command.type === 'propose') === true);
 
 const look = inStep<null>(() => run.pace(STANDS_MS, STANDS_FAST_MS), () => {
-  const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted.value);
+  const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted.value, run.fast);
   const before = latest.value;
   explains.value = props.slotNumber > 0 || (run.world !== null && isStuck(run.world));
   if (next === null || before === null || next.lead !== before.lead || next.rest !== before.rest || next.why !== before.why) latest.value = next;
 });
-watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () => selection.slot, () => run.playing], () => look(null), { immediate: true });
+watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () => selection.slot, () => run.playing, () => run.fast], () => look(null), { immediate: true });
 </script>
 
 <template>
   <div v-if="shown !== null && asks" class="questions" @pointerdown.stop>
     <button type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)"><CircleHelp aria-hidden="true" />{{ question }}</button>
-    <button v-if="slotNumber > 0" type="button" class="button future" @click="why.lookAhead(slotNumber)"><GitFork aria-hidden="true" />Can it still change?</button>
+    <button v-if="slotNumber > 0" type="button" class="button future" title="Can it still change?" @click="why.lookAhead(slotNumber)"><GitFork aria-hidden="true" /><span>Can it still change?</span></button>
   </div>
   <div v-if="shown !== null" class="headline" :class="{ alone: !asks, hall: ui.presenting, holding: run.holding }">
     <p class="now" :style="{ '--letters': shown.lead.length + shown.rest.length + 1 }"><strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" /></p>
@@ -175,15 +175,21 @@ strong {
 
 @container (max-width: 719px) {
   .headline:not(.alone) {
-    --beside: 150px;
+    --beside: 180px;
   }
 
   .now {
     --size: 20px;
   }
 
+  /* Its sign stays, and its name for those who listen. */
   .future {
-    display: none;
+    gap: 0;
+  }
+
+  .future span {
+    width: 0;
+    overflow: hidden;
   }
 }
 

@@ -19,6 +19,8 @@ const props = defineProps<{
   /** Something else on the screen points to it. */
   lit: boolean;
   held: boolean;
+  /** Its type is that of a presentation. */
+  large?: boolean;
   /** Of which phases it is in the quorum that is drawn: `1`, `2`, `12`, or nothing. */
   quorums: string;
 }>();
@@ -28,8 +30,17 @@ const BOTH_MAX = 10;
 /** Letters of a row on a medium plate, and of a label that is cut short there. */
 const ROW_MAX = 11;
 const LABEL_SHORT = 4;
+const ARC_BESIDE_CHIP = 0.72;
 
-const wish = computed(() => wishLine(props.card, props.form));
+const wish = computed(() => wishLine(props.card, props.form, props.large));
+/** The badge on its rim. A server without a vote has its standing there; a small one has no room for a command. */
+const chip = computed(() => {
+  const { chosen, vote, standing, counts } = props.card;
+  if ((chosen === '' && vote === '') || standing !== '') return null;
+  return { chosen: chosen !== '', worded: props.form !== 'tiny' && !(counts && props.form === 'small') };
+});
+/** Share of the circle that the tally takes: it leaves out the badge. */
+const arc = computed(() => (chip.value === null || props.form === 'tiny' ? 1 : ARC_BESIDE_CHIP));
 
 /** It has just crashed, and its memory falls out of it. */
 const falling = ref(false);
@@ -50,10 +61,10 @@ const short = computed(() => {
 
 /** Of a number out of another, both stand on the largest plate, if they have room, and those of votes on any; else the first, which may be a pair. */
 const value = computed(() => {
-  const { counts, goal, value2 } = props.card;
+  const { counts, goal, progress, value2 } = props.card;
   if (!counts) return value2;
   const both = value2.replace(' of ', '/');
-  return goal > 0 || (props.form === 'full' && both.length <= BOTH_MAX) ? both : value2.split(/(?<!,) /)[0]!;
+  return (goal > 0 && !progress) || (props.form === 'full' && both.length <= BOTH_MAX) ? both : value2.split(/(?<!,) /)[0]!;
 });
 /** What stands on a small plate: not what the badge on the rim says already. */
 const brief = computed(() => (value.value === '' || value.value === props.card.chosen ? props.card.value1 : value.value));
@@ -112,14 +123,14 @@ function colourOf(node: number): string {
     <span v-if="quorums !== ''" class="quorums">
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>
     </span>
-    <svg v-if="card.goal > 0" class="tally" :class="{ trial: card.trial }" viewBox="-50 -50 100 100" aria-hidden="true">
-      <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
+    <svg v-if="card.goal > 0" class="tally" :class="{ trial: card.trial }" :style="arc < 1 ? { rotate: `${0.75 - arc / 2}turn` } : undefined" viewBox="-50 -50 100 100" aria-hidden="true">
+      <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal / arc" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
-    <span v-if="card.chosen !== ''" class="chip">
-      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="form !== 'tiny'" class="text">{{ card.chosenBrief }}</span>
+    <span v-if="chip?.chosen" class="chip">
+      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text">{{ card.chosenBrief }}</span>
     </span>
-    <span v-else-if="card.vote !== ''" class="chip vote" :style="{ '--of': colourOf(card.voteOf || card.node) }">
-      <span v-if="form !== 'tiny'" class="text">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
+    <span v-else-if="chip !== null" class="chip vote" :style="{ '--of': colourOf(card.voteOf || card.node) }">
+      <span v-if="chip.worded" class="text">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
     </span>
     <template v-if="client">
       <span v-if="form === 'full' || form === 'medium'" class="plate">

@@ -349,6 +349,7 @@ function showMenuFor(event: MouseEvent): void {
               :ref="scene.nodeRef(card.node)"
               :card="card"
               :form="layout.look.form"
+              :large="ui.presenting"
               :side="sideOf(card.node)"
               :selected="selection.node === card.node"
               :together="together.has(card.node)"

@@ -19,7 +19,7 @@ import { clusterOf, faceIn, rankOf } from '../model/cluster.ts';
 import { actingFaults, isFrozen } from '../model/freeze.ts';
 import { islandText } from '../model/islands.ts';
 import { leaderOf, leadingOf, termOf } from '../model/leader.ts';
-import { slotAtWork } from '../model/slots.ts';
+import { isNews, slotAtWork, tallyAt } from '../model/slots.ts';
 import { hasRoles, rolesOf } from '../model/voters.ts';
 import { rankPhrase, readable } from '../model/words.ts';
 
@@ -132,6 +132,8 @@ export interface Focus {
   readonly slot: number;
   /** It was picked by the person, and is not just the latest. */
   readonly picked: boolean;
+  /** The run plays too fast to follow single slots of a log. */
+  readonly fast?: boolean;
   /** Virtual time, µs. */
   readonly now: number;
   /** The servers that are to go, each with what it waits for. */
@@ -139,18 +141,18 @@ export interface Focus {
 }
 
 /** The card of an actor. */
-export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leaving }: Focus): NodeCard {
+export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now, leaving }: Focus): NodeCard {
   const view = node.view?.slots.find((candidate) => candidate.slot === slot);
   const face = faceIn(world);
   const roles = rolesOf(world, node.node);
   const replica = node.view?.replica;
   const term = node.up ? termOf(world, node.node) : null;
-  // In a log, one slot more is chosen all the time: only of one that was picked it is worth saying.
-  const isNews = replica === undefined || picked;
-  const isWhole = !isNews && face.logRows !== undefined;
+  const isTold = replica === undefined || picked || (fast !== true && isNews(world, slot));
+  const isWhole = replica !== undefined && !picked && face.logRows !== undefined;
+  const tally = isTold && replica !== undefined ? tallyAt(world, node, slot) : null;
   const election = electionOf(world, face, node);
   const wants = leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
-  const chosen = isNews ? readable(face, knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
+  const chosen = isTold ? readable(face, knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
   const card = {
     node: node.node,
     up: node.up,
@@ -165,8 +167,10 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, now, leavi
     status: node.up ? (node.view?.status ?? '') : '',
     ...(isClient(node.node) ? clientRows(node) : rowsOf(isWhole ? face.logRows!(replica, node.up) : face.slotRows(roles, view))),
     ...wishOf(world, face, replica === undefined ? view : undefined, node.up),
+    ...voteOf(world, face, isTold && (replica !== undefined || face.wish !== undefined) ? view : undefined),
     ...election,
-    decider: isNews && world.chosen.get(slot)?.quorum.includes(node.node) === true,
+    ...(tally !== null && { have: tally.have, goal: tally.goal, wishText: `has ${tally.text}` }),
+    decider: isTold && world.chosen.get(slot)?.quorum.includes(node.node) === true,
     calm: !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
     rows: isClient(node.node) || replica !== undefined || face.wish === undefined,
     counts: isWhole,
@@ -246,12 +250,10 @@ function rowsOf([first, second]: readonly [Fact, Fact?]): Rows {
   };
 }
 
-type Wished = Pick<NodeCard, 'wish' | 'instead' | 'wishText' | 'wishBrief' | 'boundBy' | 'boundOf' | 'have' | 'goal' | 'vote' | 'voteRank' | 'voteOf'>;
+type Wished = Pick<NodeCard, 'wish' | 'instead' | 'wishText' | 'wishBrief' | 'boundBy' | 'boundOf' | 'have' | 'goal'>;
 
 function wishOf(world: World, face: Face, view: SlotView | undefined, up: boolean): Wished {
   const wish = !up || view === undefined || face.wish === undefined || face.trying(view) === null ? null : face.wish(clusterOf(world), view);
-  const held = view === undefined || face.wish === undefined ? null : face.held(view);
-  const rank = rankOf(face, held?.rank ?? null);
   return {
     wish: wish?.value ?? '',
     instead: wish?.instead ?? '',
@@ -261,10 +263,15 @@ function wishOf(world: World, face: Face, view: SlotView | undefined, up: boolea
     boundOf: wish?.bound?.of ?? 0,
     have: wish?.have ?? 0,
     goal: wish?.goal ?? 0,
-    vote: held?.value ?? '',
-    voteRank: rank?.text ?? '',
-    voteOf: rank?.node ?? 0,
   };
+}
+
+/** Where a rank names no node, it is that of the one who led with it. */
+function voteOf(world: World, face: Face, view: SlotView | undefined): Pick<NodeCard, 'vote' | 'voteRank' | 'voteOf'> {
+  const held = view === undefined ? null : face.held(view);
+  const rank = rankOf(face, held?.rank ?? null);
+  const owner = rank === null ? 0 : rank.node || (world.terms.findLast((term) => term.rank.round === held!.rank!.round)?.node ?? 0);
+  return { vote: readable(face, held?.value ?? ''), voteRank: rank?.text ?? '', voteOf: owner };
 }
 
 /** Votes for a leader. A vote is shown while whoever has it is still in its round, and on the same island: else it would look like a link. */
@@ -303,7 +310,9 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(card.frozen ? ['frozen'] : []),
     ...card.faults.split('\n').map((fault) => fault.slice(fault.indexOf(' ') + 1)),
     ...(isClient(card.node) ? card.waits.split('\n').map((text) => (text === '' ? '' : `waits for ${text}`)) : rowTexts(card)),
-    ...(card.wish === '' ? [] : [`wants ${card.wish}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`, card.wishText]),
+    ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),
+    ...(card.wish === '' ? [] : [`wants ${card.wish}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
+    card.wishText,
     ...(card.chosen === '' ? [] : [card.mistaken ? `takes ${card.chosen} to be ${faceIn(world).words.chosen}` : `knows ${card.chosen} is ${faceIn(world).words.chosen}`]),
     islandText(world.groups, card.node),
   ];

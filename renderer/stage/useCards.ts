@@ -26,7 +26,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
     }
     const before = new Map(cards.value.map((card) => [card.node, card]));
     let changed = before.size !== world.nodes.size;
-    const focus = { slot: slot.value, picked: selection.slot !== null, now: run.frameNow, leaving: leaving() };
+    const focus = { slot: slot.value, picked: selection.slot !== null, fast: run.fast, now: run.frameNow, leaving: leaving() };
     const next = run.actors.map((actor) => {
       const node = world.nodes.get(actor)!;
       const card = cardOf(world, node, focus);
@@ -43,7 +43,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
   /** A node thaws by the clock, without an event. */
   const thawed = computed(() => [...(run.world?.nodes.values() ?? [])].filter((node) => isFrozen(node, run.frameNow)).length);
 
-  watch([() => run.session?.run, () => run.world?.seq, slot, () => selection.slot, leaving, thawed], update, { immediate: true });
+  watch([() => run.session?.run, () => run.world?.seq, slot, () => selection.slot, () => run.fast, leaving, thawed], update, { immediate: true });
 
   return { cards, slot };
 }

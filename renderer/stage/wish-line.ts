@@ -10,6 +10,8 @@ const LETTERS: Record<Form, { readonly usual: number; readonly tight: number }> 
   small: { usual: 10, tight: 10 },
   tiny: { usual: 10, tight: 10 },
 };
+/** The same in a presentation, where type is never smaller. */
+const LETTERS_LARGE: Record<Form, number> = { full: 20, medium: 12, small: 8, tiny: 8 };
 const WORD = 'wants '.length;
 const ARROW = ' → '.length;
 
@@ -24,8 +26,9 @@ interface WishLine {
 }
 
 /** A long line is set smaller; then two values lose the word; then they are cut short. */
-export function wishLine({ wish, instead }: Pick<NodeCard, 'wish' | 'instead'>, form: Form): WishLine {
-  const { usual, tight } = LETTERS[form];
+export function wishLine({ wish, instead }: Pick<NodeCard, 'wish' | 'instead'>, form: Form, large = false): WishLine {
+  const tight = large ? LETTERS_LARGE[form] : LETTERS[form].tight;
+  const usual = Math.min(tight, LETTERS[form].usual);
   if (instead === '') {
     const before = form === 'full' || WORD + wish.length <= usual ? WORD : 0;
     return { word: before > 0, tight: before + wish.length > usual, own: '', asked: shortened(wish, tight - before) };
@@ -33,6 +36,19 @@ export function wishLine({ wish, instead }: Pick<NodeCard, 'wish' | 'instead'>, 
   const both = wish.length + ARROW + instead.length;
   const word = form === 'full' && WORD + both <= tight;
   const room = tight - ARROW;
-  const asked = shortened(instead, Math.max(Math.ceil(room / 2), room - wish.length));
-  return { word, tight: (word ? WORD : 0) + both > usual, own: shortened(wish, room - [...asked].length), asked };
+  const [own, other] = both > tight ? withoutSameStart(wish, instead, Math.floor(room / 2)) : [wish, instead];
+  const asked = shortened(other, Math.max(Math.ceil(room / 2), room - own.length));
+  return { word, tight: (word ? WORD : 0) + both > usual, own: shortened(own, room - [...asked].length), asked };
+}
+
+/** Two values that would look the same in so many letters, from where they differ: from the start of that word, if it is near. */
+function withoutSameStart(one: string, other: string, letters: number): [string, string] {
+  const [a, b] = [[...one], [...other]];
+  let same = 0;
+  while (same < Math.min(a.length, b.length) - 1 && a[same] === b[same]) same++;
+  if (same < letters - 1) return [one, other];
+  const earliest = same - Math.max(0, letters - 3);
+  const word = a.lastIndexOf(' ', same - 1) + 1;
+  const from = word >= earliest ? word : earliest;
+  return [`…${a.slice(from).join('')}`, `…${b.slice(from).join('')}`];
 }

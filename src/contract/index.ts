@@ -84,7 +84,7 @@ export { faceOf, mutantsOf, protocolNamed, protocols } from '../protocols/kits.t
 export { learns, rankPhrase, slotWord } from '../protocol/face.ts';
 export { pluralOf } from '../protocol/plural.ts';
 export { commandText } from './command-text.ts';
-export type { Cluster, Entries, Explained, Face, Fact, IslandStatus, Line, ShownRank, Server } from '../protocol/face.ts';
+export type { Cluster, Entries, Explained, Face, Fact, IslandStatus, Line, ShownRank, Server, Tally } from '../protocol/face.ts';
 export type { Mutant } from '../protocol/mutant.ts';
 export type { PartialOrder, Verdict } from '../check/linearizability/check.ts';
 export type { FaultSpan } from '../check/linearizability/faults.ts';

@@ -102,6 +102,20 @@ export interface Fact {
   readonly progress?: true;
 }
 
+/** How many answers a node has, of those it needs. */
+export interface Tally {
+  readonly have: number;
+  /** 0: no number decides. */
+  readonly goal: number;
+  /** `2 of 3 votes` */
+  readonly text: string;
+}
+
+/** What a node is trying to bring about, and how far it has got. */
+export interface Attempt extends Fact {
+  readonly tally?: Tally;
+}
+
 /** A line of the inspector; `more` is said after it, less loudly. */
 export interface Line extends Fact {
   readonly more: string;
@@ -214,8 +228,8 @@ export interface Face {
    * votes for a candidate are such promises.
    */
   promises?(cluster: Cluster): { readonly rank: Rank; readonly given: readonly NodeId[] } | null;
-  /** What a node is trying to bring about in a slot, and how far it has got; `null`: nothing. */
-  attempt(cluster: Cluster, slot: SlotView): Fact | null;
+  /** What a node is trying in a slot; `null`: nothing. */
+  attempt(cluster: Cluster, slot: SlotView): Attempt | null;
   /** What it is trying to have decided there, `proposes "red"`; `null`: nothing. */
   trying(slot: SlotView): string | null;
   /** What it wants there, if it stands beside the node; `null`: nothing. Without it, `slotRows` do. */

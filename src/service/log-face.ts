@@ -1,5 +1,5 @@
 /** What the faces of all logs say alike: how far a log has got, and what a majority can do. */
-import type { Cluster, Fact, IslandStatus, Server } from '../protocol/face.ts';
+import type { Attempt, Cluster, Fact, IslandStatus, Server } from '../protocol/face.ts';
 import { pluralOf } from '../protocol/plural.ts';
 import { majorityOf } from '../protocol/quorum.ts';
 
@@ -12,6 +12,12 @@ export function commandOfClient(value: string): string {
 /** How far one server has got with its log: `3`, or `3 of 5` while it has heard of more. */
 export function progressFact(what: string, { applied, highest }: { readonly applied: number; readonly highest: number }): Fact {
   return { what, rank: null, text: highest > applied ? `${applied} of ${highest}` : String(applied), progress: true };
+}
+
+/** Of a leader that waits for answers about an entry. @param answers what they are called: `copies` */
+export function replicating(have: number, goal: number, answers: string): Attempt {
+  const text = `${have} of ${goal} ${answers}`;
+  return { what: '', rank: null, text: `has ${text}`, tally: { have, goal, text } };
 }
 
 /**

@@ -6,7 +6,7 @@ import { causesOf, compareRanks, coneOf, nameOf, sameRank, type AnyProtocol, typ
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isDecided } from '../chosen.ts';
 import { votersOf } from '../voters.ts';
-import { fateOf } from '../words.ts';
+import { fateOf, readable } from '../words.ts';
 import { whyEntry } from './entry.ts';
 import { namesOf, numberText, reasonOf, type Explanation, type Reason } from './reason.ts';
 
@@ -24,7 +24,7 @@ export function whyChosen(known: Known): Explanation {
   const { trace, world, chosen } = known;
   const face = faceIn(world);
   const { words } = face;
-  const { value, fate } = fateOf(face, face.readableValue?.(chosen.value) ?? chosen.value);
+  const { value, fate } = fateOf(face, readable(face, chosen.value));
   const title = `Why is ${value} ${fate}?`;
   const none = { title, reasons: [], remedies: [] };
   if (!isDecided(chosen)) return { ...none, title: `Is ${value} ${words.chosen}?`, summary: `No: no quorum has ${words.held} it. ${namesOf(chosen.knownTo.keys())} only took it to be.` };
@@ -39,8 +39,8 @@ export function whyChosen(known: Known): Explanation {
 
 function voted(known: Known, last: Sign, rank: Rank): Reason[] {
   const { trace, world, chosen } = known;
-  const { words, rank: shown, readableValue } = faceIn(world);
-  const value = readableValue?.(chosen.value) ?? chosen.value;
+  const { words, rank: shown } = faceIn(world);
+  const value = readable(faceIn(world), chosen.value);
   const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === chosen.slot && sign.rank !== null);
   const quorum = votes.filter((sign) => sameRank(sign.rank!, rank) && chosen.quorum.includes(sign.node));
   const others = quorum.filter((sign) => sign !== last).map(({ node }) => node);

@@ -18,7 +18,7 @@ import { useWhy } from '../../stores/why.ts';
 import { rankOf } from '../../model/cluster.ts';
 import { chosenText, knownTo, votersFor } from '../../model/chosen.ts';
 import { inFlight, latestAttempt } from '../../model/slots.ts';
-import { chosenWord, decisionsText, slotWord } from '../../model/words.ts';
+import { chosenWord, decisionsText, readable, slotWord } from '../../model/words.ts';
 
 const ROW_HEIGHT = 84;
 /** Of the line that says that there were more. */
@@ -63,7 +63,7 @@ const silence = computed(() => {
 });
 /** The value that is selected, otherwise the latest. */
 const explained = computed(() => run.world?.chosen.get(selection.slot ?? 0) ?? all.value.at(-1) ?? null);
-const written = (value: string): string => run.face.readableValue?.(value) ?? value;
+const written = (value: string): string => readable(run.face, value);
 /** A short value by itself, a command of a log by its place. */
 const explainedName = computed(() => {
   if (explained.value === null) return '';

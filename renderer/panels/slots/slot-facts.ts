@@ -63,7 +63,8 @@ export function factsOf(world: World, rows: readonly ServerRow[], slot: number):
   const value = known?.value ?? vote?.value;
   return {
     slot,
-    value: value === undefined ? null : readable(face, value),
+    // Without entries, the numbers of its session are all that tells a command from its repetition.
+    value: value === undefined ? null : face.entries === undefined ? value : readable(face, value),
     sort: known?.sort ?? world.special.get(slot) ?? null,
     rank: rankOf(face, known?.rank ?? vote?.rank ?? null),
     own: face.entries === undefined ? null : rankOf(face, chosenOne ?? vote?.rank ?? null),

@@ -1,7 +1,7 @@
 /** What is chosen, as the story tells it. Pure. */
 import { countUpTo, faceOf, nameOf, nodeList, type AnyProtocol, type ChosenWorld, type Face } from '../../../src/contract/index.ts';
 import { isDecided } from '../../model/chosen.ts';
-import { fateOf, isPlain, placeText, rankPhrase, slotWord } from '../../model/words.ts';
+import { fateOf, isPlain, placeText, rankPhrase, readable, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
 import type { StoryGroup } from './groups.ts';
 
@@ -47,6 +47,6 @@ export function inOneLog(protocol: AnyProtocol, chosen: readonly ChosenWorld[], 
 }
 
 function subjectOf(face: Face, value: string): { readonly name: string; readonly fate: string } {
-  const { value: subject, fate } = fateOf(face, face.readableValue?.(value) ?? value);
+  const { value: subject, fate } = fateOf(face, readable(face, value));
   return { name: isPlain(subject) ? capital(subject) : subject, fate };
 }

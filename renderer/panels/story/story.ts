@@ -164,8 +164,7 @@ export class Story {
   }
 
   private retold(note: string): string {
-    const { retold, readableValue } = this.face;
-    return (retold?.(note) ?? note).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) => readableValue?.(members) ?? members);
+    return (this.face.retold?.(note) ?? note).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) => readable(this.face, members));
   }
 
   private office(rank: Rank): string {

@@ -153,7 +153,7 @@ strong {
 }
 
 /* Where the two have no room side by side, they stand one above the other. */
-@container (max-width: 700px) {
+@container (max-width: 680px) {
   .both {
     flex-wrap: wrap-reverse;
     padding-bottom: var(--space-1);

@@ -8,6 +8,7 @@ import { preciseTime } from '../../moment-text.ts';
 import { useDecisions } from '../../stores/decisions.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
+import { readable } from '../../model/words.ts';
 import { useWhy } from '../../stores/why.ts';
 
 const props = defineProps<{ chosen: ChosenWorld }>();
@@ -23,7 +24,7 @@ const text = computed(() => {
   const { words } = run.face;
   if (!exact) return `There are too many futures to tell. At the latest, it was decided with the last vote, at ${preciseTime(at)}.`;
   const isVote = seq === props.chosen.seq + 1;
-  const other = free ? 'anything else that somebody had asked for' : (run.face.readableValue?.(otherwise) ?? otherwise);
+  const other = free ? 'anything else that somebody had asked for' : readable(run.face, otherwise);
   const instead = otherwise === '' ? '' : ` Until then, ${other} could have been ${words.chosen}, too.`;
   const before = isVote ? 'with the deciding vote' : `before ${props.chosen.quorum.length === 0 ? 'anybody knew' : 'enough had voted'}`;
   return `Yes, until ${preciseTime(at)}: it was decided ${before}.${instead}`;

@@ -7,13 +7,14 @@ import UiTip from '../../components/UiTip.vue';
 import { countText } from '../../moment-text.ts';
 import { quorumsOf, votersOf } from '../../model/voters.ts';
 import { namesOf } from '../../model/why/reason.ts';
+import { readable } from '../../model/words.ts';
 import { useRun } from '../../stores/run.ts';
 
 const props = defineProps<{ future: { readonly slot: number; readonly answer: FutureAnswer | null; readonly failure: string } }>();
 defineEmits<{ play: [value: string]; keep: [] }>();
 
 const run = useRun();
-const shown = (value: string): string => run.face.readableValue?.(value) ?? value;
+const shown = (value: string): string => readable(run.face, value);
 const outcomes = computed(() => props.future.answer?.outcomes ?? []);
 /** Every later quorum contains a server that voted for it, so nothing else can be chosen. */
 const settled = computed(() => {

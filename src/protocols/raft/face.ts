@@ -1,10 +1,10 @@
 /** Raft in its own words: terms, votes, a log that a leader copies, and entries that can be overwritten. */
-import type { Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
+import type { Attempt, Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
 import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
-import { commandOfClient, majorityIsland, progressFact, progressText } from '../../service/log-face.ts';
+import { commandOfClient, majorityIsland, progressFact, progressText, replicating } from '../../service/log-face.ts';
 import { tallyIn } from './machine/members.ts';
 import type { RaftMessage, RequestVote } from './machine/messages.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
@@ -48,12 +48,12 @@ function election(view: ReplicaView): Election | null {
 }
 
 /** What an entry still lacks at the leader. */
-function attempt({ servers, voters }: Cluster, slot: SlotView): Fact | null {
+function attempt({ servers, voters }: Cluster, slot: SlotView): Attempt | null {
   const { copies } = slot as RaftSlot;
   if (copies === null) return null;
   const leader = servers.find(({ view }) => view?.slots.includes(slot));
   const { have, goal } = tallyIn((leader && replicaOf(leader)?.groups) ?? [voters], copies);
-  return fact('', null, `has ${have} of ${goal} copies`);
+  return replicating(have, goal, 'copies');
 }
 
 /** Each group decides by its own majority. A new server answers before it knows that it is a member. */

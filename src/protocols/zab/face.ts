@@ -1,10 +1,10 @@
 /** ZAB in its own words: epochs, a history that a leader adds to, and servers that look, follow or lead. */
-import type { Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
+import type { Attempt, Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
 import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
-import { commandOfClient, majorityIsland, progressFact, progressText } from '../../service/log-face.ts';
+import { commandOfClient, majorityIsland, progressFact, progressText, replicating } from '../../service/log-face.ts';
 import type { ZabMessage, Zxid } from './machine/messages.ts';
 import { zxidText } from './machine/zxid.ts';
 import type { EntryView, ZabReplica, ZabSlot } from './machine/view.ts';
@@ -62,9 +62,9 @@ function promises({ servers }: Cluster): { readonly rank: Rank; readonly given: 
 }
 
 /** What a transaction still lacks at the leader. */
-function attempt({ voters }: Pick<Cluster, 'voters'>, slot: SlotView): Fact | null {
+function attempt({ voters }: Pick<Cluster, 'voters'>, slot: SlotView): Attempt | null {
   const { copies } = slot as ZabSlot;
-  return copies === null ? null : fact('', null, `has ${copies.length} of ${majorityOf(voters.length)} acks`);
+  return copies === null ? null : replicating(copies.length, majorityOf(voters.length), 'acks');
 }
 
 function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {

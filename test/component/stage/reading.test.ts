@@ -64,9 +64,15 @@ it.each([
   ['walnut', 'heron', 'full', { word: true, tight: true, own: 'walnut', asked: 'heron' }],
   ['a value that is long', 'red', 'full', { word: false, tight: true, own: 'a value that…', asked: 'red' }],
   ['a value that is long', 'and so is this one', 'medium', { word: false, tight: true, own: 'a va…', asked: 'and s…' }],
+  ['transfer 100 euros to Bob', 'transfer 100 euros to Alice', 'full', { word: false, tight: true, own: '…Bob', asked: '…Alice' }],
+  ['order-2026-000017', 'order-2026-000018', 'medium', { word: false, tight: true, own: '…017', asked: '…018' }],
   ['🙂'.repeat(20), '', 'small', { word: false, tight: true, own: '', asked: `${'🙂'.repeat(9)}…` }],
 ] as const)('a wish for %s, then %s, fits a %s plate', (wish, instead, form, line) => {
   expect(wishLine({ wish, instead }, form)).toEqual(line);
+});
+
+it('a wish in the larger type of a presentation loses the word, not the value', () => {
+  expect(wishLine({ wish: 'blue', instead: '' }, 'small', true)).toMatchObject({ word: false, asked: 'blue' });
 });
 
 it('the panels on the right keep any width that is set, until the layout is reset', async () => {

@@ -1,30 +1,25 @@
 /** What a proposer is trying, and how far it is from its quorum. */
-import type { Cluster, Fact } from '../../../protocol/face.ts';
+import type { Attempt, Cluster, Tally } from '../../../protocol/face.ts';
 import type { NodeId, SlotView } from '../../../protocol/protocol.ts';
 import { missingFor, quorumsIn, smallestQuorum, type Phase } from '../../../protocol/quorum.ts';
 import type { PaxosSlot, Proposing } from '../view.ts';
 import { rankOf } from './ranks.ts';
 
-export function attemptOf(cluster: Cluster, slot: SlotView): Fact | null {
+export function attemptOf(cluster: Cluster, slot: SlotView): Attempt | null {
   const { proposing } = slot as PaxosSlot;
-  return proposing === null ? null : { what: '', rank: rankOf(proposing.ballot), text: attemptText(cluster, proposing) };
-}
-
-/** `has 1 of 3 promises`. */
-function attemptText(cluster: Cluster, proposing: Proposing): string {
-  const { phase, value, wanted } = proposing;
-  if (phase === 'waiting') return 'waits before it tries again';
-  const tally = tallyText(tallyOf(cluster, proposing), phase);
-  return phase === 'prepare' ? `has ${tally}` : `has ${tally} for "${value ?? wanted}"`;
+  if (proposing === null) return null;
+  const { ballot, phase, value, wanted } = proposing;
+  const fact = { what: '', rank: rankOf(ballot) };
+  if (phase === 'waiting') return { ...fact, text: 'waits before it tries again' };
+  const count = tallyOf(cluster, proposing);
+  const text = tallyText(count, phase);
+  return { ...fact, text: phase === 'prepare' ? `has ${text}` : `has ${text} for "${value ?? wanted}"`, tally: { ...count, text } };
 }
 
 /** How many have answered in the phase of now, and how many it takes. `goal` 0: no quorum is left. */
-export interface Tally {
-  readonly have: number;
-  readonly goal: number;
-}
+type Count = Pick<Tally, 'have' | 'goal'>;
 
-export function tallyOf({ config, voters }: Cluster, { phase, promises, accepts }: Proposing): Tally {
+export function tallyOf({ config, voters }: Cluster, { phase, promises, accepts }: Proposing): Count {
   if (phase === 'waiting') return { have: 0, goal: 0 };
   const [number, answered]: readonly [Phase, readonly NodeId[]] = phase === 'prepare' ? [1, promises] : [2, accepts];
   const system = quorumsIn(config);
@@ -35,7 +30,7 @@ export function tallyOf({ config, voters }: Cluster, { phase, promises, accepts 
 }
 
 /** `1 of 3 promises`. */
-export function tallyText({ have, goal }: Tally, phase: 'prepare' | 'accept'): string {
+export function tallyText({ have, goal }: Count, phase: 'prepare' | 'accept'): string {
   const what = phase === 'prepare' ? 'promise' : 'vote';
   return goal === 0 ? `${have} ${what}s` : `${have} of ${goal} ${what}${goal === 1 ? '' : 's'}`;
 }

@@ -1,0 +1,69 @@
+/** In a log too, the stage shows how a slot is decided: votes, the leader's tally, the quorum, and the sentence. */
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { headlineOf } from '../../../renderer/model/headline.ts';
+import { leaderOf } from '../../../renderer/model/leader.ts';
+import { cardOf, slotInFocus } from '../../../renderer/stage/cards.ts';
+import { play, type Scene } from '../mounting.ts';
+import { sentenceOf } from '../sentence.ts';
+import { clearStage, layStage, node, stage } from './stage-scene.ts';
+
+beforeEach(layStage);
+afterEach(clearStage);
+
+const all = (selector: string): HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
+
+async function until(on: Scene, isSo: () => boolean): Promise<void> {
+  for (let i = 0; i < 400 && !isSo(); i++) await play(on, 20_000);
+  expect(isSo()).toBe(true);
+}
+
+describe.each([
+  ['multipaxos', 'chosen', 'votes'],
+  ['raft', 'committed', 'copies'],
+  ['zab', 'committed', 'acks'],
+])('%s', (protocol, chosen, answers) => {
+  /** A quiet cluster whose leader has just been asked for something. */
+  async function asked() {
+    const on = await stage(20_000_000, { protocol, config: { load: { sessions: 0 } } });
+    const world = () => on.run.world!;
+    const slot = world().chosenCount + 1;
+    expect(all('.chip, .tally, .decider')).toEqual([]);
+    await on.run.command({ type: 'request', node: 16, request: { type: 'operate', operation: { type: 'put', key: 'x', value: '3' } } });
+    await until(on, () => slotInFocus(world(), null) === slot);
+    return { on, world, slot, leader: leaderOf(world())!.node };
+  }
+
+  it('shows a slot from its first vote until it is no news any more', async () => {
+    const { on, world, slot, leader } = await asked();
+    expect(sentenceOf(on)).toMatch(new RegExp(`^n${leader} leads .* n${leader} has 1 of 3 ${answers} for \\w+ ${slot}\\.$`));
+    expect(node(leader).querySelectorAll('.tally circle')).toHaveLength(3);
+    expect(node(leader).getAttribute('aria-label')).toContain(`c1: put x = 3, has 1 of 3 ${answers}`);
+
+    await until(on, () => world().chosen.has(slot));
+    const { quorum } = world().chosen.get(slot)!;
+    expect(sentenceOf(on)).toContain(`"c1: put x = 3" is ${chosen}. Nobody knows it yet.`);
+    expect(all('.decider').map(({ dataset }) => Number(dataset.node))).toEqual(quorum);
+    for (const voter of quorum) expect(node(voter).querySelector('.chip.vote')!.getAttribute('style')).toContain(`--node-${leader})`);
+
+    await play(on, 8_000_000);
+    expect(sentenceOf(on)).toMatch(new RegExp(`^n${leader} leads`));
+    expect(all('.chip, .tally, .decider')).toEqual([]);
+  });
+
+  it('keeps a decision that nobody knows on the stage, and says that nobody leads', async () => {
+    const { on, world, slot, leader } = await asked();
+    await until(on, () => world().chosen.has(slot));
+    await on.run.command({ type: 'partition', groups: [[1, 16, 17], [2], [3], [4], [5]] });
+    await on.run.command({ type: 'crash', node: leader });
+    await play(on, 8_000_000);
+    expect(all('.decider')).toHaveLength(3);
+    expect(sentenceOf(on)).not.toContain('put x');
+  });
+
+  it('leaves single slots out of a fast run', async () => {
+    const { on, world, slot, leader } = await asked();
+    await until(on, () => world().chosen.has(slot));
+    expect(headlineOf(world(), slot, false, false, true).rest).toMatch(/ leads /);
+    expect(cardOf(world(), world().nodes.get(leader)!, { slot, picked: false, fast: true, now: 0, leaving: new Map() })).toMatchObject({ vote: '', decider: false, goal: 0 });
+  });
+});
