@@ -1,6 +1,6 @@
-import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { countBelow, countUpTo, partitionPoint } from '../../../src/protocol/bisect.ts';
+import * as fc from '../../support/properties.ts';
 
 it('counts as a filter does', () => {
   const small = fc.integer({ min: 0, max: 9 });
@@ -10,7 +10,6 @@ it('counts as a filter does', () => {
       expect(countUpTo(numbers, limit)).toBe(numbers.filter((one) => one <= limit).length);
       expect(countBelow(numbers, limit, (one) => 2 * one)).toBe(numbers.filter((one) => 2 * one < limit).length);
     }),
-    { seed: 1 },
   );
 });
 
