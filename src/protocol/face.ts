@@ -236,6 +236,8 @@ export interface Face {
   wish?(cluster: Cluster, slot: SlotView): Wish | null;
   /** What happens in a slot that is not decided; 0: there is none yet. `null`: nothing. */
   now(cluster: Cluster, slot: number): Headline | null;
+  /** A slot of a log that `now` is about in place of the latest; `null`: none. */
+  focus?(cluster: Cluster): number | null;
   /** Where a decision is no value: what it is about, and what became of that: `aborted`. */
   outcome?(value: string): { readonly value: string; readonly fate: string };
   /** Why it came to that, in a sentence. @param first who knew it first */

@@ -1,6 +1,7 @@
 /** What the faces of all logs say alike: how far a log has got, and what a majority can do. */
 import type { Attempt, Cluster, Fact, IslandStatus, Server } from '../protocol/face.ts';
 import { pluralOf } from '../protocol/plural.ts';
+import type { NodeId } from '../protocol/protocol.ts';
 import { majorityOf } from '../protocol/quorum.ts';
 
 /** A command with the client that asked for it, but without the numbers of its session or of a member's disk. */
@@ -34,7 +35,7 @@ export function progressText({ chosenCount }: Cluster, open: number, slot: strin
  * An island commits if it has a majority, and one server that exchanges packets with all of that majority.
  * @param present the voters on it that answer
  */
-export function majorityIsland({ voters, reaches }: Cluster, present: readonly Server[], voter: string): IslandStatus {
+function majorityIsland({ voters, reaches }: Cluster, present: readonly Server[], voter: string): IslandStatus {
   const goal = majorityOf(voters.length);
   const isLinked = (lossless: boolean): boolean =>
     present.some((from) => present.filter(({ node }) => reaches(from.node, node, lossless) && reaches(node, from.node, lossless)).length >= goal);
@@ -49,5 +50,23 @@ export function majorityIsland({ voters, reaches }: Cluster, present: readonly S
     countShort: `${present.length}/${voters.length}, needs ${goal}`,
     share: `${present.length} of ${voters.length}`,
     verdict: able ? 'can commit' : missing > 0 ? 'cannot commit' : `cannot commit: ${isLinked(true) ? '100 % loss' : 'cuts leave no majority'}`,
+  };
+}
+
+/** The same where one or two groups decide, the old members first. @param servers those on the island that answer */
+export function groupsIsland(cluster: Cluster, servers: readonly Server[], groups: readonly (readonly NodeId[])[], voter: string): IslandStatus {
+  const [first, second] = groups.map((voters) => majorityIsland({ ...cluster, voters }, servers.filter(({ node }) => voters.includes(node)), voter));
+  return second === undefined ? first! : jointIsland(first!, second);
+}
+
+function jointIsland(old: IslandStatus, next: IslandStatus): IslandStatus {
+  const { able, verdict } = old.able ? next : old;
+  return {
+    strength: old.strength + next.strength,
+    able,
+    verdict,
+    needed: 'a majority of each needed',
+    count: `${old.share} old and ${next.share} new members`,
+    countShort: `${old.share} and ${next.share}`.replaceAll(' of ', '/'),
   };
 }

@@ -7,7 +7,7 @@ import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '../../renderer/stage/cards.ts';
 import StageNews from '../../renderer/stage/StageNews.vue';
 import { useChecks } from '../../renderer/stores/checks.ts';
-import { tallyIn } from '../../src/protocols/raft/machine/members.ts';
+import { tallyIn } from '../../src/service/joint.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show, type Scene } from './mounting.ts';
 import { opened, sentenceOf } from './sentence.ts';

@@ -4,8 +4,8 @@ import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
-import { commandOfClient, majorityIsland, progressFact, progressText, replicating } from '../../service/log-face.ts';
-import { tallyIn } from './machine/members.ts';
+import { tallyIn } from '../../service/joint.ts';
+import { commandOfClient, groupsIsland, progressFact, progressText, replicating } from '../../service/log-face.ts';
 import type { RaftMessage, RequestVote } from './machine/messages.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
 
@@ -59,10 +59,7 @@ function attempt({ servers, voters }: Cluster, slot: SlotView): Attempt | null {
 /** Each group decides by its own majority. A new server answers before it knows that it is a member. */
 function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
   const servers = cluster.servers.filter((server) => server.answers && nodes.includes(server.node) && replicaOf(server)?.standing !== 'rebuilding');
-  const [first, second] = (groupsAmong(servers) ?? [cluster.voters]).map((voters) =>
-    majorityIsland({ ...cluster, voters }, servers.filter(({ node }) => voters.includes(node)), 'member'),
-  );
-  const status = second === undefined ? first! : jointIsland(first!, second);
+  const status = groupsIsland(cluster, servers, groupsAmong(servers) ?? [cluster.voters], 'member');
   const terms = status.able ? termsWithoutLeader(servers) : 0;
   return terms >= FAILED_FROM ? { ...status, verdict: `no leader in ${terms} terms` } : status;
 }
@@ -72,18 +69,6 @@ function groupsAmong(servers: readonly Server[]): RaftReplica['groups'] | undefi
   const [first] = servers.toSorted((a, b) => (b.leads?.round ?? 0) - (a.leads?.round ?? 0) || (replicaOf(b)?.highest ?? 0) - (replicaOf(a)?.highest ?? 0));
   const replica = first && replicaOf(first);
   return replica?.highest === 0 ? undefined : replica?.groups;
-}
-
-function jointIsland(old: IslandStatus, next: IslandStatus): IslandStatus {
-  const { able, verdict } = old.able ? next : old;
-  return {
-    strength: old.strength + next.strength,
-    able,
-    verdict,
-    needed: 'a majority of each needed',
-    count: `${old.share} old and ${next.share} new members`,
-    countShort: `${old.share} and ${next.share}`.replaceAll(' of ', '/'),
-  };
 }
 
 /** So many terms without a leader are more than chance. */
@@ -110,11 +95,19 @@ function uncounted({ servers, chosenCount }: Cluster, leader: Server): Headline 
   return { text: `${copies} of ${members.length} have entry ${slot}, and it is not committed.`, why, pressing: true };
 }
 
+function leadersIn({ servers }: Cluster): Server[] {
+  return servers.filter(({ leads }) => leads !== null).sort((a, b) => b.leads!.round - a.leads!.round);
+}
+
+function focus(cluster: Cluster): number | null {
+  const [leader] = leadersIn(cluster);
+  return leader === undefined || uncounted(cluster, leader) === null ? null : cluster.chosenCount + 1;
+}
+
 /** Who leads, or wants to. */
 function now(cluster: Cluster): Headline {
   const { servers, chosenCount } = cluster;
-  const leaders = servers.filter(({ leads }) => leads !== null).sort((a, b) => b.leads!.round - a.leads!.round);
-  const [leader, ...others] = leaders;
+  const [leader, ...others] = leadersIn(cluster);
   if (leader === undefined) return nobodyLeads(servers);
   const progress = progressText(cluster, (replicaOf(leader)?.highest ?? 0) - chosenCount, 'entry', 'committed');
   const more = others.length === 0 ? '' : ` ${nodeList(others.map(({ node }) => node))} ${others.length > 1 ? 'have' : 'has'} not heard of that term yet.`;
@@ -210,6 +203,7 @@ export const raftFace: Face = {
   },
   election,
   attempt,
+  focus,
   trying: (slot) => {
     const { copies, entry } = slot as RaftSlot;
     return copies === null ? null : `replicates ${JSON.stringify(entry?.value ?? '')}`;

@@ -3,8 +3,7 @@ import type { Attempt, Cluster, Election, Explained, Face, Fact, Headline, Islan
 import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
-import { majorityOf } from '../../protocol/quorum.ts';
-import { commandOfClient, majorityIsland, progressFact, progressText, replicating } from '../../service/log-face.ts';
+import { commandOfClient, groupsIsland, progressFact, progressText, replicating } from '../../service/log-face.ts';
 import type { ZabMessage, Zxid } from './machine/messages.ts';
 import { zxidText } from './machine/zxid.ts';
 import type { EntryView, ZabReplica, ZabSlot } from './machine/view.ts';
@@ -62,14 +61,16 @@ function promises({ servers }: Cluster): { readonly rank: Rank; readonly given: 
 }
 
 /** What a transaction still lacks at the leader. */
-function attempt({ voters }: Pick<Cluster, 'voters'>, slot: SlotView): Attempt | null {
-  const { copies } = slot as ZabSlot;
-  return copies === null ? null : replicating(copies.length, majorityOf(voters.length), 'acks');
+function attempt(_: Cluster, slot: SlotView): Attempt | null {
+  const { tally } = slot as ZabSlot;
+  return tally === null ? null : replicating(tally.have, tally.goal, 'acks');
 }
 
+/** A change of members counts on the island whose leader has proposed it. */
 function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
-  const present = cluster.servers.filter(({ node, answers }) => answers && nodes.includes(node) && cluster.voters.includes(node));
-  return majorityIsland(cluster, present, 'server');
+  const servers = cluster.servers.filter(({ node, answers }) => answers && nodes.includes(node));
+  const groups = servers.flatMap((server) => (server.leads === null ? [] : [replicaOf(server)?.groups ?? []])).find(({ length }) => length > 1);
+  return groupsIsland(cluster, servers, groups ?? [cluster.voters], 'server');
 }
 
 /** Who leads, or is about to. */

@@ -4,7 +4,8 @@ import { nameOf, type NodeId, type ReplicaView, type SlotView, type View } from 
 import { textOf } from '../../../service/command.ts';
 import { viewDatabase } from '../../../service/database.ts';
 import { entryAt } from './log.ts';
-import { everybody, groupsOf, isVoter, latestConfig, nodesOf, standingOf, tallyIn } from './members.ts';
+import { tallyIn } from '../../../service/joint.ts';
+import { everybody, groupsOf, isVoter, latestConfig, nodesOf, standingOf } from './members.ts';
 import type { Entry } from './messages.ts';
 import type { ServerState } from './state.ts';
 

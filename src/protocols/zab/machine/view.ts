@@ -4,6 +4,7 @@ import { nameOf, type NodeId, type ReplicaView, type SlotView, type View } from 
 import { majorityOf } from '../../../protocol/quorum.ts';
 import { textOf } from '../../../service/command.ts';
 import { viewDatabase } from '../../../service/database.ts';
+import { tallyIn } from '../../../service/joint.ts';
 import { entryAt, zxidAt } from './history.ts';
 import { isVoter, latestConfig, nodesOf, standingOf } from './members.ts';
 import type { Entry, Zxid } from './messages.ts';
@@ -27,6 +28,8 @@ export interface ZabSlot extends SlotView {
   readonly removed: EntryView | null;
   /** Of a leader's transaction that it does not know to be committed: who has it, as far as it knows. */
   readonly copies: readonly NodeId[] | null;
+  /** How many of these count, and how many it takes. */
+  readonly tally: { readonly have: number; readonly goal: number } | null;
 }
 
 export interface ZabReplica extends ReplicaView {
@@ -41,6 +44,8 @@ export interface ZabReplica extends ReplicaView {
   readonly choice: NodeId;
   readonly votes: readonly NodeId[];
   readonly goal: number;
+  /** The members; until a change of them is committed, also those after it. */
+  readonly groups: readonly (readonly NodeId[])[];
 }
 
 export function viewServer(state: ServerState): View {
@@ -76,6 +81,7 @@ function replicaOf(state: ServerState): ZabReplica {
     choice: choice.leader,
     votes: (choice.leader === 0 ? [] : [node, ...agreeing]).sort((a, b) => a - b),
     goal: majorityOf(members.length),
+    groups: groupsAt(state, last),
     leader,
     members,
     snapshot: edge,
@@ -106,8 +112,14 @@ function slotView(state: ServerState, slot: number): ZabSlot {
     entry,
     removed: before === undefined ? null : entryView(before.entry),
     copies: copies && copies.sort((a, b) => a - b),
+    tally: copies && tallyIn(groupsAt(state, slot), copies),
     chosen: entry !== null && slot <= commit ? { value: entry.value } : null,
   };
+}
+
+/** Who decides about a transaction. */
+function groupsAt({ configs }: ServerState, slot: number): NodeId[][] {
+  return configs.filter(({ index }, i) => i === 0 || index <= slot).map(({ members }) => nodesOf(members));
 }
 
 function entryView({ epoch, counter, leader, command }: Entry): EntryView {
