@@ -91,8 +91,8 @@ function barWidth(count: number): string {
             <tbody>
               <tr v-for="slot in comparison.chosen" :key="slot.slot" :class="{ differs: slot.a !== slot.b }">
                 <th scope="row">{{ slot.slot }}</th>
-                <td><span v-if="slot.a !== null" class="value">{{ slot.a }}</span><span v-else class="none">nothing</span></td>
-                <td><span v-if="slot.b !== null" class="value">{{ slot.b }}</span><span v-else class="none">nothing</span></td>
+                <td><span v-if="slot.a !== null" class="value chosen">{{ slot.a }}</span><span v-else class="none">nothing</span></td>
+                <td><span v-if="slot.b !== null" class="value chosen">{{ slot.b }}</span><span v-else class="none">nothing</span></td>
               </tr>
             </tbody>
           </table>

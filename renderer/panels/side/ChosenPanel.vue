@@ -64,11 +64,11 @@ const silence = computed(() => {
 /** The value that is selected, otherwise the latest. */
 const explained = computed(() => run.world?.chosen.get(selection.slot ?? 0) ?? all.value.at(-1) ?? null);
 const written = (value: string): string => readable(run.face, value);
-/** A short value by itself, a command of a log by its place. */
+/** A short value by itself; by its place a command of a log, and what stands beside the number of another slot. */
 const explainedName = computed(() => {
   if (explained.value === null) return '';
   const text = written(explained.value.value);
-  return text.length > NAME_MAX ? `${slotWord(run.protocol)} ${explained.value.slot}` : text;
+  return text.length > NAME_MAX || (run.protocol.leaders && now.value !== null) ? `${slotWord(run.protocol)} ${explained.value.slot}` : text;
 });
 /** The card of a violation says above that two values are chosen. */
 const isTold = computed(() => checks.news.some(({ check }) => check === 'Agreement'));
@@ -166,7 +166,7 @@ function spoken(chosen: ChosenWorld): string {
             @click="selection.selectSlot(selection.slot === chosen.slot ? null : chosen.slot)"
           >
             <span class="slot" :data-explain="run.face.slotMeaning(chosen.slot)">{{ chosen.slot }}</span>
-            <span class="head"><span class="value" :class="chosen.sort">{{ written(chosen.value) }}</span><RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" inside /></span>
+            <span class="head"><span class="value chosen" :class="chosen.sort">{{ written(chosen.value) }}</span><RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" inside /></span>
             <span v-if="chosen.rank !== null" class="label">{{ run.face.words.held }} by</span>
             <span v-if="chosen.rank !== null" class="dots">
               <span v-if="chosen.quorum.length > 0" class="decided" data-explain="The quorum that decided">
