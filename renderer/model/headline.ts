@@ -8,7 +8,7 @@ import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { isNews, tallyAt } from './slots.ts';
 import { quorumsOf, votersOf } from './voters.ts';
-import { chosenWord, fateOf, isPlain, placeText, rankPhrase, readable, shortened, slotWord } from './words.ts';
+import { chosenWord, fateOf, isChange, isPlain, placeText, rankPhrase, readable, shortened, slotWord } from './words.ts';
 
 export interface Headline {
   /** What is settled comes first and has a colour of its own: `Red is chosen.` */
@@ -51,14 +51,20 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
     : { lead: '', tone: 'open', rest: 'Nothing is being decided.', why: 'Nobody is asking for anything right now.' };
 }
 
-/** While one server leads undisputed, the news is what becomes of its latest slot. @param usual what is said of the leader */
+/** While a server leads, the news is what becomes of the latest slot. @param usual what is said of the leader */
 function slotLine(world: World, face: Face, slot: number, usual: Headline): Headline {
-  const [term, rival] = world.terms.filter(({ until }) => until === null);
+  const term = leaderOf(world);
   const chosen = world.chosen.get(slot);
-  if (term === undefined || rival !== undefined || !isNews(world, slot)) return usual;
-  if (chosen !== undefined && chosen.seq > term.seq) return chosenLine(world, face, chosen);
+  if (term === null || !isNews(world, slot)) return usual;
+  if (chosen !== undefined && chosen.seq > term.seq) {
+    const hasRival = world.terms.some((other) => other.until === null && other !== term);
+    return { ...chosenLine(world, face, chosen), ...(hasRival && { why: `${usual.rest} ${usual.why}` }) };
+  }
   const tally = tallyAt(world, world.nodes.get(term.node)!, slot);
-  return tally === null ? usual : { ...usual, why: `${usual.why} ${nameOf(term.node)} has ${tally.text} for ${slotWord(protocolNamed(world.protocol))} ${slot}.` };
+  if (tally === null) return usual;
+  const [name, place] = [nameOf(term.node), `${slotWord(protocolNamed(world.protocol))} ${slot}`];
+  const asking = chosen === undefined ? `${name} has ${tally.text} for ${place}.` : `${name} does not know that ${place} is ${face.words.chosen}, and asks again.`;
+  return { ...usual, why: `${usual.why} ${asking}` };
 }
 
 function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorld, other: string): Headline {
@@ -74,9 +80,14 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
   const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}: ${enoughText(world, quorum)}.`;
+  const votes = rank === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}`;
+  // A list of members must not be cut short; and who had to agree to it is not who votes now.
+  if (isChange(world, value)) return { lead: `A change of members is ${words.chosen}.`, tone: 'chosen', rest: knownText(world, chosen), why: `${capital(readable(face, value))}: ${votes}.` };
+  const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${votes}: ${enoughText(world, quorum)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
-  const lead = `${nameOfValue(subject)} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
+  // What is written out as a command has quotation marks of its own.
+  const name = subject === value || face.outcome !== undefined ? nameOfValue(subject) : shortened(subject, VALUE_MAX);
+  const lead = `${name} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
   return { lead, tone: 'chosen', value, ...(forcedLine(world, face, chosen) ?? { rest: knownText(world, chosen), why }) };
 }
 

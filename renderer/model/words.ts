@@ -1,5 +1,5 @@
 /** Words of a protocol, as they stand in sentences of the window. Pure. */
-import { faceOf, rankPhrase, slotWord as wordOf, type AnyProtocol, type ChosenWorld, type Face, type ShownRank } from '../../src/contract/index.ts';
+import { faceOf, protocolNamed, rankPhrase, slotWord as wordOf, type AnyProtocol, type ChosenWorld, type Face, type ShownRank, type World } from '../../src/contract/index.ts';
 import { capital } from '../moment-text.ts';
 
 export { rankPhrase };
@@ -43,6 +43,16 @@ export function placeText(protocol: Pick<AnyProtocol, 'name' | 'slotName' | 'lea
 /** A value as a person reads it. */
 export function readable({ readableValue }: Face, value: string): string {
   return readableValue?.(value) ?? value;
+}
+
+/** The same without whose request it was. */
+export function withoutClient(face: Face, value: string): string {
+  return face.readableValue === undefined ? value : readable(face, value).replace(/^c\d+: /, '');
+}
+
+/** Whether a value is a change of the members. */
+export function isChange({ protocol }: Pick<World, 'protocol'>, value: string): boolean {
+  return protocolNamed(protocol).sortOf?.(value) === 'members';
 }
 
 /** At most so many letters of a text, the last of them `…` if it has more. */

@@ -174,12 +174,14 @@ strong {
 }
 
 @container (max-width: 719px) {
-  .headline:not(.alone) {
-    --beside: 180px;
-  }
-
   .now {
     --size: 20px;
+  }
+}
+
+@container (max-width: 799px) {
+  .headline:not(.alone) {
+    --beside: 180px;
   }
 
   /* Its sign stays, and its name for those who listen. */

@@ -39,8 +39,10 @@ const chip = computed(() => {
   if ((chosen === '' && vote === '') || standing !== '') return null;
   return { chosen: chosen !== '', worded: props.form !== 'tiny' && !(counts && props.form === 'small') };
 });
+/** Around a small disc, the ring of a decision takes its place. */
+const hasTally = computed(() => props.card.goal > 0 && !(props.card.decider && (props.form === 'small' || props.form === 'tiny')));
 /** Share of the circle that the tally takes: it leaves out the badge. */
-const arc = computed(() => (chip.value === null || props.form === 'tiny' ? 1 : ARC_BESIDE_CHIP));
+const arc = computed(() => (chip.value?.worded !== true ? 1 : ARC_BESIDE_CHIP));
 
 /** It has just crashed, and its memory falls out of it. */
 const falling = ref(false);
@@ -123,13 +125,13 @@ function colourOf(node: number): string {
     <span v-if="quorums !== ''" class="quorums">
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>
     </span>
-    <svg v-if="card.goal > 0" class="tally" :class="{ trial: card.trial }" :style="arc < 1 ? { rotate: `${0.75 - arc / 2}turn` } : undefined" viewBox="-50 -50 100 100" aria-hidden="true">
+    <svg v-if="hasTally" class="tally" :class="{ trial: card.trial }" :style="arc < 1 ? { rotate: `${0.75 - arc / 2}turn` } : undefined" viewBox="-50 -50 100 100" aria-hidden="true">
       <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal / arc" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
     <span v-if="chip?.chosen" class="chip">
       <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text">{{ card.chosenBrief }}</span>
     </span>
-    <span v-else-if="chip !== null" class="chip vote" :style="{ '--of': colourOf(card.voteOf || card.node) }">
+    <span v-else-if="chip !== null" class="chip vote" :class="{ mute: !chip.worded }" :style="{ '--of': colourOf(card.voteOf || card.node) }">
       <span v-if="chip.worded" class="text">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
     </span>
     <template v-if="client">

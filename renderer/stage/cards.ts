@@ -21,7 +21,7 @@ import { islandText } from '../model/islands.ts';
 import { leaderOf, leadingOf, termOf } from '../model/leader.ts';
 import { isNews, slotAtWork, tallyAt } from '../model/slots.ts';
 import { hasRoles, rolesOf } from '../model/voters.ts';
-import { rankPhrase, readable } from '../model/words.ts';
+import { isChange, rankPhrase, readable, withoutClient } from '../model/words.ts';
 
 /** With more servers, only those that want something have a colour. */
 const COLOURED_MAX = 9;
@@ -117,6 +117,8 @@ export interface NodeCard {
 export function slotInFocus(world: World, selected: number | null): number {
   if (selected !== null) return selected;
   const face = faceIn(world);
+  const urgent = face.focus?.(clusterOf(world)) ?? null;
+  if (urgent !== null) return urgent;
   let latest = 0;
   for (const node of world.nodes.values()) {
     const slots = node.view?.slots ?? [];
@@ -152,7 +154,8 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
   const tally = isTold && replica !== undefined ? tallyAt(world, node, slot) : null;
   const election = electionOf(world, face, node);
   const wants = leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
-  const chosen = isTold ? readable(face, knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
+  const known = isTold ? (knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
+  const chosen = readable(face, known);
   const card = {
     node: node.node,
     up: node.up,
@@ -175,7 +178,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     rows: isClient(node.node) || replica !== undefined || face.wish === undefined,
     counts: isWhole,
     chosen,
-    chosenBrief: chosen.slice(0, chosen.length - (face.outcome?.(chosen).value.length ?? 0)).trim(),
+    chosenBrief: face.outcome === undefined ? badgeText(world, known) : chosen.slice(0, chosen.length - face.outcome(chosen).value.length).trim(),
     mistaken: isMistaken(world.chosen.get(slot)),
     incarnation: node.incarnation,
     error: node.error ?? '',
@@ -266,12 +269,17 @@ function wishOf(world: World, face: Face, view: SlotView | undefined, up: boolea
   };
 }
 
+/** A command, by what tells it from others. A list of members that is cut short would read as another. */
+function badgeText(world: World, value: string): string {
+  return isChange(world, value) ? 'members' : withoutClient(faceIn(world), value).replace(/^put (?=\S+ = )/, '');
+}
+
 /** Where a rank names no node, it is that of the one who led with it. */
 function voteOf(world: World, face: Face, view: SlotView | undefined): Pick<NodeCard, 'vote' | 'voteRank' | 'voteOf'> {
   const held = view === undefined ? null : face.held(view);
   const rank = rankOf(face, held?.rank ?? null);
   const owner = rank === null ? 0 : rank.node || (world.terms.findLast((term) => term.rank.round === held!.rank!.round)?.node ?? 0);
-  return { vote: readable(face, held?.value ?? ''), voteRank: rank?.text ?? '', voteOf: owner };
+  return { vote: badgeText(world, held?.value ?? ''), voteRank: rank?.text ?? '', voteOf: owner };
 }
 
 /** Votes for a leader. A vote is shown while whoever has it is still in its round, and on the same island: else it would look like a link. */

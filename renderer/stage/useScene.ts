@@ -6,7 +6,7 @@ import { useKinds } from '../stores/kinds.ts';
 import { useRun } from '../stores/run.ts';
 import { useTrace } from '../stores/trace.ts';
 import { useUi } from '../stores/ui.ts';
-import type { Point } from './geometry.ts';
+import { clamp, type Point } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import type { Form } from './look.ts';
 import { Motion } from './motion.ts';
@@ -47,6 +47,9 @@ type Bound = Element | ComponentPublicInstance | null;
 const packetRadii: Record<Form, number> = { full: 9.5, medium: 9, small: 8, tiny: 6.5 };
 /** In a lecture hall their letters are as large as the smallest words. */
 const HALL_RADIUS = 10.7;
+/** Half the width, and the height, that the caption of an island needs, px. */
+const CAPTION_ROOM = { x: 92, y: 46 };
+const SHORT_CAPTION_ROOM = { x: 42, y: 28 };
 /** What a hand does on the stage. */
 const gestures = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const;
 /** More device pixels than this per CSS pixel cannot be seen and cost time. */
@@ -212,7 +215,11 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       }
       const foot = footOf(shore);
       const caption = captions.get(id);
-      if (caption !== undefined) caption.style.transform = translation(foot.x, foot.y);
+      if (caption === undefined) continue;
+      // An island that is dragged to the edge keeps its words on the stage.
+      const room = caption.classList.contains('short') ? SHORT_CAPTION_ROOM : CAPTION_ROOM;
+      const { width, height } = size.value;
+      caption.style.transform = translation(clamp(foot.x, room.x, width - room.x), Math.min(foot.y, height - room.y));
     }
   }
 

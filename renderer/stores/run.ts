@@ -92,6 +92,7 @@ export const useRun = defineStore('run', () => {
       wasPlaying = false;
       session.value = next;
       if (!changing) {
+        holding.value = false;
         past.value = null;
         clock.reset();
         clock.sample(0, { playing: false, speed: 1 }, performance.now());

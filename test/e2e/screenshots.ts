@@ -79,6 +79,7 @@ test('memory beside disk', async ({ launch }) => {
 test('duel', async ({ launch }) => {
   const { app, take, tell } = await open(launch, 'light', [join(root, 'src/scenario/library/duelling-proposers.yaml')]);
   await app.waitForLog(/asks for a promise of 1\d\.1/);
+  await app.request('transport:set', { playing: false });
   await tell();
   await take('duel');
 });

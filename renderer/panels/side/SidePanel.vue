@@ -102,6 +102,13 @@ const tabs = computed(() => sideTabs.map((value) => ({ value, label: labelOfPane
   }
 }
 
+@container (max-width: 329px) {
+  .tabs {
+    padding: 0 var(--space-2);
+    font-size: var(--size-s);
+  }
+}
+
 .content {
   flex: 1;
   min-height: 0;

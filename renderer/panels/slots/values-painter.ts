@@ -3,7 +3,7 @@ import type { SlotView, World } from '../../../src/contract/index.ts';
 import { faceIn } from '../../model/cluster.ts';
 import type { ServerRow } from '../../model/server-rows.ts';
 import type { SlotsPicture } from './slots-picture.ts';
-import { readable } from '../../model/words.ts';
+import { withoutClient } from '../../model/words.ts';
 import type { Viewport } from './viewport.ts';
 
 /** From this width of a column on, and this height of what is drawn in it. */
@@ -33,7 +33,7 @@ function valueIn(world: World, view: SlotView): string | undefined {
 
 /** Without whose request it was, and a change of the members with its sign. */
 export function briefly(world: World, value = ''): string {
-  return readable(faceIn(world), value).replace(/^c\d+: /, '').replace(/^members /, '◆ ');
+  return withoutClient(faceIn(world), value).replace(/^members /, '◆ ');
 }
 
 /** @param x of the column; `middle` of the line; `size` of the letters, px; `before`: room that is taken. @returns where it ends, about */

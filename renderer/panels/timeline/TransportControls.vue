@@ -57,6 +57,14 @@ const choices = computed(() => {
   fill: currentColor;
 }
 
+/* Where the timeline beside it is short of room, the list of speeds is enough. */
+@container (680px < width < 760px) {
+  .transport :deep([data-action='slower']),
+  .transport :deep([data-action='faster']) {
+    display: none;
+  }
+}
+
 .speed {
   width: 76px;
 }

@@ -65,7 +65,7 @@ export const twophaseFace: Face = {
   ...withoutRanks,
   words: {
     chosen: 'decided',
-    held: 'accepted',
+    held: 'prepared',
     holding: 'The participant has said yes, and waits for the outcome.',
     voter: 'participant',
     proposer: 'coordinator',

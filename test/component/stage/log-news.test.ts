@@ -37,11 +37,11 @@ describe.each([
     const { on, world, slot, leader } = await asked();
     expect(sentenceOf(on)).toMatch(new RegExp(`^n${leader} leads .* n${leader} has 1 of 3 ${answers} for \\w+ ${slot}\\.$`));
     expect(node(leader).querySelectorAll('.tally circle')).toHaveLength(3);
-    expect(node(leader).getAttribute('aria-label')).toContain(`c1: put x = 3, has 1 of 3 ${answers}`);
+    expect(node(leader).getAttribute('aria-label')).toContain(` x = 3, has 1 of 3 ${answers}`);
 
     await until(on, () => world().chosen.has(slot));
     const { quorum } = world().chosen.get(slot)!;
-    expect(sentenceOf(on)).toContain(`"c1: put x = 3" is ${chosen}. Nobody knows it yet.`);
+    expect(sentenceOf(on)).toContain(`c1: put x = 3 is ${chosen}. Nobody knows it yet.`);
     expect(all('.decider').map(({ dataset }) => Number(dataset.node))).toEqual(quorum);
     for (const voter of quorum) expect(node(voter).querySelector('.chip.vote')!.getAttribute('style')).toContain(`--node-${leader})`);
 

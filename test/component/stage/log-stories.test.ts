@@ -1,0 +1,68 @@
+/** What the stage says of single slots at the moments for which the scenarios of logs were written. */
+import { afterEach, expect, it } from 'vitest';
+import { countTexts, islandStatus } from '../../../renderer/model/islands.ts';
+import { tallyAt } from '../../../renderer/model/slots.ts';
+import SlotPanel from '../../../renderer/panels/side/SlotPanel.vue';
+import { cardOf, slotInFocus } from '../../../renderer/stage/cards.ts';
+import { clear, play, settled, show, type Scene } from '../mounting.ts';
+import { opened, sentenceOf } from '../sentence.ts';
+
+afterEach(clear);
+
+async function at(name: string, seconds: number): Promise<Scene> {
+  const on = await opened(name);
+  await play(on, seconds * 1_000_000);
+  return on;
+}
+
+function cardsOf({ run }: Scene) {
+  const world = run.world!;
+  const focus = { slot: slotInFocus(world, null), picked: false, now: world.at, leaving: new Map() };
+  return run.nodes.map((node) => cardOf(world, world.nodes.get(node)!, focus));
+}
+
+it('a change of the members of ZAB needs both majorities', async () => {
+  const on = await at('zab-new-members', 10.9);
+  const world = on.run.world!;
+  const leader = world.nodes.get(3)!;
+  expect(tallyAt(world, leader, slotInFocus(world, null))).toMatchObject({ have: 1, goal: 3 });
+  expect(countTexts(islandStatus(world, on.run.actors))[0]).toBe('3 of 3 old and 4 of 4 new members, a majority of each needed');
+  expect(cardsOf(on)[2]!.vote).toBe('members');
+});
+
+it('a joint configuration is named in full', async () => {
+  expect(sentenceOf(await at('joint-consensus', 5.51))).toMatch(/^A change of members is committed\. .* Members n1 n4 n5 and n1 n2 n3: 4 nodes appended it in term 1\.$/);
+});
+
+it('the badges are about the entry that has a majority and is not committed', async () => {
+  const on = await at('figure-8', 12.9);
+  expect(sentenceOf(on)).toMatch(/^3 of 5 have entry 2, and it is not committed\./);
+  expect(cardsOf(on).filter(({ vote }) => vote.includes('red'))).toHaveLength(3);
+});
+
+it('a decision is told while a deposed leader believes that it leads', async () => {
+  const on = await at('two-leaders', 11.35);
+  expect(sentenceOf(on)).toMatch(/^c2: put x = "new side" is chosen\. Nobody knows it yet\. n4 leads with ballot 2\.4\..* n1 leads only in its own opinion\.$/);
+  expect(cardsOf(on).map(({ vote }) => vote)).toEqual(expect.arrayContaining(['x = "old side"', 'x = "new side"']));
+});
+
+it('a new leader asks again for what it does not know to be chosen', async () => {
+  expect(sentenceOf(await at('leader-crash', 10.2))).toContain('n4 does not know that slot 3 is chosen, and asks again.');
+});
+
+it('a vote in the table has the colour of what is chosen only when it is', async () => {
+  const on = await at('adopted-value', 3);
+  show(SlotPanel);
+  await settled();
+  const values = () => [...document.querySelectorAll('.value')].map(({ classList }) => classList.contains('chosen'));
+  expect(new Set(values())).toEqual(new Set([false]));
+  await play(on, 10_000_000);
+  expect(new Set(values())).toEqual(new Set([true]));
+});
+
+it('hold ends with its run', async () => {
+  const on = await at('two-leaders', 1);
+  on.run.holding = true;
+  await on.run.enter('Open', on.bridge.request('library:open', { name: 'amnesia' }));
+  expect(on.run.holding).toBe(false);
+});
