@@ -57,3 +57,23 @@ test('at a crash memory falls away, and the vote on the disk stays', async ({ pe
   await expect(app.node(2).locator('.memory')).toHaveCount(0);
   await expect(app.node(2).locator('.chip.vote')).toContainText('red');
 });
+
+for (const [protocol, nodes] of [['multipaxos', 5], ['raft', 9], ['zab', 15]] as const) {
+  test(`the votes for a slot of ${protocol} cover no words of ${nodes} nodes`, async ({ person }) => {
+    const { app, page } = person;
+    await person.begin({ protocol, nodes, seed: 41, speed: 2 });
+    await page.getByRole('tab', { name: 'Stage', exact: true }).click();
+    await expect(page.locator('.decider').first()).toBeVisible();
+    await person.pause();
+    while ((await page.locator('.decider .chip').count()) === 0) await app.request('transport:step', undefined);
+    for (const [width, height] of SIZES) {
+      await app.resize(width, height);
+      await person.stageIsStill();
+      expect(await overlapping(person), `${width} × ${height}`).toEqual([]);
+    }
+    await page.getByRole('button', { name: /^Present/ }).click();
+    await person.stageIsStill();
+    expect(await overlapping(person), 'presented').toEqual([]);
+    await page.keyboard.press('Escape');
+  });
+}
