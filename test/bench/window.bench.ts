@@ -73,10 +73,24 @@ async function watch(program: string, args: readonly string[]): Promise<Seen> {
   }
 }
 
+/** Cores that a log takes at 1×: it has clients, and more packets. */
+async function coresOfLog(): Promise<number> {
+  const userData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
+  const electron = await Electron.launch(SYNOD, userData, ['--protocol', 'multipaxos', '--nodes', '5', '--seed', '1']);
+  try {
+    await wait(SETTLED_MS);
+    return await coresOf(electron);
+  } finally {
+    await electron.close();
+    rmSync(userData, { recursive: true, force: true });
+  }
+}
+
 async function run(): Promise<Row[]> {
   // Not side by side: a window behind another draws nothing, and what two programs share counts half for each.
   const bare = await watch(BARE, []);
   const ours = await watch(SYNOD, ['--nodes', '5', '--seed', '1']);
+  const log = await coresOfLog();
   const load = `(load ${loadavg()[0]!.toFixed(1)})`;
   const row = (metric: string, value: number, unit: string, reference: number, aim?: string): Row => ({
     ...{ bench: 'window', metric, value, unit, reference },
@@ -86,6 +100,7 @@ async function run(): Promise<Row[]> {
     row(`5 nodes at 1×: processor ${load}`, ours.playing, 'cores', bare.playing, '<= 0.3'),
     row('the same, frames', ours.frames, 'a second', bare.frames, '>= 59'),
     row('the same, paused: processor', ours.paused, 'cores', bare.paused, '<= 0.01'),
+    row('Multi-Paxos, 5 nodes at 1×: processor', log, 'cores', bare.playing, '<= 0.3'),
     row('memory of all processes, after half a minute', ours.memory[0], 'MB', bare.memory[0]),
     row('memory of all processes, three minutes later', ours.memory[1], 'MB', bare.memory[1]),
     { bench: 'window', metric: 'the same, as a share of what it was', value: ours.memory[1] / ours.memory[0], unit: '×', aim: '<= 1.05' },
