@@ -129,10 +129,10 @@ function colourOf(node: number): string {
       <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal / arc" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
     <span v-if="chip?.chosen" class="chip">
-      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text">{{ card.chosenBrief }}</span>
+      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text" dir="auto">{{ card.chosenBrief }}</span>
     </span>
     <span v-else-if="chip !== null" class="chip vote" :class="{ mute: !chip.worded }" :style="{ '--of': colourOf(card.voteOf || card.node) }">
-      <span v-if="chip.worded" class="text">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
+      <span v-if="chip.worded" class="text" dir="auto">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
     </span>
     <template v-if="client">
       <span v-if="form === 'full' || form === 'medium'" class="plate">
@@ -142,7 +142,7 @@ function colourOf(node: number): string {
     </template>
     <span v-else-if="!card.rows" v-show="card.wish !== '' && form !== 'tiny'" class="plate wish">
       <span class="wanted" :class="{ tight: wish.tight }">
-        <template v-if="wish.word">wants </template><template v-if="card.instead !== ''"><s>{{ wish.own }}</s> → </template>{{ wish.asked }}
+        <template v-if="wish.word">wants </template><template v-if="card.instead !== ''"><s dir="auto">{{ wish.own }}</s> → </template><bdi>{{ wish.asked }}</bdi>
       </span>
       <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{ form === 'full' ? card.wishText : card.wishBrief }}</span>
     </span>

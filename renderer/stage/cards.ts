@@ -48,8 +48,8 @@ export interface NodeCard {
   readonly status: string;
   /**
    * Two rows about the slot in focus, each a word, a rank and whose it is, and a value; empty and 0 for none. Their words
-   * are the protocol's. A replica of a log shows how far it has got with that, unless one slot of it is looked at; a
-   * client what it waits for, and from whom.
+   * are the protocol's. A replica of a log shows how far it has got with that; a client
+   * what it waits for, and from whom.
    */
   readonly what1: string;
   readonly rank1: string;
@@ -150,7 +150,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
   const replica = node.view?.replica;
   const term = node.up ? termOf(world, node.node) : null;
   const isTold = replica === undefined || picked || (fast !== true && isNews(world, slot));
-  const isWhole = replica !== undefined && !picked && face.logRows !== undefined;
+  const isWhole = replica !== undefined && face.logRows !== undefined;
   const tally = isTold && replica !== undefined ? tallyAt(world, node, slot) : null;
   const election = electionOf(world, face, node);
   const wants = leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
@@ -168,7 +168,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     waits: waitsOf(node),
     roles: replica === undefined ? roles.map((role) => face.roles[role]!.letter).join('') : '',
     status: node.up ? (node.view?.status ?? '') : '',
-    ...(isClient(node.node) ? clientRows(node) : rowsOf(isWhole ? face.logRows!(replica, node.up) : face.slotRows(roles, view))),
+    ...(isClient(node.node) ? clientRows(node) : rowsOf(isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? [NO_FACT]))),
     ...wishOf(world, face, replica === undefined ? view : undefined, node.up),
     ...voteOf(world, face, isTold && (replica !== undefined || face.wish !== undefined) ? view : undefined),
     ...election,
@@ -235,6 +235,8 @@ function badgeOf(fault: NodeFault, settings: FaultSettings): string {
 }
 
 type Rows = Pick<NodeCard, 'what1' | 'rank1' | 'of1' | 'value1' | 'what2' | 'rank2' | 'of2' | 'value2' | 'progress'>;
+
+const NO_FACT: Fact = { what: '', rank: null, text: '' };
 
 /** Of a client, and of one that has nothing to say. */
 const noRanks = { rank1: '', of1: 0, value1: '', rank2: '', of2: 0, progress: false };

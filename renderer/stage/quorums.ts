@@ -11,8 +11,9 @@ import {
   type QuorumSystem,
   type World,
 } from '../../src/contract/index.ts';
-import { hearersOf } from '../model/cluster.ts';
+import { faceIn, hearersOf } from '../model/cluster.ts';
 import { quorumsOf, votersOf, votersUp } from '../model/voters.ts';
+import { withoutClient } from '../model/words.ts';
 
 /** What it depends on. Lists are written `1,2,3`, so that the same facts are equal. */
 interface QuorumFacts {
@@ -70,7 +71,7 @@ export function quorumFacts(world: World, node: NodeId | null, slot: number | nu
     reach1: answering.join(),
     reach2: heard.join(),
     from,
-    value: chosen?.value ?? '',
+    value: withoutClient(faceIn(world), chosen?.value ?? ''),
     chosenBy: chosen?.quorum.filter((member) => world.nodes.has(member)).join() ?? '',
   };
 }

@@ -36,6 +36,9 @@ import { stableList } from '../stable.ts';
 import { beforeShown, writtenSoon } from '../written.ts';
 import { useUi } from './ui.ts';
 
+/** Commands that are a step of a node: in a pause, nothing is seen of them. */
+const FOR_NEXT_STEP: ReadonlySet<string> = new Set(['restart', 'propose', 'request']);
+
 export const useRun = defineStore('run', () => {
   const ui = useUi();
   const bridge = useBridge();
@@ -216,6 +219,7 @@ export const useRun = defineStore('run', () => {
     if (!answer.ok) return null;
     changes.value++;
     if (holding.value) await answered(what, bridge.request('transport:step', { due: true }));
+    else if (!transport.value.playing && FOR_NEXT_STEP.has(argument.type)) ui.toast({ tone: 'done', title: 'That happens with the next step', detail: 'The run is paused.' });
     return answer.value;
   }
 

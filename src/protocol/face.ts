@@ -255,8 +255,8 @@ export interface Face {
   /** Whose rank a message between these two is about, and whose colour it has; `null`: nobody's. */
   owner(message: unknown, from: NodeId, to: NodeId): NodeId | null;
   /** One or two rows on the plate beside a node, about a slot; `undefined`: it knows nothing of it. */
-  slotRows(roles: readonly string[], slot: SlotView | undefined): readonly [Fact, Fact?];
-  /** The same about its whole log. The view of one that is not `up` is how it would start from its disk. */
+  slotRows?(roles: readonly string[], slot: SlotView | undefined): readonly [Fact, Fact?];
+  /** In their place, about its whole log. The view of one that is not `up` is how it would start from its disk. */
   logRows?(replica: ReplicaView, up: boolean): readonly [Fact, Fact?];
   /** The table of one slot: what it is called, what it says while it is empty, and its columns. */
   readonly table: { readonly title: string; readonly none: string; readonly columns: readonly Column[] };

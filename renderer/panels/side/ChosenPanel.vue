@@ -166,7 +166,7 @@ function spoken(chosen: ChosenWorld): string {
             @click="selection.selectSlot(selection.slot === chosen.slot ? null : chosen.slot)"
           >
             <span class="slot" :data-explain="run.face.slotMeaning(chosen.slot)">{{ chosen.slot }}</span>
-            <span class="head"><span class="value chosen" :class="chosen.sort">{{ written(chosen.value) }}</span><RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" inside /></span>
+            <span class="head"><span class="value chosen" dir="auto" :class="chosen.sort">{{ written(chosen.value) }}</span><RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" inside /></span>
             <span v-if="chosen.rank !== null" class="label">{{ run.face.words.held }} by</span>
             <span v-if="chosen.rank !== null" class="dots">
               <span v-if="chosen.quorum.length > 0" class="decided" data-explain="The quorum that decided">

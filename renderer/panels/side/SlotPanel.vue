@@ -121,7 +121,7 @@ const attempts = stableList<Fact & { readonly node: NodeId }>(
               <span v-if="typeof cell === 'string'" class="none">{{ cell }}</span>
               <span v-else class="cell" :class="{ highest: columns[i]!.ranked && cell.rank !== null && cell.rank.order === highest[i] }">
                 <RankTag v-if="cell.rank !== null || cell.text === ''" :rank="cell.rank" />
-                <span v-if="cell.text !== ''" class="value" :class="{ chosen: chosen !== null && isDecided(chosen) && cell.text === chosen.value }">{{ cell.text }}</span>
+                <span v-if="cell.text !== ''" class="value" dir="auto" :class="{ chosen: chosen !== null && isDecided(chosen) && cell.text === chosen.value }">{{ cell.text }}</span>
               </span>
             </td>
           </tr>

@@ -8,7 +8,7 @@ import { attemptOf, tallyText } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDeeds, logDuel } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
-import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, fact, held, isBegun, roles, slotRows, trying, words } from '../paxos-family/face/words.ts';
+import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, fact, held, isBegun, roles, trying, words } from '../paxos-family/face/words.ts';
 import type { PaxosReplica, PaxosSlot } from '../paxos-family/view.ts';
 
 const slotMeaning = (slot: number): string => `Slot ${slot}: one entry of the log. The servers agree on each entry separately.`;
@@ -35,7 +35,6 @@ export const multipaxosFace: Face = {
   promises,
   attempt: attemptOf,
   trying,
-  slotRows,
   logRows: (replica) => [fact('promised', promisedBy(replica)), secondRow(replica)],
   table: {
     title: 'Ballots',

@@ -1,10 +1,11 @@
 /** Single-decree Paxos in its own words: instances, each for itself. */
-import type { Face, Server } from '../../protocol/face.ts';
+import type { Face, Fact, Server } from '../../protocol/face.ts';
+import type { SlotView } from '../../protocol/protocol.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { deeds, nowOf, wishOf } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
-import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, held, isBegun, roles, slotRows, trying, words } from '../paxos-family/face/words.ts';
+import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, fact, held, isBegun, roles, trying, words } from '../paxos-family/face/words.ts';
 import type { PaxosSlot, Role } from '../paxos-family/view.ts';
 import { LEARN } from './machine/learner.ts';
 import { LATEST_SHOWN } from './machine/view.ts';
@@ -77,4 +78,14 @@ function vote(slot: PaxosSlot | undefined): ReturnType<typeof cellOf> {
 
 function isAcceptor({ view }: Pick<Server, 'view'>): boolean {
   return view?.roles.includes('acceptor') ?? true;
+}
+
+/** What an acceptor has promised and accepted; a node that is none shows what it proposes, or what it has learned. */
+function slotRows(roles: readonly string[], slot: SlotView | undefined): readonly [Fact, Fact?] {
+  const { promised = null, accepted = null, proposing = null, chosen = null } = (slot ?? {}) as Partial<PaxosSlot>;
+  if (roles.includes('acceptor')) return [fact('promised', promised), fact('accepted', accepted?.ballot ?? null, accepted?.value)];
+  if (roles.includes('proposer')) {
+    return [fact('tries', proposing?.ballot ?? null), fact('proposes', null, proposing?.value ?? proposing?.wanted)];
+  }
+  return [fact('learned', chosen?.ballot ?? null)];
 }

@@ -214,7 +214,6 @@ export const raftFace: Face = {
     'request-vote': ({ term, transfer }: RequestVote) => `asks for votes in term ${term}${transfer ? ', as the leader wished' : ''}`,
   },
   owner,
-  slotRows: (_, slot) => [{ ...cellOf((slot as RaftSlot | undefined)?.entry), what: 'entry' }],
   logRows,
   table: {
     title: 'Copies',

@@ -185,7 +185,6 @@ export const zabFace: Face = {
   },
   follows: 'follower-info',
   owner,
-  slotRows: (_, slot) => [{ ...cellOf((slot as ZabSlot | undefined)?.entry), what: 'transaction' }],
   logRows,
   table: {
     title: 'Copies',

@@ -60,6 +60,19 @@ it('a vote in the table has the colour of what is chosen only when it is', async
   expect(new Set(values())).toEqual(new Set([true]));
 });
 
+it('a selected slot does not take the promise for all slots from a server that has no vote in it', async () => {
+  const world = (await at('two-leaders', 10.7)).run.world!;
+  expect(cardOf(world, world.nodes.get(3)!, { slot: 1, picked: true, now: world.at, leaving: new Map() })).toMatchObject({ vote: '', what1: 'promised', rank1: '2.4' });
+});
+
+it('a restart in a pause says that it waits', async () => {
+  const { run, ui } = await at('two-leaders', 1);
+  await run.setTransport({ playing: false });
+  await run.command({ type: 'crash', node: 2 });
+  await run.command({ type: 'restart', node: 2 });
+  expect(ui.toasts.map(({ title }) => title)).toContain('That happens with the next step');
+});
+
 it('hold ends with its run', async () => {
   const on = await at('two-leaders', 1);
   on.run.holding = true;

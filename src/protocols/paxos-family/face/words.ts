@@ -48,18 +48,6 @@ export function trying(slot: SlotView): string | null {
   return proposing === null ? null : `proposes ${JSON.stringify(proposing.wanted)}`;
 }
 
-/**
- * What an acceptor has promised and accepted; a node that is none shows what it proposes, or what it has learned.
- */
-export function slotRows(roles: readonly string[], slot: SlotView | undefined): readonly [Fact, Fact?] {
-  const { promised = null, accepted = null, proposing = null, chosen = null } = (slot ?? {}) as Partial<PaxosSlot>;
-  if (roles.includes('acceptor')) return [fact('promised', promised), fact('accepted', accepted?.ballot ?? null, accepted?.value)];
-  if (roles.includes('proposer')) {
-    return [fact('tries', proposing?.ballot ?? null), fact('proposes', null, proposing?.value ?? proposing?.wanted)];
-  }
-  return [fact('learned', chosen?.ballot ?? null)];
-}
-
 /** A cell of the table of one slot. */
 export function cellOf(ballot: Ballot | null, text = ''): Pick<Fact, 'rank' | 'text'> {
   return { rank: ballot === null ? null : rankOf(ballot), text };

@@ -3,7 +3,7 @@ synod: 1
 title: A snapshot for a late follower
 about: >
   n1 is down while c1 writes. After three transactions the others take a snapshot of the database and delete the log
-  before it. When n1 restarts, what it lacks is gone. n3 sends it the whole database instead (`snap`).
+  before it. When n1 restarts, what it lacks is gone. n3 sends it the whole database instead (a snap packet).
 protocol: zab
 nodes: 3
 clients: 1

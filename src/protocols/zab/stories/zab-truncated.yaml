@@ -3,8 +3,8 @@ synod: 1
 title: A transaction is removed
 about: >
   n3 leads and is cut off with a transaction that nobody else has. The others hear nothing of it, and elect n2, which
-  commits another transaction. When n3 is back, n2 does not have its last transaction. It has n3 remove that (`trunc`)
-  and sends the other one (`diff`).
+  commits another transaction. When n3 is back, n2 does not have its last transaction. It has n3 remove that (a trunc packet)
+  and sends the other one (a diff packet).
 protocol: zab
 nodes: 3
 clients: 2
