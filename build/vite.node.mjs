@@ -18,6 +18,18 @@ const nativePart = {
 };
 
 /**
+ * With one character beyond ASCII, every thread has to decode its bundle, and keeps two bytes for each character of it. In
+ * `String.raw` the escape stays as it is, which is the same only to a regular expression.
+ */
+const asciiOnly = {
+  name: 'ascii-only',
+  generateBundle(_options, files) {
+    const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+    for (const file of Object.values(files)) if (file.type === 'chunk') file.code = file.code.replace(/[\u0080-\uffff]/g, escaped);
+  },
+};
+
+/**
  * @param {string} entry absolute path of the TypeScript module to start from
  * @param {string} file absolute path of the bundle
  * @param {(string | RegExp)[]} [external] what is left out of the bundle besides Node's own modules
@@ -30,7 +42,7 @@ export function nodeBundle(entry, file, external = EXTERNAL, split = false) {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [nativePart],
+    plugins: [nativePart, asciiOnly],
     ssr: { noExternal: true },
     build: {
       ssr: true,

@@ -1,4 +1,5 @@
 /** What is in the packaged application, and what is not. */
+import { isAscii } from 'node:buffer';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -31,6 +32,10 @@ describe('the packaged application', () => {
     expect(names.filter((name) => /\.(?:map|ts|vue|cc|h|gyp)$|(?:^|\/)(?:test|deps|\.bin)\//.test(name))).toEqual([]);
     const packages = new Set(names.filter((name) => name.startsWith('node_modules/')).map((name) => name.split('/')[1]));
     expect([...packages].filter((name) => /^(?:electron|vite|vitest|vue|typescript|playwright|oxlint)/.test(name ?? ''))).toEqual([]);
+  });
+
+  it('gives threads bundles that take a byte a character', () => {
+    expect(LOADED.filter((name) => !isAscii(readFileSync(join(unpacked, name))))).toEqual([]);
   });
 
   it('keeps workers and the native module outside the archive, where threads load them', () => {
