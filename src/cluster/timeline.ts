@@ -92,7 +92,7 @@ export interface Moment {
   readonly events: PackedEvents;
   /** Some events that came after it; empty at the end. */
   readonly ahead: PackedEvents;
-  /** What nodes show of themselves after the step to which the last event belongs. */
+  /** What nodes show of themselves after the step to which the last event belongs; before it, if a packet has had no outcome yet. */
   readonly views: readonly { readonly node: NodeId; readonly view: View }[];
 }
 

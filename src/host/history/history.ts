@@ -21,7 +21,7 @@ import { compareRuns } from './compare.ts';
 import { markOf, markOfChoice, markOfCommand } from './marks.ts';
 import type { BranchRun, FollowBatch, Loaded, RawComparison, RawDivergence, RawNews, Resumption } from './messages.ts';
 import { commonCommands, isShared, keptWorld, Past, type PastCheckpoint } from './past.ts';
-import { parted, toldAt } from './stretch.ts';
+import { isOutcomeAhead, parted, toldAt } from './stretch.ts';
 
 /** How much of its own log the second execution keeps: more than a batch of the router has events, bytes. */
 const HEAD_KEEP_BYTES = 8 * 1024 * 1024;
@@ -142,10 +142,10 @@ export class History {
     const from = Math.max(0, seq - before);
     const until = Math.min(seq + after, this.seq);
     const { cluster, world, mark } = this.goBack(held, from);
-    this.advance(held, cluster, seq);
-    cluster.show();
-    const views = [...cluster.views].map(([node, view]) => ({ node, view }));
-    this.looked = { seq, checkpoint: cluster.checkpoint() };
+    const shown = this.nodesAt(held, cluster, seq);
+    shown.show();
+    const views = [...shown.views].map(([node, view]) => ({ node, view }));
+    this.looked = { seq, checkpoint: shown.checkpoint() };
     this.advance(held, cluster, until);
     const all = cluster.scheduler.log.since(mark)!;
     const rest = splitEvents(all, from - mark.seq, (event) => applyEvent(world, event));
@@ -154,14 +154,10 @@ export class History {
     return { run: held.number, seq, at: more.baseAt, world, events, ahead, views };
   }
 
-  /** Memory and disk of a node after the step to which event `seq - 1` belongs. */
+  /** Memory and disk of a node after `seq` events, as `seek` shows it. */
   inspect(seq: number, node: NodeId): NodeInspection {
     const held = this.mustReach(seq);
-    if (this.looked?.seq !== seq) {
-      const { cluster } = this.goBack(held, seq);
-      this.advance(held, cluster, seq);
-      this.looked = { seq, checkpoint: cluster.checkpoint() };
-    }
+    if (this.looked?.seq !== seq) this.looked = { seq, checkpoint: this.nodesAt(held, this.goBack(held, seq).cluster, seq).checkpoint() };
     return this.resume(held, this.looked.checkpoint).inspect(node);
   }
 
@@ -334,8 +330,17 @@ export class History {
     return InlineCluster.resume(held.head.scheduler, checkpoint, { protocol: held.protocol });
   }
 
-  /** Goes on to the end of the step to which event `seq - 1` belongs, or to the end of the run held. */
-  private advance(held: Held, cluster: InlineCluster, seq: number): void {
+  /** Advances a cluster to a moment. @returns the nodes to show then: a node has no state in the middle of a step */
+  private nodesAt(held: Held, cluster: InlineCluster, seq: number): InlineCluster {
+    const step = this.advance(held, cluster, seq);
+    if (step === null || !isOutcomeAhead(cluster.scheduler.log.since(step)!, seq)) return cluster;
+    const before = this.goBack(held, step.seq).cluster;
+    this.advance(held, before, step.seq);
+    return before;
+  }
+
+  /** Goes on to the end of the step to which event `seq - 1` belongs, or of the run held. @returns where its last single step began */
+  private advance(held: Held, cluster: InlineCluster, seq: number): LogMark | null {
     const { journal, log: end } = held.head.scheduler;
     const { scheduler } = cluster;
     const { log } = scheduler;
@@ -344,10 +349,12 @@ export class History {
       finish(goTo(cluster, entry));
       cluster.repeat(entry);
     }
-    if (log.seq >= seq) return;
+    if (log.seq >= seq) return null;
     // Not past a command whose place is the moment itself: it is not carried out yet.
     cluster.runUntil(Math.min(held.past.timeBefore(seq), entry?.at ?? Infinity));
-    while (log.seq < seq && log.seq < end.seq && cluster.step());
+    let step: LogMark | null = null;
+    for (let more = true; more && log.seq < Math.min(seq, end.seq); more = cluster.step()) step = log.mark();
+    return step;
   }
 
   private mustHold(): Held {

@@ -11,6 +11,13 @@ export function parted(packed: PackedEvents, count: number): readonly [PackedEve
   return [{ ...packed, count: packed.count - rest.count, bytes }, rest];
 }
 
+/** Whether, after `seq` events, the packet of this step has arrived, and what its receiver saves or learns from it is still to come. */
+export function isOutcomeAhead(step: PackedEvents, seq: number): boolean {
+  const [first, ...effects] = readEvents(step);
+  const outcome = effects.find(({ type }) => type === 'save' || type === 'chosen' || type === 'decided' || type === 'lead');
+  return first?.type === 'deliver' && outcome !== undefined && outcome.seq >= seq;
+}
+
 /** An event with the packet it is about; `world`: the world before it. */
 export function toldOf(world: World, event: RunEvent): EventWithPacket {
   return { event, packet: world.packets.get(packetOf(event)) ?? null };

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/cluster/commands.ts';
 import { readEvents, splitEvents } from '../../../src/cluster/event-log.ts';
-import type { RunEvent } from '../../../src/cluster/events.ts';
+import { isStep, type RunEvent } from '../../../src/cluster/events.ts';
 import type { Place, Run } from '../../../src/cluster/run.ts';
 import { applyEvent, createWorld, type World } from '../../../src/cluster/world.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
@@ -14,6 +14,7 @@ import { createRandom, nextInteger } from '../../../src/protocol/random.ts';
 import { protocolOf } from '../../../src/protocols/kits.ts';
 import { eventsOf } from '../../support/events.ts';
 import { randomRun } from '../../support/random-run.ts';
+import { traced } from '../../support/traced.ts';
 import { wildRun } from '../../support/wild-run.ts';
 
 interface Truth {
@@ -45,6 +46,13 @@ function worldAfter({ run, events }: Truth, seq: number): World {
   return world;
 }
 
+/** Between the arrival of a packet and its outcome, nodes are shown as they were before it. */
+function shownAt({ events }: Truth, seq: number): number {
+  const tells = ({ type }: RunEvent) => isStep(type) || ['save', 'chosen', 'decided', 'lead'].includes(type);
+  const [last, next] = [events.slice(0, seq).findLast(tells), events.slice(seq).find(tells)];
+  return last?.type === 'deliver' && next !== undefined && !isStep(next.type) ? last.seq : seq;
+}
+
 const blind = (world: World): World => {
   for (const node of world.nodes.values()) node.view = null;
   return world;
@@ -67,8 +75,8 @@ describe('a moment', () => {
 
         // The same moment, come to one event after the other from the beginning.
         const stepped = new InlineCluster(real.run.header, { observe: true });
-        const place = { at: moment.at, seq };
-        const steps = replayTo(stepped, real.run.journal.filter((entry) => entry.seq < seq), place);
+        const place = { at: moment.at, seq: shownAt(real, seq) };
+        const steps = replayTo(stepped, real.run.journal.filter((entry) => entry.seq < place.seq), place);
         finish(steps);
         for (const { node, view } of moment.views) {
           if (stepped.scheduler.nodes.get(node)?.up === true) expect(stepped.views.get(node), `seed ${seed}`).toEqual(view);
@@ -76,6 +84,18 @@ describe('a moment', () => {
         for (const node of stepped.scheduler.actors) expect(history.inspect(seq, node)).toEqual(stepped.inspect(node));
       }
     }
+  });
+
+  it('shows a vote, and what a node has learned, from the very event that tells of it', () => {
+    const { cluster } = traced({ commands: [[0, { type: 'propose', node: 1, value: 'red', slot: 1 }]], until: 5_000_000 });
+    const events = eventsOf(cluster.scheduler.log);
+    const history = historyOf({ run: cluster.run(), end: { at: cluster.now, seq: events.length }, digest: cluster.digest, events });
+    const slotAt = (seq: number) => history.seek(seq, 0, 0).views.find(({ node }) => node === 2)!.view.slots[0];
+    const vote = events.find((event) => event.type === 'save' && event.node === 2 && JSON.stringify(event).includes('red'))!.seq;
+    const learned = events.find((event) => event.type === 'chosen' && event.node === 2)!.seq;
+    expect([slotAt(vote), slotAt(vote + 1)]).toMatchObject([{ accepted: null }, { accepted: { value: 'red' } }]);
+    expect([slotAt(learned), slotAt(learned + 1)]).toMatchObject([{ chosen: null }, { chosen: { value: 'red' } }]);
+    expect([vote, vote + 1].map((seq) => JSON.stringify(history.inspect(seq, 2).disk).includes('red'))).toEqual([false, true]);
   });
 
   it('beyond what has been executed is refused', () => {
