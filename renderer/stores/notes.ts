@@ -133,10 +133,13 @@ export const useNotes = defineStore('notes', () => {
   );
   // Between two frames the run may have passed a moment: what is written there is read now.
   watch(
-    () => run.frameNow,
-    (now, before) => {
+    [() => run.frameNow, () => run.past === null && run.frameRun],
+    ([now, live], [before, wasLive]) => {
+      if (now === before) return;
+      // Time passes with a step too, and in the frame with which a run pauses.
+      const isStep = live === wasLive && !isAsking.value;
       // A replay that has caught up with the present has passed the rest.
-      const isOn = run.past === null ? run.playing || replayed : history.replaying;
+      const isOn = run.past === null ? run.playing || replayed || isStep : history.replaying;
       replayed = history.replaying;
       if (!isOn || now < before) return;
       if (shown.value !== null && !isAsking.value && performance.now() - shownAt > READ_MS + READ_LETTER_MS * shown.value.text.length) show(null);

@@ -175,6 +175,18 @@ describe('notes', () => {
     expect(useNotes().shown?.text).toBe('This explains it');
   });
 
+  it('are read when a paused run is stepped past them', async () => {
+    on.bridge.home.notes = [{ at: SECOND, seq: 0, text: 'First' }, { at: 3 * SECOND, seq: 0, text: 'Second' }];
+    await on.run.newRun({ nodes: 3, seed: 1 });
+    await on.run.setTransport({ playing: false });
+    const notes = useNotes();
+    await play(on, 0);
+    for (const text of ['First', 'Second']) {
+      await play(on, 2 * SECOND);
+      expect([on.run.playing, notes.shown?.text]).toEqual([false, text]);
+    }
+  });
+
   it('stop the run when it comes to a question', async () => {
     on.bridge.home.notes = [{ at: 14 * SECOND, seq: 0, text: 'And now?', answers: ['yes', 'no'] }];
     await on.run.newRun({ nodes: 3, seed: 1 });
