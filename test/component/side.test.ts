@@ -143,6 +143,18 @@ describe('inspector', () => {
     expect(document.body.textContent).toContain('unsafe');
   });
 
+  it('shows no memory while a restart waits for its step', async () => {
+    const on = await scene({ us: 12 * SECOND });
+    await on.run.command({ type: 'crash', node: 2 });
+    await on.run.command({ type: 'restart', node: 2, disk: 'kept' });
+    await settled();
+    on.selection.selectNode(2);
+    show(NodePanel);
+    await waited(300);
+    expect([one('.state').textContent, on.bridge.cluster.inspect(2).up]).toEqual(['crashed', true]);
+    expect(new Set([...document.querySelectorAll('.tree tbody td:nth-child(2)')].map((cell) => cell.textContent))).toEqual(new Set(['']));
+  });
+
   it('looks again when the node has taken a step, at most four times a second', async () => {
     const on = await scene({ us: 12 * SECOND });
     on.selection.selectNode(1);

@@ -22,8 +22,10 @@ export function useInspection(node: () => NodeId | null) {
 
   const lookSoon = throttled<NodeId>(LOOK_EVERY_MS, (asked) => {
     if (ended) return;
-    void run.inspect(asked).then((answer) => {
-      if (ended || answer === null || node() !== asked) return;
+    void run.inspect(asked).then((found) => {
+      if (ended || found === null || node() !== asked) return;
+      // A restart that waits for its step has a thread already, but the node is still down.
+      const answer = run.world?.nodes.get(asked)?.up === false ? { ...found, up: false, memory: null } : found;
       const next = leavesOf(answer);
       // With a crash all memory is gone at once, which is no change to look for.
       if (answer.up !== wasUp) leaves = null;
