@@ -93,6 +93,8 @@ export function useActions() {
   }
 
   return {
+    /** Those that the protocol of the run has. */
+    offered: (): Action[] => actions.filter((action) => action.offered?.(run) ?? true),
     /**
      * One action, about `node` (default: the selected one).
      * @throws Error when there is no action of that name

@@ -52,6 +52,8 @@ export interface Action {
   readonly looks?: boolean;
   /** A key that is held down does it over and over. */
   readonly repeats?: boolean;
+  /** Whether the protocol of the run has it; lists leave out one that it has not. @default it has */
+  readonly offered?: (run: Context['run']) => boolean;
   /** Why it cannot be done now; `null` when it can. */
   readonly blocked?: (context: Context) => string | null;
   readonly perform: (context: Context) => unknown;

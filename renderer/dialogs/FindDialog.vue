@@ -3,7 +3,7 @@
 import { Search } from '@lucide/vue';
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue';
 import type { LibraryEntry } from '../../src/contract/index.ts';
-import { actions as registry, useActions } from '../actions.ts';
+import { useActions } from '../actions.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
 import { useFiles } from '../stores/files.ts';
@@ -34,7 +34,6 @@ const scenarios = shallowRef<readonly LibraryEntry[]>([]);
 const all = computed(() =>
   everything({
     actions,
-    ids: registry,
     run,
     ui,
     scenarios: scenarios.value,

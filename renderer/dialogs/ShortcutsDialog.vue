@@ -1,12 +1,13 @@
 <script setup lang="ts">
 /** All keys, from the registry of actions. */
-import { actionGroups, actions } from '../actions.ts';
+import { actionGroups, useActions } from '../actions.ts';
 import { listedTitle } from '../actions/listed-title.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
 
 defineEmits<{ close: [] }>();
 
+const actions = useActions().offered();
 const groups = actionGroups
   .map((group) => ({ group, actions: actions.filter((action) => action.group === group && action.chords !== undefined) }))
   .filter(({ actions: some }) => some.length > 0);

@@ -29,7 +29,6 @@ export interface Found {
 
 interface Sources {
   readonly actions: ReturnType<typeof useActions>;
-  readonly ids: readonly { readonly id: string; readonly perNode?: boolean }[];
   readonly run: ReturnType<typeof useRun>;
   readonly ui: ReturnType<typeof useUi>;
   readonly scenarios: readonly LibraryEntry[];
@@ -37,8 +36,8 @@ interface Sources {
   select(node: number): unknown;
 }
 
-export function everything({ actions, ids, run, ui, scenarios, files, select }: Sources): Found[] {
-  const general = ids.filter(({ perNode, id }) => perNode !== true && id !== 'find').map(({ id }): Found => {
+export function everything({ actions, run, ui, scenarios, files, select }: Sources): Found[] {
+  const general = actions.offered().filter(({ perNode, id }) => perNode !== true && id !== 'find').map(({ id }): Found => {
     const { action, title, blocked, perform } = actions.bind(id);
     return { id, title, kind: 'Action', about: `${id} ${action.meaning}`, chord: action.chordsText === undefined ? action.chords?.[0] : undefined, blocked, perform };
   });

@@ -1,18 +1,9 @@
 /** A protocol without quorums and ballots: the window shows it in its own words, on every view. */
-import { expect, test, type Person } from './person.ts';
+import { expectOwnWords } from './own-words.ts';
+import { expect, test } from './person.ts';
 
 /** What other protocols speak of. */
 const FOREIGN = /.*\b(?:ballots?|majorit(?:y|ies)|acceptors?|quorums?|proposers?|learners?)\b.*/gi;
-
-/** Everything that is written in the window, or said of what is in it. */
-async function textIn(person: Person): Promise<string> {
-  return person.page.evaluate(() => {
-    const said = [...document.querySelectorAll('[aria-label], [data-explain], [title]')].flatMap((one) =>
-      ['aria-label', 'data-explain', 'title'].map((name) => one.getAttribute(name) ?? ''),
-    );
-    return [document.body.innerText, ...said].join('\n');
-  });
-}
 
 test('it is chosen for a new run, which asks for nothing that it does not have', async ({ person }) => {
   const { page } = person;
@@ -41,10 +32,12 @@ test('two-phase commit blocks without its coordinator, and says so', async ({ pe
   await expect(person.island(1, 2, 3)).toContainText('Blocked: waits for n1');
   await expect(app.node(2)).toHaveAccessibleName(/participant, up, .*said yes, waits for n1|participant, up/);
 
-  for (const tab of await page.getByRole('tab').all()) {
-    await tab.click();
-    expect((await textIn(person)).match(FOREIGN) ?? [], `on ${await tab.innerText()}`).toEqual([]);
-  }
+  await expectOwnWords(person, FOREIGN);
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toContainText('Knife');
+  expect((await page.getByRole('dialog').innerText()).match(FOREIGN) ?? []).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
 
   await person.choose(1, /^Restart R/);
   await expect(app.node(3)).toHaveAccessibleName(/knows abort blue is decided/);
