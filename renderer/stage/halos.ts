@@ -1,19 +1,13 @@
 /** What is painted around a node: a timer that runs down, and rime that thaws. Each node has a sticker for them. */
-import { isClient, type NodeId, type NodeWorld, type World } from '../../src/contract/index.ts';
+import { isClient, type NodeId, type NodeWorld } from '../../src/contract/index.ts';
 import { freezeOf } from '../model/freeze.ts';
 import type { Motion } from './motion.ts';
 import type { Palette } from './palette.ts';
 import { Sticker } from './sticker.ts';
+import { timerLeft, type TimerScene } from './timer-ring.ts';
 
-export interface HaloScene {
-  readonly world: World;
+export interface HaloScene extends TimerScene {
   readonly motion: Motion;
-  /** Virtual time, µs. */
-  readonly now: number;
-  /** The one timer that is seen to run down around a server; without it, the next. */
-  readonly countdown: string | undefined;
-  /** A timer that is not shown. */
-  readonly hiddenTimer: string | undefined;
   readonly reducedMotion: boolean;
 }
 
@@ -35,7 +29,7 @@ interface Halo {
   shown: string;
 }
 
-/** With reduced motion, a named timer runs down in so many steps. */
+/** With reduced motion, a timer runs down in so many steps. */
 const STEPS = 4;
 /** Farthest that anything is painted outside a node, px. */
 const OUT_MAX = 12;
@@ -81,14 +75,13 @@ export class Halos {
     for (const [node, { sticker, shown }] of this.halos) if (shown !== '') sticker.moveTo(motion.x[node]!, motion.y[node]!);
   }
 
-  private arcsOf({ now, motion, countdown, hiddenTimer, reducedMotion }: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
+  private arcsOf(scene: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
+    const { now, motion, reducedMotion } = scene;
     const arcs: Arc[] = [];
     const small = motion.radius <= 20;
-    const isNamed = countdown !== undefined && !isClient(node.node);
-    const timer = node.up ? nextTimer(node, (name) => (isNamed ? name === countdown : name !== hiddenTimer)) : null;
-    if (timer !== null && now < timer.due) {
-      const left = Math.min(1, (timer.due - now) / (timer.due - timer.setAt));
-      const share = isNamed && reducedMotion ? Math.ceil(left * STEPS) / STEPS : left;
+    const left = timerLeft(scene, node);
+    if (left !== null) {
+      const share = reducedMotion ? Math.ceil(left * STEPS) / STEPS : left;
       arcs.push({ out: small ? 1.75 : 4.5, share, colour: palette.nodes[node.node]!, width: small ? 1.5 : 2, opacity: 0.55, round: true });
     }
     const freeze = freezeOf(node);
@@ -137,11 +130,4 @@ function paintArc(c: CanvasRenderingContext2D, { out, share, colour, width, opac
   c.beginPath();
   c.arc(0, 0, reach + out, -Math.PI / 2, -Math.PI / 2 + share * 2 * Math.PI);
   c.stroke();
-}
-
-/** Of the timers that are shown, the one that is due first. */
-function nextTimer({ timers }: NodeWorld, isShown: (name: string) => boolean): { readonly setAt: number; readonly due: number } | null {
-  let next: { readonly setAt: number; readonly due: number } | null = null;
-  for (const [name, timer] of timers) if (isShown(name) && (next === null || timer.due < next.due)) next = timer;
-  return next;
 }

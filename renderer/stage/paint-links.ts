@@ -21,10 +21,12 @@ export interface LinkScene {
   readonly heals: readonly Pair[];
   /** The link that is pointed at, or whose particulars are open. */
   readonly lit: Pair | null;
-  /** The actor under the pointer: if it is a client, its links are to be seen. */
+  /** The actor under the pointer: its links are to be seen. */
   readonly about: NodeId | null;
-  /** Links of clients on which there are packets, by the direction from the client. */
-  readonly busy: ReadonlySet<number>;
+  /** Kinds of packets that are not drawn. */
+  readonly hidden: ReadonlySet<number>;
+  /** Time runs so fast that links would flicker with their packets. */
+  readonly fast: boolean;
   /** The knife is out: what it can cut is to be seen. */
   readonly knife: boolean;
   /** The stroke of the knife, and the links it has crossed. */
@@ -39,6 +41,8 @@ const CUTS_MANY = 28;
 const STUMP_SHORT = 16;
 /** A link of a client on which nothing moves. */
 const FAINT = 0.2;
+/** Of more servers on an island, only links on which something travels are drawn: fifteen have 105. */
+const WEB_MAX = 9;
 const ARROW = 6.5;
 const BAR = 5.5;
 
@@ -62,18 +66,23 @@ export class LinkPainter {
     const arrows = new SvgPath();
     const many = world.cuts.size > CUTS_MANY;
     let count = 0;
+    const busy = busyLinks(scene);
+    const isWanted = (a: NodeId, b: NodeId): boolean => scene.knife || scene.about === a || scene.about === b || busy.has(directionKey(a, b));
     for (const group of world.groups) {
+      // Beside a cut it matters what is open.
+      const isSparse = group.filter((node) => !isClient(node)).length > WEB_MAX && world.cuts.size === 0 && !scene.fast;
       for (let i = 0; i < group.length; i++) {
         for (let j = i + 1; j < group.length; j++) {
           const a = group[i]!;
           const b = group[j]!;
           if (!isLinked(a, b) || previewed.has(a * 100 + b)) continue;
-          if (!isClient(b)) count++;
           const there = directionState(world, a, b, now);
           const back = directionState(world, b, a, now);
-          if (there === 'open' && back === 'open') {
-            const isFaint = isClient(b) && !scene.knife && scene.about !== b && !scene.busy.has(directionKey(b, a));
-            if (isFaint) line(faint, motion, a, b);
+          const isOpen = there === 'open' && back === 'open';
+          if (isOpen && isSparse && !isWanted(a, b)) continue;
+          if (!isClient(b)) count++;
+          if (isOpen) {
+            if (isClient(b) && !isWanted(a, b)) line(faint, motion, a, b);
             else line(world.nodes.get(a)?.up === true && world.nodes.get(b)?.up === true ? live : idle, motion, a, b);
           } else if (there === 'cut' && back === 'cut') broken(closed, motion, a, b, many);
           else if (there === 'cut') oneWay(closed, arrows, motion, b, a);
@@ -84,7 +93,7 @@ export class LinkPainter {
     }
     c.lineWidth = 1;
     c.strokeStyle = palette.line;
-    // Fifteen nodes have 105 links: the more there are, the lighter each is.
+    // The more there are, the lighter each is.
     c.globalAlpha = Math.min(0.9, Math.max(0.28, 9 / Math.max(1, count)));
     c.stroke(live);
     c.globalAlpha *= 0.7;
@@ -169,6 +178,13 @@ export class LinkPainter {
     }
     c.globalAlpha = 1;
   }
+}
+
+/** Links on which packets are seen, by the direction from the lower number. */
+function busyLinks({ world, hidden }: LinkScene): ReadonlySet<number> {
+  const busy = new Set<number>();
+  for (const { from, to, kind } of world.packets.values()) if (!hidden.has(kind)) busy.add(directionKey(Math.min(from, to), Math.max(from, to)));
+  return busy;
 }
 
 function paintSigns(c: SvgContext, links: readonly Place[], motion: Motion, palette: Palette, colour: string, cut: boolean): void {

@@ -3,7 +3,7 @@
  * anew only when they change; packets fly over it on small canvases; the compositor moves them, and what fades, without
  * frames of the page. One canvas for all of it would be copied and blended whole, sixty times a second.
  */
-import { directionKey, isClient, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
+import { isClient, type MessageKind, type NodeId, type PacketWorld } from '../../src/contract/index.ts';
 import { SvgContext } from '../svg-context.ts';
 import { Lanes } from './flight.ts';
 import { squareAround, type Point } from './geometry.ts';
@@ -19,7 +19,7 @@ import { Pulses, type PulseScene } from './pulses.ts';
 import type { TakenRoom } from './taken-room.ts';
 import type { Again } from './useLoop.ts';
 
-export interface Scene extends Omit<LinkScene, 'busy'>, Omit<BreakScene, 'taken'>, HaloScene, PacketScene, PulseScene {
+export interface Scene extends LinkScene, Omit<BreakScene, 'taken'>, HaloScene, PacketScene, PulseScene {
   /** From the vote that binds a proposer to the proposer, in the colour of the vote's rank. */
   readonly threads: readonly Thread[];
   /** What led to the moment, or the value, that is explained. */
@@ -167,11 +167,10 @@ export class Painter {
 
   private paintGround(scene: Scene): void {
     const c = new SvgContext();
-    const links = { ...scene, busy: busyLinks(scene.world) };
-    this.links.paint(c, links, this.palette);
+    this.links.paint(c, scene, this.palette);
     paintArrows(c, this.lanes, scene.world, scene.arrows, this.palette);
     paintThreads(c, scene, this.palette);
-    this.links.paintAbove(c, links, this.palette);
+    this.links.paintAbove(c, scene, this.palette);
     const text = c.inside;
     if (text === this.groundText) return;
     this.groundText = text;
@@ -197,14 +196,4 @@ export class Painter {
     this.pulses.reset(this.ratio);
     this.breaks.reset(this.ratio);
   }
-}
-
-/** Links of clients on which there are packets, by the direction from the client. */
-function busyLinks(world: World): ReadonlySet<number> {
-  const busy = new Set<number>();
-  for (const { from, to } of world.packets.values()) {
-    if (isClient(from)) busy.add(directionKey(from, to));
-    else if (isClient(to)) busy.add(directionKey(to, from));
-  }
-  return busy;
 }

@@ -47,6 +47,7 @@ function collect(): void {
 }
 
 function paint(): void {
+  if (request !== null) cancelAnimationFrame(request);
   request = null;
   const context = contextOf(canvas.value, width.value, HEIGHT);
   if (context === null) return;
@@ -116,7 +117,8 @@ watch(
   { immediate: true },
 );
 watch(() => history.version, collect);
-watch([() => props.total, () => props.position, width], paintSoon);
+// In the frame in which the line below it is painted.
+watch([() => props.total, () => props.position, width], paint, { flush: 'post' });
 </script>
 
 <template>

@@ -1,5 +1,5 @@
 /**
- * Tells the history what happens, as it happens: every few thousand events or some 50 ms, at a gap between two windows.
+ * Tells the history what happens, as it happens: every few thousand events or some 200 ms, at a gap between two windows.
  * It is in nobody's way: a history that falls behind gets the rest later, out of the event log, and what the log has
  * let go of by then it has to compare by digest. What waits for it is bounded.
  */
@@ -9,9 +9,9 @@ import type { Place } from '../../cluster/run.ts';
 import type { Scheduler } from '../../cluster/scheduler.ts';
 import type { FollowBatch, FollowCredit } from '../history/messages.ts';
 
-/** A batch is cut off at so many events, or after so much wall time, ms. */
+/** A batch is cut off at so many events, or after so much wall time, ms: the history tells its news no more often. */
 const BATCH_EVENTS = 4000;
-const BATCH_MS = 50;
+const BATCH_MS = 200;
 /** Batches that may be under way to the history. */
 const UNDER_WAY_MAX = 4;
 /** Gaps that may wait for it; with more, two of them become one. */

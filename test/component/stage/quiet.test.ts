@@ -1,0 +1,64 @@
+/** What the stage leaves out so that the rest can be seen: routine timers, and the idle links of a large cluster. */
+import { describe, expect, it } from 'vitest';
+import { gossipIn } from '../../../src/contract/index.ts';
+import { leaderOf } from '../../../renderer/model/leader.ts';
+import { Lanes } from '../../../renderer/stage/flight.ts';
+import { layOut } from '../../../renderer/stage/layout.ts';
+import { HIGHEST, Motion } from '../../../renderer/stage/motion.ts';
+import { LinkPainter } from '../../../renderer/stage/paint-links.ts';
+import { timerLeft } from '../../../renderer/stage/timer-ring.ts';
+import { SvgContext } from '../../../renderer/svg-context.ts';
+import { traced } from '../../support/traced.ts';
+
+const SECOND = 1_000_000;
+type Commands = Parameters<typeof traced>[0]['commands'];
+
+describe('a timer runs down', () => {
+  function at(protocol: string, seconds: number, commands: Commands = []) {
+    const now = seconds * SECOND;
+    const { world } = traced({ protocol, commands, until: now });
+    const ringed = (more = {}) => [...world.nodes.values()].filter((node) => timerLeft({ world, now, countdown: undefined, hiddenTimer: undefined, slow: false, about: null, ...more }, node) !== null).map(({ node }) => node);
+    return { world, ringed, followers: [1, 2, 3, 4, 5].filter((node) => node !== leaderOf(world)?.node) };
+  }
+
+  it.each([10, 12.3, 15.6, 20])('in a healthy log only around clients that wait, at %d s', (seconds) => {
+    const { world, ringed } = at('multipaxos', seconds);
+    expect(ringed()).toEqual([16, 17].filter((client) => world.nodes.get(client)!.view!.client!.waitingCount > 0));
+    expect(ringed({ about: 2 })).toContain(2);
+    expect(ringed({ slow: true })).toEqual([1, 2, 3, 4, 5, 16, 17]);
+  });
+
+  it('around a follower that misses its heartbeats, and around all once the leader is down', () => {
+    const leader = leaderOf(at('multipaxos', 10).world)!.node;
+    const { followers } = at('multipaxos', 10);
+    expect(at('multipaxos', 12.1, [[10 * SECOND, { type: 'cut', links: [{ from: leader, to: followers[0]! }] }]]).ringed().filter((node) => node < 16)).toEqual([followers[0]]);
+    expect(at('multipaxos', 10.1, [[10 * SECOND, { type: 'crash', node: leader, point: 'now' }]]).ringed()).toEqual(expect.arrayContaining(followers));
+  });
+
+  it('always, where the protocol names it', () => {
+    const { ringed, followers } = at('raft', 20);
+    expect(ringed({ countdown: 'election' })).toEqual(expect.arrayContaining(followers));
+  });
+});
+
+describe('links', () => {
+  function drawn(nodes: number, commands: Commands = [], more = {}): number {
+    const { world, protocol } = traced({ nodes, commands, until: 10 * SECOND + 1 });
+    const motion = new Motion();
+    motion.aim(layOut({ groups: world.groups, width: 1000, height: 700, memory: null, drop: null }), true);
+    const context = new SvgContext();
+    const scene = { world, motion, now: world.at, cuts: [], heals: [], lit: null, about: null, hidden: gossipIn(protocol.messages), fast: false, knife: false, stroke: [], struck: [], ...more };
+    new LinkPainter(new Lanes(HIGHEST)).paint(context, scene, { line: 'grey', danger: 'red', warn: 'orange', ok: 'green' } as never);
+    return context.inside.match(/M[\d-]/g)?.length ?? 0;
+  }
+
+  it('of more than nine servers are drawn where something travels', () => {
+    expect([drawn(9), drawn(15)]).toEqual([36, 0]);
+    expect(drawn(15, [[10 * SECOND, { type: 'propose', node: 3, value: 'red', slot: 1 }]])).toBe(14);
+  });
+
+  it('are there for the pointer, for the knife, and beside a cut', () => {
+    expect([drawn(15, [], { about: 4 }), drawn(15, [], { knife: true })]).toEqual([14, 105]);
+    expect(drawn(15, [[SECOND, { type: 'cut', links: [{ from: 1, to: 2 }] }]])).toBeGreaterThanOrEqual(105);
+  });
+});
