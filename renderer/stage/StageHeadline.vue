@@ -14,8 +14,7 @@ import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
 import { inStep } from '../throttle.ts';
 
-/** A sentence stands about so long, wall ms: it has to be read. In a fast run it is outdated by then in any case. */
-const STANDS_MS = 200;
+/** In a fast run a sentence stands so long, wall ms: it has to be read. Otherwise it changes with the nodes that it is about. */
 const STANDS_FAST_MS = 400;
 /** Letters of a value that have room on the button. */
 const ASKED_MAX = 8;
@@ -43,7 +42,7 @@ const question = computed(() => {
 
 const isScripted = computed(() => run.session?.header.script?.some(({ command }) => command.type === 'propose') === true);
 
-const look = inStep<null>(() => run.pace(STANDS_MS, STANDS_FAST_MS), () => {
+const look = inStep<null>(() => run.pace(0, STANDS_FAST_MS), () => {
   const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted.value, run.fast);
   const before = latest.value;
   explains.value = props.slotNumber > 0 || (run.world !== null && isStuck(run.world));
