@@ -33,10 +33,12 @@ const LABEL_SHORT = 4;
 const ARC_BESIDE_CHIP = 0.72;
 
 const wish = computed(() => wishLine(props.card, props.form, props.large));
+/** The smallest disc has no plate, and wears on its rim what it asks for. */
+const wearsWish = computed(() => props.form === 'tiny' && props.card.wish !== '');
 /** The badge on its rim. A server without a vote has its standing there; a small one has no room for a command. */
 const chip = computed(() => {
   const { chosen, vote, standing, counts } = props.card;
-  if ((chosen === '' && vote === '') || standing !== '') return null;
+  if ((chosen === '' && vote === '') || standing !== '' || wearsWish.value) return null;
   return { chosen: chosen !== '', worded: props.form !== 'tiny' && !(counts && props.form === 'small') };
 });
 /** Around a small disc, the ring of a decision takes its place. */
@@ -128,7 +130,8 @@ function colourOf(node: number): string {
     <svg v-if="hasTally" class="tally" :class="{ trial: card.trial }" :style="arc < 1 ? { rotate: `${0.75 - arc / 2}turn` } : undefined" viewBox="-50 -50 100 100" aria-hidden="true">
       <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal / arc" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
-    <span v-if="chip?.chosen" class="chip">
+    <span v-if="wearsWish" class="worn" :class="{ forced: card.instead !== '' }" dir="auto">{{ card.instead || card.wish }}</span>
+    <span v-else-if="chip?.chosen" class="chip">
       <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text" dir="auto">{{ card.chosenBrief }}</span>
     </span>
     <span v-else-if="chip !== null" class="chip vote" :class="{ mute: !chip.worded }" :style="{ '--of': colourOf(card.voteOf || card.node) }">

@@ -295,7 +295,7 @@ function showMenuFor(event: MouseEvent): void {
         ref="root"
         v-bind="$attrs"
         class="stage"
-        :class="[`form-${layout?.look.form ?? 'full'}`, { dragging: drag.held.value.length > 0, ready: isReady, fast: run.fast, knife: knife.isOut.value, binning: preview.onBin.value, hall: ui.presenting, pointing }]"
+        :class="[`form-${layout?.look.form ?? 'full'}`, { dragging: drag.held.value.length > 0, ready: isReady, fast: run.fast, knife: knife.isOut.value, binning: preview.onBin.value, hall: ui.presenting, hulled: quorums !== null, pointing }]"
         :style="{ '--dock': `${edgeWidth}px` }"
         aria-label="Stage"
         @pointerdown="pointerDown"

@@ -7,6 +7,7 @@ import { around, type Rect } from './geometry.ts';
 import type { Look } from './look.ts';
 import { discRect, plateRect, reachOf } from './plate.ts';
 import type { Place } from './place.ts';
+import { beyond, DIRECTIONS, outline } from './shore.ts';
 
 /** Ways out of the middle that are tried. */
 const WAYS = 36;
@@ -17,6 +18,8 @@ const NEARNESS_WORTH = 0.12;
 const TIMER_RING = 7;
 /** How far a leader's badge stands out to the left of its disc, less the clearance, px. */
 const CROWN = 18;
+/** How far the round corners of a client reach, in halves of its side. */
+const CORNER = 1.2;
 /** The corner of each client, in eighths of a turn clockwise from the right: the lower corners first, then the upper. */
 const corners = [3, 1, 5, 7, 2, 4, 0, 6];
 
@@ -28,7 +31,7 @@ export function homeOfClient(client: NodeId): number {
 /** Places for the clients of an island beside its servers; `aspect`: width to height that the island should keep to. */
 export function landings(clients: readonly NodeId[], servers: readonly Place[], look: Look, aspect: number): Place[] {
   const taken = servers.flatMap((place) => [...rectsOf(look, place), ...crownOf(look, place)]);
-  const ring = ringAround(servers);
+  const ring = hullAround(servers, look);
   const places: Place[] = [];
   for (const node of clients) {
     const place = landing(node, taken, ring, look, aspect);
@@ -38,7 +41,7 @@ export function landings(clients: readonly NodeId[], servers: readonly Place[], 
   return places;
 }
 
-function landing(node: NodeId, taken: readonly Rect[], ring: readonly [number, number], look: Look, aspect: number): Place {
+function landing(node: NodeId, taken: readonly Rect[], ring: Float64Array | null, look: Look, aspect: number): Place {
   const at = (x: number, y: number): Place => ({ node, x, y, side: 'below' });
   if (taken.length === 0) return at(0, 0);
   const own = around(rectsOf(look, at(0, 0)));
@@ -50,7 +53,7 @@ function landing(node: NodeId, taken: readonly Rect[], ring: readonly [number, n
   for (let i = 0; i < WAYS; i++) {
     const angle = (i / WAYS) * 2 * Math.PI;
     const [c, s] = [Math.cos(angle), Math.sin(angle)];
-    const far = Math.max(beyond(ring, c, s) + reach, look.radius + reach + look.pad, way(taken, own, clearance, c, s));
+    const far = Math.max(ring === null ? 0 : beyond(ring, c, s, reach * CORNER), look.radius + reach + look.pad, way(taken, own, clearance, c, s));
     const [x, y] = [c * far, s * far];
     const wide = Math.max(box.right, x + own.right) - Math.min(box.left, x + own.left);
     const high = Math.max(box.bottom, y + own.bottom) - Math.min(box.top, y + own.top);
@@ -82,15 +85,12 @@ function slab(from: number, to: number, slope: number): [number, number] {
   return slope > 0 ? [from / slope, to / slope] : [to / slope, from / slope];
 }
 
-/** Half width and half height of the ring on which the servers stand. */
-function ringAround(servers: readonly Place[]): [number, number] {
-  return [Math.max(0, ...servers.map(({ x }) => Math.abs(x))), Math.max(0, ...servers.map(({ y }) => Math.abs(y)))];
-}
-
-/** How far the ring is from its middle, that way. */
-function beyond([rx, ry]: readonly [number, number], c: number, s: number): number {
-  if (rx === 0 || ry === 0) return 0;
-  return 1 / Math.hypot(c / rx, s / ry);
+/** The line around all servers, as around a quorum: a client inside it would seem to have a vote. */
+function hullAround(servers: readonly Place[], look: Look): Float64Array | null {
+  if (servers.length === 0) return null;
+  const hull = new Float64Array(DIRECTIONS);
+  outline(servers, { ...look, plateWidth: 0 }, look.radius, hull, false);
+  return hull;
 }
 
 /** Any server may come to lead. The smallest look has no room to keep clear for that, and a smaller badge. */

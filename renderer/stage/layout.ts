@@ -91,24 +91,32 @@ const SEA_UPRIGHT = 0.6;
 const WIDE_ASPECT = 2;
 /** Width to height of the ring of a whole cluster, at most. */
 const WHOLE_ASPECT_MAX = 1.5;
+/** A ring of so many servers may be stretched, so that a low stage has room for their words; and what that costs, px. */
+const STRETCHED_FROM = 7;
+const STRETCH = 1.6;
+const STRETCH_COST = 3;
+/** It leaves the rest of the room's width as sea, to pull a node to. */
+const STRETCHED_SHARE_MAX = 0.82;
 /** Several islands stay compact, so that they need not push each other about. */
 const PARTED_SPREAD_MAX = 2.7;
 
 interface Candidate {
   readonly look: Look;
   readonly spread: number;
+  readonly stretched: boolean;
 }
 
 /** All that can be tried, best first. */
 const candidates: readonly Candidate[] = looks
-  .flatMap((look) => spreads.map((spread) => ({ look, spread })))
+  .flatMap((look) => spreads.flatMap((spread) => [false, true].map((stretched) => ({ look, spread, stretched }))))
+  .filter(({ look, stretched }) => !stretched || look.form !== 'full')
   .sort((a, b) => worthOf(b) - worthOf(a));
 
-function worthOf({ look, spread }: Candidate): number {
+function worthOf({ look, spread, stretched }: Candidate): number {
   const room =
     SPREAD_WORTH * Math.min(spread, SPREAD_ENOUGH) +
     SPREAD_MORE_WORTH * Math.max(0, Math.min(spread, SPREAD_MOST) - SPREAD_ENOUGH);
-  return look.radius + formWorth[look.form] + room + spread / 100;
+  return look.radius + formWorth[look.form] + room + spread / 100 - (stretched ? STRETCH_COST : 0);
 }
 
 /** How far, in multiples of its way from the old middle, a node that leaves by a command goes out to sea. */
@@ -139,9 +147,11 @@ export function layOut(request: LayoutRequest): Layout {
   const wholeAspect = clamp((room.right - room.left) / (room.bottom - room.top), 1, WHOLE_ASPECT_MAX);
   const wishes = wishesOf(request, room, home);
 
-  const attempt = (among: Groups, { look, spread }: Candidate, place: typeof pushApart) => {
+  const attempt = (among: Groups, { look, spread, stretched }: Candidate, place: typeof pushApart) => {
+    if (stretched && !among.some(isStretchable)) return null;
     const aspect = among.length === 1 ? wholeAspect : 1.15;
-    const rings = among.map((nodes) => ringOf(nodes, home, look, spread, aspect));
+    const rings = among.map((nodes) => ringOf(nodes, home, look, spread, stretched && isStretchable(nodes) ? STRETCH * aspect : aspect));
+    if (stretched && rings.some(({ box }) => box.right - box.left > STRETCHED_SHARE_MAX * (room.right - room.left))) return null;
     const placed = (cramped: boolean) => {
       const plots = rings.map((ring) => plotOf(ring, look, cramped));
       const middles = place(plots.map((plot, i) => parcelOf(plot, wishes[i]!)), among.length === 1 ? wholeRoom : room, CHANNEL);
@@ -157,9 +167,8 @@ export function layOut(request: LayoutRequest): Layout {
   const fitting = candidates.filter(({ look }) => look.radius <= radiusMax);
   const whole = fitting.find((candidate) => attempt([all], candidate, pushApart) !== null);
   const largest = whole === undefined ? 0 : looks.indexOf(whole.look);
-  const usable = fitting.filter(
-    ({ look, spread }) => looks.indexOf(look) >= largest && (groups.length === 1 || spread <= PARTED_SPREAD_MAX),
-  );
+  const smaller = fitting.filter(({ look, spread }) => looks.indexOf(look) >= largest && (groups.length === 1 || spread <= PARTED_SPREAD_MAX));
+  const usable = groups.length === 1 && whole !== undefined ? [whole] : smaller;
   for (const place of [pushApart, setInRows]) {
     for (const candidate of usable) {
       const found = attempt(groups, candidate, place);
@@ -170,6 +179,10 @@ export function layOut(request: LayoutRequest): Layout {
   const look = looks.at(-1)!;
   const plots = groups.map((nodes) => plotOf(ringOf(nodes, home, look, 0.3, 1), look, true));
   return finish(request, room, look, plots, wishes.map((wish) => wish.wanted));
+}
+
+function isStretchable(nodes: readonly NodeId[]): boolean {
+  return nodes.filter((node) => !isClient(node)).length >= STRETCHED_FROM;
 }
 
 /** The angle at which each actor stands when the cluster is whole, radians: servers evenly around, clients in the corners. */

@@ -114,6 +114,16 @@ export function contains(shore: Float64Array, p: Point, margin = 0): boolean {
   return true;
 }
 
+/** How far from the origin, in the direction with this cosine and sine, a point lies `margin` outside an outline around the origin. */
+export function beyond(shore: Float64Array, c: number, s: number, margin: number): number {
+  let far = Infinity;
+  for (let i = 0; i < DIRECTIONS; i++) {
+    const along = c * cosines[i]! + s * sines[i]!;
+    if (along > 0) far = Math.min(far, (shore[i]! + margin) / along);
+  }
+  return far;
+}
+
 /** Moves `shore` the share `part` (0 to 1) of the way to `target`. @returns the largest way any of it has still to go */
 export function blend(shore: Float64Array, target: Float64Array, part: number): number {
   let left = 0;

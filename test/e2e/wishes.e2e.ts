@@ -77,3 +77,16 @@ for (const [protocol, nodes] of [['multipaxos', 5], ['raft', 9], ['zab', 15]] as
     await page.keyboard.press('Escape');
   });
 }
+
+test('the smallest discs wear what they want, also side by side', async ({ person }) => {
+  const { app } = person;
+  await person.begin({ nodes: 15, seed: 41, speed: 1 });
+  await person.pause();
+  await app.resize(1024, 600);
+  for (let node = 1; node <= 15; node++) await app.request('session:command', { type: 'propose', node, value: node === 1 ? 'red' : 'a long value', slot: 1 });
+  await app.request('transport:step', { due: true });
+  await expect(app.stage.locator('.worn')).toHaveCount(15);
+  await expect(app.node(1).locator('.worn')).toHaveText('red');
+  await person.stageIsStill();
+  expect(await overlapping(person)).toEqual([]);
+});

@@ -4,7 +4,8 @@ import { CLIENT_FIRST, isClient, isolate, normalise, whole, type Groups, type No
 import { around, overlaps, type Rect } from '../../../renderer/stage/geometry.ts';
 import { centred, layOut, remember, roomOf, type Layout } from '../../../renderer/stage/layout.ts';
 import { layOutWith } from '../../../renderer/stage/make-room.ts';
-import { discRect, plateRect } from '../../../renderer/stage/plate.ts';
+import { discRect, plateRect, reachOf } from '../../../renderer/stage/plate.ts';
+import { contains, DIRECTIONS, outline } from '../../../renderer/stage/shore.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);
 
@@ -183,4 +184,24 @@ it('islands that went out to one side can be moved to the middle together', () =
   expect(all.left - room.left).toBeCloseTo(room.right - all.right, 0);
   expect(all.top - room.top).toBeCloseTo(room.bottom - all.bottom, 0);
   expect(islands[0]!.centre.x - islands[1]!.centre.x).toBeCloseTo(aside.islands[0]!.centre.x - aside.islands[1]!.centre.x, 0);
+});
+
+it('a low stage stretches a large ring for its words, and keeps sea beside it', () => {
+  const { look, islands } = layOut({ groups: whole([...nodesUpTo(12), 16, 17]), width: 1024, height: 479, memory: null, drop: null });
+  expect(look.form).toBe('small');
+  expect(islands[0]!.box.left).toBeGreaterThan(90);
+});
+
+it('clients stand outside the line around the servers of their island', () => {
+  fc.assert(
+    fc.property(withClients, stage, (groups, size) => {
+      const { look, nodes } = layOut({ groups, ...size, memory: null, drop: null });
+      for (const group of groups) {
+        const hull = new Float64Array(DIRECTIONS);
+        outline(group.filter((node) => !isClient(node)).map((node) => ({ node, ...nodes.get(node)! })), { ...look, plateWidth: 0 }, look.radius, hull, false);
+        expect(group.filter((node) => isClient(node) && contains(hull, nodes.get(node)!, reachOf(node, look.radius)))).toEqual([]);
+      }
+    }),
+    { numRuns: 30 },
+  );
 });
