@@ -45,7 +45,9 @@ const logHeight = computed({
 const hasLeft = computed(() => ui.settingsOpen && !ui.presenting);
 /** A room sees no panel but the answer to *Why?*. */
 const hasRight = computed(() => (ui.presenting ? why.question !== null : ui.sideOpen));
-const columns = computed(() => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) ` : ''}minmax(0, 1fr)${hasRight.value ? ` ${ui.rightWidth}px` : ''}`);
+const hasLesson = computed(() => !ui.presenting && ui.lessonWidth > 0 && Boolean(run.session?.about));
+const rightColumn = computed(() => (hasRight.value ? ` ${ui.rightWidth}px` : hasLesson.value ? ` ${ui.lessonWidth}px` : ''));
+const columns = computed(() => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) ` : ''}minmax(0, 1fr)${rightColumn.value}`);
 const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
 
 /** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
@@ -130,6 +132,9 @@ onUnmounted(() => {
         <component :is="around.SidePanel" v-if="around !== null" />
         <div v-else class="blank" />
       </aside>
+      <aside v-else-if="hasLesson" class="right scenario blank" aria-label="Scenario">
+        <component :is="around.LessonCard" v-if="around !== null" alone />
+      </aside>
     </div>
 
     <component :is="around.OpenDialog" v-if="around !== null && ui.dialog !== null" />
@@ -186,6 +191,11 @@ onUnmounted(() => {
 
 .right {
   grid-template-columns: 1px minmax(0, 1fr);
+}
+
+.scenario {
+  grid-template-columns: minmax(0, 1fr);
+  border-left: 1px solid var(--line);
 }
 
 .settings {
@@ -331,6 +341,7 @@ onUnmounted(() => {
   max-width: 104px;
 }
 
+.presenting .stage .node .worn,
 .presenting .stage .node.client .label {
   font-size: 13px;
 }

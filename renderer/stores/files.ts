@@ -106,7 +106,7 @@ export const useFiles = defineStore('files', () => {
   /** With its text beside the stage, also in a window whose panels were closed. */
   async function openFromLibrary(entry: LibraryEntry): Promise<boolean> {
     const opened = await run.enter(entry.title, bridge.request('library:open', { name: entry.name }));
-    if (opened) ui.tab = 'story';
+    if (opened) ui.showLesson();
     return opened;
   }
 

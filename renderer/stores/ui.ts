@@ -34,6 +34,7 @@ const TOASTS_MAX = 4;
 /** Pixels. */
 export const firstSizes = { left: 264, right: 360, log: 280 } as const;
 export const RIGHT_MIN = 300;
+const LESSON_MIN = 200;
 /** The stage's share of the window, and the most that the bar above and the time below take of its height, px. */
 const STAGE_SHARE = 0.6;
 const BARS = 147;
@@ -102,6 +103,8 @@ export const useUi = defineStore('ui', () => {
       if (shown) narrowOpen.value = false;
     },
   });
+  /** Where the panels have no room, the text of a scenario has this much, px; 0: the panels are open, or somebody has closed them. */
+  const lessonWidth = computed(() => (side.value === 'auto' && slim.value && !narrowOpen.value ? Math.min(RIGHT_MIN, Math.max(LESSON_MIN, sideRoom.value)) : 0));
   /** What is asked for is shown. */
   const tab = computed({
     get: () => sideTab.value,
@@ -169,6 +172,13 @@ export const useUi = defineStore('ui', () => {
     void window.synod.request('window:zoom', { how });
   }
 
+  /** Shows the text of the scenario: above the story, or by itself. */
+  function showLesson(): void {
+    sideTab.value = 'story';
+    side.value = 'auto';
+    narrowOpen.value = false;
+  }
+
   /** Gives every pane its first size. */
   function resetLayout(): void {
     leftWidth.value = firstSizes.left;
@@ -203,6 +213,8 @@ export const useUi = defineStore('ui', () => {
     toastsHeight,
     leftWidth,
     rightWidth,
+    lessonWidth,
+    showLesson,
     logHeight,
     reducedMotion,
     narrow,

@@ -76,3 +76,22 @@ test('the stage has three fifths of the window, and says why under its sentence'
     await expect(page.locator('.headline .why')).toBeVisible();
   }
 });
+
+test('in a small window a story stands beside a stage of three fifths, and leaves with its run', async ({ launch }) => {
+  const app = await launch();
+  const person = new Person(app);
+  const { page } = app;
+  await app.resize(1024, 600);
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Find or do' }).fill('three copies are not enough');
+  await page.getByRole('option', { name: /^Three copies are not enough/ }).click();
+  const lesson = page.getByRole('complementary', { name: 'Scenario' });
+  for (const [width, height] of [[1280, 640], [1024, 700], [1024, 600]] as const) {
+    await app.resize(width, height);
+    for (const name of ['Next', 'Expected']) await expect(lesson.getByRole('heading', { name })).toBeInViewport();
+    await expectReadable(person, `${width} × ${height}`);
+    expect(await page.locator('#stage').evaluate((stage) => stage.clientWidth * stage.clientHeight), `${width} × ${height}`).toBeGreaterThanOrEqual(0.6 * width * height);
+  }
+  await app.request('session:new', { nodes: 5, seed: 7 });
+  await expect(page.getByRole('complementary')).toHaveCount(0);
+});

@@ -12,6 +12,11 @@ import { useRun } from '../../stores/run.ts';
 /** Commands of the script that are announced. */
 const NEXT_MAX = 3;
 
+defineProps<{
+  /** It has a narrow column to itself. */
+  alone?: boolean;
+}>();
+
 const run = useRun();
 const files = useFiles();
 const history = useHistory();
@@ -51,7 +56,8 @@ watch(
 </script>
 
 <template>
-  <section v-if="lesson !== null" class="lesson" :aria-label="lesson.title">
+  <section v-if="lesson !== null" class="lesson" :class="{ alone }" tabindex="0" :aria-label="lesson.title">
+    <h2 v-if="alone" class="sr-only">Scenario</h2>
     <h3>{{ lesson.title }}</h3>
     <p>{{ lesson.description }}</p>
     <template v-if="next.length > 0">
@@ -82,6 +88,19 @@ watch(
   overflow-y: auto;
 }
 
+.alone {
+  position: relative;
+  max-height: none;
+  padding: var(--space-3);
+  border-bottom: 0;
+  font-size: var(--size-s);
+  overflow-wrap: break-word;
+}
+
+.lesson:focus-visible {
+  outline-offset: -2px;
+}
+
 h3 {
   font-size: var(--size-l);
   font-weight: 650;
@@ -90,7 +109,7 @@ h3 {
 p {
   margin-top: 2px;
   color: var(--text-2);
-  line-height: 19px;
+  line-height: 1.45;
 }
 
 h4 {
@@ -107,6 +126,7 @@ li {
 }
 
 time {
+  flex: none;
   margin-left: auto;
   color: var(--text-3);
   font-size: var(--size-s);
