@@ -229,7 +229,7 @@ export class Scheduler implements Cluster {
     if (command.type === 'died' && this.retirements.next <= this.now) retirementTurn(this, this.now);
     if (command.type === 'died' && this.client.next <= this.now) clientTurn(this, this.now);
     executeCommand(this, command);
-    this.journal.push({ ...place, command, ...(scripted !== undefined && { scripted }) });
+    this.journal.push({ at: place.at, seq: place.seq, command, ...(scripted !== undefined && { scripted }) });
     return place;
   }
 
@@ -395,6 +395,6 @@ export class Scheduler implements Cluster {
     for (const state of this.nodeList) {
       if (nodeNext(state, from) < until) batches.push(this.batches.make(state, head, state.inputs.length));
     }
-    return { ...head, batches };
+    return { from, until, single: false, batches };
   }
 }

@@ -55,7 +55,7 @@ export class Script {
    * @param state what `save` gave at that place; without it, nothing has been done yet
    */
   constructor(header: RunHeader, protocol: AnyProtocol, log: EventLog, state?: ScriptState) {
-    const placed = (header.script ?? []).map((one, index) => ({ ...one, index }));
+    const placed = (header.script ?? []).map((one, index) => ({ index, ...one }));
     this.timed = placed.filter((one) => 'at' in one).sort((a, b) => a.at - b.at);
     this.conditional = placed.filter((one) => 'when' in one);
     this.namesLeader = placed.some(({ command }) => namesLeader(command));

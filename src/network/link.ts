@@ -53,7 +53,7 @@ export class Link {
   private readonly chances = new Map<string, Chances>();
   /** Faults that act, in the order in which they judge. */
   private acting: readonly Acting[] = [];
-  private readonly verdict = { ...untouched(), lostAfter: 0, flip: null as number | null };
+  private readonly verdict = untouched();
 
   constructor(seed: number, from: NodeId, to: NodeId, settings: NetworkSettings) {
     this.from = from;
@@ -131,21 +131,22 @@ export class Link {
   private chancesOf(fault: LinkFault): Chances {
     let chances = this.chances.get(fault.name);
     if (chances === undefined) {
-      chances = { ...this.generators(fault.name), memory: fault.memory?.() ?? null };
+      const { random, copies } = this.generators(fault.name);
+      chances = { random, copies, memory: fault.memory?.() ?? null };
       this.chances.set(fault.name, chances);
     }
     return chances;
   }
 
   private generators(name: string): Omit<Chances, 'memory'> {
-    const seed = mix(this.seed, ...Array.from(name, (character) => character.codePointAt(0)!));
+    const seed = mix(this.seed, ...[...name].map((character) => character.codePointAt(0)!));
     const stream = directionKey(this.from, this.to);
     return { random: createRandom(seed, stream), copies: createRandom(seed, COPIES + stream) };
   }
 }
 
-/** The judgement of no fault at all. */
-function untouched(): { -readonly [key in keyof Judgement]: Judgement[key] } {
+/** The verdict of no fault at all. */
+function untouched(): { -readonly [key in keyof Verdict]: Verdict[key] } {
   return {
     sentAt: 0,
     bytes: 0,
@@ -157,5 +158,7 @@ function untouched(): { -readonly [key in keyof Judgement]: Judgement[key] } {
     corrupted: false,
     broken: false,
     cutAt: null,
+    lostAfter: 0,
+    flip: null,
   };
 }

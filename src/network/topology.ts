@@ -31,7 +31,9 @@ export function joinsTwoOf(nodes: readonly NodeId[], { from, to }: Direction): b
 
 /** All directions between two different nodes for which the test holds, ascending by `from`, then `to`. */
 export function directionsWhere(nodes: readonly NodeId[], test: (from: NodeId, to: NodeId) => boolean): Direction[] {
-  return nodes.flatMap((from) => nodes.filter((to) => to !== from && test(from, to)).map((to) => ({ from, to })));
+  const directions: Direction[] = [];
+  for (const from of nodes) for (const to of nodes) if (to !== from && test(from, to)) directions.push({ from, to });
+  return directions;
 }
 
 /** A partition that is not one. */

@@ -58,23 +58,14 @@ export class Writer {
 
   text(value: string): void {
     const start = this.length;
-    const short = value.length < 0x80;
-    if (short) {
-      this.reserve(value.length + 1);
-      const bytes = this.bytes;
-      let at = start;
-      bytes[at++] = value.length;
-      let i = 0;
-      for (; i < value.length; i++) {
-        const code = value.charCodeAt(i);
-        if (code > 0x7f) break;
-        bytes[at++] = code;
-      }
-      if (i === value.length) {
-        this.length = at;
-        return;
-      }
-    }
+    this.uint(value.length);
+    this.reserve(value.length);
+    const bytes = this.bytes;
+    let at = this.length;
+    let codes = 0;
+    for (let i = 0; i < value.length; i++) codes |= bytes[at++] = value.charCodeAt(i);
+    this.length = at;
+    if (codes < 0x80) return;
     const encoded = utf8(value);
     this.length = start;
     this.uint(encoded.length);

@@ -73,7 +73,7 @@ export function countLogVotes(log: LogVotes, reader: VoteReader<unknown>, quorum
     const slot = reader.slotOf(record);
     if (slot === 0) continue;
     const vote = record.value === null ? null : reader.voteOf(record);
-    const others = (log.slots.get(slot) ?? []).map((entry) => ((entry.holders & bit) === 0 ? entry : { ...entry, holders: entry.holders & ~bit }));
+    const others = (log.slots.get(slot) ?? []).map((entry) => ((entry.holders & bit) === 0 ? entry : heldBy(entry, entry.holders & ~bit, entry.voters)));
     if (vote === null) {
       if (others.length > 0) log.slots.set(slot, others);
       continue;
@@ -81,7 +81,7 @@ export function countLogVotes(log: LogVotes, reader: VoteReader<unknown>, quorum
     const { rank, command, counts = true } = vote;
     const at = others.findIndex((entry) => isSame(entry.rank, rank) && sameJson(entry.command, command));
     const known = at < 0 ? { rank, command, holders: 0, voters: 0, decided: false } : others.splice(at, 1)[0]!;
-    log.slots.set(slot, [...others, { ...known, holders: known.holders | bit, voters: known.voters | (counts ? bit : 0) }]);
+    log.slots.set(slot, [...others, heldBy(known, known.holders | bit, known.voters | (counts ? bit : 0))]);
     if (counts && (known.voters & bit) === 0) voted.push(slot);
     if (at < 0) elect(log, reader, slot, rank, command);
   }
@@ -99,6 +99,10 @@ export function countLogVotes(log: LogVotes, reader: VoteReader<unknown>, quorum
     decisions.push(...decideAfter(log, reader, quorums, log.electorates[0]!.slot));
   }
   return decisions;
+}
+
+function heldBy({ rank, command, decided }: Entry, holders: number, voters: number): Entry {
+  return { rank, command, holders, voters, decided };
 }
 
 /** What the votes that were given decide after a slot. Ascending. */
@@ -149,7 +153,7 @@ function decide(log: LogVotes, reader: VoteReader<unknown>, quorums: QuorumSyste
   const { groups } = electorateAt(log, slot, bit);
   const { rank, voters } = by ?? own;
   if (!groups.every((group) => isQuorumMask(quorums, 2, group, voters))) return [];
-  const quorum = [...new Set(groups.flat())].filter((node) => (voters & (1 << node)) !== 0).sort((a, b) => a - b);
+  const quorum = (groups.length === 1 ? groups[0]! : [...new Set(groups.flat())]).filter((node) => (voters & (1 << node)) !== 0).sort((a, b) => a - b);
   const decisions: Decision[] = [];
   for (let at = slot; ; at--) {
     const entries = log.slots.get(at);

@@ -4,7 +4,7 @@
  * replaced, never changed in place, for a fork may hold the same ones.
  */
 
-const PAGE_SIZE = 64;
+export const PAGE_SIZE = 64;
 
 interface Page<T> {
   /** Of the map that may write to this page; another copies it first. */

@@ -31,5 +31,5 @@ export function replyWith(outcome: Outcome, text: string, details: Details = {})
 
 /** The reply as it stands in a run of the engine. */
 export function replyText({ outcome, data, ...reply }: Reply, engine: number): string {
-  return JSON.stringify(engine < 4 ? reply : { ...reply, outcome, data });
+  return JSON.stringify(engine < 4 ? reply : Object.assign(reply, { outcome, data }));
 }

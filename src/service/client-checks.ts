@@ -6,7 +6,7 @@ import { NO_EVENT, violationOf } from '../protocol/violation.ts';
 import { textOf, type LogCommand } from './command.ts';
 import { createDatabase, forkDatabase, resultOf, type Database } from './database.ts';
 import { describeOperation, describeResult, type Operation, type OperationResult } from './operation.ts';
-import { SESSION_NUMBER_MAX } from './sessions.ts';
+import { sessionKey } from './sessions.ts';
 
 /** So many sessions and transaction IDs are remembered, those heard of first forgotten first. */
 export const NAMES_MAX = 20_000;
@@ -75,10 +75,6 @@ export function forkClientFacts({ sessions, ids, highestId, snapshots, reference
     snapshots,
     reference: { database: forkDatabase(reference.database) },
   };
-}
-
-export function sessionKey(client: NodeId, session: number): number {
-  return client * (SESSION_NUMBER_MAX + 1) + session;
 }
 
 /**

@@ -121,12 +121,12 @@ function begin(
   state: ClientState,
   n: number,
   operation: Operation,
-  how: Pick<Pending, 'reads' | 'request' | 'named' | 'pinned'>,
+  { reads, request, named, pinned }: Pick<Pending, 'reads' | 'request' | 'named' | 'pinned'>,
   out: Out,
 ): void {
   const { sequence, plan } = sessionOf(state, n);
-  const server = how.named ?? state.leader;
-  state.sessions.set(n, { sequence: sequence + 1, plan, pending: { ...how, operation, server, attempts: 0, redirects: 0 } });
+  const server = named ?? state.leader;
+  state.sessions.set(n, { sequence: sequence + 1, plan, pending: { reads, request, named, pinned, operation, server, attempts: 0, redirects: 0 } });
   state.waiting = [...state.waiting, n];
   out.push({ type: 'invoke', session: numberOf(state, n), sequence: sequence + 1, operation: JSON.stringify(operation) });
   ask(state, n, server, 0, out);

@@ -46,6 +46,7 @@ export function entryOf(register: Register, key: string): Entry | null {
 
 /** Whether all these keys can be written: they are there, or there is room for them. */
 export function hasRoom(register: Register, keys: readonly string[]): boolean {
+  if (register.count + keys.length <= KEYS_MAX) return true;
   const fresh = new Set(keys.filter((key) => entryOf(register, key) === null));
   return register.count + fresh.size <= KEYS_MAX;
 }

@@ -3,7 +3,7 @@
  * it can be chosen in two slots. (*Paxos Made Moderately Complex*, section 2.1: a replica performs a command once.) A
  * session has one operation under way at a time, and its sequence numbers go up, so that the last one is all that needs keeping.
  */
-import { createPaged, deletePaged, forkPaged, getPaged, pagedEntries, setPaged } from '../protocol/paged.ts';
+import { createPaged, deletePaged, forkPaged, getPaged, PAGE_SIZE, pagedEntries, setPaged } from '../protocol/paged.ts';
 import type { Paged } from '../protocol/paged.ts';
 import type { NodeId } from '../protocol/protocol.ts';
 import type { OperationResult } from './operation.ts';
@@ -15,6 +15,8 @@ import type { OperationResult } from './operation.ts';
 export const SESSIONS_MAX = 4_096;
 /** Highest number of a session. */
 export const SESSION_NUMBER_MAX = 2 ** 32 - 1;
+/** The number of a node is a byte. */
+const NODE_IDS = 256;
 
 export interface Session {
   readonly client: NodeId;
@@ -42,7 +44,7 @@ export function forkSessions(sessions: Sessions): Sessions {
 }
 
 export function sessionOf(sessions: Sessions, client: NodeId, session: number): Session | null {
-  return getPaged(sessions.records, keyOf(client, session)) ?? null;
+  return getPaged(sessions.records, sessionKey(client, session)) ?? null;
 }
 
 /** Notes that a session was used, and the last operation that took effect in it. */
@@ -52,7 +54,7 @@ export function useSession(sessions: Sessions, { client, session, sequence, resu
     sessions.count++;
   }
   sessions.used++;
-  setPaged(sessions.records, keyOf(client, session), { client, session, sequence, result, used: sessions.used });
+  setPaged(sessions.records, sessionKey(client, session), { client, session, sequence, result, used: sessions.used });
 }
 
 /** All sessions, in the order in which they were used last. */
@@ -66,10 +68,11 @@ function letOldestGo(sessions: Sessions): void {
     if (oldest === null || session.used < oldest.used) oldest = session;
   }
   if (oldest === null) return;
-  deletePaged(sessions.records, keyOf(oldest.client, oldest.session));
+  deletePaged(sessions.records, sessionKey(oldest.client, oldest.session));
   sessions.count--;
 }
 
-function keyOf(client: NodeId, session: number): number {
-  return client * (SESSION_NUMBER_MAX + 1) + session;
+/** One number for a session of a client. It is small for the usual ones, and the sessions of a client share pages (paged.ts). */
+export function sessionKey(client: NodeId, session: number): number {
+  return (Math.floor(session / PAGE_SIZE) * NODE_IDS + client) * PAGE_SIZE + (session % PAGE_SIZE);
 }

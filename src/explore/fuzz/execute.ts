@@ -143,7 +143,7 @@ class Execution {
   private over(end: Place, found: Pick<Executed, 'violation' | 'live' | 'history'>): Executed {
     const { header, journal } = this.cluster.run();
     const before = journal.filter(({ at, seq }) => seq < end.seq || (seq === end.seq && at <= end.at));
-    return { ...found, run: { header, journal: before }, end, events: () => this.events() };
+    return { run: { header, journal: before }, end, events: () => this.events(), ...found };
   }
 
   private events(): Iterable<RunEvent> {

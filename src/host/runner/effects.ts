@@ -31,8 +31,10 @@ export class EffectWriter {
         out.uint(effect.id);
         out.text(replyText(effect.reply, this.engine));
         return;
-      case 'chosen':
-        return writeRecorded(out, { ...effect, sort: this.protocol.sortOf?.(effect.value) ?? 'command' });
+      case 'chosen': {
+        const { type, slot, value, rank, quorum } = effect;
+        return writeRecorded(out, { type, slot, value, rank, quorum, sort: this.protocol.sortOf?.(value) ?? 'command' });
+      }
       default:
         return writeRecorded(out, effect);
     }

@@ -135,9 +135,9 @@ export function noFacts(nodes: readonly NodeId[], config: MultiPaxosConfig, engi
   const members = nodes.map((node) => ({ node, epoch: 1 }));
   const configs = [{ from: 1, members, nodes, seq: NO_EVENT }];
   return {
-    ...noClientFacts(),
     engine,
     config,
+    ...noClientFacts(),
     servers: new Map(),
     slots: createPaged(),
     reference: { applied: 0, appliedSeq: NO_EVENT, database: createDatabase(), configs },

@@ -65,7 +65,7 @@ function acknowledge(state: ServerState, term: Term, from: NodeId, epoch: number
   // An answer to a later round is one to all before it.
   for (const candidate of new Set(term.alive.values())) {
     if (candidate <= term.confirmed || candidate > round) continue;
-    const present = config.members.flatMap(({ node }) => ((term.alive.get(node) ?? 0) >= candidate ? [node] : []));
+    const present = config.members.map(({ node }) => node).filter((node) => (term.alive.get(node) ?? 0) >= candidate);
     if (isQuorumOf(state, 2, config, present)) term.confirmed = candidate;
   }
   serveReads(state, term, out);

@@ -137,7 +137,7 @@ function onTermSaved(all: RaftConformance, server: Server, node: NodeId, term: n
   const spoken = termAt(all, term);
   if (spoken === null || (term === before && vote === voted)) return null;
   if (vote === name) {
-    spoken.candidates.set(name, { ...endOf(server), seq });
+    spoken.candidates.set(name, { seq, ...endOf(server) });
     spoken.votes.set(name, { candidate: name, seq });
     return term > before ? null : notStep('Timeout', `${nameOf(node)} became a candidate in term ${term}`, `it was in term ${before}`, [since, seq]);
   }

@@ -84,7 +84,6 @@ export interface RaftFacts extends ClientFacts {
 export function noFacts(nodes: readonly NodeId[]): RaftFacts {
   const service = noClientFacts();
   return {
-    ...service,
     servers: new Map(),
     entries: createPaged(),
     committed: createPaged(),
@@ -93,14 +92,14 @@ export function noFacts(nodes: readonly NodeId[]): RaftFacts {
     votes: createLogVotes(nodes),
     leaders: createBounded(),
     given: createBounded(),
-    reference: { ...service.reference, applied: 0, appliedSeq: NO_EVENT },
+    ...service,
+    reference: { applied: 0, appliedSeq: NO_EVENT, ...service.reference },
   };
 }
 
 export function forkFacts(facts: RaftFacts): RaftFacts {
   const service = forkClientFacts(facts);
   return {
-    ...service,
     servers: new Map([...facts.servers].map(([node, server]) => [node, { ...server, log: forkPaged(server.log) }])),
     entries: forkPaged(facts.entries),
     committed: forkPaged(facts.committed),
@@ -109,6 +108,7 @@ export function forkFacts(facts: RaftFacts): RaftFacts {
     votes: forkLogVotes(facts.votes),
     leaders: forkBounded(facts.leaders),
     given: forkBounded(facts.given),
+    ...service,
     reference: { ...facts.reference, ...service.reference },
   };
 }

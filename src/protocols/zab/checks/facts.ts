@@ -82,25 +82,25 @@ export interface ZabFacts extends ClientFacts {
 export function noFacts(nodes: readonly NodeId[]): ZabFacts {
   const service = noClientFacts();
   return {
-    ...service,
     servers: new Map(),
     entries: createPaged(),
     committed: createPaged(),
     votes: createLogVotes(nodes),
     epochs: createBounded(),
-    reference: { ...service.reference, applied: 0, appliedSeq: NO_EVENT },
+    ...service,
+    reference: { applied: 0, appliedSeq: NO_EVENT, ...service.reference },
   };
 }
 
 export function forkFacts(facts: ZabFacts): ZabFacts {
   const service = forkClientFacts(facts);
   return {
-    ...service,
     servers: new Map([...facts.servers].map(([node, server]) => [node, { ...server, log: forkPaged(server.log) }])),
     entries: forkPaged(facts.entries),
     committed: forkPaged(facts.committed),
     votes: forkLogVotes(facts.votes),
     epochs: forkBounded(facts.epochs),
+    ...service,
     reference: { ...facts.reference, ...service.reference },
   };
 }

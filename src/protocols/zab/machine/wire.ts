@@ -142,7 +142,8 @@ function writeEntry(writer: Writer, entry: Entry): void {
 }
 
 function readEntry(reader: Reader): Entry {
-  return { ...readZxid(reader), leader: reader.byte(), command: readCommand(reader) };
+  const { epoch, counter } = readZxid(reader);
+  return { epoch, counter, leader: reader.byte(), command: readCommand(reader) };
 }
 
 function writeConfig(writer: Writer, { index, members }: Config): void {
