@@ -31,6 +31,7 @@ function measure(protocol: string): Row[] {
   const rounds = Array.from({ length: ROUNDS }, () => ({
     drawn: secondsOf(() => seeds.forEach((seed) => drawFuzzRun({ protocol, mutant: null }, seed))),
     checked: secondsOf(() => runs.forEach((run) => finish(executing(run)))),
+    unchecked: secondsOf(() => runs.forEach((run) => finish(executing(run, { checks: false })))),
     bare: secondsOf(() => runs.forEach((run, i) => had(run, ends[i]!))),
   }));
   const [drawn, checked, bare] = (['drawn', 'checked', 'bare'] as const).map((part) => median(rounds.map((round) => round[part]))) as [number, number, number];
@@ -38,6 +39,7 @@ function measure(protocol: string): Row[] {
   return [
     { bench, metric: `runs, ${protocol}`, value: RUNS / (drawn + checked), unit: 'runs/s', reference: RUNS / bare, ratio, aim: '>= 0.85' },
     { bench, metric: `steps, ${protocol}`, value: steps / (drawn + checked), unit: 'steps/s', reference: steps / bare, ratio },
+    { bench, metric: `ratio if live checks cost nothing, ${protocol}`, value: median(rounds.map((round) => round.bare / (round.drawn + round.unchecked))), unit: '' },
     { bench, metric: `share of drawing them, ${protocol}`, value: drawn / (drawn + checked), unit: '' },
   ];
 }

@@ -8,7 +8,7 @@ import type { Place, Run, RunHeader } from '../../cluster/run.ts';
 import { checkHistory, LINEARIZABILITY, type Failure } from '../../check/linearizability/check.ts';
 import { watchHistory } from '../../check/linearizability/history-watch.ts';
 import type { History, HistoryRecorder } from '../../check/linearizability/history.ts';
-import { InlineCluster } from '../../host/inline.ts';
+import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
 import type { FuzzRun } from './fuzz-run.ts';
@@ -47,9 +47,9 @@ export interface Executed {
   readonly history: 'none' | 'judged' | 'unknown';
 }
 
-/** Yields now and then, so that others can be heard. */
-export function* executing({ header, until, liveness, only }: FuzzRun): Generator<void, Executed> {
-  const execution = new Execution(header, (check) => only?.includes(check) ?? true);
+/** Yields now and then, so that others can be heard. @param options a benchmark may turn the live checks off */
+export function* executing({ header, until, liveness, only }: FuzzRun, options: InlineOptions = {}): Generator<void, Executed> {
+  const execution = new Execution(header, (check) => only?.includes(check) ?? true, options);
   const unsafeUntil = liveness?.at ?? until;
   for (let look = 1; look <= LOOKS; look++) {
     const from = execution.cluster.now;
@@ -79,9 +79,9 @@ class Execution {
   /** `null`: there are no clients. */
   private readonly recorder: HistoryRecorder | null;
 
-  constructor(header: RunHeader, counts: CheckFilter) {
+  constructor(header: RunHeader, counts: CheckFilter, options: InlineOptions) {
     this.counts = counts;
-    this.cluster = new InlineCluster(header);
+    this.cluster = new InlineCluster(header, options);
     this.beginning = this.cluster.scheduler.log.mark();
     this.recorder = header.clients === 0 ? null : watchHistory(this.cluster.scheduler.log);
   }
