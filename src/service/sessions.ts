@@ -57,6 +57,18 @@ export function useSession(sessions: Sessions, { client, session, sequence, resu
   setPaged(sessions.records, sessionKey(client, session), { client, session, sequence, result, used: sessions.used });
 }
 
+/** Takes out of `pending`, by `sessionKey`, the operations that are the last of their sessions to have taken effect. */
+export function takeSettled(sessions: Sessions, pending: Map<number, { readonly sequence: number }>): Session[] {
+  const settled: Session[] = [];
+  for (const [key, { sequence }] of pending) {
+    const last = getPaged(sessions.records, key);
+    if (last?.sequence !== sequence) continue;
+    pending.delete(key);
+    settled.push(last);
+  }
+  return settled;
+}
+
 /** All sessions, in the order in which they were used last. */
 export function sessionsInOrder(sessions: Sessions): Session[] {
   return [...pagedEntries(sessions.records)].map(([, session]) => session).sort((a, b) => a.used - b.used);

@@ -13,6 +13,7 @@ import type { Ballot } from '../../paxos-family/ballot.ts';
 import { pagedEntries } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { nextInteger } from '../../../protocol/random.ts';
+import { sessionKey } from '../../../service/sessions.ts';
 import { behind } from './catchup.ts';
 import { refuseChange } from './changes.ts';
 import { audience, hasMember, isQuorumOf, latestConfig, mayLead } from './members.ts';
@@ -21,7 +22,7 @@ import { waitForLeader } from './patience.ts';
 import { ballotRecord, roundRecord } from './records.ts';
 import { requeue, routeQueue } from './queue.ts';
 import { sentencesOf } from './sentences.ts';
-import { newTerm, note, send, sessionKey } from './state.ts';
+import { newTerm, note, send } from './state.ts';
 import type { Out, PendingAnswer, ServerState, Term } from './state.ts';
 import { ELECTION, HEARTBEAT, RETRY } from './timers.ts';
 

@@ -4,8 +4,9 @@ import type { OperationResult } from '../../../service/operation.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { latestConfig, mayLead } from './members.ts';
 import type { ClientRequest } from '../../../service/client-messages.ts';
+import { sessionKey, takeSettled } from '../../../service/sessions.ts';
 import { sentencesOf } from './sentences.ts';
-import { send, sessionKey } from './state.ts';
+import { send } from './state.ts';
 import type { Out, ServerState } from './state.ts';
 
 /** Most requests that wait at a server for a slot or a leader. */
@@ -108,11 +109,7 @@ export function answerPending(
 
 /** The state machine was replaced: answers whoever waits for what has taken effect in the new one. */
 export function answerAll(state: ServerState, out: Out): void {
-  for (const [key, { sequence }] of [...state.pending]) {
-    const [client, session] = [key % 32, Math.floor(key / 32)];
-    const result = resultOf(state.database, client, session, sequence);
-    if (result !== null) answerPending(state, client, session, sequence, result, out);
-  }
+  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending)) answer(client, session, sequence, result, out);
 }
 
 export function answer(client: NodeId, session: number, sequence: number, result: OperationResult, out: Out): void {

@@ -281,11 +281,6 @@ export function newTerm(ballot: Ballot, next: number): Term {
   };
 }
 
-/** A number for each session of each client. */
-export function sessionKey(client: NodeId, session: number): number {
-  return session * 32 + client;
-}
-
 export function send(to: NodeId, message: MultiPaxosMessage, out: Out): void {
   out.push({ type: 'send', to, message });
 }

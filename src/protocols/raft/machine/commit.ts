@@ -3,12 +3,13 @@ import type { Rank } from '../../../protocol/rank.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { textOf } from '../../../service/command.ts';
 import { applyOperation } from '../../../service/database.ts';
+import { sessionKey } from '../../../service/sessions.ts';
 import { answer } from './answers.ts';
 import { onConfigCommitted } from './changes.ts';
 import { entryAt } from './log.ts';
 import { everybody, nodesOf } from './members.ts';
 import { takeSnapshot } from './snapshots.ts';
-import { sessionKey, type Out, type ServerState } from './state.ts';
+import type { Out, ServerState } from './state.ts';
 
 /**
  * Every entry up to `upTo` is committed.

@@ -5,10 +5,11 @@
  */
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import { readKey, resultOf } from '../../../service/database.ts';
+import { sessionKey } from '../../../service/sessions.ts';
 import { answer, passOn, redirect } from './answers.ts';
 import { appendOwn } from './log.ts';
 import { readAtLeader } from './reads.ts';
-import { sessionKey, type Out, type ServerState } from './state.ts';
+import type { Out, ServerState } from './state.ts';
 
 export function onClientRequest(state: ServerState, request: ClientRequest, out: Out): void {
   const { client, session, sequence, operation } = request;

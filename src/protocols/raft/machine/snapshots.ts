@@ -1,7 +1,8 @@
 /** Snapshots: of the state machine as it is on the disk, and for followers that lag behind the log. (Paper, section 7.) */
 import { clearPaged, deletePaged, getPaged } from '../../../protocol/paged.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
-import { loadDatabase, resultOf, saveDatabase } from '../../../service/database.ts';
+import { loadDatabase, saveDatabase } from '../../../service/database.ts';
+import { takeSettled } from '../../../service/sessions.ts';
 import { answer } from './answers.ts';
 import { save, termAt } from './log.ts';
 import { configAt, everybody, nodesOf } from './members.ts';
@@ -73,11 +74,5 @@ export function install(state: ServerState, snapshot: SavedSnapshot): Saved[] {
 
 /** Answers whoever waits here for what has taken effect in the new state machine. */
 function answerAll(state: ServerState, out: Out): void {
-  for (const [key, { sequence }] of [...state.pending]) {
-    const [client, session] = [key % 32, Math.floor(key / 32)];
-    const result = resultOf(state.database, client, session, sequence);
-    if (result === null) continue;
-    state.pending.delete(key);
-    answer(client, session, sequence, result, out);
-  }
+  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending)) answer(client, session, sequence, result, out);
 }

@@ -1,12 +1,13 @@
 /** Raft broken on purpose: members, snapshots, restarts, reads and what clients are told. */
 import type { Mutant } from '../../../protocol/mutant.ts';
 import { createSessions } from '../../../service/sessions.ts';
+import { sessionKey } from '../../../service/sessions.ts';
 import { goOnWithChange } from '../machine/changes.ts';
 import { entryAt } from '../machine/log.ts';
 import { latestConfig } from '../machine/members.ts';
 import { serveReads } from '../machine/reads.ts';
 import { bornRecord } from '../machine/records.ts';
-import { sessionKey, type ServerState } from '../machine/state.ts';
+import type { ServerState } from '../machine/state.ts';
 import { commitByCounting } from './replication.ts';
 import { compacting, hearing, losingFirstEntry, messageOf, raftMutant, saying, type BrokenStep } from './tampering.ts';
 

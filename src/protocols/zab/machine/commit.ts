@@ -3,11 +3,12 @@ import type { Rank } from '../../../protocol/rank.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { textOf } from '../../../service/command.ts';
 import { applyOperation } from '../../../service/database.ts';
+import { sessionKey } from '../../../service/sessions.ts';
 import { answer } from './answers.ts';
 import { entryAt } from './history.ts';
 import { activate } from './members.ts';
 import { takeSnapshot } from './snapshots.ts';
-import { sessionKey, type Out, type ServerState } from './state.ts';
+import type { Out, ServerState } from './state.ts';
 
 /**
  * Every transaction up to `upTo` is committed.

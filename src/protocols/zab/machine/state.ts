@@ -210,11 +210,6 @@ export function forkServer(state: ServerState): ServerState {
   };
 }
 
-/** A number for each session of each client. */
-export function sessionKey(client: NodeId, session: number): number {
-  return session * 32 + client;
-}
-
 export function send(to: NodeId, message: ZabMessage, out: Out): void {
   out.push({ type: 'send', to, message });
 }

@@ -1,10 +1,10 @@
 /** ZAB broken on purpose, and harmless variants. `ZK-n`: a bug of ZooKeeper, issues.apache.org/jira/browse/ZOOKEEPER-n. */
 import { savingLast, type Mutant } from '../../../protocol/mutant.ts';
 import { createSessions } from '../../../service/sessions.ts';
+import { sessionKey } from '../../../service/sessions.ts';
 import { commitTo } from '../machine/commit.ts';
 import { placeAt } from '../machine/history.ts';
 import { readRecord } from '../machine/records.ts';
-import { sessionKey } from '../machine/state.ts';
 import { arm, cancel, PATIENCE, PING } from '../machine/timers.ts';
 import { BEGINNING } from '../machine/zxid.ts';
 import { forgetting, hearing, messageOf, saying, zabMutant, type BrokenStep, type ZabEffects } from './tampering.ts';
