@@ -86,7 +86,7 @@ export const transportActions: readonly Action[] = [
     perform: ({ history, selection, ui, why }) => {
       const stage = useStage();
       if (stage.link !== null) return (stage.link = null);
-      if (ui.presenting) return why.question === null ? ui.present(false) : why.close();
+      if (ui.inHall) return why.question === null ? ui.present(false) : why.close();
       if (history.isPast) return history.goLive();
       selection.selectNode(null);
       why.close();

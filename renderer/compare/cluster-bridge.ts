@@ -38,7 +38,6 @@ export function clusterBridge(main: SynodBridge, { clusters }: ComparisonInfo, c
         return { ok: true, value: null };
       // Where islands stand is kept by the window; a file of its own has each run only once it is open alone.
       case 'stage:places':
-      case 'window:present':
         return { ok: true, value: null };
       default:
         return { ok: false, error: ELSEWHERE };

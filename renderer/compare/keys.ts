@@ -1,14 +1,16 @@
 /**
- * The keys of a comparison that are about all clusters: time, and taking back. They come before those of the stage that was touched
+ * The keys of a comparison that are about all clusters: time, taking back, presenting. They come before those of the stage that was touched
  * last, which are about one cluster. As everywhere, a control that was clicked does not get the next key, one reached with Tab does.
  */
 import { onUnmounted } from 'vue';
 import { belongsToFocus, isTakingKeys, matches, type Chord } from '../keys.ts';
+import { useUi } from '../stores/ui.ts';
 import { useComparison } from './store.ts';
 
 /** To be called before there are stages. Listens until the component that calls this is gone. */
 export function useCompareKeys(): void {
   const comparison = useComparison();
+  const ui = useUi();
   let tabbed = false;
   const keys: readonly (readonly [chord: Chord, perform: () => unknown])[] = [
     ['Space', () => comparison.setTransport({ playing: comparison.news?.transport.playing !== true })],
@@ -19,6 +21,8 @@ export function useCompareKeys(): void {
     ['Mod+Z', () => comparison.undo()],
     ['Mod+Shift+Z', () => comparison.undo(true)],
     ['Mod+Y', () => comparison.undo(true)],
+    ['F5', () => ui.present(!ui.presenting)],
+    ['Mod+K', () => ui.toast({ tone: 'hint', title: '“Find or do” is about one run', detail: 'Open a cluster alone, with the arrows above its stage.' })],
   ];
 
   function point(): void {
@@ -28,6 +32,7 @@ export function useCompareKeys(): void {
   function press(event: KeyboardEvent): void {
     if (event.key === 'Tab') tabbed = true;
     if (event.isComposing || isTakingKeys(event) || (tabbed && belongsToFocus(event))) return;
+    if (event.key === 'Escape' && ui.presenting) ui.present(false);
     const found = keys.find(([chord]) => matches(chord, event));
     if (found === undefined) return;
     event.preventDefault();

@@ -168,3 +168,17 @@ test('comparisons and their dialog are accessible, in both themes', async ({ lau
     await expectAccessible(app, `${colorScheme}, ${width} × ${height}`);
   }
 });
+
+test('F5 presents all clusters, and no key gives one stage its tools', async ({ launch }) => {
+  const app = await launch({ args: ['--seed', '1'] });
+  const { page } = app;
+  await app.resize(1440, 900);
+  await begin(app, '11');
+  await cluster(app, 'Raft').locator('button[data-node="1"] .disc').click();
+  const zoom = () => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.getZoomFactor());
+  for (const [key, isLarge] of [['Escape', false], ['F5', true], ['Escape', false]] as const) {
+    await page.keyboard.press(key);
+    await expect.poll(async () => (await zoom()) > 1).toBe(isLarge);
+    await expect(cluster(app, 'Raft').locator('.footer')).toHaveCount(0);
+  }
+});
