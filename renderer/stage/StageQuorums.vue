@@ -142,9 +142,10 @@ svg path {
 
 .members {
   display: flex;
+  flex-wrap: wrap;
   align-items: flex-start;
   justify-content: space-between;
-  gap: 6px;
+  gap: 2px 6px;
   margin-top: 3px;
 }
 
@@ -152,6 +153,12 @@ svg path {
   display: flex;
   flex-wrap: wrap;
   gap: 2px;
+}
+
+.presenting .dots > .dot {
+  width: 20px;
+  height: 20px;
+  font-size: var(--size-s);
 }
 
 .step {

@@ -95,7 +95,7 @@ export function quorumsShown(facts: QuorumFacts, steps: Readonly<Record<Phase, n
       unsafe: true,
     };
   }
-  const phases = [within(facts, 1, steps[1]), within(facts, 2, steps[2])] as const;
+  const phases = [within(facts, 1, steps[1]), within(facts, 2, steps[2], within(facts, 1, 0).quorum)] as const;
   return {
     title: facts.from === null ? 'Quorums' : `Quorums in reach of ${nameOf(facts.from)}`,
     phases,
@@ -132,17 +132,32 @@ export function marksOf(shown: QuorumsShown | null): ReadonlyMap<NodeId, string>
   return marks;
 }
 
-/** A quorum out of those who can be reached, or the one that wants fewest others. */
-function within(facts: QuorumFacts, phase: Phase, step: number): PhaseShown {
+/**
+ * A quorum out of those who can be reached, or the one that wants fewest others.
+ * @param avoided those that share least with it come first: that even they meet it is what there is to see
+ */
+function within(facts: QuorumFacts, phase: Phase, step: number, avoided: readonly NodeId[] = []): PhaseShown {
   const members = listOf(facts.members);
   const reach = listOf(phase === 1 ? facts.reach1 : facts.reach2);
   const missing = missingFor(facts.system, phase, members, reach);
   if (missing === null) return fixed(facts, phase, [], 'there is none');
   if (missing.length === 0) {
-    return example(facts, phase, minimalQuorums(facts.system, phase, members, EXAMPLES_MAX + 1, reach), step);
+    const first = minimalQuorums(facts.system, phase, members, EXAMPLES_MAX + 1, reach);
+    // Of a large cluster, the first hundred are much alike.
+    const far = farthestFrom(facts, phase, reach, avoided);
+    const all = [far, ...first.filter((quorum) => quorum.join() !== far.join())];
+    return example(facts, phase, all.toSorted((a, b) => common(a, avoided).length - common(b, avoided).length), step);
   }
   const [quorum] = minimalQuorums(facts.system, phase, members, 1, [...reach, ...missing]);
   return { ...fixed(facts, phase, quorum!, `out of reach: ${missing.length} more needed`), missing };
+}
+
+/** A quorum in reach, of which there is one, with few of those that are avoided. */
+function farthestFrom({ system, members }: QuorumFacts, phase: Phase, reach: readonly NodeId[], avoided: readonly NodeId[]): readonly NodeId[] {
+  for (let allowed = 0; ; allowed++) {
+    const [found] = minimalQuorums(system, phase, listOf(members), 1, reach.filter((node) => !avoided.includes(node, allowed)));
+    if (found !== undefined || allowed >= avoided.length) return found ?? [];
+  }
 }
 
 function example(facts: QuorumFacts, phase: Phase, all: readonly (readonly NodeId[])[], step: number): PhaseShown {

@@ -25,17 +25,21 @@ function chosen(world: World, quorum: readonly NodeId[]): void {
 const fourAndTwo = { type: 'counted', phase1: 4, phase2: 2 };
 
 describe('the quorums drawn', () => {
-  it('are the first of each phase, with how many there are and where they meet', () => {
+  it('are at first two that share little, with how many there are and where they meet', () => {
     const { phases, meeting, unsafe } = shown(worldOf(5, fourAndTwo));
     expect(phases[0]).toMatchObject({ rule: 'any 4 of 5', quorum: [1, 2, 3, 4], index: 1, count: 5, missing: [] });
-    expect(phases[1]).toMatchObject({ rule: 'any 2 of 5', quorum: [1, 2], index: 1, count: 10, missing: [] });
-    expect([meeting, unsafe]).toEqual(['They meet in n1 and n2.', false]);
+    expect(phases[1]).toMatchObject({ rule: 'any 2 of 5', quorum: [1, 5], index: 1, count: 10, missing: [] });
+    expect([meeting, unsafe]).toEqual(['They meet in n1.', false]);
+  });
+
+  it.each([3, 5, 9, 15])('are at first two majorities of %i that share a single node', (nodes) => {
+    expect(shown(worldOf(nodes, { type: 'majority' })).meeting).toBe('They meet in n1.');
   });
 
   it('can be gone through, round and round', () => {
     const world = worldOf(5, fourAndTwo);
     const quorum = (step: number) => shown(world, null, null, { 1: 0, 2: step }).phases[1].quorum;
-    expect([quorum(1), quorum(9), quorum(10), quorum(-1)]).toEqual([[1, 3], [4, 5], [1, 2], [4, 5]]);
+    expect([quorum(1), quorum(9), quorum(10), quorum(-1)]).toEqual([[2, 5], [3, 4], [1, 5], [3, 4]]);
   });
 
   it('are those in reach of the node: on its island, up, over links that are not cut', () => {
@@ -123,10 +127,10 @@ describe('the stage', () => {
     actions.perform('quorums');
     await settled();
     expect(lines()).toHaveLength(2);
-    expect([1, 2, 3, 4].map(marksOn)).toEqual(['12', '12', '12', '']);
+    expect([1, 2, 3, 4].map(marksOn)).toEqual(['12', '1', '1', '2']);
     one<HTMLButtonElement>('[aria-label="Next quorum of phase 2"]').click();
     await settled();
-    expect([1, 2, 3, 4].map(marksOn)).toEqual(['12', '12', '1', '2']);
+    expect([1, 2, 3, 4].map(marksOn)).toEqual(['1', '12', '1', '2']);
     expect(text('.card .phase2 .step')).toContain('2 of 10');
     one<HTMLButtonElement>('.card [data-action="quorums"]').click();
     await settled();
