@@ -1,6 +1,7 @@
-/** Which settings a change was about: its event has all of them. */
-import { describeQuorums, directionKey, linkFaults, quorumsIn, type AnyProtocol, type Field, type NetworkSettings, type NodeId, type RunEvent, type RunHeader, type Setting } from '../../../src/contract/index.ts';
+/** Which settings or nodes a change was about: its event has all of them. */
+import { describeQuorums, directionKey, linkFaults, quorumsIn, type AnyProtocol, type Field, type Groups, type NetworkSettings, type NodeId, type RunEvent, type RunHeader, type Setting } from '../../../src/contract/index.ts';
 import { listText, withUnit } from '../settings/fault-fields.ts';
+import { partitionTitle } from './partitions.ts';
 
 type Values = { readonly [field: string]: unknown };
 
@@ -9,6 +10,7 @@ export class Changes {
   /** As they were last; `null`: nobody knows. */
   private config: Values | null;
   private network: NetworkSettings | null;
+  private groups: Groups | null = null;
   /** No event was missed: a link that is not listed is like the network. */
   private isWhole = true;
   private readonly links = new Map<number, NetworkSettings | null>();
@@ -21,9 +23,16 @@ export class Changes {
 
   /** Events are missing. */
   forget(): void {
-    this.config = this.network = null;
+    this.config = this.network = this.groups = null;
     this.links.clear();
     this.isWhole = false;
+  }
+
+  /** @returns who has moved, `n4 joins n3 and n5` */
+  partition(groups: Groups): string {
+    const title = partitionTitle(this.groups, groups);
+    this.groups = groups;
+    return title;
   }
 
   /** @returns what is different now, `Loss: 20 %` */

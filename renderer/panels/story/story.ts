@@ -2,7 +2,7 @@
  * The run as a story: what people asked for, what each node concluded, faults and decisions, in groups of sentences that
  * belong together. Made of the rows of the log, each read once.
  */
-import { cutOff, describeOperation, describeResult, isClient, isPersons, nameOf, nodeList, operationKey, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
+import { describeOperation, describeResult, isClient, isPersons, nameOf, operationKey, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
 import { breachText, isHarm } from '../../model/disaster.ts';
 import { votersOf } from '../../model/voters.ts';
 import { rankPhrase, readable, slotWord } from '../../model/words.ts';
@@ -115,11 +115,8 @@ export class Story {
         return this.breach(event);
       case 'reply':
         return this.face.wish === undefined || this.configured.delete(event.node) ? undefined : this.reply(event, this.textOf(row, event.node));
-      case 'partition': {
-        const others = cutOff(event.groups).flat().sort((a, b) => a - b);
-        const title = others.length === 0 ? 'All islands are joined' : `${nodeList(others)} ${others.length === 1 ? 'is' : 'are'} cut off`;
-        return this.begin(event, title, null, 'fault');
-      }
+      case 'partition':
+        return this.begin(event, this.changes.partition(event.groups), null, 'fault');
       case 'cut':
       case 'mend':
       case 'fault':
