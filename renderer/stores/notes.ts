@@ -4,6 +4,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { RunNote } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { noteReached } from '../model/notes.ts';
+import { eventsUpTo } from '../past.ts';
 import { useHistory } from './history.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
@@ -113,7 +114,7 @@ export const useNotes = defineStore('notes', () => {
 
   /** After how many events it is read. */
   function momentOf({ seq, at }: RunNote): number {
-    return seq > 0 ? seq : history.scale().seqAt(at);
+    return seq > 0 ? seq : (eventsUpTo(run.liveRows(), at) ?? history.scale().seqAt(at));
   }
 
   watch(
@@ -152,14 +153,16 @@ export const useNotes = defineStore('notes', () => {
     },
   );
   watch([() => run.playing, () => history.replaying], ([playing, replaying]) => (playing || replaying) && putAway());
-  // Who goes to the moment of a note wants to read it.
+  // Who goes to the moment of a note wants to read it; who steps through the past keeps it, or comes to the next.
   watch(
-    () => run.past?.seq,
-    (seq, before) => {
-      if (history.replaying) return;
-      if (seq === undefined) return before === undefined ? undefined : show(null);
-      const near = list.value.find((note) => note.at === run.past?.at || momentOf(note) === seq) ?? null;
-      if (near !== shown.value) show(near);
+    [() => run.past?.seq, () => run.frameNow],
+    ([seq, now], [seqBefore, before]) => {
+      if (history.replaying || seq === seqBefore) return;
+      const isStep = Math.abs((seq ?? history.total) - (seqBefore ?? history.total)) === 1;
+      const kept = shown.value !== null && shown.value.at <= now && !isAsking.value ? shown.value : null;
+      const here = seq === undefined ? undefined : list.value.find((note) => note.at === now || momentOf(note) === seq);
+      const next = here ?? (isStep ? (noteReached(list.value, before, now) ?? kept) : null);
+      if (next !== shown.value) show(next);
     },
   );
 

@@ -146,9 +146,10 @@ export const useRun = defineStore('run', () => {
   function showFrame(state: FeedState): void {
     if (state.version !== shownVersion) show();
     shownVersion = state.version;
+    // First: the timeline notes the time as soon as the number of events changes.
+    liveNow.value = state.now;
     liveSeq.value = state.world?.seq ?? 0;
     liveChosen.value = state.world?.chosenCount ?? 0;
-    liveNow.value = state.now;
     frameRun.value = state.session?.run ?? 0;
   }
 

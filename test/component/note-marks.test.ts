@@ -1,6 +1,6 @@
 /** Where the marks of notes stand on a track of 500 px, which has 12 px of room at each end. */
 import { expect, it } from 'vitest';
-import { sideBySide } from '../../renderer/panels/timeline/clusters.ts';
+import { placesOfNotes, sideBySide } from '../../renderer/panels/timeline/clusters.ts';
 
 it.each([
   ['stay where they have room', [12, 100, 488], [12, 100, 488]],
@@ -12,4 +12,9 @@ it.each([
 
 it('shares a track evenly among more notes than it has room for', () => {
   expect(sideBySide([12, 12, 12], 15, 44)).toEqual([12, 22, 32]);
+});
+
+it('moves a note off a mark of its lane, and not for one below the line', () => {
+  const mark = { kind: 'chosen', count: 1, from: 0, to: 1 } as const;
+  expect(placesOfNotes([100, 200], 476, 500, [{ ...mark, x: 118, lane: 'above' }, { ...mark, x: 212, lane: 'below' }])).toEqual([106, 212]);
 });

@@ -13,6 +13,7 @@ import { useNotes } from '../../renderer/stores/notes.ts';
 import { useTrace } from '../../renderer/stores/trace.ts';
 import { useWhy } from '../../renderer/stores/why.ts';
 import { eventually } from '../support/eventually.ts';
+import { eventsOf } from '../support/events.ts';
 import { clear, one, play, scene, settled, show, type Scene } from './mounting.ts';
 import { type } from './typing.ts';
 
@@ -145,7 +146,7 @@ describe('notes', () => {
     await on.run.setTransport({ playing: false });
     await ask();
     expect(on.bridge.home.notes).toEqual([{ at: expect.any(Number) as number, seq: on.history.total, text: 'Who wins?', answers: ['red', 'blue'] }]);
-    show(NoteMarks, { total: on.history.total, width: 500 });
+    show(NoteMarks, { total: on.history.total, places: [488] });
     show(NoteCard);
     await settled();
     // It was written at the moment that is shown.
@@ -176,7 +177,7 @@ describe('notes', () => {
   });
 
   it('are read when a paused run is stepped past them', async () => {
-    on.bridge.home.notes = [{ at: SECOND, seq: 0, text: 'First' }, { at: 3 * SECOND, seq: 0, text: 'Second' }];
+    on.bridge.home.notes = [{ at: SECOND, seq: 0, text: 'First' }, { at: 2.01 * SECOND, seq: 0, text: 'Second' }];
     await on.run.newRun({ nodes: 3, seed: 1 });
     await on.run.setTransport({ playing: false });
     const notes = useNotes();
@@ -184,6 +185,14 @@ describe('notes', () => {
     for (const text of ['First', 'Second']) {
       await play(on, 2 * SECOND);
       expect([on.run.playing, notes.shown?.text]).toEqual([false, text]);
+    }
+    const times = eventsOf(on.bridge.cluster.scheduler.log).map(({ at }) => at);
+    expect(notes.moments()).toEqual(notes.list.map((note) => times.filter((at) => at <= note.at).length));
+    expect(on.history.scale().at(times.length)).toBeGreaterThanOrEqual(times.at(-1)!);
+    for (const by of [-1, -1, 1, 1]) {
+      on.history.seek(on.history.position + by);
+      await settled();
+      expect(notes.shown?.text).toBe('Second');
     }
   });
 

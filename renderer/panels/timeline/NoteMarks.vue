@@ -4,23 +4,25 @@ import { computed } from 'vue';
 import { preciseTime } from '../../moment-text.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useNotes } from '../../stores/notes.ts';
-import { placeOf, sideBySide } from './clusters.ts';
+import { useRun } from '../../stores/run.ts';
 
-/** From one mark to the next, px: as a run grows, its first notes would come to lie on each other. */
-const GAP = 15;
+const props = defineProps<{
+  total: number;
+  /** Of each note on the track, px. */
+  places: readonly number[];
+}>();
 
-const props = defineProps<{ total: number; width: number }>();
-
+const run = useRun();
 const history = useHistory();
 const notes = useNotes();
 const marks = computed(() =>
   notes.list.map((note) => {
     void history.version;
     const seq = notes.momentOf(note);
-    return { note, seq, x: placeOf(Math.min(seq, props.total), props.total, props.width), isAhead: seq >= props.total };
+    return { note, seq, isAhead: seq >= props.total };
   }),
 );
-const places = computed(() => sideBySide(marks.value.map(({ x }) => x), GAP, props.width));
+const reached = computed(() => notes.list.filter(({ at }) => at <= run.frameNow).length);
 </script>
 
 <template>
@@ -30,7 +32,7 @@ const places = computed(() => sideBySide(marks.value.map(({ x }) => x), GAP, pro
       :key="`${note.at} ${note.text}`"
       type="button"
       class="note"
-      :class="{ question: note.answers !== undefined }"
+      :class="{ question: note.answers !== undefined, coming: i >= reached }"
       :style="{ left: `${places[i]}px` }"
       :title="`${preciseTime(note.at)}: ${note.text}`"
       :aria-label="`${note.answers === undefined ? 'Note' : 'Question'} at ${preciseTime(note.at)}: ${note.text}`"
@@ -44,8 +46,8 @@ const places = computed(() => sideBySide(marks.value.map(({ x }) => x), GAP, pro
 <style scoped>
 .notes {
   position: absolute;
-  z-index: 1;
-  inset: 1px 0 auto;
+  z-index: 2;
+  inset: 0 0 auto;
   height: 0;
 }
 
@@ -63,5 +65,11 @@ const places = computed(() => sideBySide(marks.value.map(({ x }) => x), GAP, pro
   font-weight: 700;
   line-height: 13px;
   text-align: center;
+}
+
+.coming {
+  background: var(--surface);
+  box-shadow: inset 0 0 0 1px var(--text-3);
+  color: var(--text-2);
 }
 </style>

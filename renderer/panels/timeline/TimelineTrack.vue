@@ -10,7 +10,7 @@ import { useNotes } from '../../stores/notes.ts';
 import { contextOf, useTokens } from '../../tokens.ts';
 import DecisionMarks from '../why/DecisionMarks.vue';
 import NoteMarks from './NoteMarks.vue';
-import { clusterMarks, clusterNear, momentAt, placeOf, type Cluster } from './clusters.ts';
+import { clusterMarks, clusterNear, momentAt, placeOf, placesOfNotes, type Cluster } from './clusters.ts';
 import { labelsOf } from './labels.ts';
 import { markLooks } from './mark-looks.ts';
 import { LABEL_SIZE, paintTrack, TRACK_HEIGHT } from './track-painter.ts';
@@ -38,6 +38,7 @@ const width = ref(0);
 const dragging = ref(false);
 const pointer = ref<number | null>(null);
 const clusters = shallowRef<readonly Cluster[]>([]);
+const notePlaces = shallowRef<readonly number[]>([]);
 let request: number | null = null;
 
 const past = computed(() => history.isPast);
@@ -75,10 +76,11 @@ function paint(): void {
   if (request !== null) cancelAnimationFrame(request);
   request = null;
   clusters.value = clusterMarks(history.marks(), props.total, width.value);
+  notePlaces.value = placesOfNotes(notes.moments(), props.total, width.value, clusters.value);
   const context = contextOf(canvas.value, width.value, TRACK_HEIGHT);
   if (context === null) return;
   const { total, position } = props;
-  const others = [...notes.moments(), ...decided.value].map((seq) => placeOf(Math.min(seq, total), total, width.value));
+  const others = [...notePlaces.value, ...decided.value.map((seq) => placeOf(Math.min(seq, total), total, width.value))];
   const labels = labelsOf(history.marks(), clusters.value, { width: width.value, size: LABEL_SIZE, others });
   paintTrack(context, { width: width.value, total, position, clusters: clusters.value, labels, forks: forks.value, marked: checks.marked, colour, past: past.value });
 }
@@ -142,7 +144,7 @@ watch(() => history.version, paintSoon);
 
 <template>
   <div class="line">
-    <NoteMarks :total="total" :width="width" />
+    <NoteMarks :total="total" :places="notePlaces" />
     <DecisionMarks :total="total" :width="width" />
     <div
       ref="track"

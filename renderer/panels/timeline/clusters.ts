@@ -6,6 +6,10 @@ import { markLooks, type MarkLook } from './mark-looks.ts';
 export const TRACK_PAD = 12;
 /** Marks nearer to each other than this are one. */
 const GAP = { above: 5, below: 9 } as const;
+/** From one note to the next, and to a mark beside it; and how far a note moves for that, nearest first. */
+const NOTE_GAP = 15;
+const NOTE_CLEAR = 12;
+const NOTE_SHIFTS = [0, ...[3, 6, 9, 12, 15, 18, 21, 24].flatMap((shift) => [-shift, shift])];
 
 export interface Cluster {
   readonly x: number;
@@ -28,6 +32,17 @@ export function sideBySide(places: readonly number[], gap: number, width: number
   const step = Math.min(gap, Math.max(0, width - 2 * TRACK_PAD) / Math.max(1, places.length - 1));
   let last = -Infinity;
   return places.map((x, i) => (last = Math.min(Math.max(x, last + step), width - TRACK_PAD - (places.length - 1 - i) * step)));
+}
+
+/** Where the notes at these moments stand: beside each other, and beside the marks of their lane where there is room. */
+export function placesOfNotes(moments: readonly number[], total: number, width: number, clusters: readonly Cluster[]): number[] {
+  const places = sideBySide(moments.map((seq) => placeOf(Math.min(seq, total), total, width)), NOTE_GAP, width);
+  places.forEach((wanted, i) => {
+    const [from, to] = [i === 0 ? TRACK_PAD : places[i - 1]! + NOTE_GAP, i === places.length - 1 ? width - TRACK_PAD : places[i + 1]! - NOTE_GAP];
+    const isFree = (x: number): boolean => from <= x && x <= to && clusters.every((mark) => mark.lane !== 'above' || Math.abs(mark.x - x) >= NOTE_CLEAR);
+    places[i] = wanted + (NOTE_SHIFTS.find((shift) => isFree(wanted + shift)) ?? 0);
+  });
+  return places;
 }
 
 /** The moment at a place on the track: a whole number of events from 0 to `total`. */
