@@ -6,6 +6,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { protocols } from '../../src/protocols/kits.ts';
 import { BARE, Electron, SYNOD } from './electron.ts';
 import { watchFrames } from './frame-lengths.ts';
 import { memoryOf, processorTimeOf } from './processes.ts';
@@ -74,9 +75,9 @@ async function watch(program: string, args: readonly string[]): Promise<Seen> {
 }
 
 /** Cores that a log takes at 1×: it has clients, and more packets. */
-async function coresOfLog(): Promise<number> {
+async function coresOfLog(protocol: string): Promise<number> {
   const userData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
-  const electron = await Electron.launch(SYNOD, userData, ['--protocol', 'multipaxos', '--nodes', '5', '--seed', '1']);
+  const electron = await Electron.launch(SYNOD, userData, ['--protocol', protocol, '--nodes', '5', '--seed', '1']);
   try {
     await wait(SETTLED_MS);
     return await coresOf(electron);
@@ -90,7 +91,8 @@ async function run(): Promise<Row[]> {
   // Not side by side: a window behind another draws nothing, and what two programs share counts half for each.
   const bare = await watch(BARE, []);
   const ours = await watch(SYNOD, ['--nodes', '5', '--seed', '1']);
-  const log = await coresOfLog();
+  const logs = new Map<string, number>();
+  for (const { name, title } of protocols.filter(({ clients }) => clients > 0)) logs.set(title, await coresOfLog(name));
   const load = `(load ${loadavg()[0]!.toFixed(1)})`;
   const row = (metric: string, value: number, unit: string, reference: number, aim?: string): Row => ({
     ...{ bench: 'window', metric, value, unit, reference },
@@ -100,7 +102,7 @@ async function run(): Promise<Row[]> {
     row(`5 nodes at 1×: processor ${load}`, ours.playing, 'cores', bare.playing, '<= 0.3'),
     row('the same, frames', ours.frames, 'a second', bare.frames, '>= 59'),
     row('the same, paused: processor', ours.paused, 'cores', bare.paused, '<= 0.01'),
-    row('Multi-Paxos, 5 nodes at 1×: processor', log, 'cores', bare.playing, '<= 0.3'),
+    ...[...logs].map(([title, cores]) => row(`${title}, 5 nodes at 1×: processor`, cores, 'cores', bare.playing, '<= 0.3')),
     row('memory of all processes, after half a minute', ours.memory[0], 'MB', bare.memory[0]),
     row('memory of all processes, three minutes later', ours.memory[1], 'MB', bare.memory[1]),
     { bench: 'window', metric: 'the same, as a share of what it was', value: ours.memory[1] / ours.memory[0], unit: '×', aim: '<= 1.05' },

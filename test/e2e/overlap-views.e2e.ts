@@ -1,4 +1,5 @@
 /** Every view, panel and dialog in turn: no text covers another, and the sentence above the stage is whole. */
+import { expectAccessible } from './accessible.ts';
 import { overlapping, SIZES } from './overlapping.ts';
 import { expect, Person, test } from './person.ts';
 
@@ -92,6 +93,7 @@ test('in a small window a story stands beside a stage of three fifths, and leave
     await expectReadable(person, `${width} × ${height}`);
     expect(await page.locator('#stage').evaluate((stage) => stage.clientWidth * stage.clientHeight), `${width} × ${height}`).toBeGreaterThanOrEqual(0.6 * width * height);
   }
+  await expectAccessible(app, 'a story in its own column');
   await app.request('session:new', { nodes: 5, seed: 7 });
   await expect(page.getByRole('complementary')).toHaveCount(0);
 });
