@@ -4,7 +4,7 @@ import { freezeOf } from '../model/freeze.ts';
 import type { Motion } from './motion.ts';
 import type { Palette } from './palette.ts';
 import { Sticker } from './sticker.ts';
-import { timerLeft, type TimerScene } from './timer-ring.ts';
+import { inSteps, timerLeft, type TimerScene } from './timer-ring.ts';
 
 export interface HaloScene extends TimerScene {
   readonly motion: Motion;
@@ -29,8 +29,6 @@ interface Halo {
   shown: string;
 }
 
-/** With reduced motion, a timer runs down in so many steps. */
-const STEPS = 4;
 /** Farthest that anything is painted outside a node, px. */
 const OUT_MAX = 12;
 /** Stickers come in sizes of so many px: a node that grows a little keeps its own. */
@@ -81,7 +79,7 @@ export class Halos {
     const small = motion.radius <= 20;
     const left = timerLeft(scene, node);
     if (left !== null) {
-      const share = reducedMotion ? Math.ceil(left * STEPS) / STEPS : left;
+      const share = reducedMotion ? inSteps(left) : left;
       arcs.push({ out: small ? 1.75 : 4.5, share, colour: palette.nodes[node.node]!, width: small ? 1.5 : 2, opacity: 0.55, round: true });
     }
     const freeze = freezeOf(node);

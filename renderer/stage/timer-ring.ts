@@ -18,6 +18,7 @@ export interface TimerScene {
 
 /** Heartbeats set a follower's timer again before only this share of it is left. */
 const OVERDUE = 0.5;
+const STEPS = 4;
 
 /** The share of its timer that is left, 0 to 1; `null`: no timer is shown. */
 export function timerLeft({ world, now, countdown, hiddenTimer, slow, about }: TimerScene, node: NodeWorld): number | null {
@@ -25,7 +26,13 @@ export function timerLeft({ world, now, countdown, hiddenTimer, slow, about }: T
   const timer = node.up ? nextTimer(node, (name) => (isNamed ? name === countdown : name !== hiddenTimer)) : null;
   if (timer === null || now >= timer.due) return null;
   const left = Math.min(1, (timer.due - now) / (timer.due - timer.setAt));
-  return isNamed || slow || about === node.node || !isRoutine(world, node, left) ? left : null;
+  if (slow || about === node.node || !isRoutine(world, node, left)) return left;
+  return isNamed ? inSteps(left) : null;
+}
+
+/** Rounds a share up to a quarter: such a ring hardly moves. */
+export function inSteps(share: number): number {
+  return Math.ceil(share * STEPS) / STEPS;
 }
 
 /** A client's pause, a leader's pace, the patience of a follower that hears it: in a healthy log, these would be most of what moves. */

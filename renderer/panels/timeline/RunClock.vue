@@ -6,7 +6,7 @@ import { useRun } from '../../stores/run.ts';
 import { inStep } from '../../throttle.ts';
 
 /** Digits that change more often than this, wall ms, cannot be read. */
-const EVERY_MS = 200;
+const EVERY_MS = 300;
 
 const run = useRun();
 const running = shallowRef(run.frameNow);

@@ -35,9 +35,13 @@ describe('a timer runs down', () => {
     expect(at('multipaxos', 10.1, [[10 * SECOND, { type: 'crash', node: leader, point: 'now' }]]).ringed()).toEqual(expect.arrayContaining(followers));
   });
 
-  it('always, where the protocol names it', () => {
-    const { ringed, followers } = at('raft', 20);
+  it('always, where the protocol names it: in quarters while heartbeats come', () => {
+    const { world, ringed, followers } = at('raft', 20);
     expect(ringed({ countdown: 'election' })).toEqual(expect.arrayContaining(followers));
+    const follower = world.nodes.get(followers[0]!)!;
+    const { setAt, due } = follower.timers.get('election')!;
+    const left = (gone: number) => timerLeft({ world, now: setAt + gone * (due - setAt), countdown: 'election', hiddenTimer: undefined, slow: false, about: null }, follower);
+    expect([0.1, 0.3, 0.6].map(left)).toEqual([1, 0.75, expect.closeTo(0.4)]);
   });
 });
 
