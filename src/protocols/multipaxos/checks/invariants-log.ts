@@ -28,7 +28,7 @@ export function markChosen(
   const { chosen } = record;
   if (chosen?.text === vote.text) return null;
   const seqs = voters.map((voter) => voter.seq);
-  const own: ChosenFact = { nodes, seqs, ...vote };
+  const own: ChosenFact = { ballot: vote.ballot, text: vote.text, seq: vote.seq, nodes, seqs };
   const name = (): string => `in slot ${slot}, ${chosenText(own)}`;
   if (chosen) {
     const text = `two commands are chosen in slot ${slot}: ${byWhom(chosen)}, and ${byWhom(own)}`;
