@@ -24,6 +24,8 @@ export const useComparison = defineStore('comparison', () => {
   /** Asked for next; `now`: the clusters as they are. */
   let wanted: number | 'now' | null = null;
   let seeking = false;
+  /** News with fewer `seeks` are older than the aim. */
+  let awaited = 0;
   /** The moment that is, or is about to be, shown of all clusters, µs. */
   const at = computed(() => aim.value ?? news.value?.at ?? 0);
   /** The same, while it is past. */
@@ -37,7 +39,7 @@ export const useComparison = defineStore('comparison', () => {
     const told = mainMessages.compared.safeParse(message);
     if (!told.success || told.data.comparison !== info.value?.comparison) return;
     news.value = told.data;
-    if (!seeking) aim.value = null;
+    arrive();
   });
   /** Who shows the cluster of this number. Main is listened to once: every message is copied for every listener. */
   const watchers = new Map<number, (frame: Frame) => void>();
@@ -53,6 +55,7 @@ export const useComparison = defineStore('comparison', () => {
     if (next?.comparison === info.value?.comparison) return;
     info.value = next;
     taken.clear();
+    awaited = 0;
     news.value = repeated.value = aim.value = null;
     shown.value = next !== null;
   }
@@ -122,9 +125,15 @@ export const useComparison = defineStore('comparison', () => {
     while (wanted !== null) {
       const moment: number | 'now' = wanted;
       wanted = null;
-      await run.answered('Show this moment', bridge.request('compare:seek', { at: moment === 'now' ? null : moment }));
+      const answer = await run.answered('Show this moment', bridge.request('compare:seek', { at: moment === 'now' ? null : moment }));
+      if (answer.ok) awaited = answer.value;
     }
     seeking = false;
+    arrive();
+  }
+
+  function arrive(): void {
+    if (!seeking && (news.value?.seeks ?? 0) >= awaited) aim.value = null;
   }
 
   /** The hand has left the timeline. At its end, the clusters go on as before. */

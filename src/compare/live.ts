@@ -17,6 +17,8 @@ export interface ComparisonNews {
   readonly at: number;
   /** How far they have got, µs; later than `at` while a moment of the past is shown. */
   readonly end: number;
+  /** How often a moment had been asked for by then: news and answers overtake each other. */
+  readonly seeks: number;
   readonly transport: Transport;
   /** In the order of the clusters. */
   readonly measured: readonly Measured[];
@@ -56,8 +58,8 @@ export interface LiveRequests {
   readonly transport: { readonly argument: Partial<Transport>; readonly answer: null };
   /** The next thing that happens in any of them; `due`: only what is due at this very moment. `back`: as it was before the last. */
   readonly step: { readonly argument: { readonly which: 'next' | 'due' | 'back' }; readonly answer: null };
-  /** Shows all clusters as they were at a virtual time, µs; `null`: as they are now. */
-  readonly seek: { readonly argument: { readonly at: number | null }; readonly answer: null };
+  /** Shows all clusters as they were at a virtual time, µs; `null`: as they are now. The answer is `seeks` of the first news of it. */
+  readonly seek: { readonly argument: { readonly at: number | null }; readonly answer: number };
   /** Takes back the last command, or gives it again. The answer is the command; `null`: there was none. */
   readonly undo: { readonly argument: { readonly redo: boolean }; readonly answer: Command | null };
   readonly inspect: { readonly argument: { readonly cluster: number; readonly node: NodeId }; readonly answer: NodeInspection };

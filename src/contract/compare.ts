@@ -97,7 +97,8 @@ export interface CompareResults {
   'compare:command': Followed;
   'compare:transport': null;
   'compare:step': null;
-  'compare:seek': null;
+  /** `seeks` of the first news that show this moment. */
+  'compare:seek': number;
   /** The command that it was about; `null`: there was none. */
   'compare:undo': Command | null;
   'compare:inspect': NodeInspection;
@@ -122,7 +123,7 @@ const infoShape = z.object({
   title: z.string(),
   clusters: z.array(z.object({ title: z.string(), session: z.object({ run: z.int() }) })).min(COMPARED_MIN).max(COMPARED_MAX),
 });
-const newsShape = z.object({ comparison: z.int(), at: z.number(), end: z.number(), transport: z.object({ playing: z.boolean() }), measured: z.array(z.object({ decisions: z.int() })), deeds: z.array(z.unknown()) });
+const newsShape = z.object({ comparison: z.int(), at: z.number(), end: z.number(), seeks: z.int(), transport: z.object({ playing: z.boolean() }), measured: z.array(z.object({ decisions: z.int() })), deeds: z.array(z.unknown()) });
 
 export const compareMessages = {
   /** Another comparison is open; `null`: none is any more. */

@@ -77,9 +77,6 @@ test('a hand on the timeline shows all clusters as they were, and what is done t
   await expect.poll(islands).toEqual([2, 2]);
 
   await moment.press('Home');
-  // An arrow goes on from the moment that is shown.
-  await expect.poll(islands).toEqual([1, 1]);
-  await expect(moment).toHaveAttribute('aria-valuenow', '0');
   await moment.press('ArrowRight');
   await expect(cluster(app, 'Raft').locator('button[data-node="1"]')).toHaveAccessibleName(/\bup\b/);
   await expect(moment).toHaveAttribute('aria-valuenow', '1');

@@ -59,6 +59,7 @@ export class LiveComparison {
   private frameAt = -Infinity;
   private newsAt = -Infinity;
   private violations = 0;
+  private seeks = 0;
   /** Something has happened that nobody was told. */
   private dirty = true;
   private unsaid = true;
@@ -126,7 +127,7 @@ export class LiveComparison {
         return null;
       case 'seek':
         this.seek(argument.at);
-        return null;
+        return ++this.seeks;
       case 'undo':
         return argument.redo ? this.redo() : this.undo();
       case 'inspect':
@@ -270,11 +271,11 @@ export class LiveComparison {
     if (!this.unsaid || at - this.newsAt < NEWS_MS) return;
     this.newsAt = at;
     this.unsaid = false;
-    const { comparison, transport, shown } = this;
+    const { comparison, seeks, transport, shown } = this;
     const measured = shown.clusters.map((one) => one.measured());
     const gaps = this.live.clusters.map(({ cluster, measures }) => (cluster.scheduler.protocol.leaders ? [...measures.gaps] : []));
     const [undo, redo] = [this.done.at(-1)?.command ?? null, this.undone.at(-1)?.done.command ?? null];
-    this.tell({ type: 'news', news: { comparison, at: shown.now, end: this.now, transport, measured, gaps, deeds: this.deeds(), undo, redo } });
+    this.tell({ type: 'news', news: { comparison, at: shown.now, end: this.now, seeks, transport, measured, gaps, deeds: this.deeds(), undo, redo } });
   }
 
   private deeds(): Deed[] {

@@ -145,3 +145,9 @@ test('a long comparison keeps few moments, and finds them all', () => {
   ask('seek', { at: moment });
   expect(shown().news.measured).toEqual(afresh(moment).map((one) => one.measured()));
 });
+
+test('news say which of the moments that were asked for they show', () => {
+  expect(shown().news.seeks).toBe(0);
+  expect([ask('seek', { at: 0 }), ask('seek', { at: 1000 })]).toEqual([1, 2]);
+  expect(shown().news).toMatchObject({ seeks: 2, at: 1000 });
+});

@@ -1,0 +1,20 @@
+/** News of a comparison and the answers to its requests come in any order. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { useComparison } from '../../../renderer/compare/store.ts';
+import { clear, scene, settled } from '../mounting.ts';
+
+afterEach(clear);
+
+test('the moment that was asked for outlasts older news, and gives way to newer ones', async () => {
+  const { bridge } = await scene();
+  const comparison = useComparison();
+  comparison.info = { comparison: 1 } as never;
+  vi.spyOn(bridge, 'request').mockResolvedValueOnce({ ok: true, value: 1 } as never);
+  const after = async (at: number, seeks: number) => {
+    bridge.emit('compared', { comparison: 1, at, end: 9000, seeks, transport: { playing: false }, measured: [], deeds: [] } as never);
+    await settled();
+    return comparison.at;
+  };
+  await comparison.seek(0);
+  expect([await after(9000, 0), await after(0, 1), await after(500, 1)]).toEqual([0, 0, 500]);
+});
