@@ -2,14 +2,14 @@
 /** A kind of packet as it is drawn in the legend: colours are those of nodes. */
 import { computed } from 'vue';
 import type { MessageKind } from '../../src/contract/index.ts';
-import { hasLetter, letterDrop, shapePath } from '../../src/contract/index.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '../../src/contract/index.ts';
 
 const { kind } = defineProps<{ kind: MessageKind }>();
 const path = computed(() => shapePath(kind.shape, 7));
 </script>
 
 <template>
-  <svg class="glyph" viewBox="-10 -10 20 20" aria-hidden="true" :class="{ hollow: kind.family === 'phase1' }">
+  <svg class="glyph" viewBox="-10 -10 20 20" aria-hidden="true" :class="{ hollow: isHollow(kind) }">
     <path :d="path" />
     <text v-if="hasLetter(kind.shape)" :y="7 * letterDrop(kind.shape)">{{ kind.letter }}</text>
   </svg>

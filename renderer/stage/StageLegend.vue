@@ -2,7 +2,7 @@
 /** The kinds of packets: what each means, how many were sent, and whether it is shown. */
 import { ChevronDown, ChevronLeft, ChevronRight, ChevronUp } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { hasLetter, letterDrop, shapePath } from '../../src/contract/index.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '../../src/contract/index.ts';
 import UiTip from '../components/UiTip.vue';
 import { countText } from '../moment-text.ts';
 import { useKinds } from '../stores/kinds.ts';
@@ -63,7 +63,7 @@ function tipOf(i: number): string {
     <ul v-if="open" ref="list" class="kinds" aria-label="Kinds of packets">
       <li v-for="(kind, i) in kinds" :key="kind.name" v-memo="[kind, tipOf(i), briefCount(counts[i] ?? 0)]" @pointerenter="pointed = i" @focusin="pointed = i">
         <UiTip :text="tipOf(i)" side="top">
-          <button type="button" class="kind" :class="{ hollow: kind.family === 'phase1' }" :aria-pressed="!shown.hidden.has(i)" @click="shown.toggle(i)">
+          <button type="button" class="kind" :class="{ hollow: isHollow(kind) }" :aria-pressed="!shown.hidden.has(i)" @click="shown.toggle(i)">
             <svg viewBox="-10 -10 20 20" aria-hidden="true">
               <path :d="kind.path" />
               <text v-if="kind.lettered" :y="kind.drop">{{ kind.letter }}</text>

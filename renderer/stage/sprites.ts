@@ -1,6 +1,6 @@
 /** Packets drawn once, on an off-screen canvas, and copied from there by the thousand. */
 import type { Palette } from './palette.ts';
-import { hasLetter, letterDrop, NOBODY, shapePath, type MessageKind, type NodeId } from '../../src/contract/index.ts';
+import { hasLetter, isHollow, letterDrop, NOBODY, shapePath, type MessageKind, type NodeId } from '../../src/contract/index.ts';
 
 /** How a packet is drawn: whole, as a copy the network made, or as a dot when there are too many to read. */
 type Variant = 'plain' | 'duplicate' | 'dot';
@@ -70,8 +70,7 @@ function drawPacket(
   radius: number,
   variant: Variant,
 ): void {
-  // Promises are hollow, votes are solid.
-  const hollow = kind.family === 'phase1';
+  const hollow = isHollow(kind);
   if (colour === palette.quiet) context.globalAlpha = 0.6;
   context.fillStyle = colour;
   if (variant === 'dot') {

@@ -98,7 +98,7 @@ export { svgOf } from '../picture/svg.ts';
 export { NOBODY, ownersOf } from '../picture/owners.ts';
 export { drawStage } from '../picture/stage.ts';
 export { playedOf } from '../picture/handout/data.ts';
-export { hasLetter, letterDrop, shapePath } from '../picture/signs.ts';
+export { hasLetter, isHollow, letterDrop, shapePath } from '../picture/signs.ts';
 export * from '../picture/diagram/trace.ts';
 export * from '../picture/diagram/causes.ts';
 export * as diagramView from '../picture/diagram/view.ts';

@@ -70,6 +70,11 @@ export function hasLetter(shape: Shape): boolean {
   return shape !== 'cross';
 }
 
+/** Promises and requests for them are hollow, votes are solid. */
+export function isHollow({ family, solid }: MessageKind): boolean {
+  return family === 'phase1' && solid !== true;
+}
+
 function round(value: number): number {
   return Math.round(value * 100) / 100;
 }

@@ -95,6 +95,8 @@ export interface MessageKind {
   readonly shape: 'circle' | 'square' | 'diamond' | 'triangle' | 'hexagon' | 'cross';
   /** Where it belongs: `phase1`, `phase2`, `learn`, `refuse`, `other`. Chooses the colour. */
   readonly family: 'phase1' | 'phase2' | 'learn' | 'refuse' | 'other';
+  /** It is drawn solid in phase 1 too: it is a vote on the value, and no promise. @default false */
+  readonly solid?: boolean;
   /** It is between a client and a server, or on its way there through another. Counted apart. @default false */
   readonly ofClients?: boolean;
   /** It says only that somebody is still there, over and over: the log is easier to read without it. @default false */

@@ -4,7 +4,7 @@
  */
 import { countBelow } from '../../protocol/bisect.ts';
 import { nameOf, type MessageKind } from '../../protocol/protocol.ts';
-import { hasLetter, letterDrop, shapePath } from '../signs.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '../signs.ts';
 import { textWidth, type Shape } from '../shapes.ts';
 import { drawSigns } from './draw-signs.ts';
 import { drawDensity, drawLanes, drawOverview, drawPartings, drawTicks } from './draw-lanes.ts';
@@ -127,8 +127,9 @@ function placeOn(start: Point, end: Point, isAnswer: boolean, taken: readonly Po
 }
 
 /** Promises are hollow, votes are solid, as on the stage. */
-function signOf({ shape, letter, family }: MessageKind, { x, y }: Point, ink: string, opacity: number): Shape[] {
-  const hollow = family === 'phase1';
+function signOf(kind: MessageKind, { x, y }: Point, ink: string, opacity: number): Shape[] {
+  const { shape, letter } = kind;
+  const hollow = isHollow(kind);
   const path = shapePath(shape, SIGN);
   const signs: Shape[] = [
     { type: 'path', path, x, y, stroke: '--surface', strokeWidth: 4, opacity },

@@ -2,7 +2,7 @@
 import type { ChosenWorld } from '../../cluster/world.ts';
 import type { RunNote } from '../../cluster/run-file/notes.ts';
 import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../protocol/protocol.ts';
-import { hasLetter, letterDrop, shapePath } from '../signs.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '../signs.ts';
 import type { Trace } from '../diagram/trace.ts';
 
 /** Packets in a page; of a longer run, the first so many. */
@@ -82,7 +82,7 @@ export function playedOf({ title, protocol, chosenWord, readable = String, actor
     from,
     until: Math.min(trace.until, last + QUIET_US),
     nodes,
-    kinds: protocol.messages.map(({ name, letter, shape, family }) => ({ name, letter: hasLetter(shape) ? letter : '', path: shapePath(shape, 2.1), drop: 2.1 * letterDrop(shape), hollow: family === 'phase1' })),
+    kinds: protocol.messages.map((kind) => ({ name: kind.name, letter: hasLetter(kind.shape) ? kind.letter : '', path: shapePath(kind.shape, 2.1), drop: 2.1 * letterDrop(kind.shape), hollow: isHollow(kind) })),
     packets: flights.slice(0, PACKETS_MAX).map(({ from, to, sentAt, until, fate, gone, kind, owner }) => [from, to, sentAt, until, fate === 'lost' ? -gone : 1, kind, owner]),
     downs: trace.spans.filter(({ type }) => type === 'down').map(({ node, from, until }) => [node, from, until ?? trace.until + STILL_US]),
     islands: [{ at: 0, groups: [actors] }, ...trace.partings].map(({ at, groups }) => ({ at, groups: groups.map((group) => around(nodes, group)) })),

@@ -29,7 +29,7 @@ export interface Message {
 
 const messages: readonly MessageKind[] = [
   { name: 'prepare', letter: 'P', shape: 'circle', family: 'phase1', meaning: 'The coordinator asks whether the transaction can be committed.' },
-  { name: 'yes', letter: 'Y', shape: 'square', family: 'phase1', meaning: 'The participant can commit, and waits for the outcome.' },
+  { name: 'yes', letter: 'Y', shape: 'square', family: 'phase1', solid: true, meaning: 'The participant can commit, and waits for the outcome.' },
   { name: 'no', letter: 'N', shape: 'cross', family: 'refuse', meaning: 'The participant cannot commit: the transaction is aborted.' },
   { name: 'commit', letter: 'C', shape: 'diamond', family: 'phase2', meaning: 'Everybody said yes: the transaction is committed.' },
   { name: 'abort', letter: 'A', shape: 'hexagon', family: 'phase2', meaning: 'Somebody said no, or nothing in time: the transaction is aborted.' },

@@ -1,5 +1,6 @@
 /** What helps to read the stage: the legend, the key above the story, and a wish that has to fit. */
 import { afterEach, describe, expect, it } from 'vitest';
+import { isHollow, protocolNamed } from '../../../src/contract/index.ts';
 import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
 import { briefCount, detailWithin } from '../../../renderer/stage/legend.ts';
 import StageLegend from '../../../renderer/stage/StageLegend.vue';
@@ -83,4 +84,11 @@ it('the panels on the right keep any width that is set, until the layout is rese
   expect(ui.rightWidth).toBe(firstSizes.right);
   ui.resetLayout();
   expect(ui.rightWidth).toBe(own);
+});
+
+it.each([
+  ['paxos', ['prepare', 'promise']],
+  ['twophase', ['prepare']],
+])('no vote on a value is hollow in %s', (protocol, hollow) => {
+  expect(protocolNamed(protocol).messages.filter(isHollow).map(({ name }) => name)).toEqual(hollow);
 });
