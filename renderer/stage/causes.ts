@@ -1,7 +1,7 @@
 /** What is written beside lost packets, and where: on nothing else that is to be read. Pure; px. */
 import { nameOf, type LossCause, type NodeId } from '../../src/contract/index.ts';
 import type { Loss } from '../feed.ts';
-import { isWithin, overlaps, type Point, type Rect } from './geometry.ts';
+import { isWithin, overlaps, squareAround, type Point, type Rect } from './geometry.ts';
 
 export interface Cause {
   readonly text: string;
@@ -25,6 +25,8 @@ const TRIED_MAX = 24;
 /** Width of a letter, on average, and height of a line, in sizes of the type. */
 const LETTER = 0.58;
 const LINE = 1.3;
+/** How far pieces reach, as a share of the gap to their words. */
+const PIECES = 0.65;
 /** On which side of the pieces, -1 to 1 each way, the best first. */
 const sides = [[0, -1], [0, 1], [1, 0], [-1, 0], [1, -1], [-1, -1], [1, 1], [-1, 1]] as const;
 
@@ -43,12 +45,13 @@ const words: Record<LossCause, (to: NodeId) => string> = {
 export function causesOf(losses: readonly Loss[], places: readonly Point[], space: Space): (Cause | undefined)[] {
   const causes: (Cause | undefined)[] = [];
   const written: Rect[] = [];
+  const pieces = places.map((place) => squareAround(place, PIECES * space.gap));
   for (let n = losses.length - 1; n >= Math.max(0, losses.length - TRIED_MAX) && written.length < NAMED_MAX; n--) {
     const { cause, packet } = losses[n]!;
     const text = words[cause](packet.to);
     const box = boxFor(text, places[n]!, space);
-    // It gives way to a newer one: on another side it would be seen to jump.
-    if (box === undefined || written.some((other) => overlaps(box, other, 2))) continue;
+    // It gives way to a newer one, and to the pieces of others: on another side it would be seen to jump.
+    if (box === undefined || written.some((other) => overlaps(box, other, 2)) || pieces.some((other) => overlaps(box, other))) continue;
     written.push(box);
     causes[n] = { text, box };
   }

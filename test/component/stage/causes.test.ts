@@ -30,6 +30,11 @@ it('is that of the newest, of several in one place', () => {
   expect(Array.from(causes, (cause) => cause?.text)).toEqual([undefined, 'node down', 'wrong checksum']);
 });
 
+it('does not lie on the pieces of another packet', () => {
+  const causes = causesOf([lost('loss'), lost('dead')], [{ x: 400, y: 280 }, at], { type: 10, gap: 12, room, taken: [] });
+  expect(Array.from(causes, (cause) => cause?.text)).toEqual(['lost']);
+});
+
 it('is not shown of a kind that the legend hides', () => {
   const losses = [0, 1].map((kind) => ({ packet: { from: 1, to: 2, kind }, at: 0, when: 0 }));
   const scene = { world: { nodes: new Set([1, 2]) }, losses, hidden: new Set([0]), wall: 0, now: 0, playing: true };
