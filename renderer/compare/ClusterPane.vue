@@ -31,7 +31,7 @@ const hasVotes = computed(() => scope.run.protocol.votes !== undefined);
 
 const title = computed(() => props.info.clusters[props.cluster]!.title);
 /** What is written about the cluster: it has to be read, and is not worked out for every frame. */
-const leader = shallowRef<{ readonly node: NodeId | null; readonly text: string } | null>(null);
+const leader = shallowRef<{ readonly node: NodeId | null; readonly text: string; readonly rank?: string } | null>(null);
 const votes = shallowRef<LatestVotes | null>(null);
 const look = throttled<null>(WRITTEN_MS, () => {
   const { world } = scope.run;
@@ -46,7 +46,7 @@ function leaderIn(world: World) {
   const term = leaderOf(world);
   if (term === null) return { node: null, text: 'nobody leads' };
   const { name, text } = face.rank(term.rank);
-  return { node: term.node, text: `leads ${name === undefined ? `at ${face.words.rank} ${text}` : name}` };
+  return { node: term.node, text: 'leads', rank: name ?? `at ${face.words.rank} ${text}` };
 }
 
 /** Where the votes are about one. */
@@ -97,7 +97,7 @@ onUnmounted(scope.close);
   <section class="cluster" :aria-label="title">
     <header>
       <h2 class="truncate">{{ title }}</h2>
-      <p class="truncate"><b v-if="leader?.node != null" :style="{ color: `var(--node-${leader.node})` }">{{ nameOf(leader.node) }}</b>{{ ' ' }}<span>{{ leader?.text }}</span></p>
+      <p class="truncate"><b v-if="leader?.node != null" :style="{ color: `var(--node-${leader.node})` }">{{ nameOf(leader.node) }}</b>{{ ' ' }}<span>{{ leader?.text }}</span>{{ ' ' }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span></p>
       <!-- Who leads changes now and then, these do not. -->
       <UiTip v-memo="[scope.panel.open]" text="Settings of this cluster. What you set of its network, you set of all clusters, unless you act on one.">
         <button type="button" class="button ghost square" :aria-label="`Settings of ${title}`" :aria-pressed="scope.panel.open" @click="scope.panel.open = !scope.panel.open"><SlidersHorizontal aria-hidden="true" /></button>
@@ -159,7 +159,21 @@ header b {
   font-weight: 600;
 }
 
+@container (max-width: 419px) {
+  header {
+    gap: var(--space-1);
+  }
+
+  .rank {
+    display: none;
+  }
+}
+
 @container (max-width: 359px) {
+  h2 {
+    font-size: var(--size-m);
+  }
+
   .slot {
     display: none;
   }
@@ -168,13 +182,11 @@ header b {
 /* Of four clusters in a small window: who leads, and how many have voted. What it is about stands on the stage. */
 @container (max-width: 279px) {
   header {
-    gap: var(--space-1);
     padding-left: var(--space-3);
   }
 
   h2 {
     max-width: none;
-    font-size: var(--size-m);
   }
 
   header b + span,

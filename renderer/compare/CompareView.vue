@@ -104,7 +104,7 @@ function save(kind: 'csv' | 'svg'): void {
 
     <div class="title">
       <div aria-live="polite">
-        <h1 class="truncate" :class="{ broken: broken !== null }">{{ now }}</h1>
+        <h1 :class="{ broken: broken !== null }">{{ now }}</h1>
         <p class="truncate" :class="{ past: comparison.past !== null }">{{ remark }}</p>
         <p v-if="info.about !== ''" class="about">{{ info.about }}</p>
       </div>

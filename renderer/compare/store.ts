@@ -138,7 +138,7 @@ export const useComparison = defineStore('comparison', () => {
 
   /** The hand has left the timeline. At its end, the clusters go on as before. */
   function release(): void {
-    if (aim.value !== null && aim.value === news.value?.end) void seek(null);
+    if (past.value === null) void seek(null);
   }
 
   /** Takes back what was done last, or does it again, and says what it was. */
