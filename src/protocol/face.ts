@@ -50,6 +50,8 @@ export interface Words {
   readonly slot?: readonly [one: string, several: string];
   /** What a newcomer must know to read the stage, a sentence or two each. @default what a slot is */
   readonly primer?: readonly string[];
+  /** What the crown of a node means, if not that it is the leader. */
+  readonly crown?: string;
 }
 
 /** What has to be said of a log whose entries can be overwritten until they are chosen, and keep the rank they came with. */

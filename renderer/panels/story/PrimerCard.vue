@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** For a newcomer: the letters and numbers on the stage, in words. */
-import { X } from '@lucide/vue';
+import { Crown, X } from '@lucide/vue';
 import { computed } from 'vue';
 import UiTip from '../../components/UiTip.vue';
 import { capital } from '../../moment-text.ts';
@@ -11,6 +11,7 @@ const run = useRun();
 const ui = useUi();
 /** The servers of a log wear no letters. */
 const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
+const crown = computed(() => run.face.words.crown ?? (run.protocol.leaders ? 'It leads, or believes that it does.' : undefined));
 const terms = computed(() => run.face.words.primer ?? [run.face.slotMeaning(1)]);
 </script>
 
@@ -21,6 +22,7 @@ const terms = computed(() => run.face.words.primer ?? [run.face.slotMeaning(1)])
       <button type="button" class="button ghost square" aria-label="Close the key to the stage" @click="ui.primerOpen = false"><X aria-hidden="true" /></button>
     </UiTip>
     <p v-for="[role, { letter, deed }] in roles" :key="role"><b>{{ letter }}</b>{{ capital(role) }}: {{ deed }}.</p>
+    <p v-if="crown !== undefined"><b><Crown role="img" aria-label="Crown" /></b>{{ crown }}</p>
     <p v-for="text in terms" :key="text" class="term">{{ text }}</p>
   </section>
 </template>
@@ -55,6 +57,13 @@ b {
   width: 18px;
   color: var(--text);
   font-weight: 650;
+}
+
+b svg {
+  display: inline;
+  width: 12px;
+  height: 12px;
+  vertical-align: -1px;
 }
 
 .term {

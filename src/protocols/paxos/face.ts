@@ -16,7 +16,7 @@ const slotMeaning = (instance: number): string => `Instance ${instance}: one run
 const FORCED = /^(?:must|had to) propose (\S+) = ("(?:[^"\\]|\\.)*"), not its own (".*") \(instance \d+\)$/s;
 
 export const paxosFace: Face = {
-  words: { ...words, primer: [BALLOTS, 'Each instance chooses one value, for good. The next instance starts from nothing.'] },
+  words: { ...words, crown: 'It has enough promises, and asks for votes.', primer: [BALLOTS, 'Each instance chooses one value, for good. The next instance starts from nothing.'] },
   roles,
   rolesAt: (config, index) => (config as { readonly roles?: readonly (readonly Role[])[] } | null)?.roles?.[index] ?? ALL_ROLES,
   costs: {

@@ -31,8 +31,8 @@ describe('the legend', () => {
 
 describe('the key to the stage', () => {
   it.each([
-    ['paxos', /Proposer.*Acceptor.*Learner.*2\.1 is round 2 of n1.*Each instance/],
-    ['raft', /^How to read the stage\s*A term.*committed/],
+    ['paxos', /Proposer.*Acceptor.*Learner.*enough promises.*2\.1 is round 2 of n1.*Each instance/],
+    ['raft', /^How to read the stage\s*It leads.*A term.*committed/],
     ['twophase', /Coordinator.*Participant[^\d]*All servers commit a transaction/],
   ])('is in the words of %s', async (protocol, words) => {
     const on = await scene();
