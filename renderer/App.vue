@@ -14,7 +14,7 @@ import { useChecks } from './stores/checks.ts';
 import { useFiles } from './stores/files.ts';
 import { useRun } from './stores/run.ts';
 import { mediaQuery } from './stores/remembered.ts';
-import { firstSizes, RIGHT_MIN, useUi } from './stores/ui.ts';
+import { firstSizes, LEFT_MIN, RIGHT_MIN, useUi } from './stores/ui.ts';
 import { useWhy } from './stores/why.ts';
 import { monoLoaded } from './tokens.ts';
 
@@ -51,7 +51,7 @@ const columns = computed(() => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) `
 const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
 
 /** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
-const isTiny = mediaQuery('(max-width: 739px), (max-height: 429px)');
+const isTiny = mediaQuery('(max-width: 719px), (max-height: 429px)');
 const isTinyWithPanel = mediaQuery('(max-height: 529px)');
 const scrolls = computed(() => !ui.presenting && (isTiny.value || (isTinyWithPanel.value && ui.logOpen)));
 const whole = shallowRef<HTMLElement | null>(null);
@@ -108,7 +108,7 @@ onUnmounted(() => {
 
       <aside v-if="hasLeft" class="left" aria-label="Settings">
         <div class="settings blank"><SettingsColumn v-if="around !== null" /></div>
-        <PaneHandle v-model="ui.leftWidth" label="Width of the settings" pane="left" :min="232" :max="360" :first="firstSizes.left" />
+        <PaneHandle v-model="ui.leftWidth" label="Width of the settings" pane="left" :min="LEFT_MIN" :max="360" :first="firstSizes.left" />
       </aside>
 
       <main class="centre" :style="{ gridTemplateRows: rows }">
@@ -300,7 +300,7 @@ onUnmounted(() => {
   overflow: hidden auto;
 }
 
-@media (max-width: 739px) {
+@media (max-width: 719px) {
   .window.scrolls {
     grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: max(100%, 400px);

@@ -1,6 +1,6 @@
 /** The window itself: theme, toasts, what is open. What is worth keeping is kept in localStorage. */
 import { defineStore } from 'pinia';
-import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
+import { computed, onScopeDispose, ref, shallowRef, watch, type Ref, type WritableComputedRef } from 'vue';
 import type { NodeId, Problem, WindowArgument } from '../../src/contract/index.ts';
 import { mediaQuery, remembered } from './remembered.ts';
 
@@ -34,6 +34,7 @@ const TOASTS_MAX = 4;
 /** Pixels. */
 export const firstSizes = { left: 264, right: 360, log: 280 } as const;
 export const RIGHT_MIN = 300;
+export const LEFT_MIN = 232;
 const LESSON_MIN = 200;
 /** The stage's share of the window, and the most that the bar above and the time below take of its height, px. */
 const STAGE_SHARE = 0.6;
@@ -57,9 +58,11 @@ export const useUi = defineStore('ui', () => {
   const logOpen = remembered<boolean>('log-open', false, (given) => typeof given === 'boolean');
   /** It has the room of the stage as well. */
   const lowerFull = ref(false);
-  /** The settings. In a narrow window they take the room of the panels on the right, and are not remembered. */
+  /** The settings. In a narrow window they are not remembered. */
   const columnOpen = remembered<boolean>('settings-open', false, (given) => typeof given === 'boolean');
   const narrowOpen = ref(false);
+  /** The panels on the right were asked for while the settings are open. */
+  const bothOpen = ref(false);
   /** What the letters and numbers on the stage mean stands above the story, until it is closed. */
   const primerOpen = remembered<boolean>('primer-open', true, (given) => typeof given === 'boolean');
   /** A setting to go to, as soon as the settings are there, and the fault of which it is a field. */
@@ -75,7 +78,7 @@ export const useUi = defineStore('ui', () => {
   /** How much of the panels on the right they stand on, px. */
   const toastsHeight = ref(0);
   /** Sizes of the panes, pixels. */
-  const leftWidth = paneSize('left');
+  const keptLeft = paneSize('left', UNSAID);
   const keptRight = paneSize('right', UNSAID);
   const logHeight = paneSize('log');
   let nextToast = 1;
@@ -91,20 +94,26 @@ export const useUi = defineStore('ui', () => {
   onScopeDispose(() => window.removeEventListener('resize', measure));
   const sideRoom = computed(() => roomBesideStage(view.value.width, view.value.height));
   const slim = computed(() => narrowest.value || sideRoom.value < RIGHT_MIN);
-  /** Until somebody has said how wide they are to be, the panels on the right leave the stage its share. */
-  const rightWidth = computed({
-    get: () => (keptRight.value === UNSAID ? Math.min(firstSizes.right, Math.max(RIGHT_MIN, sideRoom.value)) : keptRight.value),
-    set: (width) => (keptRight.value = width),
+  const settingsOpen = computed({
+    get: () => (narrow.value ? narrowOpen.value : columnOpen.value),
+    set: (open) => ((narrow.value ? narrowOpen : columnOpen).value = open),
   });
-  const sideOpen = computed({
-    get: () => !narrowOpen.value && (side.value === 'auto' ? !slim.value : side.value === 'shown'),
+  watch(narrow, () => (narrowOpen.value = false));
+  watch(settingsOpen, () => (bothOpen.value = false), { flush: 'sync' });
+  const leftWidth = paneWidth(keptLeft, LEFT_MIN, firstSizes.left, sideRoom);
+  const rightRoom = computed(() => sideRoom.value - (settingsOpen.value ? leftWidth.value : 0));
+  const rightWidth = paneWidth(keptRight, RIGHT_MIN, firstSizes.right, rightRoom);
+  /** The settings have taken the room of the panels on the right. */
+  const displaced = computed(() => settingsOpen.value && (narrow.value || (rightRoom.value < RIGHT_MIN && !bothOpen.value)));
+  const sideOpen: WritableComputedRef<boolean> = computed({
+    get: () => !displaced.value && (side.value === 'auto' ? !slim.value : side.value === 'shown'),
     set(shown: boolean) {
-      side.value = shown ? 'shown' : 'hidden';
-      if (shown) narrowOpen.value = false;
+      if (shown) makeRoomOnRight();
+      if (shown !== sideOpen.value) side.value = shown ? 'shown' : 'hidden';
     },
   });
   /** Where the panels have no room, the text of a scenario has this much, px; 0: the panels are open, or somebody has closed them. */
-  const lessonWidth = computed(() => (side.value === 'auto' && slim.value && !narrowOpen.value ? Math.min(RIGHT_MIN, Math.max(LESSON_MIN, sideRoom.value)) : 0));
+  const lessonWidth = computed(() => (side.value === 'auto' && slim.value && !displaced.value ? Math.min(RIGHT_MIN, Math.max(LESSON_MIN, sideRoom.value)) : 0));
   /** What is asked for is shown. */
   const tab = computed({
     get: () => sideTab.value,
@@ -113,11 +122,6 @@ export const useUi = defineStore('ui', () => {
       if (!sideOpen.value) sideOpen.value = true;
     },
   });
-  const settingsOpen = computed({
-    get: () => (narrow.value ? narrowOpen.value : columnOpen.value),
-    set: (open) => ((narrow.value ? narrowOpen : columnOpen).value = open),
-  });
-  watch(narrow, () => (narrowOpen.value = false));
   /** The theme on the screen. */
   const shownTheme = computed(() => (theme.value === 'system' ? (systemDark.value ? 'dark' : 'light') : theme.value));
   watch(shownTheme, (shown) => (document.documentElement.dataset.theme = shown), { immediate: true, flush: 'sync' });
@@ -176,13 +180,17 @@ export const useUi = defineStore('ui', () => {
   function showLesson(): void {
     sideTab.value = 'story';
     side.value = 'auto';
+    makeRoomOnRight();
+  }
+
+  function makeRoomOnRight(): void {
     narrowOpen.value = false;
+    bothOpen.value = true;
   }
 
   /** Gives every pane its first size. */
   function resetLayout(): void {
-    leftWidth.value = firstSizes.left;
-    keptRight.value = UNSAID;
+    keptLeft.value = keptRight.value = UNSAID;
     logHeight.value = firstSizes.log;
     logOpen.value = false;
     lowerFull.value = false;
@@ -234,6 +242,14 @@ export const useUi = defineStore('ui', () => {
 /** Width that the stage can spare in a window of this size, px. */
 function roomBesideStage(width: number, height: number): number {
   return Math.floor(width - (STAGE_SHARE * width * height) / Math.max(1, height - BARS));
+}
+
+/** Until somebody has said how wide it is to be, a pane leaves the stage its share. */
+function paneWidth(kept: Ref<number>, min: number, max: number, room: Readonly<Ref<number>>) {
+  return computed({
+    get: () => (kept.value === UNSAID ? Math.min(max, Math.max(min, room.value)) : kept.value),
+    set: (width) => (kept.value = width),
+  });
 }
 
 function paneSize(pane: keyof typeof firstSizes, first: number = firstSizes[pane]) {

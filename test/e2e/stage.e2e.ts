@@ -2,10 +2,23 @@
 import { checksOf } from '../../src/protocols/proofs.ts';
 import { expect, Person, test } from './person.ts';
 
-test('the stage has 60 % of the window as it opens', async ({ synod }) => {
+test('the stage has 60 % of the window as it opens, and beside the settings', async ({ synod }) => {
   const { page } = synod;
-  await synod.resize(1440, 900);
-  await expect.poll(() => page.locator('#stage').evaluate((stage) => (stage.clientWidth * stage.clientHeight) / (1440 * 900))).toBeGreaterThanOrEqual(0.6);
+  const share = () => page.locator('#stage').evaluate((stage) => (stage.clientWidth * stage.clientHeight) / (innerWidth * innerHeight));
+  const [settings, panels] = ['Settings', 'Cluster state'].map((name) => page.getByRole('complementary', { name }));
+  for (const [width, height] of [[1024, 600], [1366, 768], [1920, 1080], [1440, 900]] as const) {
+    await synod.resize(width, height);
+    for (const visible of [true, false]) {
+      await page.keyboard.press('s');
+      await expect(settings!).toBeVisible({ visible });
+      await expect.poll(share).toBeGreaterThanOrEqual(0.6);
+    }
+  }
+  await page.keyboard.press('s');
+  await expect(panels!).toBeHidden();
+  await page.keyboard.press('w');
+  await expect(panels!).toBeVisible();
+  await expect(settings!).toBeVisible();
 });
 
 /** Words on the stage that are smaller than this many pixels of the screen. */
