@@ -104,7 +104,7 @@ export const useUi = defineStore('ui', () => {
   const rightRoom = computed(() => sideRoom.value - (settingsOpen.value ? leftWidth.value : 0));
   const rightWidth = paneWidth(keptRight, RIGHT_MIN, firstSizes.right, rightRoom);
   /** The settings have taken the room of the panels on the right. */
-  const displaced = computed(() => settingsOpen.value && (narrow.value || (rightRoom.value < RIGHT_MIN && !bothOpen.value)));
+  const displaced = computed(() => settingsOpen.value && (narrow.value || (side.value === 'auto' && rightRoom.value < RIGHT_MIN && !bothOpen.value)));
   const sideOpen: WritableComputedRef<boolean> = computed({
     get: () => !displaced.value && (side.value === 'auto' ? !slim.value : side.value === 'shown'),
     set(shown: boolean) {
