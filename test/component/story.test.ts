@@ -7,6 +7,7 @@ import { leaderOf } from '../../renderer/model/leader.ts';
 import { isStuck } from '../../renderer/model/why/stuck.ts';
 import { capital } from '../../renderer/moment-text.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
+import { cardOf } from '../../renderer/stage/cards.ts';
 import StageHeadline from '../../renderer/stage/StageHeadline.vue';
 import { faceOf } from '../../src/protocols/kits.ts';
 import { sentencesOf } from '../../src/protocols/paxos/machine/sentences.ts';
@@ -52,6 +53,16 @@ describe('what happens now', () => {
     expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at ballot 1\.1, and has [01] of 3 promises\.$/);
     expect(told).toContainEqual(expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/));
     expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any two majorities share a node: that keeps a second value out\.$/);
+  });
+
+  it('counts the votes that are cast, while the ring counts those that are heard', async () => {
+    const on = await quiet();
+    await ask(on, 1, 'red');
+    const cards = () => [...on.run.world!.nodes.values()].map((node) => cardOf(on.run.world!, node, { slot: 1, picked: false, now: 0, leaving: new Map() }));
+    await play(on, SECOND);
+    for (let step = 0; step < 200 && cards().filter(({ vote }) => vote !== '').length < 2; step++) await play(on, 5000);
+    expect(headline(on)).toMatch(/^n1 needs one more vote\. n1 and n\d have voted for red/);
+    expect(cards()[0]!.wishText).toBe('heard 1 of 3 votes');
   });
 
   it('is who wants to lead a log, and how many promises it has', async () => {

@@ -18,7 +18,7 @@ export interface Known {
 }
 
 /** What has become of a question at one of those who were asked. */
-export type State = 'answered' | 'refused' | 'down' | 'frozen' | 'cut off' | 'all lost' | 'lost' | 'under way';
+export type State = 'answered' | 'refused' | 'down' | 'frozen' | 'cut off' | 'all lost' | 'lost' | 'under way' | 'answer under way' | 'answer lost';
 
 /** Everybody who is trying to have something decided in a slot, and what each waits for. */
 export function whyWaiting(known: Known, slot: number): Explanation {
@@ -117,7 +117,9 @@ export function obstacleOf(world: World, flight: Flight, answers: readonly Fligh
   const isLinked = (lossless: boolean): boolean => reaches(flight.from, flight.to, lossless) && reaches(flight.to, flight.from, lossless);
   if (!connected(world.groups, flight.from, flight.to) || !isLinked(true)) return 'cut off';
   if (!isLinked(false)) return 'all lost';
-  return [flight, ...answers].some((one) => fateOf(world, one) === 'lost') ? 'lost' : 'under way';
+  const sent = answers.filter((one) => isSent(world, one));
+  if (sent.length > 0) return sent.every((one) => fateOf(world, one) === 'lost') ? 'answer lost' : 'answer under way';
+  return fateOf(world, flight) === 'lost' ? 'lost' : 'under way';
 }
 
 /** `n1 and n3 have answered; n4 is cut off from it; n2 is down`. */
@@ -125,6 +127,8 @@ export function statesText(states: ReadonlyMap<NodeId, State>): string {
   const said: Record<State, (one: boolean) => string> = {
     answered: (one) => (one ? 'has answered' : 'have answered'),
     refused: (one) => (one ? 'has refused' : 'have refused'),
+    'answer under way': (one) => (one ? 'has an answer on its way' : 'have answers on their way'),
+    'answer lost': (one) => (one ? 'has answered, but the packet was lost' : 'have answered, but the packets were lost'),
     'under way': (one) => (one ? 'has not answered yet' : 'have not answered yet'),
     'cut off': (one) => (one ? 'is cut off from it' : 'are cut off from it'),
     'all lost': () => 'cannot be reached: every packet is lost',

@@ -1,5 +1,5 @@
 /** What happens now, and what each proposer wants: the sentences on the stage. */
-import { compareBallots, formatBallot, type Ballot } from '../ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../ballot.ts';
 import type { Cluster, Headline, Server, Wish } from '../../../protocol/face.ts';
 import { nodeList } from '../../../protocol/listing.ts';
 import { nameOf, type NodeId, type SlotView } from '../../../protocol/protocol.ts';
@@ -35,14 +35,23 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
     return { ...wish, text: `because ${brief}`, brief };
   }
   const text = phase === 'waiting' ? 'waits to retry' : tallyText({ have, goal }, phase);
-  return cluster.isChosen(slot.slot) && phase === 'accept' ? { ...wish, text: `heard ${text}`, brief: `heard ${have} of ${goal}` } : { ...wish, text, brief: text };
+  const isBehind = phase === 'accept' && (cluster.isChosen(slot.slot) || votesCast(cluster, slot.slot, proposing).length > proposing.accepts.length);
+  return isBehind ? { ...wish, text: `heard ${text}`, brief: `heard ${have} of ${goal}` } : { ...wish, text, brief: text };
+}
+
+/** Who has voted at its ballot, whether it has heard of that or not. */
+function votesCast({ servers }: Cluster, slot: number, { ballot, accepts }: Proposing): NodeId[] {
+  return servers.flatMap(({ node, view }) => {
+    const accepted = slotIn(view, slot)?.accepted;
+    return accepts.includes(node) || (accepted != null && sameBallot(accepted.ballot, ballot)) ? [node] : [];
+  });
 }
 
 /** The vote that forces a value on a proposer, with its voter as long as that still has it. */
 function reasonFor(value: string, binding: Binding | null, reported: Ballot | undefined): string {
   const isLong = value.length > REPEATED_MAX;
   if (binding !== null) return `${nameOf(binding.node)} voted ${isLong ? 'so' : value} at ${formatBallot(binding.accepted.ballot)}`;
-  return `${isLong ? 'it' : value} ${reported === undefined ? 'may be chosen' : `had a vote at ${formatBallot(reported)}`}`;
+  return `${isLong ? 'that' : value} ${reported === undefined ? 'may be chosen' : `had a vote at ${formatBallot(reported)}`}`;
 }
 
 interface Binding {
@@ -81,7 +90,7 @@ export function nowOf(cluster: Cluster, slot: number): Headline | null {
   const duellists = attempts.filter(({ proposing }) => (proposing.overtaken ?? 0) >= DUEL_FROM);
   if (duellists.length > 1) return duelOf(duellists);
   const [first] = attempts.sort((a, b) => nearness[b.proposing.phase] - nearness[a.proposing.phase] || compareBallots(b.proposing.ballot, a.proposing.ballot));
-  return first === undefined ? frozenLine(cluster, slot) : attemptLine(cluster, first);
+  return first === undefined ? frozenLine(cluster, slot) : attemptLine(cluster, slot, first);
 }
 
 function frozenLine({ servers }: Cluster, slot: number): Headline | null {
@@ -102,10 +111,12 @@ function duelOf(duellists: readonly { readonly node: NodeId }[]): Headline {
   return { text: `${nodeList(duellists.map(({ node }) => node))} keep overtaking each other.`, why: 'Each new ballot makes the votes for the one before it too late.' };
 }
 
-function attemptLine(cluster: Cluster, { node, proposing }: Attempt): Headline {
-  const { phase, wanted, value, ballot, accepts } = proposing;
+function attemptLine(cluster: Cluster, slot: number, { node, proposing }: Attempt): Headline {
+  const { phase, wanted, value, ballot } = proposing;
   const name = nameOf(node);
-  const { have, goal } = tallyOf(cluster, proposing);
+  // A vote counts when it is cast; a promise, when it is heard.
+  const accepts = votesCast(cluster, slot, proposing);
+  const { have, goal } = tallyOf(cluster, { ...proposing, accepts });
   const at = formatBallot(ballot);
   if (phase === 'waiting') return { text: `${name} waits before it tries again.`, why: 'Another proposer came between, with a higher ballot.' };
   if (phase === 'prepare') return { text: `${name} wants ${wanted}.`, why: `It asks for promises at ballot ${at}, and has ${tallyText({ have, goal }, phase)}.` };
