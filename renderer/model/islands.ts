@@ -2,7 +2,8 @@
 import { cutLinks, healedLinks, isClient, nameOf, nodeList, type Groups, type IslandStatus, type NodeId, type World } from '../../src/contract/index.ts';
 import { clusterOf, faceIn, hearersOf } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
-import { leaderOf } from './leader.ts';
+import { leaderOf, successorOf } from './leader.ts';
+import { rankPhrase } from './words.ts';
 
 /** Letters of the smallest caption. */
 const BRIEF_MAX = 13;
@@ -42,12 +43,15 @@ export function lackText(status: IslandStatus): string {
 
 /** What keeps the leader from getting the answers of a quorum, in a sentence; `null`: nothing does, or nobody leads. */
 export function leaderObstacle(world: World): string | null {
-  const leader = world.nodes.get(leaderOf(world)?.node ?? 0);
+  const term = leaderOf(world);
+  const leader = world.nodes.get(term?.node ?? 0);
   const island = leader && world.groups.find((nodes) => nodes.includes(leader.node));
   if (leader === undefined || island === undefined) return null;
   if (isFrozen(leader, world.at)) return 'It is frozen, and answers nobody.';
   const status = islandStatus(world, island);
   if (!status.able) return `Its island has only ${lackText(status)}.`;
+  const later = successorOf(world, term!);
+  if (later !== null) return `It has not heard that ${nameOf(later.node)} has led since, ${rankPhrase(faceIn(world).rank(later.rank), 'with')}.`;
   const linked = islandStatus(world, hearersOf(world, leader.node, island).answering);
   return linked.able ? null : `Too few answers reach it: it hears ${linked.count}, counting itself; ${linked.needed}.`;
 }

@@ -18,7 +18,7 @@ import { isDecided } from '../model/chosen.ts';
 import { clusterOf, faceIn, rankOf } from '../model/cluster.ts';
 import { actingFaults, isFrozen } from '../model/freeze.ts';
 import { islandText } from '../model/islands.ts';
-import { leaderOf, leadingOf, termOf } from '../model/leader.ts';
+import { leaderOf, leadingOf, successorOf, termOf } from '../model/leader.ts';
 import { isNews, slotAtWork, tallyAt } from '../model/slots.ts';
 import { hasRoles, rolesOf } from '../model/voters.ts';
 import { isChange, rankPhrase, readable, withoutClient } from '../model/words.ts';
@@ -192,10 +192,11 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
   return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
 }
 
-/** `n4 leads with 4.4`: who is in a term of a higher rank, at the same time. */
+/** `n4 leads with 4.4`: who is, or was meanwhile, in a term of a higher rank. */
 function outdatedText(world: World, own: Term): string {
   const leader = leaderOf(world);
-  return leader === null || leader.node === own.node ? '' : `${nameOf(leader.node)} leads ${rankPhrase(faceIn(world).rank(leader.rank), 'with')}`;
+  const other = leader?.node === own.node ? successorOf(world, own) : leader;
+  return other === null ? '' : `${nameOf(other.node)} ${other === leader ? 'leads' : 'has led'} ${rankPhrase(faceIn(world).rank(other.rank), 'with')}`;
 }
 
 function standingOf({ node, view }: NodeWorld, leaving: Focus['leaving']): NodeCard['standing'] {

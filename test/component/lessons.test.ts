@@ -37,6 +37,7 @@ describe('the sentence', () => {
   it.each([
     ['bridge', 10, 'Blue is chosen in instance 2. Everybody knows it.'],
     ['leader-without-votes', 9, 'n2 leads, but no island can choose. 2 of 5 acceptors, 2 needed to promise, 4 to vote: 2 more would do.'],
+    ['figure-8', 14.5, 'n5 leads in term 2, but in vain. It has not heard that n1 has led since, in term 3.'],
     ['figure-8', 13, '3 of 5 have entry 2, and it is not committed. It is of term 1.'],
     ['one-said-no', 4, 'Red is aborted. Everybody knows it. n3 said no.'],
     ['coordinator-gone', 9, 'n2 said yes, waits for n1. It can neither commit nor abort'],

@@ -60,7 +60,7 @@ function tip(server: ServerState): string {
   const parts = [seen ? `${name} has applied the log up to ${slotWord(run.protocol)} ${applied}` : `${name} has not reported yet`];
   if (lag > 0) parts.push(`${slots} behind the most advanced server`);
   if (leads) parts.push('it leads');
-  if (deposed) parts.push(`it believes that it leads, but a server with a higher ${run.face.words.rank} leads`);
+  if (deposed) parts.push(`it believes that it leads, but a server with a higher ${run.face.words.rank} has taken over`);
   if (standing !== 'member') parts.push(standing === 'removed' ? 'it was removed from the cluster' : `it is ${standing} and does not vote yet`);
   if (!up) parts.push('it is down, and this is what its disk holds');
   return `${parts.join('; ')}.`;

@@ -22,9 +22,13 @@ describe('who leads', () => {
     expect(tablesOf(world).servers.map(({ leads, deposed }) => [leads, deposed])).toEqual([[false, true], [true, false], [false, false]]);
   });
 
+  it('may have a lower ballot than one that was over before: disks can be erased', () => {
+    expect(leadingOf(worldWith(term(2, 5, 9), { ...term(1, 1), from: 10 }), 1)).toBe('leader');
+  });
+
   it('is nobody who is down, or whose term is over', () => {
     const world = worldWith(term(2, 5, 9), term(1, 4));
-    expect([1, 2].map((node) => leadingOf(world, node))).toEqual(['leader', null]);
+    expect([1, 2].map((node) => leadingOf(world, node))).toEqual(['deposed', null]);
     world.nodes.get(1)!.up = false;
     expect(leadingOf(world, 1)).toBeNull();
   });
