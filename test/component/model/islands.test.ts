@@ -105,6 +105,12 @@ describe('an island whose nodes do not answer', () => {
     });
   });
 
+  it('does not blame the frozen where they would be too few', () => {
+    const world = worldOf(5);
+    freeze(world, 2);
+    expect(islandStatus(world, [1, 2])).toMatchObject({ verdict: 'cannot choose', missing: 2 });
+  });
+
   it('says that every packet is lost, and goes by the links that differ', () => {
     const world = worldOf(3);
     const network = completeNetwork({ loss: { probability: 1 } });

@@ -20,6 +20,7 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
   // A leader has phase 1 behind it.
   const goal = voters.length < phase2 && proposers.some(({ leads }) => leads !== null) ? phase2 : Math.max(phase1, phase2);
   const isLossy = () => isAble(abilitiesOf(cluster, voters, proposers, true));
+  const frozen = () => (isAble(abilitiesOf(cluster, acceptors, here.filter(({ roles }) => roles.includes('proposer')), false)) ? acceptors.length - voters.length : 0);
   return {
     strength: voters.length,
     able: isAble(able),
@@ -28,7 +29,7 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
     count: `${voters.length} of ${all.length} ${all.length === 1 ? 'acceptor' : 'acceptors'}`,
     countShort: `${voters.length}/${all.length}, needs ${phase1 === phase2 ? phase1 : `${phase1} and ${phase2}`}`,
     share: `${voters.length} of ${all.length}`,
-    verdict: isAble(able) ? ableText(cluster, able, proposers) : unableText(able, acceptors.length - voters.length, isLossy),
+    verdict: isAble(able) ? ableText(cluster, able, proposers) : unableText(able, frozen(), isLossy),
   };
 }
 
@@ -82,7 +83,7 @@ function ableText(cluster: Cluster, { phase1, leader }: Abilities, proposers: re
   return isDuel(cluster, proposers) ? 'proposers keep overtaking each other' : 'can choose';
 }
 
-/** @param frozen how many acceptors are; `withoutLoss`: whether it could choose if packets arrived */
+/** @param frozen how many acceptors are, if it could choose with them; `withoutLoss`: whether it could choose if packets arrived */
 function unableText({ phase1, phase2, proposer }: Abilities, frozen: number, withoutLoss: () => boolean): string {
   if (frozen > 0 && !(phase1 && phase2)) return `cannot choose: ${frozen} frozen`;
   if (!phase2) return phase1 ? 'phase 1 only' : 'cannot choose';

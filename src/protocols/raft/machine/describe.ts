@@ -10,7 +10,7 @@ import type { Entry, RaftMessage, Refuse } from './messages.ts';
 const ENTRIES_SHOWN = 4;
 
 const reasons: { readonly [why in Refuse['why']]: string } = {
-  term: 'that term is over',
+  term: 'earlier terms are over',
   voted: 'it has voted for another',
   log: 'its own log has more',
   leader: 'it hears a leader',
