@@ -7,9 +7,9 @@ function databaseProtocol() {
   return protocols.find(({ clients }) => clients > 0);
 }
 
+/** For what the stage shows too: a presentation goes on. */
 function showPanel({ ui }: Context): void {
-  ui.lowerTab = 'database';
-  ui.logOpen = true;
+  if (!ui.inHall) ui.showBelow('database');
 }
 
 function needsClient({ run, database }: Context): string | null {
@@ -27,7 +27,7 @@ export const databaseActions: readonly Action[] = [
     icon: Database,
     chords: ['T'],
     perform: (context) => {
-      showPanel(context);
+      context.ui.showBelow('database');
       context.database.call();
     },
   },

@@ -105,8 +105,7 @@ export const nodeActions: readonly Action[] = [
       if (run.protocol.propose === null) {
         if (node !== null && isClient(node)) database.client = node;
         else if (node !== null) database.server = node;
-        ui.logOpen = true;
-        ui.lowerTab = 'database';
+        ui.showBelow('database');
         return database.call();
       }
       const asked = node ?? run.nodes.find((id) => run.world?.nodes.get(id)?.view?.roles.includes(run.face.words.proposer));

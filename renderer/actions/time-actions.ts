@@ -102,6 +102,6 @@ export const timeActions: readonly Action[] = [
     meaning: 'Shows the tree of forks.',
     icon: GitFork,
     chords: ['B'],
-    perform: ({ ui }) => (ui.tab = 'branches'),
+    perform: ({ ui }) => ui.showBeside('branches'),
   },
 ];

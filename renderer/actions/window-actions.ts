@@ -60,7 +60,7 @@ export const windowActions: readonly Action[] = [
     meaning: 'Shows or hides the log and the other wide panels.',
     icon: List,
     chords: ['L'],
-    perform: ({ ui }) => (ui.logOpen = !ui.logOpen),
+    perform: ({ ui }) => (ui.logOpen && !ui.inHall ? (ui.logOpen = false) : ui.showBelow()),
   },
   {
     id: 'find',
@@ -87,7 +87,7 @@ export const windowActions: readonly Action[] = [
     meaning: 'Shows or hides the settings of network, clients and protocol.',
     icon: SlidersHorizontal,
     chords: ['S'],
-    perform: ({ ui }) => (ui.settingsOpen = !ui.settingsOpen),
+    perform: ({ ui }) => (ui.settingsOpen && !ui.inHall ? (ui.settingsOpen = false) : ui.showSettings()),
   },
   {
     id: 'toggle-side',
@@ -96,7 +96,7 @@ export const windowActions: readonly Action[] = [
     meaning: 'Gives their room to the stage, or takes it back.',
     icon: PanelRight,
     chords: ['W'],
-    perform: ({ ui }) => (ui.sideOpen = !ui.sideOpen),
+    perform: ({ ui }) => (ui.sideOpen && !ui.inHall ? (ui.sideOpen = false) : ui.showBeside()),
   },
   {
     id: 'show-checks',
@@ -105,7 +105,7 @@ export const windowActions: readonly Action[] = [
     meaning: 'Shows all checks of this run, and which of them are violated.',
     icon: ShieldCheck,
     chords: ['V'],
-    perform: ({ ui }) => (ui.tab = 'checks'),
+    perform: ({ ui }) => ui.showBeside('checks'),
   },
   {
     id: 'reset-layout',

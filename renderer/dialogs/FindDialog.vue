@@ -11,7 +11,7 @@ import { useHistory } from '../stores/history.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
-import { marksOf, sentencesOf, timeOf } from './find-moments.ts';
+import { momentsOf, sentencesOf, timeOf } from './find-moments.ts';
 import { everything, search, type Found } from './find.ts';
 
 /** More are not listed: a letter more finds them. */
@@ -46,7 +46,7 @@ const all = computed(() =>
 );
 /** The story is read once, when enough has been typed to look for a sentence. */
 const sentences = shallowRef<readonly Found[] | null>(null);
-const shown = computed(() => [...timeOf(typed.value, run, history), ...search([...all.value, ...marksOf(history), ...(sentences.value ?? [])], typed.value)].slice(0, SHOWN_MAX));
+const shown = computed(() => [...timeOf(typed.value, run, history), ...search([...all.value, ...momentsOf(history, sentences.value ?? [])], typed.value)].slice(0, SHOWN_MAX));
 
 function choose(one: Found | undefined): void {
   if (one === undefined) return;

@@ -15,7 +15,7 @@ const MARKS_MAX = 200;
 /** `3`, `3.5 s`, `0:05`, `01:02.300`. */
 const TIME = /^(?:(\d+):)?(\d+(?:[.,]\d+)?) ?s?$/;
 
-export function marksOf(history: History): Found[] {
+function marksOf(history: History): Found[] {
   const titleOf = ({ text }: Mark): string => (/^[nc]\d/.test(text) ? text : capital(text));
   return history.marks().slice(-MARKS_MAX).reverse().map((mark) => ({ id: `moment ${mark.seq} ${mark.kind}`, title: titleOf(mark), kind: preciseTime(mark.at), perform: () => history.seek(mark.seq + 1) }));
 }
@@ -37,4 +37,11 @@ export function timeOf(typed: string, run: Run, history: History): Found[] {
   const at = Math.round((60 * Number(minutes) + Number(seconds.replace(',', '.'))) * 1_000_000);
   const blocked = at > Math.max(run.frameNow, history.scale().at(history.total)) ? 'The run has not got so far.' : null;
   return [{ id: 'time', title: `Go to ${preciseTime(at)}`, kind: 'Moment', blocked, perform: () => blocked ?? history.seekTime(at) }];
+}
+
+/** Marks and sentences, but none twice. */
+export function momentsOf(history: History, sentences: readonly Found[]): Found[] {
+  const marks = marksOf(history);
+  const marked = new Set(marks.map(({ title, kind }) => `${kind} ${title}`));
+  return [...marks, ...sentences.filter(({ title, kind }) => !marked.has(`${kind} ${title}`))];
 }

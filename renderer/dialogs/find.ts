@@ -1,5 +1,5 @@
 /** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings. */
-import { gossipIn, nameOf, nodeFaults, presets, protocols, type LibraryEntry, type NodeId } from '../../src/contract/index.ts';
+import { gossipIn, nameOf, nodeFaults, presets, protocols, speeds, type LibraryEntry, type NodeId } from '../../src/contract/index.ts';
 import type { useActions } from '../actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
@@ -9,6 +9,7 @@ import { slotWord } from '../model/words.ts';
 import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import type { Config } from '../panels/settings/protocol-settings.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
+import { speedText } from '../panels/timeline/speed-text.ts';
 import type { useFiles } from '../stores/files.ts';
 import { useKinds } from '../stores/kinds.ts';
 import type { useRun } from '../stores/run.ts';
@@ -21,6 +22,8 @@ export interface Found {
   readonly kind: string;
   /** What else is said of it: found by these words too, after all that have them in their names. */
   readonly about?: string;
+  /** It is the first that is found by exactly this. */
+  readonly name?: string;
   readonly chord?: string | undefined;
   /** Why it cannot be done now. */
   readonly blocked?: string | null;
@@ -42,7 +45,7 @@ export function everything({ actions, run, ui, scenarios, files, select }: Sourc
     return { id, title, kind: 'Action', about: `${id} ${action.meaning}`, chord: action.chordsText === undefined ? action.chords?.[0] : undefined, blocked, perform };
   });
   const nodes = run.actors.flatMap((node): Found[] => [
-    { id: `node ${node}`, title: `Show ${nameOf(node)}`, kind: 'Node', perform: () => select(node) },
+    { id: `node ${node}`, title: `Show ${nameOf(node)}`, name: nameOf(node), kind: 'Node', perform: () => select(node) },
     ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({ id: `${action.id} ${node}`, about: action.meaning, title: title.includes(nameOf(node)) ? title : title.includes(' ') ? `${nameOf(node)}: ${title}` : `${title} ${nameOf(node)}`, kind: 'Node', blocked, perform })),
   ]);
   return [
@@ -54,6 +57,7 @@ export function everything({ actions, run, ui, scenarios, files, select }: Sourc
     ...settingsOf(run, ui),
     ...run.actors.flatMap((node) => menuOf(run, node)),
     ...patternsOf(run, []),
+    ...speeds.map((speed): Found => ({ id: `speed ${speed}`, title: `${speedText(speed)} speed`, kind: 'Action', about: speedText(speed).replace('×', 'x'), perform: () => run.setTransport({ speed }) })),
     ...legendOf(run),
     ...offered().map((offer): Found => ({ ...offer, id: offer.title, kind: 'Action' })),
     ...filesOf(files),
@@ -103,13 +107,21 @@ function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
     title: labelOfView(tab, slotWord(run.protocol, 2)),
     kind: 'View',
     ...(tab === 'log' && { about: 'Show everything' }),
-    perform() {
-      ui.lowerTab = tab;
-      ui.logOpen = true;
-    },
+    perform: () => ui.showBelow(tab),
   }));
-  const beside = sideTabs.map((tab): Found => ({ id: `view ${tab}`, title: labelOfPanel(tab, run.face), kind: 'View', perform: () => (ui.tab = tab) }));
-  return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) }, ...below, ...beside];
+  const beside = sideTabs.map((tab): Found => ({ id: `view ${tab}`, title: labelOfPanel(tab, run.face), kind: 'View', ...(tab === 'node' && { about: 'inspector memory disk' }), perform: () => ui.showBeside(tab) }));
+  const primer: Found = {
+    id: 'view primer',
+    title: 'How to read the stage',
+    kind: 'View',
+    about: 'key to the stage',
+    blocked: run.session?.about ? 'The text of the scenario stands in its place.' : null,
+    perform() {
+      ui.primerOpen = true;
+      ui.showBeside('story');
+    },
+  };
+  return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) }, ...below, ...beside, primer];
 }
 
 function filesOf(files: Sources['files']): Found[] {
@@ -128,7 +140,7 @@ function settingsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
       kind: 'Setting',
       about,
       perform() {
-        ui.settingsOpen = true;
+        ui.showSettings();
         ui.wantedSetting = { name, within };
       },
     })),
@@ -141,6 +153,6 @@ export function search(all: readonly Found[], typed: string): readonly Found[] {
   const words = typed.toLowerCase().split(/\s+/).filter((word) => word !== '');
   const has = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
   const placeIn = (text: string): number => (text.toLowerCase().includes(words.join(' ')) ? 0 : 2) + (text.toLowerCase().startsWith(words[0] ?? '') ? 0 : 1);
-  const rankOf = ({ title, kind, about = '' }: Found): number => (has(`${title} ${kind}`) ? placeIn(title) : 4 + placeIn(about));
+  const rankOf = ({ title, kind, name, about = '' }: Found): number => (name === words.join(' ') ? -1 : has(`${title} ${kind}`) ? placeIn(title) : 4 + placeIn(about));
   return all.filter(({ title, kind, about = '' }) => has(`${title} ${kind} ${about}`)).sort((a, b) => rankOf(a) - rankOf(b));
 }

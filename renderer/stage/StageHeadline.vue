@@ -30,7 +30,10 @@ const latest = shallowRef<Headline | null>(null);
 /** Why the run has paused comes before what it has decided. */
 const shown = computed((): Headline | null => {
   const [violation] = !run.playing && run.past === null && latest.value?.tone !== 'broken' ? checks.news : [];
-  return violation === undefined || run.session === null ? latest.value : { lead: `${breachText(run.protocol, run.session.proven, violation.check)}.`, tone: 'broken', rest: '', why: factsText(violation) };
+  if (violation === undefined || run.session === null) return latest.value;
+  // A room sees only the first line.
+  const facts = ui.inHall ? { rest: factsText(violation), why: '' } : { rest: '', why: factsText(violation) };
+  return { lead: `${breachText(run.protocol, run.session.proven, violation.check)}.`, tone: 'broken', ...facts };
 });
 /** There is something to explain: a slot, or that nobody leads yet. */
 const explains = shallowRef(false);

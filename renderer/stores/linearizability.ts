@@ -158,8 +158,7 @@ export const useLinearizability = defineStore('linearizability', () => {
   }
 
   function show(): void {
-    ui.lowerTab = 'history';
-    ui.logOpen = true;
+    ui.showBelow('history');
   }
 
   /** Has the search look at more states before it gives up. */

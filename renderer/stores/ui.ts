@@ -72,6 +72,7 @@ export const useUi = defineStore('ui', () => {
   const presenting = shallowRef(false);
   /** This stage is one of several: it is as bare as a presented one, but is read from near. */
   const compared = shallowRef(false);
+  const inHall = computed(() => presenting.value && !compared.value);
   /** Something else has the whole window, and the keys. */
   const covered = shallowRef(false);
   const toasts = shallowRef<readonly Toast[]>([]);
@@ -119,7 +120,7 @@ export const useUi = defineStore('ui', () => {
     get: () => sideTab.value,
     set(next: SideTab) {
       sideTab.value = next;
-      if (!sideOpen.value) sideOpen.value = true;
+      if (!presenting.value) sideOpen.value = true;
     },
   });
   /** The theme on the screen. */
@@ -176,6 +177,29 @@ export const useUi = defineStore('ui', () => {
     void window.synod.request('window:zoom', { how });
   }
 
+  /** A presentation has no panels: to ask for one ends it. */
+  function leaveHall(): void {
+    if (inHall.value) present(false);
+  }
+
+  function showBelow(next = lowerTab.value): void {
+    leaveHall();
+    lowerTab.value = next;
+    logOpen.value = true;
+  }
+
+  function showBeside(next = sideTab.value): void {
+    leaveHall();
+    tab.value = next;
+  }
+
+  function showSettings(): void {
+    // The zoom of a presentation makes a wide window narrow, and ends a moment later.
+    if (inHall.value) columnOpen.value = true;
+    leaveHall();
+    settingsOpen.value = true;
+  }
+
   /** Shows the text of the scenario: above the story, or by itself. */
   function showLesson(): void {
     sideTab.value = 'story';
@@ -213,7 +237,7 @@ export const useUi = defineStore('ui', () => {
     dialog,
     presenting,
     compared,
-    inHall: computed(() => presenting.value && !compared.value),
+    inHall,
     covered,
     present,
     zoom,
@@ -223,6 +247,9 @@ export const useUi = defineStore('ui', () => {
     rightWidth,
     lessonWidth,
     showLesson,
+    showBelow,
+    showBeside,
+    showSettings,
     logHeight,
     reducedMotion,
     narrow,

@@ -128,3 +128,31 @@ it('finds decisions and headings of the story, and prefers words that stand toge
     expect(first()).toMatch(title);
   }
 });
+
+it.each([
+  ['n3', 'Show n3'],
+  ['4x', '4× speed'],
+  ['inspector', 'Node'],
+  ['how to read', 'How to read the stage'],
+])('finds by “%s” first: %s', async (typed, title) => {
+  await scene();
+  show(FindDialog);
+  await settled();
+  await type(typed);
+  expect(first()).toBe(title);
+});
+
+it.each([
+  ['diagram', { presenting: false, logOpen: true }],
+  ['latency', { presenting: false, settingsOpen: true }],
+  ['checks', { presenting: false, sideOpen: true, tab: 'checks' }],
+  ['n3', { presenting: true }],
+])('a presentation ends only for a panel: %s', async (typed, then) => {
+  const { ui } = await scene();
+  ui.present(true);
+  show(FindDialog);
+  await settled();
+  await type(typed);
+  await enter();
+  expect(ui).toMatchObject(then);
+});

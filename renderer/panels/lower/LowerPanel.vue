@@ -48,7 +48,7 @@ useFindable(() => [
     about: 'lower panel, room of the stage',
     perform() {
       ui.lowerFull = !(ui.logOpen && ui.lowerFull);
-      ui.logOpen = true;
+      ui.showBelow();
     },
   },
 ]);

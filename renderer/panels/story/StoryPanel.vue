@@ -74,11 +74,6 @@ function timeText(us: number): string {
   return seconds < 60 ? seconds.toFixed(2) : `${Math.floor(seconds / 60)}:${(seconds % 60).toFixed(1).padStart(4, '0')}`;
 }
 
-function showAll(): void {
-  ui.lowerTab = 'log';
-  ui.logOpen = true;
-}
-
 const soon = inStep<null>(() => run.pace(EVERY_MS, EVERY_FAST_MS), () => (run.fast ? inOwnFrame(goOn) : goOn()));
 watch([() => run.world?.seq, () => run.playing], () => soon(null));
 watch([() => run.session?.run, () => run.past, () => run.filled, () => kinds.hidden], begin);
@@ -93,7 +88,7 @@ onMounted(begin);
     <LessonCard><PrimerCard v-if="ui.primerOpen && run.session !== null" /></LessonCard>
     <div class="head">
       <span>{{ countText(groups.length) }} {{ groups.length === 1 ? 'part' : 'parts' }} of {{ countText(events) }} events</span>
-      <button type="button" class="button ghost" @click="showAll">Show everything</button>
+      <button type="button" class="button ghost" @click="ui.showBelow('log')">Show everything</button>
     </div>
     <UiEmpty v-if="groups.length === 0" title="Nothing has happened yet" text="What people ask for, what nodes conclude, faults and decisions appear here." />
     <div

@@ -34,11 +34,6 @@ const slot = computed(() => {
 const chosen = computed(() => run.world?.chosen.get(slot.value));
 const isMissing = computed(() => told.value !== null && told.value.reasons.length === 0 && chosen.value !== undefined);
 
-function showDiagram(): void {
-  ui.lowerTab = 'diagram';
-  ui.logOpen = true;
-}
-
 async function copy(): Promise<void> {
   if (told.value === null) return;
   const { title, summary, reasons } = told.value;
@@ -50,7 +45,7 @@ async function copy(): Promise<void> {
   <section class="why" aria-label="Why">
     <header>
       <button type="button" class="button ghost" @click="why.close()"><ArrowLeft aria-hidden="true" />Back</button>
-      <button type="button" class="button ghost" @click="showDiagram">Diagram</button>
+      <button type="button" class="button ghost" @click="ui.showBelow('diagram')">Diagram</button>
       <UiTip text="Copy as text">
         <button type="button" class="button ghost square" aria-label="Copy as text" @click="copy"><Copy aria-hidden="true" /></button>
       </UiTip>
