@@ -6,7 +6,7 @@ import { isClient, nameOf } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
 import type { Form } from './look.ts';
 import type { Side } from './plate.ts';
-import { wishLine } from './wish-line.ts';
+import { distinct, wishLine } from './wish-line.ts';
 
 const props = defineProps<{
   card: NodeCard;
@@ -30,6 +30,8 @@ const BOTH_MAX = 10;
 /** Letters of a row on a medium plate, and of a label that is cut short there. */
 const ROW_MAX = 11;
 const LABEL_SHORT = 4;
+/** Letters of a wish on the rim of the smallest disc. */
+const WORN = 3;
 const ARC_BESIDE_CHIP = 0.72;
 
 const wish = computed(() => wishLine(props.card, props.form, props.large));
@@ -130,12 +132,12 @@ function colourOf(node: number): string {
     <svg v-if="hasTally" class="tally" :class="{ trial: card.trial }" :style="arc < 1 ? { rotate: `${0.75 - arc / 2}turn` } : undefined" viewBox="-50 -50 100 100" aria-hidden="true">
       <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal / arc" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
     </svg>
-    <span v-if="wearsWish" class="worn" :class="{ forced: card.instead !== '' }" dir="auto">{{ card.instead || card.wish }}</span>
+    <span v-if="wearsWish" class="worn" :class="{ forced: card.instead !== '' }" dir="auto">{{ distinct(card.instead || card.wish, card.values, WORN) }}</span>
     <span v-else-if="chip?.chosen" class="chip">
-      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text" dir="auto">{{ card.chosenBrief }}</span>
+      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text" dir="auto">{{ distinct(card.chosenBrief, card.values) }}</span>
     </span>
     <span v-else-if="chip !== null" class="chip vote" :class="{ mute: !chip.worded }" :style="{ '--of': colourOf(card.voteOf || card.node) }">
-      <span v-if="chip.worded" class="text" dir="auto">{{ card.vote }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
+      <span v-if="chip.worded" class="text" dir="auto">{{ distinct(card.vote, card.values) }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
     </span>
     <template v-if="client">
       <span v-if="form === 'full' || form === 'medium'" class="plate">

@@ -95,6 +95,8 @@ export interface NodeCard {
   readonly chosen: string;
   /** Of a decision about a value, without that value. */
   readonly chosenBrief: string;
+  /** The long values that nodes want or hold in this slot, one a line, if there are several. */
+  readonly values?: string;
   /** No quorum has chosen it: the node is wrong. */
   readonly mistaken: boolean;
   readonly incarnation: number;
@@ -127,6 +129,9 @@ export function slotInFocus(world: World, selected: number | null): number {
   for (const slot of world.chosen.keys()) if (slot > latest) latest = slot;
   return slotAtWork(world, latest);
 }
+
+/** Letters of a value that is worn whole. */
+const SHORT_MAX = 8;
 
 /** What the cards are about. */
 export interface Focus {
@@ -179,6 +184,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     counts: isWhole,
     chosen,
     chosenBrief: face.outcome === undefined ? badgeText(world, known) : chosen.slice(0, chosen.length - face.outcome(chosen).value.length).trim(),
+    values: '',
     mistaken: isMistaken(world.chosen.get(slot)),
     incarnation: node.incarnation,
     error: node.error ?? '',
@@ -190,6 +196,13 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
       .join('\n'),
   };
   return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
+}
+
+/** The cards, each with the values from which its own have to be told apart. */
+export function withValues(cards: readonly NodeCard[]): readonly NodeCard[] {
+  const long = new Set(cards.flatMap(({ wish, instead, vote, chosenBrief }) => [wish, instead, vote, chosenBrief]).filter(({ length }) => length > SHORT_MAX));
+  const values = [...long].join('\n');
+  return long.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
 }
 
 /** `n4 leads with 4.4`: who is, or was meanwhile, in a term of a higher rank. */

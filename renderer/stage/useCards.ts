@@ -3,7 +3,7 @@ import { computed, shallowRef, watch } from 'vue';
 import type { NodeId } from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
-import { cardOf, slotInFocus, type NodeCard } from './cards.ts';
+import { cardOf, slotInFocus, withValues, type NodeCard } from './cards.ts';
 import { isFrozen } from '../model/freeze.ts';
 
 /**
@@ -27,10 +27,8 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
     const before = new Map(cards.value.map((card) => [card.node, card]));
     let changed = before.size !== world.nodes.size;
     const focus = { slot: slot.value, picked: selection.slot !== null, fast: run.fast, now: run.frameNow, leaving: leaving() };
-    const next = run.actors.map((actor) => {
-      const node = world.nodes.get(actor)!;
-      const card = cardOf(world, node, focus);
-      const old = before.get(node.node);
+    const next = withValues(run.actors.map((actor) => cardOf(world, world.nodes.get(actor)!, focus))).map((card) => {
+      const old = before.get(card.node);
       if (old !== undefined && sameCard(old, card)) return old;
       changed = true;
       return card;

@@ -12,6 +12,8 @@ const LETTERS: Record<Form, { readonly usual: number; readonly tight: number }> 
 };
 /** The same in a presentation, where type is never smaller. */
 const LETTERS_LARGE: Record<Form, number> = { full: 20, medium: 12, small: 8, tiny: 8 };
+/** Letters of a value that a badge on the rim shows at least. */
+const BADGE = 8;
 const WORD = 'wants '.length;
 const ARROW = ' → '.length;
 
@@ -26,12 +28,12 @@ interface WishLine {
 }
 
 /** A long line is set smaller; then two values lose the word; then they are cut short. */
-export function wishLine({ wish, instead }: Pick<NodeCard, 'wish' | 'instead'>, form: Form, large = false): WishLine {
+export function wishLine({ wish, instead, values = '' }: Pick<NodeCard, 'wish' | 'instead' | 'values'>, form: Form, large = false): WishLine {
   const tight = large ? LETTERS_LARGE[form] : LETTERS[form].tight;
   const usual = Math.min(tight, LETTERS[form].usual);
   if (instead === '') {
     const before = form === 'full' || WORD + wish.length <= usual ? WORD : 0;
-    return { word: before > 0, tight: before + wish.length > usual, own: '', asked: shortened(wish, tight - before) };
+    return { word: before > 0, tight: before + wish.length > usual, own: '', asked: shortened(distinct(wish, values, tight - before), tight - before) };
   }
   const both = wish.length + ARROW + instead.length;
   const word = form === 'full' && WORD + both <= tight;
@@ -39,6 +41,13 @@ export function wishLine({ wish, instead }: Pick<NodeCard, 'wish' | 'instead'>, 
   const [own, other] = both > tight ? withoutSameStart(wish, instead, Math.floor(room / 2)) : [wish, instead];
   const asked = shortened(other, Math.max(Math.ceil(room / 2), room - own.length));
   return { word, tight: (word ? WORD : 0) + both > usual, own: shortened(own, room - [...asked].length), asked };
+}
+
+/** Of a value that is too long for so many letters, the part that tells it from the others on the stage. */
+export function distinct(value: string, values: NodeCard['values'] = '', letters = BADGE): string {
+  if (value.length <= letters) return value;
+  const parts = values.split('\n').flatMap((other) => (other === value ? [] : [withoutSameStart(value, other, letters)[0]]));
+  return parts.reduce((least, part) => (part.length < least.length ? part : least), value);
 }
 
 /** Two values that would look the same in so many letters, from where they differ: from the start of that word, if it is near. */
@@ -50,5 +59,7 @@ function withoutSameStart(one: string, other: string, letters: number): [string,
   const earliest = same - Math.max(0, letters - 3);
   const word = a.lastIndexOf(' ', same - 1) + 1;
   const from = word >= earliest ? word : earliest;
-  return [`…${a.slice(from).join('')}`, `…${b.slice(from).join('')}`];
+  // Dots at both ends would leave room for one letter.
+  const dots = letters < 4 && Math.max(a.length, b.length) - from >= letters ? '' : '…';
+  return [dots + a.slice(from).join(''), dots + b.slice(from).join('')];
 }

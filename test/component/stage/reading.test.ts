@@ -4,7 +4,7 @@ import { isHollow, protocolNamed } from '../../../src/contract/index.ts';
 import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
 import { briefCount, detailWithin } from '../../../renderer/stage/legend.ts';
 import StageLegend from '../../../renderer/stage/StageLegend.vue';
-import { wishLine } from '../../../renderer/stage/wish-line.ts';
+import { distinct, wishLine } from '../../../renderer/stage/wish-line.ts';
 import { firstSizes, useUi } from '../../../renderer/stores/ui.ts';
 import { eventually } from '../../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from '../mounting.ts';
@@ -66,6 +66,7 @@ it.each([
   ['a value that is long', 'red', 'full', { word: false, tight: true, own: 'a value that…', asked: 'red' }],
   ['a value that is long', 'and so is this one', 'medium', { word: false, tight: true, own: 'a va…', asked: 'and s…' }],
   ['transfer 100 euros to Bob', 'transfer 100 euros to Alice', 'full', { word: false, tight: true, own: '…Bob', asked: '…Alice' }],
+  ['transfer 100 euros to Bob today', 'transfer 100 euros to Alice now', 'small', { word: false, tight: true, own: 'Bo…', asked: 'Ali…' }],
   ['order-2026-000017', 'order-2026-000018', 'medium', { word: false, tight: true, own: '…017', asked: '…018' }],
   ['🙂'.repeat(20), '', 'small', { word: false, tight: true, own: '', asked: `${'🙂'.repeat(9)}…` }],
 ] as const)('a wish for %s, then %s, fits a %s plate', (wish, instead, form, line) => {
@@ -91,4 +92,10 @@ it.each([
   ['twophase', ['prepare']],
 ])('no vote on a value is hollow in %s', (protocol, hollow) => {
   expect(protocolNamed(protocol).messages.filter(isHollow).map(({ name }) => name)).toEqual(hollow);
+});
+
+it('long values that begin alike are worn from where they differ', () => {
+  const values = ['transfer 100 to Bob', 'transfer 100 to Alice', 'transfer 7 to Bob', 'something else'];
+  expect(values.map((value) => distinct(value, values.join('\n')))).toEqual(['…Bob', '…Alice', '…7 to Bob', 'something else']);
+  expect(distinct(values[0]!)).toBe(values[0]);
 });
