@@ -337,6 +337,10 @@ onUnmounted(() => {
   line-height: 16px;
 }
 
+.presenting .stage.form-small .node .row {
+  max-width: 68px;
+}
+
 .presenting .stage.form-medium .node .how {
   max-width: 104px;
 }

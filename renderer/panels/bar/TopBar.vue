@@ -78,7 +78,7 @@ const themeIcon = computed(() => themes.find(({ value }) => value === ui.theme)!
 <style scoped>
 .bar {
   display: grid;
-  grid-template-columns: minmax(0, 1.2fr) auto minmax(max-content, 1fr);
+  grid-template-columns: minmax(0, 1.45fr) auto minmax(max-content, 1fr);
   align-items: center;
   gap: var(--space-4);
   height: 48px;

@@ -22,6 +22,8 @@ const EVERY_MS = 200;
 const EVERY_FAST_MS = 600;
 /** The number of events changes without a pause, and is written with the timeline. */
 const COUNT_MS = 600;
+/** A lower panel has no room for a card above the story, and scrolls from one to the other, px. */
+const LOW = 360;
 
 const run = useRun();
 const history = useHistory();
@@ -83,7 +85,7 @@ onMounted(begin);
 </script>
 
 <template>
-  <div ref="panel" class="panel">
+  <div ref="panel" class="panel" :class="{ low: size.height > 0 && size.height < LOW }">
     <h2 class="sr-only">Story</h2>
     <LessonCard><PrimerCard v-if="ui.primerOpen && run.session !== null" /></LessonCard>
     <div class="head">
@@ -147,6 +149,18 @@ onMounted(begin);
   contain: strict;
   min-height: 0;
   overflow-y: auto;
+}
+
+.low {
+  overflow-y: auto;
+}
+
+.low :deep(.lesson) {
+  max-height: none;
+}
+
+.low .story {
+  min-height: calc(100% - 48px);
 }
 
 ol {
