@@ -113,6 +113,11 @@ describe('what something waits for', () => {
     expect(told.reasons).toMatchObject([{ at: 100_000, text: 'n1 has 1 of 3 promises. n2, n3, n4 and n5 have not answered yet.' }]);
   });
 
+  it('tells an answer on its way from none', () => {
+    const told = whyWaiting(traced({ seed: 2, until: 0.85 * SECOND, commands: [[100_000, propose(1, 'red')]] }), 1);
+    expect(texts(told)).toEqual(['n1 has 1 of 3 promises. n2, n3, n4 and n5 have answers on their way.']);
+  });
+
   it('says so when nobody tries any more', () => {
     const told = whyWaiting(traced({ seed: 2, until: 6 * SECOND, commands: [...commands, [3 * SECOND, { type: 'crash', node: 1, point: 'now' }]] }), 1);
     expect(told.summary).toBe('Nobody is trying to have anything chosen in it. n1 and n2 are down.');

@@ -124,7 +124,7 @@ function attemptLine(cluster: Cluster, slot: number, { node, proposing }: Attemp
   const text = left > 0 ? `${name} needs ${numbers[left] ?? left} more vote${left === 1 ? '' : 's'}.` : `${name} asks for votes.`;
   const asks = value === null || value === wanted ? '' : `It wanted ${wanted}, but must ask for ${value}. `;
   const who = accepts.length === 0 ? 'Nobody has' : accepts.length > 3 ? `${accepts.length} nodes have` : `${nodeList(accepts)} ${accepts.length === 1 ? 'has' : 'have'}`;
-  return { text, why: `${asks}${who} voted for ${value ?? wanted} at ${at}. Of ${cluster.voters.length}, ${goal} are enough.` };
+  return { text, why: `${asks}${who} voted for ${asks === '' ? wanted : 'it'} at ${at}. Of ${cluster.voters.length}, ${goal} are enough.` };
 }
 
 function slotIn(view: Server['view'], slot: number): PaxosSlot | undefined {
