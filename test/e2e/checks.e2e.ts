@@ -98,5 +98,5 @@ started('a failed check is told in words in a narrow window, and in a presentati
   await app.request('transport:set', { playing: true, speed: 16 });
   await expect(page.getByRole('alert')).toContainText('VoteDurable is violated');
   await page.getByRole('button', { name: /^Present/ }).click();
-  await expect(page.locator('.headline .now')).toHaveText('A rule is broken.');
+  await expect(page.locator('.headline .now')).toHaveText(/^A rule is broken\. n1 announced its vote/);
 });
