@@ -51,7 +51,7 @@ const columns = computed(() => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) `
 const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
 
 /** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
-const isTiny = mediaQuery('(max-width: 719px), (max-height: 429px)');
+const isTiny = mediaQuery('(max-width: 739px), (max-height: 429px)');
 const isTinyWithPanel = mediaQuery('(max-height: 529px)');
 const scrolls = computed(() => !ui.presenting && (isTiny.value || (isTinyWithPanel.value && ui.logOpen)));
 const whole = shallowRef<HTMLElement | null>(null);
@@ -300,7 +300,7 @@ onUnmounted(() => {
   overflow: hidden auto;
 }
 
-@media (max-width: 719px) {
+@media (max-width: 739px) {
   .window.scrolls {
     grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: max(100%, 400px);
