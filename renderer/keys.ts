@@ -36,10 +36,17 @@ function letterOf({ key, code }: KeyboardEvent): string {
   return letter !== undefined && /^\p{L}$/u.test(key) ? letter : key;
 }
 
-/** Whether the focus is where every key belongs: in a text field, a menu, a dialog. */
-export function isTakingKeys({ target }: KeyboardEvent): boolean {
+/** Function keys and chords with `Mod` write nothing; a field has its own undo and redo. */
+function isForField(event: KeyboardEvent): boolean {
+  const hasMod = isMac() ? event.metaKey : event.ctrlKey;
+  return hasMod ? ['Z', 'Y'].includes(letterOf(event)) : !/^F\d+$/.test(event.key);
+}
+
+/** Whether the focus is where this key belongs, however it got there: in a text field, a menu, a dialog. */
+export function isTakingKeys(event: KeyboardEvent): boolean {
+  const { target } = event;
   if (!(target instanceof HTMLElement)) return false;
-  if (target.isContentEditable || target.matches('textarea, select, input')) return true;
+  if ((target.isContentEditable || target.matches('textarea, select, input')) && isForField(event)) return true;
   return target.closest('[aria-modal="true"], [role="menu"], [role="listbox"], [role="alertdialog"]') !== null;
 }
 

@@ -112,3 +112,17 @@ test('every key that the window lists does its work after a click', async ({ per
 function pressed(shown: string): string {
   return { Ctrl: 'Control', Esc: 'Escape', '1 – 9': '3' }[shown] ?? shown;
 }
+
+test('in a field, letters are text, and Find and Present still work', async ({ launch }) => {
+  const { page } = await launch();
+  await page.getByRole('button', { name: /^Settings/ }).click();
+  const field = page.getByRole('complementary', { name: 'Settings' }).locator('input:visible').first();
+  await field.press('s');
+  await expect(field).toBeFocused();
+  await field.press('ControlOrMeta+k');
+  await expect(page.getByRole('combobox', { name: 'Find or do' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await field.press('F5');
+  await expect(page.getByRole('banner')).toBeHidden();
+});
