@@ -96,7 +96,6 @@ function tipOf(i: number): string {
   padding: 0 4px;
 }
 
-/* What has no room even as a shape is cut off: all of it stands in the tips of the packets themselves. */
 .kinds {
   gap: 3px;
   margin-left: 2px;
@@ -133,8 +132,8 @@ function tipOf(i: number): string {
   font-variant-numeric: tabular-nums;
 }
 
-:is(.names, .shapes) .count,
-.shapes .name {
+:is(.names, .shapes, .scrolled) .count,
+:is(.shapes, .scrolled) .name {
   display: none;
 }
 
@@ -167,14 +166,14 @@ function tipOf(i: number): string {
   dominant-baseline: central;
 }
 
-/* A small stage has no room for a card: there the line scrolls. */
-.many .kinds {
+/* A small stage has no room for a card: there the line scrolls, as one does that has no room for its shapes. */
+:is(.many, .scrolled) .kinds {
   overflow: auto hidden;
   scrollbar-width: thin;
   pointer-events: auto;
 }
 
-.many .kind {
+:is(.many, .scrolled) .kind {
   height: 24px;
   font-size: var(--size-s);
 }

@@ -14,8 +14,9 @@ export function briefCount(count: number): string {
   return count < 1_000_000 ? `${Math.floor(count / 1000)}k` : `${Math.floor(count / 1_000_000)}M`;
 }
 
-/** The most that fits in one line of this width: counts are left out first, then names. */
-export function detailWithin(width: number, names: readonly string[], counts: readonly number[]): 'counts' | 'names' | 'shapes' {
+/** The most that fits in one line of this width: counts are left out first, then names; at last the shapes scroll. */
+export function detailWithin(width: number, names: readonly string[], counts: readonly number[]): 'counts' | 'names' | 'shapes' | 'scrolled' {
+  if (TOGGLE + names.length * SHAPE > width) return 'scrolled';
   const named = names.reduce((sum, name) => sum + SHAPE + GAP + textWidth(name, NAME), TOGGLE);
   const counted = counts.reduce((sum, count) => sum + GAP + textWidth(briefCount(count), COUNT), named);
   return counted <= width ? 'counts' : named <= width ? 'names' : 'shapes';

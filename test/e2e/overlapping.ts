@@ -7,33 +7,36 @@ export const SIZES = [[1024, 600], [1366, 768], [1920, 1080]] as const;
 export function overlapping({ page }: Person, within = 'body'): Promise<string[]> {
   return page.evaluate((selector) => {
     const walker = document.createTreeWalker(document.querySelector(selector)!, NodeFilter.SHOW_TEXT);
-    const found: { node: Node; text: string; rect: DOMRect }[] = [];
+    type Clip = { box: Element; edges: DOMRect; scrolls: boolean };
+    type Line = { node: Node; text: string; rect: DOMRect; clips: Clip[] };
+    const found: Line[] = [];
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent!.trim();
       const parent = node.parentElement!;
       if (text === '' || !parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       const range = document.createRange();
       range.selectNodeContents(node);
-      const clips: DOMRect[] = [];
+      const clips: Clip[] = [];
       for (let box: HTMLElement | null = parent; box !== null; box = box.parentElement) {
-        if (getComputedStyle(box).overflow !== 'visible') clips.push(box.getBoundingClientRect());
+        const { overflow } = getComputedStyle(box);
+        if (overflow !== 'visible') clips.push({ box, edges: box.getBoundingClientRect(), scrolls: /auto|scroll/.test(overflow) });
       }
-      for (const line of range.getClientRects()) {
-        // Of what scrolls or is cut off, only what is in sight counts.
-        const all = [line, ...clips];
-        const [left, top] = [Math.max(...all.map((one) => one.left)), Math.max(...all.map((one) => one.top))];
-        const [right, bottom] = [Math.min(...all.map((one) => one.right)), Math.min(...all.map((one) => one.bottom))];
-        // Lines have room above and below their letters.
-        const slack = (bottom - top) * 0.2;
-        if (right - left > 3 && bottom - top > 3) found.push({ node, text, rect: new DOMRect(left + 1, top + slack, right - left - 2, bottom - top - 2 * slack) });
-      }
+      for (const rect of range.getClientRects()) found.push({ node, text, rect, clips });
     }
-    return found.flatMap((one, i) =>
-      found.slice(0, i).flatMap((other) => {
-        const [a, b] = [one.rect, other.rect];
-        const isOn = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-        return isOn && one.node !== other.node ? [`${other.text} / ${one.text}`] : [];
-      }),
-    );
+
+    /** What is not cut off of a line, when it and the other are scrolled into sight together. */
+    function letters({ rect, clips }: Line, other: Line): DOMRect | null {
+      const shared = clips.findIndex(({ box, scrolls }) => scrolls && other.clips.some((its) => its.box === box));
+      const all = [rect, ...(shared === -1 ? clips : clips.slice(0, shared)).map(({ edges }) => edges)];
+      const [left, top] = [Math.max(...all.map((one) => one.left)), Math.max(...all.map((one) => one.top))];
+      const [right, bottom] = [Math.min(...all.map((one) => one.right)), Math.min(...all.map((one) => one.bottom))];
+      // Lines have room above and below their letters.
+      const slack = (bottom - top) * 0.2;
+      return right - left > 3 && bottom - top > 3 ? new DOMRect(left + 1, top + slack, right - left - 2, bottom - top - 2 * slack) : null;
+    }
+
+    const meet = (a: DOMRect | null, b: DOMRect | null) => a !== null && b !== null && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    const covers = (one: Line, other: Line) => one.node !== other.node && meet(one.rect, other.rect) && meet(letters(one, other), letters(other, one));
+    return found.flatMap((one, i) => found.slice(0, i).filter((other) => covers(one, other)).map((other) => `${other.text} / ${one.text}`));
   }, within);
 }

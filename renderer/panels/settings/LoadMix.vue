@@ -47,6 +47,10 @@ function spoken(thumb: number): string {
 </template>
 
 <style scoped>
+.mix {
+  container-type: inline-size;
+}
+
 .slider {
   position: relative;
   display: flex;
@@ -100,6 +104,12 @@ dl {
   grid-template-columns: auto auto;
   gap: 0 var(--space-3);
   padding: 2px 0 var(--space-1);
+}
+
+@container (max-width: 229px) {
+  dl {
+    grid-template-columns: auto;
+  }
 }
 
 .row {

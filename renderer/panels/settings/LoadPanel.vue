@@ -44,7 +44,7 @@ function set(patch: Partial<LoadConfig>): void {
     <RunFieldset>
       <UiSwitch :label="LOAD_SWITCH" meaning="Each client keeps sending random requests, drawn from the seed of the run." :model-value="on" @update:model-value="turn" />
       <p v-if="facts !== null" class="facts" role="status" aria-live="off">
-        <strong>{{ facts.perSecond }}</strong> replies per second <span class="under">{{ facts.underWay }} in progress</span>
+        <strong>{{ facts.perSecond }}</strong> replies per second <strong>{{ facts.underWay }}</strong> in progress
       </p>
       <template v-if="on">
         <NumberSetting :field="sessionsField" :model-value="load.sessions" @update:model-value="(sessions) => set({ sessions })" />
@@ -59,21 +59,17 @@ function set(patch: Partial<LoadConfig>): void {
 
 <style scoped>
 .facts {
-  display: flex;
-  gap: 4px;
-  height: 24px;
+  display: grid;
+  grid-template-columns: auto 1fr;
+  gap: 0 4px;
   color: var(--text-2);
   font-size: var(--size-s);
-  line-height: 24px;
+  line-height: 20px;
 }
 
 .facts strong {
   min-width: 28px;
   color: var(--text);
   font-weight: 600;
-}
-
-.under {
-  margin-left: auto;
 }
 </style>

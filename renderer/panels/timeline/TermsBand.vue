@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Who led when: a bar for each term of office, one above the other where two led at the same time. */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
+import { nameOf } from '../../../src/contract/index.ts';
 import { preciseTime } from '../../moment-text.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
@@ -63,13 +64,10 @@ function paint(): void {
     context.roundRect(left, top, right - left - 1, LANE - 1, 2.5);
     context.fill();
     if (right - left < NAME_FROM) continue;
-    context.save();
-    context.clip();
     context.fillStyle = colour('--on-node');
     // Of `n2 term 7`, who and which term are the last to go.
-    const isLong = context.measureText(span.text).width > right - left - 6;
-    context.fillText(isLong ? span.text.replace(/ .* /, ' ') : span.text, left + 4, top + LANE / 2);
-    context.restore();
+    const name = [span.text, span.text.replace(/ .* /, ' '), nameOf(span.node)].find((text) => context.measureText(text).width <= right - left - 6);
+    if (name !== undefined) context.fillText(name, left + 4, top + LANE / 2);
   }
   context.globalAlpha = 1;
 }

@@ -24,7 +24,7 @@ describe('the legend', () => {
   });
 
   it('leaves out counts, and then names, where there is no room', () => {
-    expect([300, 220, 150].map((width) => detailWithin(width, ['prepare', 'promise'], [120, 12_000]))).toEqual(['counts', 'names', 'shapes']);
+    expect([300, 220, 150, 80].map((width) => detailWithin(width, ['prepare', 'promise'], [120, 12_000]))).toEqual(['counts', 'names', 'shapes', 'scrolled']);
     expect([999, 1000, 999_999, 3_200_000].map(briefCount)).toEqual(['999', '1k', '999k', '3M']);
   });
 });
