@@ -16,6 +16,8 @@ import { Disk, type DiskData } from '../cluster/disk/disk.ts';
 export interface InlineOptions {
   /** Whether nodes make views. @default false */
   readonly observe?: boolean;
+  /** Nobody looks at a node while its disk is slow. @default false */
+  readonly unwatched?: boolean;
   /** How much of the event log to keep, bytes. */
   readonly keepBytes?: number;
   /** @default the one the header names */
@@ -43,20 +45,20 @@ export class InlineCluster {
   readonly scheduler: Scheduler;
   /** What nodes last showed of themselves; of one that is down, when it went down. */
   readonly views = new Map<NodeId, View>();
-  private readonly observe: boolean;
+  private readonly viewing: Required<Pick<InlineOptions, 'observe' | 'unwatched'>>;
   private readonly runners = new Map<NodeId, NodeRunner>();
   private readonly disks = new Map<NodeId, Disk>();
 
   constructor(header: RunHeader, options: InlineOptions = {}, from?: InlineStart) {
     const protocol = options.protocol ?? protocolOf(header);
-    const { keepBytes, observe = false, checks = true } = options;
+    const { keepBytes, observe = false, unwatched = false, checks = true } = options;
     const start = from && { state: from.checkpoint.scheduler, journal: from.journal };
     this.scheduler = new Scheduler(header, protocol, keepBytes, start, checks ? createMonitor : undefined);
-    this.observe = observe;
+    this.viewing = { observe, unwatched };
     for (const node of actorsOf(header)) this.disks.set(node, new Disk());
     for (const [node, data] of from?.checkpoint.disks ?? []) this.disks.set(node, new Disk(data));
     for (const [node, data] of from?.checkpoint.runners ?? []) {
-      this.runners.set(node, NodeRunner.resume({ protocol, observe }, data));
+      this.runners.set(node, NodeRunner.resume({ protocol, ...this.viewing }, data));
     }
     this.executeOperations();
   }
@@ -198,7 +200,7 @@ export class InlineCluster {
         disk.start(how);
         if (how === 'new') this.views.delete(setup.node);
         const { protocol } = this.scheduler;
-        this.runners.set(setup.node, new NodeRunner({ protocol, setup, stored: disk.load(), observe: this.observe }));
+        this.runners.set(setup.node, new NodeRunner({ protocol, setup, stored: disk.load(), ...this.viewing }));
       }
     }
   }

@@ -9,7 +9,8 @@
  * There is one way in which a node does not go on: `blockedUntil`. A node that is frozen does nothing until it is over.
  * A node with a slow disk waits at every `save` until it is synced, and only then is it durable, and only then does the
  * rest of that step's effects come, as a step of its own. Inputs that come meanwhile wait, over as many batches as need
- * be; timers that come due meanwhile fire when it goes on.
+ * be; timers that come due meanwhile fire when it goes on. Its view stays that of before the step: a vote that a crash
+ * would take back is none.
  */
 import { Reader } from '../protocol/codec.ts';
 import { messageOf, nameOf } from '../protocol/protocol.ts';
@@ -42,6 +43,8 @@ interface RunnerOptions {
   readonly stored: readonly Saved[];
   /** Whether to make a view after each batch. */
   readonly observe: boolean;
+  /** Nobody looks while a disk is slow, which saves a view for each step on such a disk. @default false */
+  readonly unwatched?: boolean;
 }
 
 /** What is held back until the disk has synced: the effects from `next` on, and what the disk has not written yet. */
@@ -49,6 +52,8 @@ interface Held {
   readonly effects: readonly Effect<unknown>[];
   readonly next: number;
   readonly writes: readonly Write[];
+  /** The node before the step; `null`: it is shown as it is. */
+  readonly before: View | null;
 }
 
 /** A node between two batches: plain data, independent of the runner, and never changed. */
@@ -69,6 +74,7 @@ export class NodeRunner {
   private readonly protocol: AnyProtocol;
   private readonly setup: NodeSetup<unknown>;
   private readonly observe: boolean;
+  private readonly unwatched: boolean;
   private readonly state: unknown;
   private stored: readonly Saved[];
   private readonly timers: Timers;
@@ -91,6 +97,7 @@ export class NodeRunner {
     this.protocol = options.protocol;
     this.setup = options.setup;
     this.observe = options.observe;
+    this.unwatched = options.unwatched ?? false;
     this.stored = options.stored;
     this.writer = new EffectWriter(this.protocol, this.setup);
     this.timers = new Timers(data?.timers);
@@ -108,7 +115,7 @@ export class NodeRunner {
   }
 
   /** A node that goes on from where another one was when it was saved. */
-  static resume(options: Pick<RunnerOptions, 'protocol' | 'observe'>, data: RunnerData): NodeRunner {
+  static resume(options: Pick<RunnerOptions, 'protocol' | 'observe' | 'unwatched'>, data: RunnerData): NodeRunner {
     return new NodeRunner({ ...options, setup: data.setup, stored: data.stored }, data);
   }
 
@@ -138,7 +145,7 @@ export class NodeRunner {
     out.clear();
     this.saves = [];
     if (!this.crashed) this.runBatch(batch);
-    const view = this.observe && !this.crashed && out.length > 0 ? this.protocol.view(this.state) : null;
+    const view = this.observe && !this.crashed && out.length > 0 ? this.view() : null;
     return {
       output: {
         node: this.setup.node,
@@ -154,7 +161,7 @@ export class NodeRunner {
 
   /** What it shows of itself now, between two batches. */
   view(): View {
-    return this.protocol.view(this.state);
+    return this.held?.before ?? this.protocol.view(this.state);
   }
 
   /** What a batch with nothing in it would come to, and what the node shows of itself; nothing changes. */
@@ -207,12 +214,12 @@ export class NodeRunner {
   }
 
   /** The disk has synced. */
-  private goOn({ effects, next, writes }: Held): boolean {
+  private goOn({ effects, next, writes, before }: Held): boolean {
     this.held = null;
     this.beginStep(STEP_SYNCED, this.blockedUntil);
     this.saved(writes);
     if (this.armed === 'after-save') this.crash('after-save', '');
-    else this.perform(effects, next);
+    else this.perform(effects, next, before);
     return true;
   }
 
@@ -271,17 +278,19 @@ export class NodeRunner {
 
   private step(input: Input<unknown, unknown>): void {
     if (this.armed === 'before-step') return this.crash('before-step', '');
+    // Before its start, a node has not read its disk.
+    const before = this.conditions.diskDelay > 0 && !this.unwatched && input.type !== 'start' ? this.view() : null;
     let effects: readonly Effect<unknown>[];
     try {
       effects = this.protocol.step(this.state, input);
     } catch (error) {
       return this.crash('now', errorText(error, this.setup));
     }
-    this.perform(effects, 0);
+    this.perform(effects, 0, before);
   }
 
   /** The effects of a step from `first` on, up to its end or until the disk makes it wait. */
-  private perform(effects: readonly Effect<unknown>[], first: number): void {
+  private perform(effects: readonly Effect<unknown>[], first: number, before: View | null): void {
     const { out } = this.writer;
     let written = out.length;
     try {
@@ -295,7 +304,7 @@ export class NodeRunner {
         if (this.conditions.diskFull) return this.crash('now', `its disk is full: ${this.unsaved(effect.records)}`);
         const writes = this.writer.save(effect.records);
         if (this.conditions.diskDelay > 0) {
-          this.held = { effects, next: i + 1, writes };
+          this.held = { effects, next: i + 1, writes, before };
           this.blockedUntil = this.now + this.conditions.diskDelay;
           return;
         }

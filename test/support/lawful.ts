@@ -49,17 +49,21 @@ export function lawful(protocol: AnyProtocol, seen: Seen): AnyProtocol {
       const { node } = state as { readonly node: NodeId };
       const twin = protocol.fork(state);
       const before = textOf(twin);
+      const view = protocol.view(state);
+      const shown = JSON.stringify(view);
       const effects = protocol.step(state, input);
+      demand('a view stays as it is', JSON.stringify(view) === shown);
       demand('a fork does not see what happens to the other', textOf(twin) === before);
       demand('the same input has the same effects', isDeepStrictEqual(protocol.step(twin, input), effects));
-      demand('the same input leads to the same state', textOf(twin) === textOf(state));
+      const after = textOf(twin);
+      demand('the same input leads to the same state', after === textOf(state));
       for (const one of effects) effect(node, one);
       const { slots } = protocol.view(state);
       demand('slots ascend', slots.every(({ slot }, i) => i === 0 || slots[i - 1]!.slot < slot));
 
       const older = kept.get(node);
       if (older !== undefined) demand('an older fork stays as it is', textOf(older.state) === older.text);
-      if (older === undefined || ++older.steps > KEPT) kept.set(node, { state: twin, text: textOf(twin), steps: 0 });
+      if (older === undefined || ++older.steps > KEPT) kept.set(node, { state: twin, text: after, steps: 0 });
       seen.steps++;
       return effects;
     },

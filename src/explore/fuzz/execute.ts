@@ -81,7 +81,7 @@ class Execution {
 
   constructor(header: RunHeader, counts: CheckFilter, options: InlineOptions) {
     this.counts = counts;
-    this.cluster = new InlineCluster(header, options);
+    this.cluster = new InlineCluster(header, { ...options, unwatched: true });
     this.beginning = this.cluster.scheduler.log.mark();
     this.recorder = header.clients === 0 ? null : watchHistory(this.cluster.scheduler.log);
   }
