@@ -8,7 +8,7 @@ import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { isNews, tallyAt } from './slots.ts';
 import { quorumsOf, votersOf } from './voters.ts';
-import { chosenWord, fateOf, isChange, isPlain, placeText, rankPhrase, readable, shortened, slotWord } from './words.ts';
+import { abridged, chosenWord, fateOf, isChange, isPlain, placeText, rankPhrase, readable, shortened, slotWord, withoutSameStart } from './words.ts';
 
 export interface Headline {
   /** What is settled comes first and has a colour of its own: `Red is chosen.` */
@@ -40,11 +40,18 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
   const own = face.now(clusterOf(world), slot);
   const stuck = own?.pressing ? null : stuckLine(world, face);
   if (stuck !== null) return { lead: '', tone: 'open', rest: stuck.text, why: stuck.why };
+  const saving = [...world.saves.waiting.keys()].sort((a, b) => a - b);
+  const disks = `${listOf(saving)} ${saving.length === 1 ? 'waits for its disk' : 'wait for their disks'}.`;
+  // What such a node shows is what it did before.
+  if (!isLog && saving.some((node) => own === null || own.text.startsWith(`${nameOf(node)} `))) {
+    return { lead: '', tone: 'open', rest: disks, why: 'A step counts only when it is saved. Until then, a crash would take it back.' };
+  }
   if (own !== null) {
     const obstacle = vainText(world, own.text);
     if (obstacle !== null) return { lead: '', tone: 'open', rest: own.text.replace(/\.$/, ', but in vain.'), why: obstacle };
     const line: Headline = { lead: '', tone: 'open', rest: own.text, why: own.why };
-    return isLog && !fast && !own.pressing ? slotLine(world, face, slot, line) : line;
+    const told = isLog && !fast && !own.pressing ? slotLine(world, face, slot, line) : line;
+    return saving.length > 0 && !fast && told.tone === 'open' ? { ...told, why: `${told.why} ${disks}` } : told;
   }
   return slot === 0
     ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.' }
@@ -68,7 +75,7 @@ function slotLine(world: World, face: Face, slot: number, usual: Headline): Head
 }
 
 function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorld, other: string): Headline {
-  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${shortened(other, VALUE_MAX)}" and "${shortened(value, VALUE_MAX)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
+  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${apartFrom(other, value)}" and "${apartFrom(value, other)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
 }
 
 function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
@@ -86,7 +93,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${votes}: ${enoughText(world, quorum)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   // What is written out as a command has quotation marks of its own.
-  const name = subject === value || face.outcome !== undefined ? nameOfValue(subject) : shortened(subject, VALUE_MAX);
+  const name = subject === value || face.outcome !== undefined ? nameOfValue(subject) : abridged(subject, VALUE_MAX);
   const lead = `${name} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
   return { lead, tone: 'chosen', value, ...(forcedLine(world, face, chosen) ?? { rest: knownText(world, chosen), why }) };
 }
@@ -97,7 +104,7 @@ function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld
     const own = up && node !== rank?.node ? view?.slots.find((one) => one.slot === slot) : undefined;
     const wish = own === undefined || face.trying(own) === null ? null : face.wish?.(clusterOf(world), own);
     if (wish?.instead !== value || wish.bound === null) continue;
-    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${shortened(wish.value, VALUE_MAX)}, and gives that up for the vote of ${nameOf(wish.bound.node)}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}` };
+    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${apartFrom(wish.value, value)}, and gives that up for the vote of ${nameOf(wish.bound.node)}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}` };
   }
   return null;
 }
@@ -143,8 +150,14 @@ function vainText(world: World, now: string): string | null {
 
 /** A word begins the sentence; anything else stands as it was written. */
 function nameOfValue(value: string): string {
-  const short = shortened(value, VALUE_MAX);
+  const short = abridged(value, VALUE_MAX);
   return isPlain(short) ? capital(short) : `"${short}"`;
+}
+
+/** A value in few letters, which are not those of the other. */
+function apartFrom(value: string, other: string): string {
+  const short = abridged(value, VALUE_MAX);
+  return short === abridged(other, VALUE_MAX) ? shortened(withoutSameStart(value, other, VALUE_MAX / 2)[0], VALUE_MAX) : short;
 }
 
 function listOf(nodes: readonly NodeId[]): string {

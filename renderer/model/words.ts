@@ -60,3 +60,24 @@ export function shortened(text: string, most: number): string {
   const letters = [...text];
   return letters.length > most ? `${letters.slice(0, most - 1).join('').trimEnd()}…` : text;
 }
+
+/** The same with `…` in the middle: long values differ at their end as often as at their start. */
+export function abridged(text: string, most: number): string {
+  const letters = [...text];
+  const end = Math.floor((most - 1) / 2);
+  return letters.length > most ? `${shortened(text, most - end)}${letters.slice(-end).join('').trimStart()}` : text;
+}
+
+/** Two values that would look the same in so many letters, from where they differ: from the start of that word, if it is near. */
+export function withoutSameStart(one: string, other: string, letters: number): [string, string] {
+  const [a, b] = [[...one], [...other]];
+  let same = 0;
+  while (same < Math.min(a.length, b.length) - 1 && a[same] === b[same]) same++;
+  if (same < letters - 1) return [one, other];
+  const earliest = same - Math.max(0, letters - 3);
+  const word = a.lastIndexOf(' ', same - 1) + 1;
+  const from = word >= earliest ? word : earliest;
+  // Dots at both ends would leave room for one letter.
+  const dots = letters < 4 && Math.max(a.length, b.length) - from >= letters ? '' : '…';
+  return [dots + a.slice(from).join(''), dots + b.slice(from).join('')];
+}

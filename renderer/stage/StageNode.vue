@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A server: a disc with its name and roles, and beside it the plate with what it holds; or a client: a square, and what it waits for. */
-import { Check, Crown, RotateCw, Snowflake, X } from '@lucide/vue';
+import { Check, Crown, Hourglass, RotateCw, Snowflake, X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { isClient, nameOf } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
@@ -122,9 +122,10 @@ function colourOf(node: number): string {
     <span v-if="card.incarnation > 1 && form !== 'tiny'" class="badge again" :class="{ unsafe: card.diskText !== '' }">
       <RotateCw />{{ card.incarnation }}
     </span>
-    <span v-if="card.frozen || faults.length > 0" class="faults">
+    <span v-if="card.frozen || card.saving || faults.length > 0" class="faults">
       <span v-if="card.frozen" class="fault frost"><Snowflake /></span>
       <span v-for="fault in faults" :key="fault.letter" class="fault" :class="{ unsafe: fault.unsafe }">{{ fault.letter }}</span>
+      <span v-if="card.saving" class="fault"><Hourglass /></span>
     </span>
     <span v-if="quorums !== ''" class="quorums">
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>

@@ -95,7 +95,7 @@ export interface NodeCard {
   readonly chosen: string;
   /** Of a decision about a value, without that value. */
   readonly chosenBrief: string;
-  /** The long values that nodes want or hold in this slot, one a line, if there are several. */
+  /** The long values that nodes have wanted or held in this slot, one a line, if there are several. */
   readonly values?: string;
   /** No quorum has chosen it: the node is wrong. */
   readonly mistaken: boolean;
@@ -106,6 +106,8 @@ export interface NodeCard {
   readonly diskText: string;
   /** Frozen just now. */
   readonly frozen: boolean;
+  /** It waits for its slow disk. */
+  readonly saving: boolean;
   /** Its other faults that act now, one a line: what stands for it, and what it does in words. */
   readonly faults: string;
   /** The accessible name. */
@@ -130,8 +132,10 @@ export function slotInFocus(world: World, selected: number | null): number {
   return slotAtWork(world, latest);
 }
 
-/** Letters of a value that is worn whole. */
-const SHORT_MAX = 8;
+/** Letters of a value that a badge on the rim shows at least. */
+export const BADGE_LETTERS = 8;
+/** Values of one slot that are told apart, the latest. */
+const RIVALS_MAX = 16;
 
 /** What the cards are about. */
 export interface Focus {
@@ -190,6 +194,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     error: node.error ?? '',
     diskText: diskTexts[node.disk],
     frozen: isFrozen(node, now),
+    saving: world.saves.waiting.has(node.node),
     faults: actingFaults(node, now)
       .filter(({ fault }) => fault.freeze === undefined)
       .map(({ fault, settings }) => `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe ? ': unsafe' : ''}`)
@@ -198,10 +203,11 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
   return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
 }
 
-/** The cards, each with the values from which its own have to be told apart. */
-export function withValues(cards: readonly NodeCard[]): readonly NodeCard[] {
-  const long = new Set(cards.flatMap(({ wish, instead, vote, chosenBrief }) => [wish, instead, vote, chosenBrief]).filter(({ length }) => length > SHORT_MAX));
-  const values = [...long].join('\n');
+/** The cards, each with the values from which its own have to be told apart. @param earlier the `values` that this slot had */
+export function withValues(cards: readonly NodeCard[], earlier = ''): readonly NodeCard[] {
+  const worn = cards.flatMap(({ wish, instead, vote, chosenBrief }) => [wish, instead, vote, chosenBrief]);
+  const long = new Set([...earlier.split('\n'), ...worn].filter(({ length }) => length > BADGE_LETTERS));
+  const values = [...long].slice(-RIVALS_MAX).join('\n');
   return long.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
 }
 
@@ -332,6 +338,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(card.incarnation > 1 ? [`started ${card.incarnation} times`] : []),
     card.diskText,
     ...(card.frozen ? ['frozen'] : []),
+    ...(card.saving ? ['waits for its disk'] : []),
     ...card.faults.split('\n').map((fault) => fault.slice(fault.indexOf(' ') + 1)),
     ...(isClient(card.node) ? card.waits.split('\n').map((text) => (text === '' ? '' : `waits for ${text}`)) : rowTexts(card)),
     ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),

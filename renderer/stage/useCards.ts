@@ -17,6 +17,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
   const slot = computed(() => (run.world === null ? 0 : slotInFocus(run.world, selection.slot)));
 
   let shownSlot = 0;
+  let shownRun = run.session?.run;
 
   function update(): void {
     const world = run.world;
@@ -27,7 +28,8 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
     const before = new Map(cards.value.map((card) => [card.node, card]));
     let changed = before.size !== world.nodes.size;
     const focus = { slot: slot.value, picked: selection.slot !== null, fast: run.fast, now: run.frameNow, leaving: leaving() };
-    const next = withValues(run.actors.map((actor) => cardOf(world, world.nodes.get(actor)!, focus))).map((card) => {
+    const earlier = shownSlot === slot.value && shownRun === run.session?.run ? cards.value[0]?.values : '';
+    const next = withValues(run.actors.map((actor) => cardOf(world, world.nodes.get(actor)!, focus)), earlier).map((card) => {
       const old = before.get(card.node);
       if (old !== undefined && sameCard(old, card)) return old;
       changed = true;
@@ -35,6 +37,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
     });
     if (shownSlot === slot.value) for (const node of newlyDecided(before, next)) decided(node);
     shownSlot = slot.value;
+    shownRun = run.session?.run;
     if (changed) cards.value = next;
   }
 

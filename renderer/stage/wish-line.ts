@@ -1,6 +1,6 @@
 /** What a node wants, in one line that stays on its island. Pure. */
-import { shortened } from '../model/words.ts';
-import type { NodeCard } from './cards.ts';
+import { shortened, withoutSameStart } from '../model/words.ts';
+import { BADGE_LETTERS, type NodeCard } from './cards.ts';
 import type { Form } from './look.ts';
 
 /** Letters that have room in the line (plate.css), and in smaller type. */
@@ -12,8 +12,6 @@ const LETTERS: Record<Form, { readonly usual: number; readonly tight: number }> 
 };
 /** The same in a presentation, where type is never smaller. */
 const LETTERS_LARGE: Record<Form, number> = { full: 20, medium: 12, small: 8, tiny: 8 };
-/** Letters of a value that a badge on the rim shows at least. */
-const BADGE = 8;
 const WORD = 'wants '.length;
 const ARROW = ' → '.length;
 
@@ -44,22 +42,8 @@ export function wishLine({ wish, instead, values = '' }: Pick<NodeCard, 'wish' |
 }
 
 /** Of a value that is too long for so many letters, the part that tells it from the others on the stage. */
-export function distinct(value: string, values: NodeCard['values'] = '', letters = BADGE): string {
+export function distinct(value: string, values: NodeCard['values'] = '', letters = BADGE_LETTERS): string {
   if (value.length <= letters) return value;
   const parts = values.split('\n').flatMap((other) => (other === value ? [] : [withoutSameStart(value, other, letters)[0]]));
   return parts.reduce((least, part) => (part.length < least.length ? part : least), value);
-}
-
-/** Two values that would look the same in so many letters, from where they differ: from the start of that word, if it is near. */
-function withoutSameStart(one: string, other: string, letters: number): [string, string] {
-  const [a, b] = [[...one], [...other]];
-  let same = 0;
-  while (same < Math.min(a.length, b.length) - 1 && a[same] === b[same]) same++;
-  if (same < letters - 1) return [one, other];
-  const earliest = same - Math.max(0, letters - 3);
-  const word = a.lastIndexOf(' ', same - 1) + 1;
-  const from = word >= earliest ? word : earliest;
-  // Dots at both ends would leave room for one letter.
-  const dots = letters < 4 && Math.max(a.length, b.length) - from >= letters ? '' : '…';
-  return [dots + a.slice(from).join(''), dots + b.slice(from).join('')];
 }

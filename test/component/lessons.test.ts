@@ -51,7 +51,23 @@ describe('the sentence', () => {
     await on.run.command({ type: 'partition', groups: [[1, 2], [3]] });
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 4 * SECOND);
-    expect(sentenceOf(on)).toBe('Red is aborted. n1 and n2 know it. The coordinator did not have every yes in time.');
+    expect(sentenceOf(on)).toBe('Red is aborted. n1 and n2 know it. The coordinator gave up: a yes came too late or never, or a crash made it forget.');
+  });
+
+  it('tells of no election before one has begun', async () => {
+    const on = await scene();
+    await on.run.enter('New', on.bridge.request('session:new', { protocol: 'zab', nodes: 3, seed: 7 }));
+    await play(on, 8 * SECOND);
+    await on.run.command({ type: 'crash', node: on.run.world!.terms.at(-1)!.node });
+    await play(on, 1000);
+    expect(sentenceOf(on)).toMatch(/^Nobody leads\. No server is looking/);
+  });
+
+  it('tells two long values apart that differ in the middle', async () => {
+    const { run } = await playedTo('majority', 6);
+    const [value, other] = ['Bob', 'Alice'].map((name) => `transfer one hundred coins to ${name} before the end of the month`);
+    const chosen = new Map([[1, { ...run.world!.chosen.get(1)!, value, conflict: { value: other } } as never]]);
+    expect(headlineOf({ ...run.world!, chosen }, 1, false).why).toMatch(/^"…Alice .*" and "…Bob /);
   });
 
   it('follows a proposal for a slot below the highest', async () => {
@@ -71,7 +87,7 @@ describe('the sentence', () => {
     await on.run.command({ type: 'client', settings: { enabled: false } });
     await on.run.command({ type: 'propose', node: 1, value: '🙂'.repeat(40), slot: 1 });
     await play(on, 6 * SECOND);
-    expect(headlineOf(on.run.world!, 1, false).lead).toBe(`"${'🙂'.repeat(27)}…" is chosen.`);
+    expect(headlineOf(on.run.world!, 1, false).lead).toBe(`"${'🙂'.repeat(14)}…${'🙂'.repeat(13)}" is chosen.`);
   });
 });
 
@@ -92,6 +108,16 @@ describe('the story', () => {
     show(StoryPanel);
     await eventually(() => expect(one('[aria-label="Story"]').textContent).toContain(text));
   });
+});
+
+it('the story tells of packets that are dropped by hand, together', async () => {
+  const on = await scene({ seed: 3 });
+  await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+  await play(on, 0.1 * SECOND);
+  for (const { packet } of [...on.run.world!.packets.values()].filter(({ kind }) => kind === 0).slice(0, 2)) await on.run.command({ type: 'packet', packet, action: 'drop' });
+  await play(on, 1000);
+  show(StoryPanel);
+  await eventually(() => expect(one('[aria-label="Story"]').textContent.match(/Dropped by hand|prepare/g)).toEqual(['Dropped by hand', 'prepare', 'prepare']));
 });
 
 describe('an island', () => {

@@ -22,6 +22,8 @@ const GROUPS_MAX = 60;
 const CHANGES_MAX = 3;
 /** What a server notes within so much virtual time belongs together. */
 const TOGETHER_US = 3_000_000;
+/** As the sentence of the log begins. */
+const DROPPED = 'Dropped by hand';
 
 export class Story {
   private readonly protocol: AnyProtocol;
@@ -115,6 +117,8 @@ export class Story {
         return this.breach(event);
       case 'reply':
         return this.face.wish === undefined || this.configured.delete(event.node) ? undefined : this.reply(event, this.textOf(row, event.node));
+      case 'lost':
+        return event.cause === 'dropped' ? this.drop(row) : undefined;
       case 'partition':
         return this.begin(event, this.changes.partition(event.groups), null, 'fault');
       case 'cut':
@@ -175,6 +179,14 @@ export class Story {
     const title = breachText(this.protocol, this.proven, check);
     if (last?.tone === 'broken' && last.at === at && !isHarm(this.proven, check)) addLine(last, { seq, at, text: `${check} is violated too.` });
     else this.begin(event, title, null, 'broken', `${check} is violated. ${factsText(event)}`);
+  }
+
+  /** Packets that are dropped one after the other are told together. */
+  private drop(row: LogRow): void {
+    const { seq, at } = row.event;
+    const last = this.groups.at(-1);
+    const group = last?.title === DROPPED && last.seq > this.decided ? last : this.open(row.event, DROPPED, null, 'fault');
+    addLine(group, { seq, at, text: `${sentence(this.protocol, row).slice(`${DROPPED}: `.length)}.` });
   }
 
   /** A log gives way to that of the leader. */

@@ -57,7 +57,7 @@ function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
 /** Who says no knows the outcome before anybody else. */
 function whyDecided({ servers, config }: Cluster, decided: string, first: NodeId | null): string {
   if (decided.startsWith('commit')) return 'Every participant said yes.';
-  if (first === null || first === servers[0]!.node) return 'The coordinator did not have every yes in time.';
+  if (first === null || first === servers[0]!.node) return 'The coordinator gave up: a yes came too late or never, or a crash made it forget.';
   return `${nameOf(first)} ${(config as RulesConfig).refuses === first ? 'said no' : 'was the first to abort it'}.`;
 }
 

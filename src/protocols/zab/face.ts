@@ -92,7 +92,9 @@ function nobodyLeads(servers: readonly Server[]): Headline {
         : 'Synchronization: it leads as soon as a quorum has its history.';
     return { text: `${nameOf(elected.node)} is elected.`, why };
   }
-  const why = 'Each server votes for the one with the latest history that it has heard of. A quorum has to agree.';
+  const why = servers.some((server) => replicaOf(server)?.mode === 'looking')
+    ? 'Each server that looks for a leader votes for the latest history that it has heard of. A quorum has to agree.'
+    : 'No server is looking for a leader yet. One that loses touch with its leader begins an election.';
   return { text: 'Nobody leads.', why };
 }
 

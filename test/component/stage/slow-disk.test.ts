@@ -1,0 +1,69 @@
+/** What a slow disk has not synced is not shown as done. */
+import { afterEach, expect, it } from 'vitest';
+import { faceIn } from '../../../renderer/model/cluster.ts';
+import { cardOf } from '../../../renderer/stage/cards.ts';
+import { viewOfDisk } from '../../../src/cluster/disk-view.ts';
+import { recordsOn } from '../../../src/cluster/node-disk.ts';
+import { slotReaderOf } from '../../../src/cluster/votes.ts';
+import type { View } from '../../../src/contract/index.ts';
+import { clear, play, scene, type Scene } from '../mounting.ts';
+import { sentenceOf } from '../sentence.ts';
+
+const SECOND = 1_000_000;
+
+afterEach(clear);
+
+async function begun(protocol: string, enabled = false): Promise<Scene> {
+  const on = await scene();
+  await on.run.enter('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7, ...(!enabled && { client: { enabled } }) }));
+  return on;
+}
+
+async function slow({ run }: Scene, nodes: number[], sync = 3 * SECOND): Promise<void> {
+  for (const node of nodes) await run.command({ type: 'fault', node, fault: 'slow-disk', settings: { sync } });
+}
+
+const card = ({ run }: Scene, node: number) => cardOf(run.world!, run.world!.nodes.get(node)!, { slot: 1, picked: false, now: 0, leaving: new Map() });
+
+it('a vote is worn and counted once it is synced', async () => {
+  const on = await begun('paxos');
+  await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+  for (let step = 0; step < 100 && card(on, 1).vote === ''; step++) await play(on, 0.05 * SECOND);
+  await slow(on, [2, 3]);
+  await play(on, SECOND);
+  expect(sentenceOf(on)).toBe('n1 needs one more vote. n1 has voted for red at 1.1. Of 3, 2 are enough. n2 and n3 wait for their disks.');
+  expect(card(on, 2)).toMatchObject({ vote: '', saving: true, name: expect.stringContaining('waits for its disk') });
+  await play(on, 3 * SECOND);
+  expect([card(on, 2).vote, sentenceOf(on)]).toEqual(['red', expect.stringMatching(/^Red is chosen/)]);
+});
+
+it('a coordinator wears no outcome that a crash can take back', async () => {
+  const on = await begun('twophase');
+  await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
+  await play(on, 0.1 * SECOND);
+  await slow(on, [1]);
+  await play(on, 2 * SECOND);
+  expect([card(on, 1).chosen, sentenceOf(on)]).toEqual(['', expect.stringMatching(/^n1 waits for its disk\./)]);
+  await on.run.command({ type: 'crash', node: 1 });
+  await on.run.command({ type: 'restart', node: 1 });
+  await play(on, 10 * SECOND);
+  expect(sentenceOf(on)).toMatch(/^Red is aborted\..*a crash made it forget/);
+});
+
+it.each(['multipaxos', 'raft', 'zab'])('a server of %s shows no entry that is not on its disk', async (protocol) => {
+  const on = await begun(protocol, true);
+  await play(on, 6 * SECOND);
+  await slow(on, [1, 2, 3], 0.3 * SECOND);
+  const highest = (view: View | null) => view!.slots.findLast((slot) => faceIn(on.run.world!).held(slot) !== null)?.slot ?? 0;
+  let waits = 0;
+  for (let step = 0; step < 60; step++) {
+    await play(on, 0.2 * SECOND);
+    const world = on.run.world!;
+    for (const node of world.saves.waiting.keys()) {
+      const { view, storage } = world.nodes.get(node)!;
+      expect(highest(view)).toBeLessThanOrEqual(highest(viewOfDisk(world, node, recordsOn(storage, slotReaderOf(protocol)))));
+      waits++;
+    }
+  }
+  expect(waits).toBeGreaterThan(5);
+});
