@@ -14,6 +14,7 @@ import { useChecks } from './stores/checks.ts';
 import { useFiles } from './stores/files.ts';
 import { useRun } from './stores/run.ts';
 import { mediaQuery } from './stores/remembered.ts';
+import { useStage } from './stores/stage.ts';
 import { firstSizes, LEFT_MIN, RIGHT_MIN, useUi } from './stores/ui.ts';
 import { useWhy } from './stores/why.ts';
 import { monoLoaded } from './tokens.ts';
@@ -31,6 +32,7 @@ const emit = defineEmits<{ built: [] }>();
 
 const run = useRun();
 const ui = useUi();
+const stage = useStage();
 const files = useFiles();
 const checks = useChecks();
 const why = useWhy();
@@ -38,6 +40,7 @@ const actions = useActions();
 
 /** In a low window the stage has the room, until somebody has said how high the panel is to be. */
 const LOG_LOW = 160;
+const LOG_MIN = 120;
 const logHeight = computed({
   get: () => (ui.low && ui.logHeight === firstSizes.log ? LOG_LOW : ui.logHeight),
   set: (height) => (ui.logHeight = height),
@@ -48,7 +51,9 @@ const hasRight = computed(() => (ui.presenting ? why.question !== null : ui.side
 const hasLesson = computed(() => !ui.presenting && ui.lessonWidth > 0 && Boolean(run.session?.about));
 const rightColumn = computed(() => (hasRight.value ? ` ${ui.rightWidth}px` : hasLesson.value ? ` ${ui.lessonWidth}px` : ''));
 const columns = computed(() => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) ` : ''}minmax(0, 1fr)${rightColumn.value}`);
-const rows = computed(() => `auto minmax(0, 1fr) ${ui.logOpen && !ui.presenting ? `1px min(${logHeight.value}px, 60%) ` : ''}auto`);
+/** Where the islands have no room, the lower panel gives way; at last the column scrolls. */
+const stageLeast = computed(() => (ui.presenting || (ui.logOpen && ui.lowerFull) ? 0 : stage.leastHeight));
+const rows = computed(() => `auto minmax(${stageLeast.value}px, 1fr) ${ui.logOpen && !ui.presenting ? `1px minmax(${LOG_MIN}px, min(${logHeight.value}px, 60%)) ` : ''}max-content`);
 
 /** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
 const isTiny = mediaQuery('(max-width: 739px), (max-height: 429px)');
@@ -111,7 +116,7 @@ onUnmounted(() => {
         <PaneHandle v-model="ui.leftWidth" label="Width of the settings" pane="left" :min="LEFT_MIN" :max="360" :first="firstSizes.left" />
       </aside>
 
-      <main class="centre" :style="{ gridTemplateRows: rows }">
+      <main class="centre" :class="{ tight: stageLeast > 0 }" :style="{ gridTemplateRows: rows }">
         <h1 v-if="ui.presenting" class="sr-only">Presentation</h1>
         <p v-if="run.session?.readOnly" class="read-only" role="status">
           <Eye class="icon" aria-hidden="true" /><span><strong>Read only.</strong> {{ run.session.readOnly }}</span>
@@ -121,7 +126,7 @@ onUnmounted(() => {
           <StageView />
           <component :is="around.NoteCard" v-if="around !== null" />
         </div>
-        <PaneHandle v-if="ui.logOpen && !ui.presenting && !ui.lowerFull" v-model="logHeight" class="resize" label="Height of the lower panel" pane="below" :min="120" :max="640" :first="firstSizes.log" />
+        <PaneHandle v-if="ui.logOpen && !ui.presenting && !ui.lowerFull" v-model="logHeight" class="resize" label="Height of the lower panel" pane="below" :min="LOG_MIN" :max="640" :first="firstSizes.log" />
         <component :is="around.LowerPanel" v-if="around !== null" v-show="ui.logOpen && !ui.presenting" class="lower" :class="{ full: ui.lowerFull }" />
         <component :is="around.TimelineStrip" v-if="around !== null" class="time" />
         <div v-else class="time blank" />
@@ -223,6 +228,10 @@ onUnmounted(() => {
   min-width: 0;
   min-height: 0;
   overflow: clip;
+}
+
+.centre.tight {
+  overflow: hidden auto;
 }
 
 .centre > * {

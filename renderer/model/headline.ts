@@ -37,7 +37,7 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
   const isLog = [...world.nodes.values()].some(({ view }) => view?.replica !== undefined);
   if (chosen?.conflict) return conflictLine(world, face, chosen, chosen.conflict.value);
   if (chosen !== undefined && (!isLog || picked)) return chosenLine(world, face, chosen);
-  const own = face.now(clusterOf(world), slot);
+  const own = ownLine(world, face, slot);
   const stuck = own?.pressing ? null : stuckLine(world, face);
   if (stuck !== null) return { lead: '', tone: 'open', rest: stuck.text, why: stuck.why };
   const saving = [...world.saves.waiting.keys()].sort((a, b) => a - b);
@@ -56,6 +56,18 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
   return slot === 0
     ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.' }
     : { lead: '', tone: 'open', rest: 'Nothing is being decided.', why: 'Nobody is asking for anything right now.' };
+}
+
+/** What the protocol says, with long values abridged. */
+function ownLine(world: World, face: Face, slot: number): ReturnType<Face['now']> {
+  const cluster = clusterOf(world);
+  const own = face.now(cluster, slot);
+  if (own === null || face.wish === undefined) return own;
+  const wishes = cluster.servers.flatMap(({ view }) => view?.slots.filter((one) => one.slot === slot).flatMap((one) => face.wish!(cluster, one) ?? []) ?? []);
+  // One may be the beginning of another.
+  const long = [...new Set(wishes.flatMap(({ value, instead }) => [value, instead ?? '']))].filter(({ length }) => length > VALUE_MAX).sort((a, b) => b.length - a.length);
+  const brief = (text: string): string => long.reduce((so, value) => so.replaceAll(value, () => apartFrom(value, ...long)), text);
+  return { ...own, text: brief(own.text), why: brief(own.why) };
 }
 
 /** While a server leads, the news is what becomes of the latest slot. @param usual what is said of the leader */
@@ -154,10 +166,11 @@ function nameOfValue(value: string): string {
   return isPlain(short) ? capital(short) : `"${short}"`;
 }
 
-/** A value in few letters, which are not those of the other. */
-function apartFrom(value: string, other: string): string {
+/** A value in few letters, which are not those of another. */
+function apartFrom(value: string, ...others: readonly string[]): string {
   const short = abridged(value, VALUE_MAX);
-  return short === abridged(other, VALUE_MAX) ? shortened(withoutSameStart(value, other, VALUE_MAX / 2)[0], VALUE_MAX) : short;
+  const alike = others.find((other) => other !== value && abridged(other, VALUE_MAX) === short);
+  return alike === undefined ? short : shortened(withoutSameStart(value, alike, VALUE_MAX / 2)[0], VALUE_MAX);
 }
 
 function listOf(nodes: readonly NodeId[]): string {

@@ -36,6 +36,8 @@ export interface Layout {
   readonly nodes: ReadonlyMap<NodeId, NodePlace>;
   /** In the order of the groups. */
   readonly islands: readonly Island[];
+  /** The room is too small: islands reach over it, or over each other. */
+  readonly overflows?: true;
 }
 
 /** Where everything stood, as shares (0 to 1) of the stage's room, so that it survives another size of the window. */
@@ -178,7 +180,7 @@ export function layOut(request: LayoutRequest): Layout {
   // Only on a stage smaller than the smallest: everything where it is wanted, overlapping or not.
   const look = looks.at(-1)!;
   const plots = groups.map((nodes) => plotOf(ringOf(nodes, home, look, 0.3, 1), look, true));
-  return finish(request, room, look, plots, wishes.map((wish) => wish.wanted));
+  return { ...finish(request, room, look, plots, wishes.map((wish) => wish.wanted)), overflows: true };
 }
 
 function isStretchable(nodes: readonly NodeId[]): boolean {

@@ -1,4 +1,4 @@
-/** Islands make room for the cards that lie on the stage. Pure; px. */
+/** Islands make room for the cards that lie on the stage, and the window makes room for the islands. Pure; px. */
 import { overlaps, type Rect } from './geometry.ts';
 import { layOut, type Layout, type LayoutRequest } from './layout.ts';
 import { looks } from './look.ts';
@@ -8,6 +8,8 @@ const HEIGHT_MIN = 110;
 const WIDTH_SHARE_MIN = 0.5;
 /** Between an island and a card. */
 const GAP = 8;
+/** Heights that a low stage can ask for: the sentence takes the same room on all of them. */
+const ASKED = { least: 180, most: 420, step: 20 };
 
 /** Lays out the stage beside the cards that would cover something: on the side of each where the nodes can be largest. */
 export function layOutWith(cards: readonly Rect[], request: LayoutRequest, layout = layOut(request)): Layout {
@@ -16,8 +18,17 @@ export function layOutWith(cards: readonly Rect[], request: LayoutRequest, layou
   const others = cards.filter((one) => one !== card);
   const [best] = roomsBeside(card, layout.room)
     .map((room) => layOutWith(others, { ...request, room }))
-    .sort((a, b) => looks.indexOf(a.look) - looks.indexOf(b.look) || areaOf(b.room) - areaOf(a.room));
+    .sort((a, b) => Number(a.overflows ?? false) - Number(b.overflows ?? false) || looks.indexOf(a.look) - looks.indexOf(b.look) || areaOf(b.room) - areaOf(a.room));
   return best ?? layOutWith(others, request, layout);
+}
+
+/** The height that a low stage of this width needs for its islands, whatever height it has; 0: it is not low. */
+export function heightNeeded({ groups, width, height, room }: Required<LayoutRequest>): number {
+  if (height > ASKED.most) return 0;
+  for (let tried = ASKED.least; tried < ASKED.most; tried += ASKED.step) {
+    if (!layOut({ groups, width, height: tried, room: { ...room, bottom: room.bottom + tried - height }, memory: null, drop: null }).overflows) return tried;
+  }
+  return ASKED.most;
 }
 
 function roomsBeside(card: Rect, room: Rect): Rect[] {

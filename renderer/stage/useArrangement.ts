@@ -6,7 +6,7 @@ import { useStage } from '../stores/stage.ts';
 import type { Size } from '../use-size.ts';
 import type { Point, Rect } from './geometry.ts';
 import { centred, islandKey, remember, type Layout, type Memory } from './layout.ts';
-import { layOutWith } from './make-room.ts';
+import { heightNeeded, layOutWith } from './make-room.ts';
 import { usePlaces } from './usePlaces.ts';
 
 /** A drop that main has not echoed yet. */
@@ -57,6 +57,7 @@ export function useArrangement(size: Ref<Size>, room: Ref<Rect>) {
     // Islands that commands make go out to one side, and would leave the other empty.
     const isNew = !byHand && shown.value.length > 1 && shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
     layout.value = isNew ? layOutWith(cards, { ...request, memory: centred(found) }) : found;
+    if (found.overflows || stage.leastHeight > 0) stage.leastHeight = heightNeeded(request);
     memory = remember(layout.value);
     places.note(memory.islands);
   }

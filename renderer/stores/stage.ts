@@ -34,6 +34,8 @@ export const useStage = defineStore('stage', () => {
 
   /** Where cards lie on the stage. */
   const cards = shallowRef<ReadonlyMap<CardName, Box>>(new Map());
+  /** The height that the islands need, px, once the stage has been too low for them; otherwise 0. */
+  const leastHeight = shallowRef(0);
 
   /** @param box `null`: the card is gone */
   function cover(name: CardName, box: Box | null): void {
@@ -73,5 +75,5 @@ export const useStage = defineStore('stage', () => {
     },
   );
 
-  return { knife, link, packet, matrix, cards, cover, openLink, openPacket, openMatrix };
+  return { knife, link, packet, matrix, cards, leastHeight, cover, openLink, openPacket, openMatrix };
 });

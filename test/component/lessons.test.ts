@@ -86,6 +86,8 @@ describe('the sentence', () => {
     const on = await scene({ seed: 3 });
     await on.run.command({ type: 'client', settings: { enabled: false } });
     await on.run.command({ type: 'propose', node: 1, value: '🙂'.repeat(40), slot: 1 });
+    await play(on, 0.1 * SECOND);
+    expect(headlineOf(on.run.world!, 1, false).rest).toBe(`n1 wants ${'🙂'.repeat(14)}…${'🙂'.repeat(13)}.`);
     await play(on, 6 * SECOND);
     expect(headlineOf(on.run.world!, 1, false).lead).toBe(`"${'🙂'.repeat(14)}…${'🙂'.repeat(13)}" is chosen.`);
   });

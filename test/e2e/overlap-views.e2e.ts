@@ -97,3 +97,27 @@ test('in a small window a story stands beside a stage of three fifths, and leave
   await app.request('session:new', { nodes: 5, seed: 7 });
   await expect(page.getByRole('complementary')).toHaveCount(0);
 });
+
+test('twelve servers with faults can be read between panels at 200 %, and in a presentation', async ({ launch }) => {
+  const app = await launch();
+  const person = new Person(app);
+  const { page } = app;
+  await app.request('session:new', { protocol: 'zab', nodes: 12, seed: 7 });
+  await app.request('transport:set', { playing: true, speed: 4 });
+  await expect(page.locator('.headline .now')).toContainText('leads in epoch');
+  await person.pause();
+  for (const node of [1, 4, 7, 10]) await app.request('session:command', { type: 'fault', node, fault: 'clock', settings: { rate: 0.5 } });
+  await expect(page.locator('.node .fault')).toHaveCount(4);
+  await page.getByRole('button', { name: /^Present/ }).click();
+  await expectReadable(person, 'presented');
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: 'Log', exact: true }).click();
+  await app.resize(1920, 1080);
+  await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(2));
+  await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(960);
+  await page.keyboard.press('b');
+  await expect(page.getByRole('tab', { name: 'Story', exact: true })).toBeVisible();
+  await expectReadable(person, 'between panels');
+  const sentence = (await page.locator('.headline .now').boundingBox())!;
+  expect((await app.node(1).locator('.disc').boundingBox())!.y).toBeGreaterThan(sentence.y + sentence.height);
+});

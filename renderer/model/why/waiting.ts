@@ -18,7 +18,7 @@ export interface Known {
 }
 
 /** What has become of a question at one of those who were asked. */
-export type State = 'answered' | 'refused' | 'down' | 'frozen' | 'cut off' | 'all lost' | 'lost' | 'under way' | 'answer under way' | 'answer lost';
+export type State = 'answered' | 'refused' | 'down' | 'frozen' | 'saving' | 'cut off' | 'all lost' | 'lost' | 'under way' | 'answer under way' | 'answer lost';
 
 /** Everybody who is trying to have something decided in a slot, and what each waits for. */
 export function whyWaiting(known: Known, slot: number): Explanation {
@@ -119,7 +119,8 @@ export function obstacleOf(world: World, flight: Flight, answers: readonly Fligh
   if (!isLinked(false)) return 'all lost';
   const sent = answers.filter((one) => isSent(world, one));
   if (sent.length > 0) return sent.every((one) => fateOf(world, one) === 'lost') ? 'answer lost' : 'answer under way';
-  return fateOf(world, flight) === 'lost' ? 'lost' : 'under way';
+  if (fateOf(world, flight) === 'lost') return 'lost';
+  return world.saves.waiting.has(flight.to) ? 'saving' : 'under way';
 }
 
 /** `n1 and n3 have answered; n4 is cut off from it; n2 is down`. */
@@ -130,6 +131,7 @@ export function statesText(states: ReadonlyMap<NodeId, State>): string {
     'answer under way': (one) => (one ? 'has an answer on its way' : 'have answers on their way'),
     'answer lost': (one) => (one ? 'has answered, but the packet was lost' : 'have answered, but the packets were lost'),
     'under way': (one) => (one ? 'has not answered yet' : 'have not answered yet'),
+    saving: (one) => (one ? 'waits for its disk' : 'wait for their disks'),
     'cut off': (one) => (one ? 'is cut off from it' : 'are cut off from it'),
     'all lost': () => 'cannot be reached: every packet is lost',
     down: (one) => (one ? 'is down' : 'are down'),

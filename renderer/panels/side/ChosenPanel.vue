@@ -140,7 +140,7 @@ function spoken(chosen: ChosenWorld): string {
         <NodeDot :node="now.node" small />
         <span class="truncate">{{ now.text }}</span>
       </template>
-      <template v-else><span class="slot">·</span><span class="truncate silence">{{ silence }}</span></template>
+      <template v-else><span class="slot">·</span><span class="silence">{{ silence }}</span></template>
       <UiTip v-if="explained !== null" :text="`Explains why it is ${run.face.words.chosen}.`">
         <button type="button" class="button ghost why" :aria-label="`Why is ${explainedName} ${run.face.words.chosen}?`" @click="why.ask({ type: 'slot', slot: explained.slot })">Why {{ explainedName }}?</button>
       </UiTip>
@@ -210,6 +210,16 @@ function spoken(chosen: ChosenWorld): string {
   color: var(--text-2);
 }
 
+.silence {
+  display: -webkit-box;
+  grid-column: 2 / 4;
+  overflow: hidden;
+  font-size: var(--size-s);
+  line-height: 15px;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+}
+
 .slot {
   color: var(--text-2);
   font-size: var(--size-s);
@@ -238,6 +248,7 @@ function spoken(chosen: ChosenWorld): string {
   max-width: 150px;
   height: 26px;
   margin-right: -8px;
+  padding: 0 var(--space-2);
   overflow: hidden;
   font-size: var(--size-s);
   text-overflow: ellipsis;
