@@ -35,6 +35,8 @@ const shown = computed((): Headline | null => {
   const facts = ui.inHall ? { rest: factsText(violation), why: '' } : { rest: '', why: factsText(violation) };
   return { lead: `${breachText(run.protocol, run.session.proven, violation.check)}.`, tone: 'broken', ...facts };
 });
+/** The second line, sentence by sentence. A value may have line breaks. */
+const reasons = computed(() => shown.value?.why.replaceAll(/[\n\t]/g, ' ').split(/(?<=\.)(?= )/) ?? []);
 /** There is something to explain: a slot, or that nobody leads yet. */
 const explains = shallowRef(false);
 const asks = computed(() => explains.value && !ui.presenting && !run.holding);
@@ -61,7 +63,7 @@ watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () 
   </div>
   <div v-if="shown !== null" class="headline" :class="{ alone: !asks, hall: ui.presenting, holding: run.holding }">
     <p class="now" :style="{ '--letters': shown.lead.length + shown.rest.length + 1 }"><strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" /></p>
-    <p class="why" :style="{ '--letters': shown.why.length + 1 }"><NodeText :text="shown.why" /></p>
+    <p class="why" :style="{ '--letters': shown.why.length + 1 }"><NodeText v-for="(sentence, i) in reasons" :key="i" class="sentence" :text="sentence" /></p>
   </div>
 </template>
 
@@ -117,14 +119,23 @@ strong {
   color: var(--danger);
 }
 
+/* A sentence that has no room is left out whole. */
 .why {
+  height: 1lh;
   margin-top: 2px;
   overflow: hidden;
   color: var(--text-2);
   font-size: clamp(13px, var(--room) / (0.5 * var(--letters)), 16px);
   line-height: 22px;
+}
+
+.sentence {
+  display: inline-block;
+  max-width: 100%;
+  overflow: hidden;
   text-overflow: ellipsis;
-  white-space: nowrap;
+  vertical-align: top;
+  white-space: pre;
 }
 
 @container (max-height: 619px) {

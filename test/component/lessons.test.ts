@@ -2,11 +2,13 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '../../renderer/model/headline.ts';
 import { briefText, countTexts, islandStatus } from '../../renderer/model/islands.ts';
+import SlotPanel from '../../renderer/panels/side/SlotPanel.vue';
 import { Changes } from '../../renderer/panels/story/changes.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '../../renderer/stage/cards.ts';
 import StageNews from '../../renderer/stage/StageNews.vue';
 import { useChecks } from '../../renderer/stores/checks.ts';
+import { useSelection } from '../../renderer/stores/selection.ts';
 import { tallyIn } from '../../src/service/joint.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show, type Scene } from './mounting.ts';
@@ -202,4 +204,14 @@ it('a screen reader does not keep what was said of another run', async () => {
   await on.run.enter('Open', on.bridge.request('library:open', { name: 'even-split' }));
   await play(on, 1000);
   expect(one('[role="status"]').textContent).not.toContain('red');
+});
+
+it.each(['multipaxos', 'raft', 'zab'])('the table of a slot of %s marks the chosen command, as a person reads it', async (protocol) => {
+  const on = await scene();
+  await on.run.enter('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7 }));
+  await play(on, 12 * SECOND);
+  useSelection().selectSlot([...on.run.world!.chosen.values()].find(({ value }) => /^c\d/.test(value))!.slot);
+  show(SlotPanel);
+  await settled();
+  expect(document.querySelector('.value.chosen')?.textContent).toMatch(/\bc\d: /);
 });

@@ -203,7 +203,7 @@ function toggle(group: LogGroup): void {
 }
 
 /* At the least width of the window. */
-@container (max-width: 470px) {
+@container (max-width: 510px) {
   .chips {
     gap: 0;
   }

@@ -12,7 +12,7 @@ import { clusterOf, rankOf } from '../../model/cluster.ts';
 import { chosenEntry } from '../../model/entries.ts';
 import { knownText } from '../../model/headline.ts';
 import { latestSlot, slotOf } from '../../model/slots.ts';
-import { beforeRank, slotWord } from '../../model/words.ts';
+import { beforeRank, readable, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
 import { stableList } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
@@ -48,6 +48,12 @@ const rows = stableList<Row>(
 function isSame(a: Row['cells'][number], b: Row['cells'][number]): boolean {
   if (typeof a === 'string' || typeof b === 'string') return a === b;
   return a.text === b.text && a.rank?.text === b.rank?.text;
+}
+
+/** An entry is the chosen one only with its rank: two leaders can append the same. */
+function isChosen({ rank, text }: Pick<Fact, 'rank' | 'text'>): boolean {
+  if (chosen.value === null || !isDecided(chosen.value)) return false;
+  return own.value === null ? text === chosen.value.value : rank?.order === own.value.order && text.endsWith(readable(run.face, chosen.value.value));
 }
 
 const isShown = computed(() => [...(run.world?.nodes.values() ?? [])].some((node) => slotOf(node, slot.value) !== null));
@@ -121,7 +127,7 @@ const attempts = stableList<Fact & { readonly node: NodeId }>(
               <span v-if="typeof cell === 'string'" class="none">{{ cell }}</span>
               <span v-else class="cell" :class="{ highest: columns[i]!.ranked && cell.rank !== null && cell.rank.order === highest[i] }">
                 <RankTag v-if="cell.rank !== null || cell.text === ''" :rank="cell.rank" />
-                <span v-if="cell.text !== ''" class="value" dir="auto" :class="{ chosen: chosen !== null && isDecided(chosen) && cell.text === chosen.value }">{{ cell.text }}</span>
+                <span v-if="cell.text !== ''" class="value" dir="auto" :class="{ chosen: isChosen(cell) }">{{ readable(run.face, cell.text) }}</span>
               </span>
             </td>
           </tr>
