@@ -36,7 +36,7 @@ export function whyWaiting(known: Known, slot: number): Explanation {
     const states = question === null ? new Map<NodeId, State>() : statesOf(world, protocol, question);
     const text = `${nameOf(shown.node)} ${attempt.text}${states.size === 0 ? '' : `. ${statesText(states)}`}.`;
     const flights = question?.sent ?? [];
-    reasons.push({ text, seq: since?.seq ?? null, at: since?.at ?? null, node: shown.node, steps: question === null ? [] : [question], flights: [...flights, ...flights.flatMap((flight) => answersTo(flight, protocol))] });
+    reasons.push({ text, seq: since?.seq ?? null, at: since?.at ?? null, node: shown.node, steps: question === null ? [] : [question], flights: [...flights, ...flights.flatMap((flight) => answersTo(flight, protocol))].filter((flight) => isSent(world, flight)) });
     remedies.push(...remediesFor(world, states));
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
@@ -72,8 +72,8 @@ function clientWaits({ trace, world }: Known, { node, view }: NodeWorld, remedie
 }
 
 /** By the moment of this world: the trace of a past goes on beyond it. */
-export function isSent(world: World, { sentBy }: Flight): boolean {
-  return sentBy !== null && sentBy.seq < world.seq;
+export function isSent(world: World, { sentBy, sentSeq }: Flight): boolean {
+  return sentBy !== null && sentSeq < world.seq;
 }
 
 /** The same. */

@@ -3,12 +3,14 @@
  * them, votes, and who was down, led or was parted from the others when. Made of the events of a run, each read once.
  */
 import type { RunEvent } from '../../cluster/events.ts';
+import { createSaves, savedBy } from '../../cluster/saves.ts';
 import type { PacketWorld } from '../../cluster/world.ts';
+import { slowDisk } from '../../network/faults/slow-disk.ts';
 import type { LossCause } from '../../network/packet.ts';
 import type { Groups } from '../../network/topology.ts';
 import { sameRank, type Rank } from '../../protocol/rank.ts';
 import type { Face } from '../../protocol/face.ts';
-import type { AnyProtocol, NodeId, VoteReader } from '../../protocol/protocol.ts';
+import type { AnyProtocol, NodeId, Saved, VoteReader } from '../../protocol/protocol.ts';
 import { ownersOf } from '../owners.ts';
 
 /** A packet, from the moment at which it was sent. */
@@ -22,6 +24,8 @@ export interface Flight {
   readonly owner: NodeId;
   readonly body: Uint8Array;
   readonly sentAt: number;
+  /** The event that sent it: after a slow disk, long after its step began. 0: before the first event known. */
+  readonly sentSeq: number;
   /** The step that sent it; `null`: it was before the first event known. */
   readonly sentBy: Step | null;
   /** A copy that the network made. */
@@ -105,6 +109,9 @@ export class Trace {
   private readonly steps = new Map<NodeId, Step>();
   /** By node and slot: records are saved over and over, and a vote is cast once. */
   private readonly votes = new Map<string, Rank>();
+  private saves = createSaves();
+  /** Nodes of which an event has said how slow their disk is. */
+  private readonly disksKnown = new Set<NodeId>();
 
   constructor(protocol: AnyProtocol, face: Face) {
     this.ownerOf = ownersOf(protocol, face);
@@ -117,6 +124,7 @@ export class Trace {
     this.until = event.at;
     if (event.seq > this.next) this.skip();
     this.next = event.seq + 1;
+    const saved = savedBy(this.saves, event);
     switch (event.type) {
       case 'start':
         this.step(event, event.node);
@@ -149,8 +157,13 @@ export class Trace {
         if (flight !== undefined) flight.until = event.due;
         return;
       }
+      case 'fault':
+        if (event.fault === slowDisk.name) this.disksKnown.add(event.node);
+        return;
       case 'save':
-        return this.save(event);
+        return saved === null ? undefined : this.save(event, saved);
+      case 'synced':
+        return saved === null ? this.postpone(event) : this.save(event, saved);
       case 'chosen':
       case 'decided':
         return this.sign('knows', event, event.node, event.value, event.slot);
@@ -191,7 +204,7 @@ export class Trace {
     const { from, to, kind, body, due } = packet;
     const owner = this.ownerOf(packet);
     if (owner > 0 ? owner !== from : sentBy?.took?.from === to && sentBy.sent.length === 0) this.answers.add(kind);
-    const flight: Flight = { packet: packet.packet, from, to, kind, owner, body, sentAt: at, sentBy, isCopy, fate: 'flying', until: due, endSeq: null, cause: null, gone: 0, takenBy: null };
+    const flight: Flight = { packet: packet.packet, from, to, kind, owner, body, sentAt: at, sentSeq: sentBy === null ? 0 : this.next - 1, sentBy, isCopy, fate: 'flying', until: due, endSeq: null, cause: null, gone: 0, takenBy: null };
     this.flying.set(packet.packet, flight);
     sentBy?.sent.push(flight);
     this.flights.push(flight);
@@ -223,10 +236,10 @@ export class Trace {
     return flight;
   }
 
-  private save(event: Extract<RunEvent, { type: 'save' }>): void {
+  private save(event: Extract<RunEvent, { type: 'save' | 'synced' }>, records: readonly Saved[]): void {
     const { reader } = this;
     let voted = false;
-    for (const record of reader === null ? [] : event.records) {
+    for (const record of reader === null ? [] : records) {
       const slot = reader!.slotOf(record);
       // A record without a value was deleted.
       const vote = slot === 0 || record.value === null ? null : reader!.voteOf(record);
@@ -242,6 +255,15 @@ export class Trace {
     if (!voted) this.sign('saved', event, event.node, '');
   }
 
+  /** A disk was slow since before the events that are known: what was taken to be saved last is so only now. */
+  private postpone({ seq, at, node }: Extract<RunEvent, { type: 'synced' }>): void {
+    if (!this.disksKnown.has(node)) this.saves.slow.set(node, [slowDisk.name]);
+    const last = this.signs.findLast((sign) => sign.node === node);
+    if (last === undefined || (last.type !== 'voted' && last.type !== 'saved') || last.step !== (this.steps.get(node) ?? null)) return;
+    const first = this.signs.findIndex((sign) => sign.seq === last.seq);
+    for (const sign of this.signs.splice(first, this.signs.lastIndexOf(last) + 1 - first)) this.signs.push({ ...sign, seq, at });
+  }
+
   private sign(type: Sign['type'], { seq, at }: RunEvent, node: NodeId, text: string, slot = 0, rank: Rank | null = null): void {
     this.signs.push({ type, seq, at, node, step: this.steps.get(node) ?? null, text, slot, rank });
     if (this.signs.length > 2 * KEPT_MAX) this.signs.splice(0, KEPT_MAX);
@@ -252,6 +274,8 @@ export class Trace {
     for (const flight of this.flying.values()) flight.fate = 'unknown';
     this.flying.clear();
     this.steps.clear();
+    this.saves = createSaves();
+    this.disksKnown.clear();
   }
 
   /** @returns whether there was one to end */

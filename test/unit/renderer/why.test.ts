@@ -5,6 +5,10 @@ import { whyLost } from '../../../renderer/model/why/loss.ts';
 import { isStuck, whyStuck } from '../../../renderer/model/why/stuck.ts';
 import { whyWaiting } from '../../../renderer/model/why/waiting.ts';
 import type { Command } from '../../../src/cluster/commands.ts';
+import { readEvents } from '../../../src/cluster/event-log.ts';
+import { BEGINNING } from '../../../src/explore/search/replay-path.ts';
+import { Trace } from '../../../src/picture/diagram/trace.ts';
+import { faceOf } from '../../../src/protocols/kits.ts';
 import { traced } from '../../support/traced.ts';
 
 const SECOND = 1_000_000;
@@ -133,5 +137,35 @@ describe('what something waits for', () => {
     const cut = whyLost(run, lost.find(({ cause }) => cause === 'cut')!);
     expect(cut.reasons[0]).toMatchObject({ text: expect.stringMatching(/^n\d and n\d were on two islands\.$/) as string, at: 50_000 });
     expect(cut.remedies).toEqual([{ action: 'heal', node: null }]);
+  });
+});
+
+describe('with slow disks', () => {
+  const slow = (at: number, nodes: number[], sync: number) => nodes.map((node) => [at, { type: 'fault', node, fault: 'slow-disk', settings: { sync } }] as [number, Command]);
+  const votesIn = ({ signs }: Trace) => signs.filter(({ type }) => type === 'voted').map(({ node, seq }) => [node, seq]);
+  /** n2 and n3 have promised, and at 2.5 s wait for their votes to be synced. */
+  const commands = [[1000, propose(1, 'red')] as const, ...slow(0.8 * SECOND, [2, 3], 3 * SECOND)];
+
+  it.each(['multipaxos', 'raft', 'zab'])('every decision of %s has its reasons', (protocol) => {
+    const run = traced({ protocol, nodes: 3, seed: 2, until: 20 * SECOND, commands: slow(1000, [1, 2, 3], 100_000) });
+    const told = [...run.world.chosen.values()].map((chosen) => whyChosen({ ...run, chosen }).reasons.length > 0);
+    expect(new Set(told)).toEqual(new Set([true]));
+  });
+
+  it('a vote that a crash took back is not drawn', () => {
+    const { trace } = traced({ nodes: 3, until: 5.5 * SECOND, commands: [...commands, [2.5 * SECOND, { type: 'crash', node: 2, point: 'now' }]] });
+    expect(votesIn(trace).map(([node]) => node)).toEqual([1, 3]);
+  });
+
+  it('the past knows of no answer that is sent later', () => {
+    const [then, later] = [2.5, 6].map((seconds) => traced({ nodes: 3, until: seconds * SECOND, commands }));
+    expect(texts(whyWaiting({ ...then!, trace: later!.trace }, 1))[0]).toContain('n2 and n3 wait for their disks');
+  });
+
+  it('a trace that begins after the fault has the same votes', () => {
+    const { trace, cluster, protocol } = traced({ nodes: 3, until: 6 * SECOND, commands });
+    const late = new Trace(protocol, faceOf(protocol));
+    for (const event of readEvents(cluster.scheduler.log.since(BEGINNING)!)) if (event.at > 0.8 * SECOND) late.take(event, null);
+    expect(votesIn(late)).toEqual(votesIn(trace));
   });
 });
