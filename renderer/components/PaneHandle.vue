@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The line between two panes: drag it, move it with the arrow keys, double-click for the first size. */
+/** The line between two panes, before a lower one or within one at the side: drag it, move it with the arrow keys, double-click for the first size. */
 import { ref } from 'vue';
 
 const props = defineProps<{
@@ -23,6 +23,13 @@ function set(next: number): void {
   size.value = Math.round(Math.min(props.max, Math.max(props.min, next)));
 }
 
+/** The pane can have less room than it was given. */
+function shownSize({ currentTarget }: Event): number {
+  const handle = currentTarget as HTMLElement;
+  const shown = props.pane === 'below' ? (handle.nextElementSibling as HTMLElement | null)?.offsetHeight : handle.parentElement?.offsetWidth;
+  return Math.min(size.value, shown || Infinity);
+}
+
 function along(event: PointerEvent): number {
   return props.pane === 'below' ? event.clientY : event.clientX;
 }
@@ -30,7 +37,7 @@ function along(event: PointerEvent): number {
 function grab(event: PointerEvent): void {
   if (event.button !== 0) return;
   (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
-  grabbed = { at: along(event), size: size.value };
+  grabbed = { at: along(event), size: shownSize(event) };
   dragging.value = true;
 }
 
@@ -43,8 +50,8 @@ function drag(event: PointerEvent): void {
 function key(event: KeyboardEvent): void {
   const grow = { left: 'ArrowRight', right: 'ArrowLeft', below: 'ArrowUp' }[props.pane];
   const shrink = { left: 'ArrowLeft', right: 'ArrowRight', below: 'ArrowDown' }[props.pane];
-  if (event.key === grow) set(size.value + KEY_STEP);
-  else if (event.key === shrink) set(size.value - KEY_STEP);
+  if (event.key === grow) set(shownSize(event) + KEY_STEP);
+  else if (event.key === shrink) set(shownSize(event) - KEY_STEP);
   else if (event.key === 'Home') set(props.first);
   else return;
   event.preventDefault();

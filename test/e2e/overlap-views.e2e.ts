@@ -120,4 +120,9 @@ test('twelve servers with faults can be read between panels at 200 %, and in a p
   await expectReadable(person, 'between panels');
   const sentence = (await page.locator('.headline .now').boundingBox())!;
   expect((await app.node(1).locator('.disc').boundingBox())!.y).toBeGreaterThan(sentence.y + sentence.height);
+
+  // The panel has less room than it was given, and its border moves from where it is.
+  const [border, before] = [page.getByRole('separator', { name: 'Height of the lower panel' }), await page.locator('.centre > .lower').evaluate((panel) => panel.clientHeight)];
+  await border.press('ArrowDown');
+  expect(Number(await border.getAttribute('aria-valuenow'))).toBeLessThanOrEqual(before + 1);
 });
