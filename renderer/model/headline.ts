@@ -30,13 +30,14 @@ const VALUE_MAX = 28;
  * @param picked the person has chosen it
  * @param scripted a scenario proposes by itself
  * @param fast the run plays too fast to follow single slots of a log
+ * @param rivals values that have been wanted in this slot
  */
-export function headlineOf(world: World, slot: number, picked: boolean, scripted = false, fast = false): Headline {
+export function headlineOf(world: World, slot: number, picked: boolean, scripted = false, fast = false, rivals: readonly string[] = []): Headline {
   const face = faceIn(world);
   const chosen = world.chosen.get(slot);
   const isLog = [...world.nodes.values()].some(({ view }) => view?.replica !== undefined);
   if (chosen?.conflict) return conflictLine(world, face, chosen, chosen.conflict.value);
-  if (chosen !== undefined && (!isLog || picked)) return chosenLine(world, face, chosen);
+  if (chosen !== undefined && (!isLog || picked)) return chosenLine(world, face, chosen, rivals);
   const own = ownLine(world, face, slot);
   const stuck = own?.pressing ? null : stuckLine(world, face);
   if (stuck !== null) return { lead: '', tone: 'open', rest: stuck.text, why: stuck.why };
@@ -90,11 +91,11 @@ function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorl
   return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${apartFrom(other, value)}" and "${apartFrom(value, other)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
 }
 
-function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
+function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: readonly string[] = []): Headline {
   const { value, rank, quorum } = chosen;
   const { words } = face;
   if (!isDecided(chosen)) {
-    return { lead: '', tone: 'open', rest: `${nameOfValue(value)} is not ${words.chosen}.`, why: `No quorum has ${words.held} it, though a node took it to be.` };
+    return { lead: '', tone: 'open', rest: `${nameOfValue(value, rivals)} is not ${words.chosen}.`, why: `No quorum has ${words.held} it, though a node took it to be.` };
   }
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
@@ -105,7 +106,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld): Headline {
   const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${votes}: ${enoughText(world, quorum)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   // What is written out as a command has quotation marks of its own.
-  const name = subject === value || face.outcome !== undefined ? nameOfValue(subject) : abridged(subject, VALUE_MAX);
+  const name = subject === value || face.outcome !== undefined ? nameOfValue(subject, rivals) : abridged(subject, VALUE_MAX);
   const lead = `${name} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
   return { lead, tone: 'chosen', value, ...(forcedLine(world, face, chosen) ?? { rest: knownText(world, chosen), why }) };
 }
@@ -161,8 +162,8 @@ function vainText(world: World, now: string): string | null {
 }
 
 /** A word begins the sentence; anything else stands as it was written. */
-function nameOfValue(value: string): string {
-  const short = abridged(value, VALUE_MAX);
+function nameOfValue(value: string, rivals: readonly string[]): string {
+  const short = apartFrom(value, ...rivals);
   return isPlain(short) ? capital(short) : `"${short}"`;
 }
 

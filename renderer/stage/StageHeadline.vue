@@ -19,7 +19,11 @@ const STANDS_FAST_MS = 400;
 /** Letters of a value that have room on the button. */
 const ASKED_MAX = 8;
 
-const props = defineProps<{ slotNumber: number }>();
+const props = defineProps<{
+  slotNumber: number;
+  /** As on the cards of the nodes. */
+  values?: string | undefined;
+}>();
 
 const run = useRun();
 const checks = useChecks();
@@ -48,12 +52,12 @@ const question = computed(() => {
 const isScripted = computed(() => run.session?.header.script?.some(({ command }) => command.type === 'propose') === true);
 
 const look = inStep<null>(() => run.pace(0, STANDS_FAST_MS), () => {
-  const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted.value, run.fast);
+  const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted.value, run.fast, props.values?.split('\n'));
   const before = latest.value;
   explains.value = props.slotNumber > 0 || (run.world !== null && isStuck(run.world));
   if (next === null || before === null || next.lead !== before.lead || next.rest !== before.rest || next.why !== before.why) latest.value = next;
 });
-watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () => selection.slot, () => run.playing, () => run.fast], () => look(null), { immediate: true });
+watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () => props.values, () => selection.slot, () => run.playing, () => run.fast], () => look(null), { immediate: true });
 </script>
 
 <template>

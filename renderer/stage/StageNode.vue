@@ -4,6 +4,7 @@ import { Check, Crown, Hourglass, RotateCw, Snowflake, X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { isClient, nameOf } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
+import { faultBadges } from './fault-badges.ts';
 import type { Form } from './look.ts';
 import type { Side } from './plate.ts';
 import { distinct, wishLine } from './wish-line.ts';
@@ -81,11 +82,8 @@ const named = computed(() => {
 });
 const client = computed(() => isClient(props.card.node));
 
-const faults = computed(() =>
-  props.card.faults === ''
-    ? []
-    : props.card.faults.split('\n').map((line) => ({ letter: line.slice(0, line.indexOf(' ')), unsafe: line.endsWith(': unsafe') })),
-);
+const faults = computed(() => faultBadges(props.card, props.form));
+const faultIcons = { frozen: Snowflake, saving: Hourglass };
 
 /** The colour of the node whose rank it is. */
 function colourOf(node: number): string {
@@ -122,10 +120,10 @@ function colourOf(node: number): string {
     <span v-if="card.incarnation > 1 && form !== 'tiny'" class="badge again" :class="{ unsafe: card.diskText !== '' }">
       <RotateCw />{{ card.incarnation }}
     </span>
-    <span v-if="card.frozen || card.saving || faults.length > 0" class="faults">
-      <span v-if="card.frozen" class="fault frost"><Snowflake /></span>
-      <span v-for="fault in faults" :key="fault.letter" class="fault" :class="{ unsafe: fault.unsafe }">{{ fault.letter }}</span>
-      <span v-if="card.saving" class="fault"><Hourglass /></span>
+    <span v-if="faults.length > 0" class="faults">
+      <span v-for="({ state, text, unsafe }, i) in faults" :key="i" class="fault" :class="{ frost: state === 'frozen' && !unsafe, unsafe }">
+        <component :is="faultIcons[state]" v-if="state !== undefined" />{{ text }}
+      </span>
     </span>
     <span v-if="quorums !== ''" class="quorums">
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>

@@ -333,7 +333,7 @@ function showMenuFor(event: MouseEvent): void {
         <canvas class="crowd" aria-hidden="true" hidden />
         <div class="air" aria-hidden="true" />
         <StageSkeleton v-if="!isReady" :nodes="hasWorld" />
-        <StageHeadline v-else :slot-number="slot" />
+        <StageHeadline v-else :slot-number="slot" :values="cards[0]?.values" />
         <template v-if="hasWorld && layout !== null">
           <IslandCaption
             v-for="island in islands"

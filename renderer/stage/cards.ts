@@ -21,10 +21,11 @@ import { islandText } from '../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../model/leader.ts';
 import { isNews, slotAtWork, tallyAt } from '../model/slots.ts';
 import { hasRoles, rolesOf } from '../model/voters.ts';
-import { isChange, rankPhrase, readable, withoutClient } from '../model/words.ts';
+import { fateOf, isChange, rankPhrase, readable, withoutClient } from '../model/words.ts';
 
 /** With more servers, only those that want something have a colour. */
 const COLOURED_MAX = 9;
+const SAVING = 'waits for its disk';
 
 /** Everything a node shows. Strings, numbers and flags only, so that a node whose card is the same need not be drawn again. */
 export interface NodeCard {
@@ -165,6 +166,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
   const wants = leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
   const known = isTold ? (knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
   const chosen = readable(face, known);
+  const saving = world.saves.waiting.has(node.node);
   const card = {
     node: node.node,
     up: node.up,
@@ -176,7 +178,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     leaving: leaving.get(node.node) ?? '',
     waits: waitsOf(node),
     roles: replica === undefined ? roles.map((role) => face.roles[role]!.letter).join('') : '',
-    status: node.up ? (node.view?.status ?? '') : '',
+    status: saving ? SAVING : node.up ? (node.view?.status ?? '') : '',
     ...(isClient(node.node) ? clientRows(node) : rowsOf(isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? [NO_FACT]))),
     ...wishOf(world, face, replica === undefined ? view : undefined, node.up),
     ...voteOf(world, face, isTold && (replica !== undefined || face.wish !== undefined) ? view : undefined),
@@ -194,7 +196,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     error: node.error ?? '',
     diskText: diskTexts[node.disk],
     frozen: isFrozen(node, now),
-    saving: world.saves.waiting.has(node.node),
+    saving,
     faults: actingFaults(node, now)
       .filter(({ fault }) => fault.freeze === undefined)
       .map(({ fault, settings }) => `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe ? ': unsafe' : ''}`)
@@ -326,6 +328,7 @@ function knownTo(world: World, node: NodeWorld, slot: number): string | undefine
 
 function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: readonly string[]): string {
   const term = card.term === '' ? null : termOf(world, card.node);
+  const known = fateOf(faceIn(world), card.chosen);
   const parts = [
     nameOf(card.node),
     isClient(card.node) ? 'client' : roles.join(' '),
@@ -338,13 +341,13 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(card.incarnation > 1 ? [`started ${card.incarnation} times`] : []),
     card.diskText,
     ...(card.frozen ? ['frozen'] : []),
-    ...(card.saving ? ['waits for its disk'] : []),
+    ...(card.saving ? [SAVING] : []),
     ...card.faults.split('\n').map((fault) => fault.slice(fault.indexOf(' ') + 1)),
     ...(isClient(card.node) ? card.waits.split('\n').map((text) => (text === '' ? '' : `waits for ${text}`)) : rowTexts(card)),
     ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),
     ...(card.wish === '' ? [] : [`wants ${card.wish}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
     card.wishText,
-    ...(card.chosen === '' ? [] : [card.mistaken ? `takes ${card.chosen} to be ${faceIn(world).words.chosen}` : `knows ${card.chosen} is ${faceIn(world).words.chosen}`]),
+    ...(card.chosen === '' ? [] : [card.mistaken ? `takes ${card.chosen} to be ${faceIn(world).words.chosen}` : `knows ${known.value} is ${known.fate}`]),
     islandText(world.groups, card.node),
   ];
   return parts.filter((part) => part !== '').join(', ');

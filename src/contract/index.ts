@@ -124,6 +124,7 @@ export type {
   NumberField,
 } from '../network/faults/fault.ts';
 export { acceptedBy } from '../cluster/votes.ts';
+export { createSaves, savedBy } from '../cluster/saves.ts';
 export * from '../cluster/world.ts';
 export {
   isStep,

@@ -70,6 +70,8 @@ describe('the sentence', () => {
     const [value, other] = ['Bob', 'Alice'].map((name) => `transfer one hundred coins to ${name} before the end of the month`);
     const chosen = new Map([[1, { ...run.world!.chosen.get(1)!, value, conflict: { value: other } } as never]]);
     expect(headlineOf({ ...run.world!, chosen }, 1, false).why).toMatch(/^"…Alice .*" and "…Bob /);
+    chosen.set(1, { ...run.world!.chosen.get(1)!, value } as never);
+    expect(headlineOf({ ...run.world!, chosen }, 1, false, false, false, [value!, other!]).lead).toMatch(/^"…Bob /);
   });
 
   it('follows a proposal for a slot below the highest', async () => {

@@ -27,7 +27,8 @@ const node = stableFacts(() => {
   const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
   if (world === undefined) return null;
   const { node, up, error, incarnation, disk, view } = world;
-  return { node, up, error, incarnation, disk, status: view?.status ?? 'has not started', roles: hasRoles(world) ? (view?.roles.join(', ') ?? '') : '' };
+  const status = run.world!.saves.waiting.has(node) ? 'waits for its disk' : (view?.status ?? 'has not started');
+  return { node, up, error, incarnation, disk, status, roles: hasRoles(world) ? (view?.roles.join(', ') ?? '') : '' };
 });
 const rolesMeaning = computed(() => (selection.node === null || run.world === null ? '' : rolesOf(run.world, selection.node).map((role) => run.face.roles[role]!.meaning).join('\n')));
 /** A value can be proposed here: servers of a log are asked by clients only. */

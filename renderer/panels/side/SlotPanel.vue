@@ -127,7 +127,7 @@ const attempts = stableList<Fact & { readonly node: NodeId }>(
               <span v-if="typeof cell === 'string'" class="none">{{ cell }}</span>
               <span v-else class="cell" :class="{ highest: columns[i]!.ranked && cell.rank !== null && cell.rank.order === highest[i] }">
                 <RankTag v-if="cell.rank !== null || cell.text === ''" :rank="cell.rank" />
-                <span v-if="cell.text !== ''" class="value" dir="auto" :class="{ chosen: isChosen(cell) }">{{ readable(run.face, cell.text) }}</span>
+                <span v-if="cell.text !== ''" class="value" dir="auto" :title="readable(run.face, cell.text)" :class="{ chosen: isChosen(cell) }">{{ readable(run.face, cell.text) }}</span>
               </span>
             </td>
           </tr>

@@ -70,7 +70,8 @@ function walk(
   keys.forEach((name, index) => {
     const at = path === '' ? name : `${path}.${name}`;
     const inMemory = isTree(memory) ? memory[name] : undefined;
-    const onDisk = isTree(disk) ? disk[name] : undefined;
+    // Where the disk has a place for the whole and nothing in it, it lacks each part.
+    const onDisk = isTree(disk) ? disk[name] : disk === null && depth > 0 ? null : undefined;
     const branch = isFilled(inMemory) || isFilled(onDisk);
     const open = branch && (isOpen(at) ?? (depth === 0 || keys.length <= OPEN_MAX || index === 0));
     rows.push({

@@ -2,7 +2,7 @@
  * The run as a story: what people asked for, what each node concluded, faults and decisions, in groups of sentences that
  * belong together. Made of the rows of the log, each read once.
  */
-import { describeOperation, describeResult, isClient, isPersons, nameOf, operationKey, Reader, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
+import { createSaves, describeOperation, describeResult, isClient, isPersons, nameOf, operationKey, Reader, savedBy, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
 import { breachText, isHarm } from '../../model/disaster.ts';
 import { votersOf } from '../../model/voters.ts';
 import { rankPhrase, readable, slotWord } from '../../model/words.ts';
@@ -48,6 +48,7 @@ export class Story {
   private readonly changes: Changes;
   private readonly overwrites: Overwrites;
   private readonly unanswered: Unanswered;
+  private saves = createSaves();
   /** The number of the event that should come next. */
   private next = 0;
   /** The last event by which something was known to be decided. */
@@ -68,8 +69,13 @@ export class Story {
   /** @param world of this moment or a later one */
   take(row: LogRow, world: World): void {
     const { event } = row;
-    if (event.seq !== this.next) this.changes.forget();
+    if (event.seq !== this.next) {
+      this.changes.forget();
+      this.saves = createSaves();
+    }
     this.next = event.seq + 1;
+    const losesSave = event.type === 'crash' && this.saves.waiting.has(event.node);
+    const records = savedBy(this.saves, event);
     switch (event.type) {
       case 'request':
         this.interrupted = this.wishes.has(event.node) ? { request: event.request, group: this.wishes.get(event.node)! } : null;
@@ -104,10 +110,12 @@ export class Story {
       case 'lead':
         return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.office(event.rank)}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.office(event.rank)}`);
       case 'save':
-        return this.face.entries === undefined ? undefined : this.giveUp(event, this.face.entries);
+      case 'synced':
+        return this.face.entries === undefined || records === null ? undefined : this.giveUp({ ...event, type: 'save', records }, this.face.entries);
       case 'crash':
         this.unanswered.forget(event.node);
-        return this.turn(event, event.node, this.textOf(row, event.node));
+        this.turn(event, event.node, this.textOf(row, event.node));
+        return losesSave ? this.say(event, event.node, 'lost what its disk had not synced') : undefined;
       case 'start':
         if (event.disk !== 'kept') this.overwrites.forget(event.node);
         if (event.disk === 'new') return;

@@ -1,12 +1,15 @@
 /** What a slow disk has not synced is not shown as done. */
 import { afterEach, expect, it } from 'vitest';
 import { faceIn } from '../../../renderer/model/cluster.ts';
+import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '../../../renderer/stage/cards.ts';
+import { faultBadges } from '../../../renderer/stage/fault-badges.ts';
 import { viewOfDisk } from '../../../src/cluster/disk-view.ts';
 import { recordsOn } from '../../../src/cluster/node-disk.ts';
 import { slotReaderOf } from '../../../src/cluster/votes.ts';
 import type { View } from '../../../src/contract/index.ts';
-import { clear, play, scene, type Scene } from '../mounting.ts';
+import { eventually } from '../../support/eventually.ts';
+import { clear, play, scene, show, type Scene } from '../mounting.ts';
 import { sentenceOf } from '../sentence.ts';
 
 const SECOND = 1_000_000;
@@ -48,6 +51,8 @@ it('a coordinator wears no outcome that a crash can take back', async () => {
   await on.run.command({ type: 'restart', node: 1 });
   await play(on, 10 * SECOND);
   expect(sentenceOf(on)).toMatch(/^Red is aborted\..*a crash made it forget/);
+  show(StoryPanel);
+  await eventually(() => expect(document.body.textContent).toContain('lost what its disk had not synced'));
 });
 
 it.each(['multipaxos', 'raft', 'zab'])('a server of %s shows no entry that is not on its disk', async (protocol) => {
@@ -66,4 +71,11 @@ it.each(['multipaxos', 'raft', 'zab'])('a server of %s shows no entry that is no
     }
   }
   expect(waits).toBeGreaterThan(5);
+});
+
+it('one badge stands for all faults of a small disc, and hides no danger', () => {
+  const faults = 'SD is slow\nLD lies: unsafe';
+  expect(faultBadges({ frozen: false, saving: false, faults }, 'full').map(({ text }) => text)).toEqual(['LD', 'SD']);
+  expect(faultBadges({ frozen: false, saving: true, faults }, 'tiny')).toEqual([{ state: 'saving', text: '+', unsafe: true }]);
+  expect(faultBadges({ frozen: false, saving: true, faults: 'SD is slow' }, 'tiny')).toEqual([{ state: 'saving', text: '', unsafe: false }]);
 });
