@@ -8,7 +8,7 @@ import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { isNews, tallyAt } from './slots.ts';
 import { quorumsOf, votersOf } from './voters.ts';
-import { abridged, chosenWord, fateOf, isChange, isPlain, placeText, rankPhrase, readable, shortened, slotWord, withoutSameStart } from './words.ts';
+import { abridged, fateOf, isChange, isPlain, placeText, rankPhrase, readable, shortened, slotWord, withoutSameStart } from './words.ts';
 
 export interface Headline {
   /** What is settled comes first and has a colour of its own: `Red is chosen.` */
@@ -103,7 +103,7 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: reado
   const votes = rank === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}`;
   // A list of members must not be cut short; and who had to agree to it is not who votes now.
   if (isChange(world, value)) return { lead: `A change of members is ${words.chosen}.`, tone: 'chosen', rest: knownText(world, chosen), why: `${capital(readable(face, value))}: ${votes}.` };
-  const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${votes}: ${enoughText(world, quorum)}.`;
+  const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${votes}: ${enoughText(world, chosen)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   // What is written out as a command has quotation marks of its own.
   const name = subject === value || face.outcome !== undefined ? nameOfValue(subject, rivals) : abridged(subject, VALUE_MAX);
@@ -123,13 +123,16 @@ function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld
 }
 
 /** `3 of 5 are enough`; and what a majority is for. */
-function enoughText(world: World, quorum: readonly NodeId[]): string {
+function enoughText(world: World, { quorum, slot }: ChosenWorld): string {
   const [system, voters] = [quorumsOf(world), votersOf(world)];
   if (quorum.some((node) => !voters.includes(node)) || !isQuorum(system, 2, voters, quorum)) return 'that was enough then';
   const share = `${quorum.length} of ${voters.length} ${quorum.length === 1 ? 'is' : 'are'}`;
   // Once a rule is broken, a majority keeps nothing out.
   if (system.type !== 'majority' || quorum.length >= voters.length || world.violations.length > 0) return `${share} enough`;
-  return `${share} a majority. Any two majorities share a node: that keeps a second ${chosenWord(protocolNamed(world.protocol))} out`;
+  const protocol = protocolNamed(world.protocol);
+  // Without its place, the next value would seem to prove this wrong.
+  const final = faceIn(world).entries === undefined ? 'gets no other value' : 'is never replaced';
+  return `${share} a majority. Any two majorities share a node, so ${slotWord(protocol)} ${slot} ${final}`;
 }
 
 /** `n1 and n2 know it.` */

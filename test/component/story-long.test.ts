@@ -87,7 +87,7 @@ describe('the sentence', () => {
   it('promises no safety after a rule is broken', async () => {
     const on = await opened('broken-heedless');
     await play(on, 5.9 * SECOND);
-    expect(sentenceOf(on)).toContain('keeps a second value out');
+    expect(sentenceOf(on)).toContain('gets no other value');
     await play(on, 0.4 * SECOND);
     expect(sentenceOf(on)).toMatch(/^Red is chosen.* are enough\.$/);
   });

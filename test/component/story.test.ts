@@ -52,7 +52,7 @@ describe('what happens now', () => {
     }
     expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at ballot 1\.1, and has [01] of 3 promises\.$/);
     expect(told).toContainEqual(expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/));
-    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any two majorities share a node: that keeps a second value out\.$/);
+    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any two majorities share a node, so instance 1 gets no other value\.$/);
   });
 
   it('counts the votes that are cast, while the ring counts those that are heard', async () => {
