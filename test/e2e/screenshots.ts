@@ -63,6 +63,8 @@ test('dark, on a terrible network', async ({ launch }) => {
   await app.page.getByRole('button', { name: 'Terrible' }).click();
   await app.waitForLog(/lost on the link/);
   await app.waitForLog(/the network duplicated/);
+  // The panels on the right have given way to the settings.
+  await app.page.getByRole('button', { name: /panels on the right/ }).click();
   await tell();
   await take('terrible');
 });
