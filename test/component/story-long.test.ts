@@ -34,6 +34,15 @@ describe('the story', () => {
     await eventually(() => expect(on.run.liveRows().at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'crash', node: 1 }));
   });
 
+  it('tells the same fault of several nodes once', async () => {
+    const on = await begun('paxos', 5, { client: { enabled: false } });
+    for (const node of [1, 2, 3, 4]) await on.run.command({ type: 'fault', node, fault: 'slow-disk', settings: { sync: node === 4 ? 2 * SECOND : SECOND } });
+    await play(on, SECOND);
+    show(StoryPanel);
+    await eventually(() => expect(texts('.story .fault h3')).toEqual([expect.stringMatching(/^n1 /), expect.stringMatching(/^n4 /)]));
+    expect(texts('.story .fault .line')).toEqual([expect.stringContaining('The same for n2 and n3.')]);
+  });
+
   it('keeps what was asked for, however often it is tried', async () => {
     const on = await begun('paxos', 3, { client: { enabled: false } });
     await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });

@@ -5,6 +5,7 @@
 import { createSaves, describeOperation, describeResult, isClient, isPersons, nameOf, operationKey, Reader, savedBy, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
 import { breachText, isHarm } from '../../model/disaster.ts';
 import { votersOf } from '../../model/voters.ts';
+import { namesOf } from '../../model/why/reason.ts';
 import { rankPhrase, readable, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
 import { factsText } from '../checks/violation-text.ts';
@@ -48,6 +49,7 @@ export class Story {
   private readonly changes: Changes;
   private readonly overwrites: Overwrites;
   private readonly unanswered: Unanswered;
+  private lastFault: { readonly text: string; readonly group: OpenGroup; readonly others: Set<NodeId> } | null = null;
   private saves = createSaves();
   /** The number of the event that should come next. */
   private next = 0;
@@ -129,9 +131,10 @@ export class Story {
         return event.cause === 'dropped' ? this.drop(row) : undefined;
       case 'partition':
         return this.begin(event, this.changes.partition(event.groups), null, 'fault');
+      case 'fault':
+        return this.fault(event, this.textOf(row, event.node));
       case 'cut':
       case 'mend':
-      case 'fault':
       case 'added':
       case 'removed':
       case 'retiring':
@@ -195,6 +198,15 @@ export class Story {
     const last = this.groups.at(-1);
     const group = last?.title === DROPPED && last.seq > this.decided ? last : this.open(row.event, DROPPED, null, 'fault');
     addLine(group, { seq, at, text: `${sentence(this.protocol, row).slice(`${DROPPED}: `.length)}.` });
+  }
+
+  /** The same fault at one node after the other is told once. */
+  private fault(event: Extract<LogRow['event'], { type: 'fault' }>, text: string): void {
+    const { seq, at, node } = event;
+    const last = this.lastFault;
+    if (last?.text === text && last.group === this.groups.at(-1) && last.group.seq > this.decided) {
+      last.group.lines[0] = { seq, at, text: `The same for ${namesOf(last.others.add(node))}.` };
+    } else this.lastFault = { text, others: new Set(), group: this.open(event, capital(`${nameOf(node)} ${text}`), null, 'fault') };
   }
 
   /** A log gives way to that of the leader. */
