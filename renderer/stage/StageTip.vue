@@ -2,6 +2,7 @@
 /** The tooltip of a packet, a link or a node on the stage. */
 import { computed, onUnmounted, ref, watch } from 'vue';
 import { isClient, latencyText, nameOf, type NodeId } from '../../src/contract/index.ts';
+import { fateOf } from '../model/words.ts';
 import { useRun } from '../stores/run.ts';
 import { rowTexts, type NodeCard } from './cards.ts';
 import type { NodePlace } from './layout.ts';
@@ -70,13 +71,14 @@ function clientLines(card: NodeCard): string[] {
 }
 
 function serverLines(card: NodeCard): string[] {
+  const { value, fate } = fateOf(run.face, card.chosen);
   return [
     card.up ? card.status : crashText(card),
     card.outdated === '' ? '' : `outdated: ${card.outdated}`,
     standings[card.standing],
     card.leaving,
     ...rowTexts(card).map(run.face.inFull),
-    card.chosen === '' ? '' : `${card.mistaken ? 'takes' : 'knows that'} “${card.chosen}” ${card.mistaken ? 'to be' : 'is'} ${run.face.words.chosen}`,
+    card.chosen === '' ? '' : `${card.mistaken ? 'takes' : 'knows that'} “${value}” ${card.mistaken ? 'to be' : 'is'} ${fate}`,
     ...troubles(card),
   ];
 }

@@ -347,7 +347,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),
     ...(card.wish === '' ? [] : [`wants ${card.wish}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
     card.wishText,
-    ...(card.chosen === '' ? [] : [card.mistaken ? `takes ${card.chosen} to be ${faceIn(world).words.chosen}` : `knows ${known.value} is ${known.fate}`]),
+    ...(card.chosen === '' ? [] : [card.mistaken ? `takes ${known.value} to be ${known.fate}` : `knows ${known.value} is ${known.fate}`]),
     islandText(world.groups, card.node),
   ];
   return parts.filter((part) => part !== '').join(', ');

@@ -30,7 +30,7 @@ test('two-phase commit blocks without its coordinator, and says so', async ({ pe
   await person.propose(1, 'blue');
   await expect(app.node(1)).toHaveAccessibleName(/crashed/);
   await expect(person.island(1, 2, 3)).toContainText('Blocked: waits for n1');
-  await expect(app.node(2)).toHaveAccessibleName(/participant, up, .*said yes, waits for n1|participant, up/);
+  await expect(app.node(2)).toHaveAccessibleName(/^n2, participant, up, said yes/);
 
   await expectOwnWords(person, FOREIGN);
   await page.keyboard.press('?');
@@ -40,5 +40,7 @@ test('two-phase commit blocks without its coordinator, and says so', async ({ pe
   await expect(page.getByRole('dialog')).toBeHidden();
 
   await person.choose(1, /^Restart R/);
-  await expect(app.node(3)).toHaveAccessibleName(/knows abort blue is decided/);
+  await expect(app.node(3)).toHaveAccessibleName('n3, participant, up, knows blue is aborted, island of n1, n2 and n3');
+  await app.node(3).hover();
+  await expect(page.getByText('knows that “blue” is aborted')).toBeVisible();
 });

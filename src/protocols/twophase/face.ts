@@ -6,8 +6,9 @@ import { rules, waitText, type Message, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
 const fact = (text: string, what = ''): Fact => ({ what, rank: null, text });
-const saidBy = { coordinator: { asked: 'prepare', commit: 'commit', abort: 'abort' }, participant: { ready: 'yes', commit: 'yes', abort: 'not kept' } };
+const saidBy = { coordinator: { asked: 'prepare', commit: 'commit', abort: 'abort' }, participant: { ready: 'yes', commit: 'yes' } };
 const said = ([role]: readonly string[], slot?: SlotView): string => (saidBy as Record<string, Record<string, string>>)[role ?? '']?.[at(slot)?.stage ?? ''] ?? '';
+const onRecord = (roles: readonly string[], slot?: SlotView): Fact => fact(said(roles, slot) || (at(slot)?.stage === 'abort' ? 'not on record' : ''));
 
 /** Everybody is needed, and who has said yes waits for the coordinator. */
 function island({ servers, reaches }: Cluster, nodes: readonly NodeId[]): IslandStatus {
@@ -88,12 +89,12 @@ export const twophaseFace: Face = {
   held: (slot) => (at(slot)!.stage === 'ready' ? { rank: null, value: at(slot)!.value } : null),
   attempt: ({ servers }, slot) => fact(waitText(at(slot)!, servers[0]!.node)),
   trying: (slot) => waitText(at(slot)!, 1) || null,
-  slotRows: (roles, slot) => [fact(said(roles, slot), 'said'), fact(slot?.chosen?.value.split(' ')[0] ?? '', 'knows')],
+  slotRows: (roles, slot) => [fact(said(roles, slot), 'said')],
   table: {
     title: 'Votes',
     none: 'What each server has said, and what it knows, appears here when there is a transaction.',
     columns: [
-      { title: 'Said', meaning: 'What the server has said. An abort takes the place of a vote on its disk.', ranked: false, cell: ({ view }, slot) => fact(said(view?.roles ?? [], view?.slots.find((one) => one.slot === slot))) },
+      { title: 'Said', meaning: 'What the server has said. An abort takes the place of a vote on its disk.', ranked: false, cell: ({ view }, slot) => onRecord(view?.roles ?? [], view?.slots.find((one) => one.slot === slot)) },
       { title: 'Knows', meaning: 'The outcome, once the server knows it.', ranked: false, cell: ({ view }, slot) => fact(view?.slots.find((one) => one.slot === slot)?.chosen?.value ?? '') },
     ],
   },
