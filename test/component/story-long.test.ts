@@ -43,6 +43,16 @@ describe('the story', () => {
     expect(texts('.story .fault .line')).toEqual([expect.stringContaining('The same for n2 and n3.')]);
   });
 
+  it('tells a fault each time that it strikes the same node', async () => {
+    const on = await begun('paxos', 3, { client: { enabled: false } });
+    for (let i = 0; i < 3; i++) {
+      await on.run.command({ type: 'fault', node: 1, fault: 'freeze', settings: { duration: SECOND } });
+      await play(on, 2 * SECOND);
+    }
+    show(StoryPanel);
+    await eventually(() => expect(texts('.story .fault h3')).toHaveLength(3));
+  });
+
   it('keeps what was asked for, however often it is tried', async () => {
     const on = await begun('paxos', 3, { client: { enabled: false } });
     await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });

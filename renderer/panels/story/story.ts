@@ -49,7 +49,7 @@ export class Story {
   private readonly changes: Changes;
   private readonly overwrites: Overwrites;
   private readonly unanswered: Unanswered;
-  private lastFault: { readonly text: string; readonly group: OpenGroup; readonly others: Set<NodeId> } | null = null;
+  private lastFault: { readonly text: string; readonly group: OpenGroup; readonly nodes: NodeId[] } | null = null;
   private saves = createSaves();
   /** The number of the event that should come next. */
   private next = 0;
@@ -204,9 +204,10 @@ export class Story {
   private fault(event: Extract<LogRow['event'], { type: 'fault' }>, text: string): void {
     const { seq, at, node } = event;
     const last = this.lastFault;
-    if (last?.text === text && last.group === this.groups.at(-1) && last.group.seq > this.decided) {
-      last.group.lines[0] = { seq, at, text: `The same for ${namesOf(last.others.add(node))}.` };
-    } else this.lastFault = { text, others: new Set(), group: this.open(event, capital(`${nameOf(node)} ${text}`), null, 'fault') };
+    if (last?.text === text && !last.nodes.includes(node) && last.group === this.groups.at(-1) && last.group.seq > this.decided) {
+      last.nodes.push(node);
+      last.group.lines[0] = { seq, at, text: `The same for ${namesOf(last.nodes.slice(1))}.` };
+    } else this.lastFault = { text, nodes: [node], group: this.open(event, capital(`${nameOf(node)} ${text}`), null, 'fault') };
   }
 
   /** A log gives way to that of the leader. */
