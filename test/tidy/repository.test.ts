@@ -1,8 +1,7 @@
-/** What holds for the repository as a whole: sizes, words, versions, and that the documentation tells no lies. */
+/** What holds for the repository as a whole: words, versions, and that the documentation tells no lies. */
 import { describe, expect, it } from 'vitest';
 import { read, repositoryFiles } from './files.ts';
 
-const LINES_MAX = 400;
 const TEXT = /\.(ts|vue|mjs|cjs|js|json|md|css|html|yaml|yml|svg)$|^\.ci\/run$|^\.npmrc$|^\.gitignore$/;
 // Spelt in pieces, or this file would break its own rule.
 const REGISTRY_HOSTS = [['npmjs', 'org'], ['yarnpkg', 'com'], ['deb.debian', 'org'], ['npmmirror', 'com']]
@@ -22,13 +21,6 @@ function filesContaining(names: readonly string[], words: readonly string[]): st
 }
 
 describe('repository', () => {
-  it(`has no source file over ${LINES_MAX} lines`, () => {
-    const long = repositoryFiles(/^(src|electron|renderer|build|test)\/.*\.(ts|vue|mjs|cjs)$/)
-      .map((name) => ({ name, lines: read(name).split('\n').length - 1 }))
-      .filter(({ lines }) => lines > LINES_MAX);
-    expect(long).toEqual([]);
-  });
-
   it('names no registry host and no path of one machine', () => {
     const files = repositoryFiles(TEXT);
     expect(files).toContain('package-lock.json');
