@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The window: the bar above; the stage, with time below it; words on the right. Settings and wide panels open on demand. */
+/**
+ * The window: the bar above; the stage, with time below it; words on the right. Settings and wide panels open on
+ * demand.
+ */
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
 import { computed, nextTick, onMounted, onUnmounted, shallowRef, watch } from 'vue';
@@ -49,11 +52,18 @@ const hasLeft = computed(() => ui.settingsOpen && !ui.presenting);
 /** A room sees no panel but the answer to *Why?*. */
 const hasRight = computed(() => (ui.presenting ? why.question !== null : ui.sideOpen));
 const hasLesson = computed(() => !ui.presenting && ui.lessonWidth > 0 && Boolean(run.session?.about));
-const rightColumn = computed(() => (hasRight.value ? ` ${ui.rightWidth}px` : hasLesson.value ? ` ${ui.lessonWidth}px` : ''));
-const columns = computed(() => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) ` : ''}minmax(0, 1fr)${rightColumn.value}`);
+const rightColumn = computed(() =>
+  hasRight.value ? ` ${ui.rightWidth}px` : hasLesson.value ? ` ${ui.lessonWidth}px` : '',
+);
+const columns = computed(
+  () => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) ` : ''}minmax(0, 1fr)${rightColumn.value}`,
+);
 /** Where the islands have no room, the lower panel gives way; at last the column scrolls. */
 const stageLeast = computed(() => (ui.presenting || (ui.logOpen && ui.lowerFull) ? 0 : stage.leastHeight));
-const rows = computed(() => `auto minmax(${stageLeast.value}px, 1fr) ${ui.logOpen && !ui.presenting ? `1px minmax(${LOG_MIN}px, min(${logHeight.value}px, 60%)) ` : ''}max-content`);
+const rows = computed(
+  () =>
+    `auto minmax(${stageLeast.value}px, 1fr) ${ui.logOpen && !ui.presenting ? `1px minmax(${LOG_MIN}px, min(${logHeight.value}px, 60%)) ` : ''}max-content`,
+);
 
 /** A small screen at a large zoom: the stage keeps the room that its layout needs, and the window scrolls. */
 const isTiny = mediaQuery('(max-width: 739px), (max-height: 429px)');
@@ -61,16 +71,25 @@ const isTinyWithPanel = mediaQuery('(max-height: 529px)');
 const scrolls = computed(() => !ui.presenting && (isTiny.value || (isTinyWithPanel.value && ui.logOpen)));
 const whole = shallowRef<HTMLElement | null>(null);
 // What is asked for is shown, also where it opens out of sight.
-watch(() => ui.logOpen && ui.lowerTab, (open) => open !== false && void bringIn('.lower'));
-watch(() => ui.sideOpen && ui.tab, (open) => open !== false && void bringIn('.right'));
+watch(
+  () => ui.logOpen && ui.lowerTab,
+  (open) => open !== false && void bringIn('.lower'),
+);
+watch(
+  () => ui.sideOpen && ui.tab,
+  (open) => open !== false && void bringIn('.right'),
+);
 watch(hasLeft, (open) => open && void bringIn('.left'));
 
 async function bringIn(part: string): Promise<void> {
   await nextTick();
-  if (scrolls.value) whole.value?.querySelector(`:scope > ${part}, .centre > ${part}`)?.scrollIntoView({ block: 'nearest' });
+  if (scrolls.value)
+    whole.value?.querySelector(`:scope > ${part}, .centre > ${part}`)?.scrollIntoView({ block: 'nearest' });
 }
 
-/** What is there around the stage, which is drawn first. All at once: nothing moves yet, for the threads start after it. */
+/**
+ * What is there around the stage, which is drawn first. All at once: nothing moves yet, for the threads start after it.
+ */
 const around = shallowRef<typeof import('./around.ts') | null>(null);
 onMounted(async () => {
   await props.begun;
@@ -107,13 +126,26 @@ onUnmounted(() => {
 <template>
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
     <button v-if="!ui.presenting" type="button" class="skip button" @click="toStage">Go to the stage</button>
-    <div ref="whole" class="window" :class="{ presenting: ui.presenting, scrolls }" :inert="ui.covered" :style="{ '--columns': columns, '--lower': `${ui.logOpen ? logHeight : 0}px` }">
+    <div
+      ref="whole"
+      class="window"
+      :class="{ presenting: ui.presenting, scrolls }"
+      :inert="ui.covered"
+      :style="{ '--columns': columns, '--lower': `${ui.logOpen ? logHeight : 0}px` }"
+    >
       <component :is="around.TopBar" v-if="around !== null && !ui.presenting" class="top" />
       <div v-else-if="!ui.presenting" class="top blank" />
 
       <aside v-if="hasLeft" class="left" aria-label="Settings">
         <div class="settings blank"><SettingsColumn v-if="around !== null" /></div>
-        <PaneHandle v-model="ui.leftWidth" label="Width of the settings" pane="left" :min="LEFT_MIN" :max="360" :first="firstSizes.left" />
+        <PaneHandle
+          v-model="ui.leftWidth"
+          label="Width of the settings"
+          pane="left"
+          :min="LEFT_MIN"
+          :max="360"
+          :first="firstSizes.left"
+        />
       </aside>
 
       <main class="centre" :class="{ tight: stageLeast > 0 }" :style="{ gridTemplateRows: rows }">
@@ -122,18 +154,48 @@ onUnmounted(() => {
           <Eye class="icon" aria-hidden="true" /><span><strong>Read only.</strong> {{ run.session.readOnly }}</span>
         </p>
         <div v-else />
-        <div id="stage" class="stage" :class="{ violated: checks.news.length > 0, past: run.past !== null, covered: ui.lowerFull && ui.logOpen && !ui.presenting }">
+        <div
+          id="stage"
+          class="stage"
+          :class="{
+            violated: checks.news.length > 0,
+            past: run.past !== null,
+            covered: ui.lowerFull && ui.logOpen && !ui.presenting,
+          }"
+        >
           <StageView />
           <component :is="around.NoteCard" v-if="around !== null" />
         </div>
-        <PaneHandle v-if="ui.logOpen && !ui.presenting && !ui.lowerFull" v-model="logHeight" class="resize" label="Height of the lower panel" pane="below" :min="LOG_MIN" :max="640" :first="firstSizes.log" />
-        <component :is="around.LowerPanel" v-if="around !== null" v-show="ui.logOpen && !ui.presenting" class="lower" :class="{ full: ui.lowerFull }" />
+        <PaneHandle
+          v-if="ui.logOpen && !ui.presenting && !ui.lowerFull"
+          v-model="logHeight"
+          class="resize"
+          label="Height of the lower panel"
+          pane="below"
+          :min="LOG_MIN"
+          :max="640"
+          :first="firstSizes.log"
+        />
+        <component
+          :is="around.LowerPanel"
+          v-if="around !== null"
+          v-show="ui.logOpen && !ui.presenting"
+          class="lower"
+          :class="{ full: ui.lowerFull }"
+        />
         <component :is="around.TimelineStrip" v-if="around !== null" class="time" />
         <div v-else class="time blank" />
       </main>
 
       <aside v-if="hasRight" class="right" aria-label="Cluster state">
-        <PaneHandle v-model="ui.rightWidth" label="Width of the panels" pane="right" :min="RIGHT_MIN" :max="520" :first="firstSizes.right" />
+        <PaneHandle
+          v-model="ui.rightWidth"
+          label="Width of the panels"
+          pane="right"
+          :min="RIGHT_MIN"
+          :max="520"
+          :first="firstSizes.right"
+        />
         <component :is="around.SidePanel" v-if="around !== null" />
         <div v-else class="blank" />
       </aside>

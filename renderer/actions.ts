@@ -64,7 +64,20 @@ export function useActions() {
   const notes = useNotes();
 
   function context(node: NodeId | null | undefined, key: string | null = null): Context {
-    return { run, selection, ui, history, branches, files, database, lab, why, notes, node: node === undefined ? selection.node : node, key };
+    return {
+      run,
+      selection,
+      ui,
+      history,
+      branches,
+      files,
+      database,
+      lab,
+      why,
+      notes,
+      node: node === undefined ? selection.node : node,
+      key,
+    };
   }
 
   /** Why nothing can be done to the cluster now, for an action that would. */

@@ -1,6 +1,6 @@
 /**
- * Play, pause and speed as the window shows them: what main has told, and over it what was asked for and is not confirmed
- * yet. Frames that were under way still say otherwise, and frames and answers come in either order.
+ * Play, pause and speed as the window shows them: what main has told, and over it what was asked for and is not
+ * confirmed yet. Frames that were under way still say otherwise, and frames and answers come in either order.
  */
 import type { Transport } from '../src/contract/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Main, as a part of the window sees it. Most of it is about the run of the window; a part that shows another run has a bridge
- * of its own, which is given to it with its stores.
+ * Main, as a part of the window sees it. Most of it is about the run of the window; a part that shows another run has a
+ * bridge of its own, which is given to it with its stores.
  */
 import { hasInjectionContext, inject, type InjectionKey } from 'vue';
 import type { SynodBridge } from '../src/contract/index.ts';

@@ -9,8 +9,8 @@ const US_PER_MS = 1000;
 
 /**
  * While the run plays at a set speed the clock runs on smoothly from frame to frame, never goes back and never runs
- * ahead of the last frame by more than 150 ms of wall time. Paused, or as fast as possible, it says exactly what the last
- * frame said.
+ * ahead of the last frame by more than 150 ms of wall time. Paused, or as fast as possible, it says exactly what the
+ * last frame said.
  */
 export class VirtualClock {
   private frameNow = 0;

@@ -88,14 +88,18 @@ export interface Feed {
   attach(): Promise<void>;
   /** Begins to show this run, unless it is an older one; of the one shown already, takes in what is new about it. */
   begin(session: SessionInfo): void;
-  /** Rows of what had happened before the first frame of the run. @throws Error when the moment's events cannot be read */
+  /**
+   * Rows of what had happened before the first frame of the run.
+   * @throws Error when the moment's events cannot be read
+   */
   fillIn(moment: Moment): void;
   stop(): void;
 }
 
 const brokenStream: Problem = {
   title: 'The window shows an old state',
-  detail: 'The window could not read the latest events. The cluster is still running. Save the run and open the file, or start a new run.',
+  detail:
+    'The window could not read the latest events. The cluster is still running. Save the run and open the file, or start a new run.',
 };
 
 export function createFeed(options: FeedOptions): Feed {
@@ -216,7 +220,8 @@ export function createFeed(options: FeedOptions): Feed {
 
   function trace({ event, packet }: LogRow, at: number): void {
     if (packet === null) return;
-    if (event.type === 'lost') state.losses.push({ packet, cause: event.cause, progress: event.progress, at, when: event.at });
+    if (event.type === 'lost')
+      state.losses.push({ packet, cause: event.cause, progress: event.progress, at, when: event.at });
     if (event.type === 'deliver') state.arrivals.push({ packet, at });
   }
 

@@ -1,4 +1,6 @@
-/** Frames from a change to the screen: it is laid out in the first, drawn beside the second, and shown with the third. */
+/**
+ * Frames from a change to the screen: it is laid out in the first, drawn beside the second, and shown with the third.
+ */
 const ON_ITS_WAY = 3;
 
 /** Resolves when what has been changed by now is on the screen. */
@@ -9,7 +11,10 @@ export async function painted(): Promise<void> {
 /** What waits for a frame of its own, in order. */
 const queue = new Set<() => void>();
 
-/** Does the work right after one of the next frames, and nothing else of its kind with it: together they would miss a frame. */
+/**
+ * Does the work right after one of the next frames, and nothing else of its kind with it: together they would miss a
+ * frame.
+ */
 export function inOwnFrame(work: () => void): void {
   if (queue.size === 0) requestAnimationFrame(takeTurn);
   queue.add(work);

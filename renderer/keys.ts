@@ -1,6 +1,8 @@
 /** Keys and chords: how they are written down, shown, and recognised. */
 
-/** A chord as the registry writes it: `Space`, `.`, `Shift+J`, `Mod+N`. `Mod` is Command on a Mac, Control elsewhere. */
+/**
+ * A chord as the registry writes it: `Space`, `.`, `Shift+J`, `Mod+N`. `Mod` is Command on a Mac, Control elsewhere.
+ */
 export type Chord = string;
 
 const isMac = (): boolean => navigator.platform.startsWith('Mac');
@@ -28,7 +30,10 @@ export function matches(chord: Chord, event: KeyboardEvent): boolean {
   return letter ? letterOf(event) === key : event.key === key;
 }
 
-/** The letter or digit of a key press. Where a layout has other letters there (Greek) or accents for digits (French), the place of the key says it. */
+/**
+ * The letter or digit of a key press. Where a layout has other letters there (Greek) or accents for digits (French),
+ * the place of the key says it.
+ */
 function letterOf({ key, code }: KeyboardEvent): string {
   if (/^[A-Za-z0-9]$/.test(key)) return key.toUpperCase();
   const [, letter, digit] = /^(?:Key([A-Z])|Digit([0-9]))$/.exec(code) ?? [];
@@ -58,7 +63,11 @@ export function belongsToFocus(event: KeyboardEvent): boolean {
   // Letters choose in a list that is closed.
   if (target.matches('[role="combobox"]') && event.key.length === 1) return true;
   const moving = ['Home', 'End', 'PageUp', 'PageDown'].includes(event.key);
-  if (moving && target.closest('[role="slider"], [role="list"], [role="separator"], [role="tablist"], [role="grid"]') !== null) return true;
+  if (
+    moving &&
+    target.closest('[role="slider"], [role="list"], [role="separator"], [role="tablist"], [role="grid"]') !== null
+  )
+    return true;
   if (event.key !== ' ' && event.key !== 'Enter') return false;
   return target.matches('button, a, [role="button"], [role="switch"], [tabindex="0"]:not([role="slider"])');
 }

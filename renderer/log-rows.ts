@@ -92,7 +92,7 @@ export class LogRows implements Kept<LogRow> {
 }
 
 function* rowsIn(bytes: Uint8Array): Generator<[LogRow, EventRecord]> {
-  for (const reader = new Reader(bytes); !reader.done; ) {
+  for (const reader = new Reader(bytes); !reader.done;) {
     const [seq, before, from] = [reader.uint(), reader.uint(), reader.at];
     const event = readEvent(reader, seq, before);
     const record = { bytes, from, to: reader.at, before };
@@ -114,7 +114,18 @@ function writePacket(writer: Writer, one: PacketWorld | null): void {
   if (one === null) return writer.byte(NONE);
   const { packet, from, to, kind, sentAt, due, body, duplicateOf, goneAt, gone, held } = one;
   const way = held ? HELD : gone === 0 && goneAt === sentAt ? EVEN : RETIMED;
-  for (const number of [way, packet, from, to, kind, sentAt, due - sentAt, duplicateOf === null ? 0 : duplicateOf + 1, body.length]) writer.uint(number);
+  for (const number of [
+    way,
+    packet,
+    from,
+    to,
+    kind,
+    sentAt,
+    due - sentAt,
+    duplicateOf === null ? 0 : duplicateOf + 1,
+    body.length,
+  ])
+    writer.uint(number);
   writer.raw(body, 0, body.length);
   if (way === EVEN) return;
   writer.uint(goneAt);
@@ -130,7 +141,19 @@ function readPacket(reader: Reader): PacketWorld | null {
   const goneAt = way === EVEN ? sentAt : reader.uint();
   if (way === EVEN) share[0] = 0;
   else shareBytes.set(bytesIn(reader, shareBytes.length));
-  return { packet, from, to, kind, sentAt, due, body, duplicateOf: copied === 0 ? null : copied - 1, goneAt, gone: share[0]!, held: way === HELD };
+  return {
+    packet,
+    from,
+    to,
+    kind,
+    sentAt,
+    due,
+    body,
+    duplicateOf: copied === 0 ? null : copied - 1,
+    goneAt,
+    gone: share[0]!,
+    held: way === HELD,
+  };
 }
 
 function bytesIn(reader: Reader, count: number): Uint8Array {

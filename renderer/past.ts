@@ -29,7 +29,13 @@ export function pastOf({ seq, at, world, events, ahead, views }: Moment, wall: n
   for (const { node, view } of views) applyView(world, node, view);
   if (ahead.count > 0) foldRows(forkWorld(world), ahead, (row) => rows.push(row));
   const same = before !== null && before.seq === seq;
-  return { seq, at, world, rows: keptWhole(rows), ...(same ? { losses: before.losses, arrivals: before.arrivals } : traces) };
+  return {
+    seq,
+    at,
+    world,
+    rows: keptWhole(rows),
+    ...(same ? { losses: before.losses, arrivals: before.arrivals } : traces),
+  };
 }
 
 /** How many events there were by a virtual time, µs; `null`: the rows begin later. */
@@ -43,7 +49,11 @@ function tracesOf(rows: readonly LogRow[], at: number): Pick<Past, 'losses' | 'a
   const losses: Loss[] = [];
   for (let position = rows.length - 1; position >= 0 && rows[position]!.event.at === last!.event.at; position--) {
     const { event, packet } = rows[position]!;
-    if (event.type === 'lost' && packet !== null) losses.unshift({ packet, cause: event.cause, progress: event.progress, at, when: event.at });
+    if (event.type === 'lost' && packet !== null)
+      losses.unshift({ packet, cause: event.cause, progress: event.progress, at, when: event.at });
   }
-  return { losses, arrivals: last?.event.type === 'deliver' && last.packet !== null ? [{ packet: last.packet, at }] : [] };
+  return {
+    losses,
+    arrivals: last?.event.type === 'deliver' && last.packet !== null ? [{ packet: last.packet, at }] : [],
+  };
 }

@@ -9,6 +9,12 @@ export function isSameRun(a: RunHeader, b: RunHeader): boolean {
 /** Whether the window has nothing new to say of it. */
 export function isSameInfo(a: SessionInfo | null, b: SessionInfo | null): boolean {
   return (
-    a !== null && b !== null && a.run === b.run && a.title === b.title && a.file === b.file && a.branch === b.branch && a.readOnly === b.readOnly
+    a !== null &&
+    b !== null &&
+    a.run === b.run &&
+    a.title === b.title &&
+    a.file === b.file &&
+    a.branch === b.branch &&
+    a.readOnly === b.readOnly
   );
 }

@@ -35,7 +35,12 @@ export function paintShapes(context: CanvasRenderingContext2D, shapes: readonly 
   context.restore();
 }
 
-function paint(context: CanvasRenderingContext2D, shape: Exclude<Shape, { type: 'clip' }>, colour: Colour, font: string): void {
+function paint(
+  context: CanvasRenderingContext2D,
+  shape: Exclude<Shape, { type: 'clip' }>,
+  colour: Colour,
+  font: string,
+): void {
   switch (shape.type) {
     case 'text':
       context.font = `${shape.bold === true ? '600 ' : ''}${shape.size}px ${font}`;

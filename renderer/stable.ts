@@ -5,10 +5,15 @@
 import { computed, type ComputedRef } from 'vue';
 
 /** @param same whether two items say the same. @default identity */
-export function stableList<T>(get: () => readonly T[], same: (a: T, b: T) => boolean = Object.is): ComputedRef<readonly T[]> {
+export function stableList<T>(
+  get: () => readonly T[],
+  same: (a: T, b: T) => boolean = Object.is,
+): ComputedRef<readonly T[]> {
   return computed<readonly T[]>((before) => {
     const now = get();
-    return before !== undefined && now.length === before.length && now.every((item, i) => same(item, before[i]!)) ? before : now;
+    return before !== undefined && now.length === before.length && now.every((item, i) => same(item, before[i]!))
+      ? before
+      : now;
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * Takes what is painted on a canvas, and writes it as SVG: for painters that know no shapes, and for what seldom changes
- * and is to lie in the page itself. Only what they use is there.
+ * Takes what is painted on a canvas, and writes it as SVG: for painters that know no shapes, and for what seldom
+ * changes and is to lie in the page itself. Only what they use is there.
  */
 
 /** What a canvas calls a Path2D. */
@@ -70,8 +70,23 @@ export class SvgContext {
   clearRect(): void {}
 
   save(): void {
-    const { fillStyle, strokeStyle, lineWidth, globalAlpha, font, textAlign, textBaseline, lineCap, lineJoin, dash, groups } = this;
-    this.open.push({ look: { fillStyle, strokeStyle, lineWidth, globalAlpha, font, textAlign, textBaseline, lineCap, lineJoin, dash }, groups });
+    const {
+      fillStyle,
+      strokeStyle,
+      lineWidth,
+      globalAlpha,
+      font,
+      textAlign,
+      textBaseline,
+      lineCap,
+      lineJoin,
+      dash,
+      groups,
+    } = this;
+    this.open.push({
+      look: { fillStyle, strokeStyle, lineWidth, globalAlpha, font, textAlign, textBaseline, lineCap, lineJoin, dash },
+      groups,
+    });
   }
 
   restore(): void {
@@ -128,11 +143,15 @@ export class SvgContext {
     if (text === '') return;
     const dash = this.dash.length === 0 ? '' : ` stroke-dasharray="${this.dash.join(' ')}"`;
     const ends = `${this.lineCap === 'butt' ? '' : ` stroke-linecap="${this.lineCap}"`}${this.lineJoin === 'miter' ? '' : ` stroke-linejoin="${this.lineJoin}"`}`;
-    this.parts.push(`<path d="${text}" fill="none" stroke="${this.strokeStyle}" stroke-width="${this.lineWidth}"${dash}${ends}${this.faint()}/>`);
+    this.parts.push(
+      `<path d="${text}" fill="none" stroke="${this.strokeStyle}" stroke-width="${this.lineWidth}"${dash}${ends}${this.faint()}/>`,
+    );
   }
 
   fillRect(x: number, y: number, width: number, height: number): void {
-    this.parts.push(`<rect x="${round(x)}" y="${round(y)}" width="${round(Math.max(0, width))}" height="${round(Math.max(0, height))}" fill="${this.fillStyle}"${this.faint()}/>`);
+    this.parts.push(
+      `<rect x="${round(x)}" y="${round(y)}" width="${round(Math.max(0, width))}" height="${round(Math.max(0, height))}" fill="${this.fillStyle}"${this.faint()}/>`,
+    );
   }
 
   strokeRect(x: number, y: number, width: number, height: number): void {
@@ -144,7 +163,9 @@ export class SvgContext {
   fillText(text: string, x: number, y: number): void {
     const anchor = ANCHORS[this.textAlign];
     const look = `style="font:${escaped(this.font)}"${anchor === undefined ? '' : ` text-anchor="${anchor}"`}${this.textBaseline === 'middle' ? ' dominant-baseline="central"' : ''}`;
-    this.parts.push(`<text x="${round(x)}" y="${round(y)}" fill="${this.fillStyle}" ${look}${this.faint()}>${escaped(text)}</text>`);
+    this.parts.push(
+      `<text x="${round(x)}" y="${round(y)}" fill="${this.fillStyle}" ${look}${this.faint()}>${escaped(text)}</text>`,
+    );
   }
 
   setLineDash(dash: readonly number[]): void {

@@ -25,12 +25,17 @@ const GRACE_MS = 120;
 const waiting = new Map<() => void, number>();
 
 /**
- * The same for what is written about a run: once in each period of `ms` on one clock, and together with the first of its kind that
- * comes then, rather than by a timer of its own. So all that is due is written in the same frame, which is laid out once.
+ * The same for what is written about a run: once in each period of `ms` on one clock, and together with the first of
+ * its kind that comes then, rather than by a timer of its own. So all that is due is written in the same frame, which
+ * is laid out once.
  * @param ms 0: at once, as for a run that is paused
  * @param grace how long a call that is due waits for another, ms
  */
-export function inStep<T>(ms: number | ((value: T) => number), call: (value: T) => void, grace = GRACE_MS): (value: T) => void {
+export function inStep<T>(
+  ms: number | ((value: T) => number),
+  call: (value: T) => void,
+  grace = GRACE_MS,
+): (value: T) => void {
   let due = -Infinity;
   let period = 0;
   let last: T;

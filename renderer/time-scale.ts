@@ -18,7 +18,8 @@ export class TimeScale {
     if (this.points[index - 1]?.seq === seq) return;
     if (index === this.points.length) this.points.push({ seq, at });
     else this.points.splice(index, 0, { seq, at });
-    if (this.points.length > POINTS_MAX) this.points = this.points.filter((_, i) => i % 2 === 0 || i === this.points.length - 1);
+    if (this.points.length > POINTS_MAX)
+      this.points = this.points.filter((_, i) => i % 2 === 0 || i === this.points.length - 1);
   }
 
   /** Virtual time after `seq` events, µs: evenly between the nearest two that are known. */

@@ -33,8 +33,14 @@ export function useTokens(element: Readonly<Ref<HTMLElement | null>>, changed: (
   };
 }
 
-/** Gives a canvas as many pixels as the screen has for it, and a context that draws in CSS pixels; `null` without one. */
-export function contextOf(canvas: HTMLCanvasElement | null, width: number, height: number): CanvasRenderingContext2D | null {
+/**
+ * Gives a canvas as many pixels as the screen has for it, and a context that draws in CSS pixels; `null` without one.
+ */
+export function contextOf(
+  canvas: HTMLCanvasElement | null,
+  width: number,
+  height: number,
+): CanvasRenderingContext2D | null {
   const context = canvas?.getContext('2d') ?? null;
   if (canvas === null || context === null) return null;
   const ratio = window.devicePixelRatio || 1;
@@ -48,8 +54,13 @@ export function contextOf(canvas: HTMLCanvasElement | null, width: number, heigh
   return context;
 }
 
-/** Resolves when the font of numbers is there, or will not come. Text that is laid out before has the page wait for a stand-in. */
+/**
+ * Resolves when the font of numbers is there, or will not come. Text that is laid out before has the page wait for a
+ * stand-in.
+ */
 export async function monoLoaded(): Promise<void> {
   if (!('fonts' in document)) return;
-  await Promise.allSettled([document.fonts.load(`1em ${getComputedStyle(document.documentElement).getPropertyValue('--font-mono')}`)]);
+  await Promise.allSettled([
+    document.fonts.load(`1em ${getComputedStyle(document.documentElement).getPropertyValue('--font-mono')}`),
+  ]);
 }

@@ -10,7 +10,10 @@ const EVERY_FAST_MS = 200;
 /** A busy run has sent another frame by then. */
 const NEXT_FRAME_MS = 20;
 
-/** Takes in news with the next animation frame. Those of a slow run at once: they are few, and most change nothing that is seen. */
+/**
+ * Takes in news with the next animation frame. Those of a slow run at once: they are few, and most change nothing that
+ * is seen.
+ */
 export function beforeShown(transport: Transport, commit: () => void): void {
   if (isSlow(transport) && !document.hidden) queueMicrotask(commit);
   else requestAnimationFrame(commit);

@@ -7,7 +7,11 @@ import { STATE_MS, TEST_MS } from './support/patience.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** Tests that replace modules, clocks or parts of the process: each file has a process of its own. */
-const ISOLATED = ['test/unit/{build,cli,electron}/**/*.test.ts', 'test/unit/network/own-fault.test.ts', 'test/unit/host/router-server.test.ts'];
+const ISOLATED = [
+  'test/unit/{build,cli,electron}/**/*.test.ts',
+  'test/unit/network/own-fault.test.ts',
+  'test/unit/host/router-server.test.ts',
+];
 
 /** The engine keeps nothing from one run to the next, and to load it takes longer than most files of tests do. */
 function sharing(name: string) {

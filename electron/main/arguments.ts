@@ -30,8 +30,8 @@ export function saysNothing(args: readonly string[]): boolean {
 }
 
 /**
- * What a second start hands to the first, through `requestSingleInstanceLock`: as plain ASCII, because Electron hands over
- * `null` when a text mixes blanks with letters outside Latin-1.
+ * What a second start hands to the first, through `requestSingleInstanceLock`: as plain ASCII, because Electron hands
+ * over `null` when a text mixes blanks with letters outside Latin-1.
  */
 export function packStart(args: readonly string[], folder: string): { readonly start: string } {
   return { start: Buffer.from(JSON.stringify({ args, folder })).toString('base64') };

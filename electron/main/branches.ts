@@ -119,7 +119,8 @@ export class Branches {
    */
   delete(id: number): DeletedBranch {
     const branch = this.get(id);
-    if (id === this.#current) throw new CommandError(`“${branch.name}” is the current branch; switch to another branch first`);
+    if (id === this.#current)
+      throw new CommandError(`“${branch.name}” is the current branch; switch to another branch first`);
     const children: number[] = [];
     for (const child of this.#branches.values()) {
       if (child.parent !== id) continue;

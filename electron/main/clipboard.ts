@@ -11,6 +11,9 @@ export async function copyIt(what: WindowOutput<'copy'>): Promise<null> {
   const older = clipboard as OlderClipboard;
   if ('text' in what) await clipboard.writeText(what.text);
   else if (older.writeImage !== undefined) older.writeImage(nativeImage.createFromBuffer(Buffer.from(what.png)));
-  else await clipboard.write([new ClipboardItem({ 'image/png': new Blob([Buffer.from(what.png)], { type: 'image/png' }) })]);
+  else
+    await clipboard.write([
+      new ClipboardItem({ 'image/png': new Blob([Buffer.from(what.png)], { type: 'image/png' }) }),
+    ]);
   return null;
 }

@@ -65,7 +65,9 @@ export class ClusterService {
       tasks: this.tasks,
       engine: options.engine,
       tell: (problem) => this.tell(problem),
-      get session() { return session(); },
+      get session() {
+        return session();
+      },
       startOf: (...given) => this.#startOf(...given),
       install: async (next) => {
         const before = this.#here();
@@ -90,7 +92,11 @@ export class ClusterService {
     return this.#change(async () => {
       const { title, about, header, headStart = 0, expected = null, paused = false, extras = {} } = start;
       const transport = { ...TRANSPORT_AT_START, playing: !paused };
-      const session = await Session.begin(this.#options.engine, { ...this.#startOf(title, expected, transport), header, headStart });
+      const session = await Session.begin(this.#options.engine, {
+        ...this.#startOf(title, expected, transport),
+        header,
+        headStart,
+      });
       // Everybody comes up, so that there is something to see; then it waits for the person.
       if (paused) await session.step(true);
       return this.#begin(session, { title, about, path: null, edited: false }, { branches: null, extras });
@@ -249,7 +255,10 @@ export class ClusterService {
     return this.#change(() => this.#tree.redo());
   }
 
-  /** Where islands stand now, or what is written on the timeline: saved with the run, and sent to each window that attaches. */
+  /**
+   * Where islands stand now, or what is written on the timeline: saved with the run, and sent to each window that
+   * attaches.
+   */
   note(run: number, extras: Extras): null {
     if (run !== this.#session?.run) return null;
     this.#extras = { ...this.#extras, ...extras };
@@ -317,11 +326,21 @@ export class ClusterService {
 
   #startOf(title: string, expected: Expected | null, transport: Transport): SessionStart {
     const run = ++this.#runs;
-    return { run, title, expected, directory: join(this.#options.directory, `${this.#options.launch}-${run}`), transport };
+    return {
+      run,
+      title,
+      expected,
+      directory: join(this.#options.directory, `${this.#options.launch}-${run}`),
+      transport,
+    };
   }
 
   /** A run of its own takes the place of the one before. */
-  async #begin(session: Session, document: Document, earlier: Pick<EarlierRun, 'branches' | 'recent' | 'extras'>): Promise<SessionInfo> {
+  async #begin(
+    session: Session,
+    document: Document,
+    earlier: Pick<EarlierRun, 'branches' | 'recent' | 'extras'>,
+  ): Promise<SessionInfo> {
     const { branches, recent = false, extras = {} } = earlier;
     const { report } = this.#options.engine;
     await this.#openTree?.close().catch(report);

@@ -1,9 +1,10 @@
 /**
- * The command line inside the installed program: `synod fuzz …` does what `npx synod fuzz …` does in the repository, with
- * the same bundle, in this process and without a window.
+ * The command line inside the installed program: `synod fuzz …` does what `npx synod fuzz …` does in the repository,
+ * with the same bundle, in this process and without a window.
  *
- * On Linux a program with Chromium in it wants a display before anything else, but for one that was started as headless,
- * and what a script says comes too late for that. So the program starts itself a second time, and waits for it.
+ * On Linux a program with Chromium in it wants a display before anything else, but for one that was started as
+ * headless, and what a script says comes too late for that. So the program starts itself a second time, and waits for
+ * it.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

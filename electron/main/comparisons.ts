@@ -1,6 +1,6 @@
 /**
- * The comparison that is open: several runs beside the one of the window. Each can be opened by itself, and is a run like any
- * other from then on. No Electron in here, so that it can be tested by itself.
+ * The comparison that is open: several runs beside the one of the window. Each can be opened by itself, and is a run
+ * like any other from then on. No Electron in here, so that it can be tested by itself.
  */
 import { REPEAT_SEEDS, type ComparisonInfo, type ComparisonStory, type Repeated } from '../../src/contract/compare.ts';
 import type { MainChannel, MainMessage, Problem, WindowOutput } from '../../src/contract/contract.ts';
@@ -43,7 +43,10 @@ interface OpenComparison extends ComparisonBegin {
 }
 
 const TRANSPORT_AT_START: Transport = { playing: true, speed: 1 };
-const LOST: Problem = { title: 'The comparison has ended', detail: 'Its thread ended by itself. Start it again: the same seed gives the same runs.' };
+const LOST: Problem = {
+  title: 'The comparison has ended',
+  detail: 'Its thread ended by itself. Start it again: the same seed gives the same runs.',
+};
 
 export class Comparisons {
   readonly #parts: ComparisonParts;
@@ -65,19 +68,25 @@ export class Comparisons {
       comparison,
       title,
       about,
-      clusters: starts.map(({ title: own, header }, index) => ({ title: own, session: sessionOf(index + 1, own, header, transport) })),
+      clusters: starts.map(({ title: own, header }, index) => ({
+        title: own,
+        session: sessionOf(index + 1, own, header, transport),
+      })),
     };
     const { send, report } = this.#parts;
-    const thread = this.#parts.start({ comparison, starts, transport }, {
-      frames: ({ frames }) => send('compared-frames', { comparison, frames }),
-      news: ({ news }) => send('compared', news),
-      lost: (error) => {
-        report(error);
-        this.#open = null;
-        send('comparison', null);
-        this.#parts.service.tell(LOST);
+    const thread = this.#parts.start(
+      { comparison, starts, transport },
+      {
+        frames: ({ frames }) => send('compared-frames', { comparison, frames }),
+        news: ({ news }) => send('compared', news),
+        lost: (error) => {
+          report(error);
+          this.#open = null;
+          send('comparison', null);
+          this.#parts.service.tell(LOST);
+        },
       },
-    });
+    );
     this.#open = { title, about, starts, info, thread };
     send('comparison', info);
     return info;
@@ -127,7 +136,10 @@ export class Comparisons {
     return null;
   }
 
-  /** The run of a cluster takes the place of the one in the window; it is replayed for that, and compared with what happened. */
+  /**
+   * The run of a cluster takes the place of the one in the window; it is replayed for that, and compared with what
+   * happened.
+   */
   async alone(cluster: number): Promise<SessionInfo> {
     const { starts, thread } = this.#here;
     await thread.ask('transport', { playing: false });
@@ -145,7 +157,9 @@ export class Comparisons {
     });
   }
 
-  /** The same up to this moment with other seeds. What was done to the clusters is done again at the same virtual times. */
+  /**
+   * The same up to this moment with other seeds. What was done to the clusters is done again at the same virtual times.
+   */
   async repeat(): Promise<Repeated> {
     const { starts, thread } = this.#here;
     const runs = await thread.ask('runs', null);
@@ -167,7 +181,11 @@ export class Comparisons {
   async text(): Promise<string> {
     const { title, starts, thread } = this.#here;
     const runs = await thread.ask('runs', null);
-    return comparisonText(title === '' ? 'Comparison' : title, starts.map(({ title: own }, i) => ({ title: own, run: runs[i]!.run })), runs[0]!.end.at);
+    return comparisonText(
+      title === '' ? 'Comparison' : title,
+      starts.map(({ title: own }, i) => ({ title: own, run: runs[i]!.run })),
+      runs[0]!.end.at,
+    );
   }
 
   async close(): Promise<null> {
@@ -198,11 +216,25 @@ function missing(): never {
 /** A run whose commands so far are its script, so that another seed gets them at the same times. */
 function scripted({ run: { header, journal } }: LiveRun): ComparedStart['header'] {
   // Packets have other numbers with another seed.
-  const done = journal.filter(({ command, scripted: index, refused }) => index === undefined && refused === undefined && command.type !== 'packet');
+  const done = journal.filter(
+    ({ command, scripted: index, refused }) =>
+      index === undefined && refused === undefined && command.type !== 'packet',
+  );
   const script = [...(header.script ?? []), ...done.map(({ at, command }) => ({ at, command }))];
   return { ...header, ...(script.length > 0 && { script }) };
 }
 
 function sessionOf(run: number, title: string, header: ComparedStart['header'], transport: Transport): SessionInfo {
-  return { run, header, proven: provenOf(header.protocol), title, transport, branch: 1, file: '', readOnly: '', stage: [], notes: [] };
+  return {
+    run,
+    header,
+    proven: provenOf(header.protocol),
+    title,
+    transport,
+    branch: 1,
+    file: '',
+    readOnly: '',
+    stage: [],
+    notes: [],
+  };
 }

@@ -1,4 +1,7 @@
-/** Keeps the program compiled from one start to the next: half of the time that a thread takes to start goes into compiling. */
+/**
+ * Keeps the program compiled from one start to the next: half of the time that a thread takes to start goes into
+ * compiling.
+ */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import { join } from 'node:path';

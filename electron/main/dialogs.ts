@@ -9,7 +9,9 @@ export function systemDialogs(window: () => BrowserWindow | null): Dialogs {
     open: async (title, filters) => {
       const options = { title, properties: ['openFile' as const], filters: filtersOf(filters) };
       const over = window();
-      const { filePaths } = await (over === null ? dialog.showOpenDialog(options) : dialog.showOpenDialog(over, options));
+      const { filePaths } = await (over === null
+        ? dialog.showOpenDialog(options)
+        : dialog.showOpenDialog(over, options));
       return filePaths[0] ?? null;
     },
     save: async (title, proposed, filters) => {
@@ -18,7 +20,9 @@ export function systemDialogs(window: () => BrowserWindow | null): Dialogs {
       const properties = ['showOverwriteConfirmation' as const, 'createDirectory' as const];
       const options = { title, defaultPath, properties, filters: filtersOf(filters) };
       const over = window();
-      const { filePath } = await (over === null ? dialog.showSaveDialog(options) : dialog.showSaveDialog(over, options));
+      const { filePath } = await (over === null
+        ? dialog.showSaveDialog(options)
+        : dialog.showSaveDialog(over, options));
       return filePath === '' ? null : filePath;
     },
     replace: async (path) => {
@@ -32,7 +36,9 @@ export function systemDialogs(window: () => BrowserWindow | null): Dialogs {
         noLink: true,
       };
       const over = window();
-      const { response } = await (over === null ? dialog.showMessageBox(options) : dialog.showMessageBox(over, options));
+      const { response } = await (over === null
+        ? dialog.showMessageBox(options)
+        : dialog.showMessageBox(over, options));
       return response === 1;
     },
   };

@@ -21,14 +21,22 @@ interface EngineParts extends Pick<Engine, 'version' | 'settled' | 'report'> {
   readonly seen?: Promise<void>;
 }
 
-/** @param folder of the program's own files; in a package, workers, which are started from files, lie beside the archive */
+/**
+ * @param folder of the program's own files; in a package, workers, which are started from files, lie beside the archive
+ */
 export function realEngine(folder: string, { journals, seen, ...parts }: EngineParts): Engine {
   const worker = (name: string): string => workerIn(folder, name);
   const workers = { router: worker('router'), node: worker('node') };
   return {
     ...parts,
     startCluster: ({ resume, ...start }) =>
-      ThreadCluster.start({ ...start, ...(resume !== null && { resume }), workers, observe: true, ...(seen && { after: seen }) }),
+      ThreadCluster.start({
+        ...start,
+        ...(resume !== null && { resume }),
+        workers,
+        observe: true,
+        ...(seen && { after: seen }),
+      }),
     startHistory: (soon) =>
       HistoryClient.start({ worker: worker('history'), describe, ...(!soon && { after: parts.settled }) }),
     startJournal: (options) => new SessionJournal({ folder: journals, ...options }),

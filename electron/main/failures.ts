@@ -65,7 +65,8 @@ export function catchFailures(windows: () => readonly BrowserWindow[]): void {
     if (failed) return;
     failed = true;
     // Nobody can ask anything of it any more; the journal of the session stays.
-    for (const event of ['window-all-closed', 'second-instance', 'open-file', 'activate']) app.removeAllListeners(event);
+    for (const event of ['window-all-closed', 'second-instance', 'open-file', 'activate'])
+      app.removeAllListeners(event);
     app.on('window-all-closed', () => {});
     for (const window of windows()) window.destroy();
     endWithError('Synod must close', failureText(error, file), EXIT_FAILED);
@@ -85,7 +86,7 @@ export function failureText(error: unknown, file: string): string {
   }
   const message = error instanceof Error ? error.message : String(error);
   return (
-    `Synod has an internal error: ${message}\n\nStart it again to recover your run. `  +
+    `Synod has an internal error: ${message}\n\nStart it again to recover your run. ` +
     `If it happens again, please report it and attach this file:\n${file}`
   );
 }
@@ -116,6 +117,7 @@ export function reloadAfterCrash(window: BrowserWindow): void {
 export function recordCrashes(): void {
   app.once('before-quit', () => (quitting = true));
   app.on('child-process-gone', (_event, { type, reason, exitCode, name }) => {
-    if (reason !== 'clean-exit' && !quitting) record(new Error(`the process “${name ?? type}” ended: ${reason} (${exitCode})`));
+    if (reason !== 'clean-exit' && !quitting)
+      record(new Error(`the process “${name ?? type}” ended: ${reason} (${exitCode})`));
   });
 }

@@ -104,7 +104,8 @@ export class Files {
     }
     if (opened.type === 'scenario') {
       const session = await this.#service.begin(opened.start);
-      for (const detail of opened.start.remarks ?? []) this.#service.tell({ title: 'Please check', detail, warning: true });
+      for (const detail of opened.start.remarks ?? [])
+        this.#service.tell({ title: 'Please check', detail, warning: true });
       return session;
     }
     return this.#service.open(`Opening ${basename(path)}`, opened.earlier);
@@ -131,7 +132,10 @@ export class Files {
   async saveReport(): Promise<string | null> {
     const path = await this.#ask('Report a Problem', null, 'synod report', REPORTS);
     if (path === null) return null;
-    const run = await this.#runText().then(({ text }) => text, (error: unknown) => new Error(String(error)));
+    const run = await this.#runText().then(
+      ({ text }) => text,
+      (error: unknown) => new Error(String(error)),
+    );
     await saveWhole(path, await reportText(this.#info, run, this.#log));
     return basename(path);
   }
@@ -153,13 +157,22 @@ export class Files {
     if (path === null) return null;
     const { run, end, extras } = await this.#service.snapshot();
     const names = [title, known === null ? '' : withoutExtension(known), withoutExtension(path)];
-    const notes = { title: names.find((one) => one !== '')!.slice(0, RUN_TITLE_MAX), until: Math.max(1, end.at), notes: extras.notes ?? [], about: written?.about ?? '', expect: written?.expect ?? [] };
+    const notes = {
+      title: names.find((one) => one !== '')!.slice(0, RUN_TITLE_MAX),
+      until: Math.max(1, end.at),
+      notes: extras.notes ?? [],
+      about: written?.about ?? '',
+      expect: written?.expect ?? [],
+    };
     const text = toScenario(run, notes);
     await saveWhole(path, text);
     return basename(path);
   }
 
-  /** Asks for a file and saves a run that is not the one that goes on. @throws CommandError when it cannot be had again. */
+  /**
+   * Asks for a file and saves a run that is not the one that goes on.
+   * @throws CommandError when it cannot be had again.
+   */
   async saveFound(title: string, { run, end }: RunSoFar): Promise<string | null> {
     const path = await this.#ask('Save Run', null, title, RUNS);
     if (path === null) return null;
@@ -180,7 +193,8 @@ export class Files {
   /** Saves what clients saw: a picture, or the history itself. @returns the name of the file; `null` for none */
   async saveHistory(kind: 'svg' | 'json', text: string): Promise<string | null> {
     const { path: known, title } = this.#service.document;
-    const [what, filter] = kind === 'svg' ? (['Save Picture', PICTURES] as const) : (['Save History', HISTORIES] as const);
+    const [what, filter] =
+      kind === 'svg' ? (['Save Picture', PICTURES] as const) : (['Save History', HISTORIES] as const);
     const name = title !== '' || known === null ? title : withoutExtension(known);
     const path = await this.#ask(what, null, `${name} history`, filter);
     if (path === null) return null;
@@ -193,10 +207,18 @@ export class Files {
     const { title } = this.#service.document;
     this.#service.mustBeSavable();
     const { extension } = formats[format];
-    const path = await this.#ask('Export', null, `${title === '' ? 'synod run' : title}${PICTURED[format] ?? ''}`, { name: EXPORTED[format], extensions: [extension] });
+    const path = await this.#ask('Export', null, `${title === '' ? 'synod run' : title}${PICTURED[format] ?? ''}`, {
+      name: EXPORTED[format],
+      extensions: [extension],
+    });
     if (path === null) return null;
     const { run, end, extras, tree } = await this.#service.snapshot();
-    const text = await this.#service.tasks.run('Writing the file', ({ signal }) => exportText(format, { title, notes: extras.notes ?? [], run, end }, tree, { stretch, stopped: () => signal.aborted }));
+    const text = await this.#service.tasks.run('Writing the file', ({ signal }) =>
+      exportText(format, { title, notes: extras.notes ?? [], run, end }, tree, {
+        stretch,
+        stopped: () => signal.aborted,
+      }),
+    );
     await saveWhole(path, text);
     return basename(path);
   }
@@ -208,7 +230,10 @@ export class Files {
     const until = Math.max(1, end.at);
     const { header, journal } = run;
     const { protocol, nodes, seed } = header;
-    if (journal.length === 0 && sameJson(header, createHeader(protocolNamed(protocol), { nodes: nodes.length, seed }))) {
+    if (
+      journal.length === 0 &&
+      sameJson(header, createHeader(protocolNamed(protocol), { nodes: nodes.length, seed }))
+    ) {
       return `synod run --protocol ${protocol} --nodes ${nodes.length} --seed ${seed} --until ${until / 1_000_000}`;
     }
     const scenario = toScenario(run, { title: (title || 'Synod').slice(0, RUN_TITLE_MAX), until });
@@ -248,7 +273,10 @@ export class Files {
 }
 
 /** Has a run again, a piece at a time, for the digests of its events. @throws CommandError when it cannot be had. */
-async function digestOf({ run, end }: RunSoFar): Promise<{ readonly digest: string; readonly marks: readonly DigestMark[] }> {
+async function digestOf({
+  run,
+  end,
+}: RunSoFar): Promise<{ readonly digest: string; readonly marks: readonly DigestMark[] }> {
   const cluster = new InlineCluster(run.header);
   const steps = replayTo(cluster, run.journal, end);
   let step = steps.next();

@@ -1,11 +1,19 @@
 /**
- * *Can it still change?* Looks for every outcome that is still possible in a slot: by searching all futures from the moment
- * that is shown or, where there are too many, by playing some of them. No Electron in here, so that it can be tested.
+ * *Can it still change?* Looks for every outcome that is still possible in a slot: by searching all futures from the
+ * moment that is shown or, where there are too many, by playing some of them. No Electron in here, so that it can be
+ * tested.
  */
 import { CommandError } from '../../src/cluster/command-error.ts';
 import type { SessionInfo } from '../../src/cluster/frames.ts';
 import { RUN_TITLE_MAX } from '../../src/cluster/run-file/schema.ts';
-import type { Decision, Delay, Disaster, FutureAnswer, FutureOutcome, FutureQuestion } from '../../src/contract/futures.ts';
+import type {
+  Decision,
+  Delay,
+  Disaster,
+  FutureAnswer,
+  FutureOutcome,
+  FutureQuestion,
+} from '../../src/contract/futures.ts';
 import type { BegunRun, ExploreRequest, Finding, JobRequest, JobResult } from '../../src/explore/job.ts';
 import { ONLY } from '../../src/explore/outlook.ts';
 import { Refusal } from '../../src/protocol/refusal.ts';
@@ -64,8 +72,11 @@ export class Futures {
       const early = others > 0 ? this.#sample(from, question, others, playing.signal, progress) : null;
       const searched = await this.#search(from, question, asking.signal, (done) => progress(done / 2));
       if (searched.basis !== 'sample') playing.abort();
-      const sample = await (searched.basis === 'sample' ? (early ?? this.#sample(from, question, 1, playing.signal, progress)) : early);
-      if (asking.signal.aborted) throw new CommandError('the run continued, so the answer would have been about another moment');
+      const sample = await (searched.basis === 'sample'
+        ? (early ?? this.#sample(from, question, 1, playing.signal, progress))
+        : early);
+      if (asking.signal.aborted)
+        throw new CommandError('the run continued, so the answer would have been about another moment');
       if (searched.basis !== 'sample' || sample === null) return searched;
       const rare = searched.outcomes.filter(({ value }) => !sample.outcomes.some((one) => one.value === value));
       return { ...searched, looked: sample.looked, outcomes: [...sample.outcomes, ...rare] };
@@ -77,13 +88,26 @@ export class Futures {
     this.#deciding?.abort();
     const deciding = (this.#deciding = new AbortController());
     const from = await this.#runAt({ place: null });
-    const request: JobRequest = { type: 'decision', protocol: from.header.protocol, from, slot, statesMax: DECISION_STATES_MAX };
+    const request: JobRequest = {
+      type: 'decision',
+      protocol: from.header.protocol,
+      from,
+      slot,
+      statesMax: DECISION_STATES_MAX,
+    };
     const { result, findings } = await this.#run(request, deciding.signal);
     if (deciding.signal.aborted) throw new CommandError('something else was asked');
     const [seq, at] = result.progress.counts.map(({ value }) => value);
     const [otherwise] = findings;
     if (otherwise !== undefined) this.#found.set(OTHERWISE, otherwise);
-    return { slot, seq: seq!, at: at!, exact: result.complete, otherwise: otherwise?.violation.text ?? '', free: otherwise?.violation.check === 'free' };
+    return {
+      slot,
+      seq: seq!,
+      at: at!,
+      exact: result.complete,
+      otherwise: otherwise?.violation.text ?? '',
+      free: otherwise?.violation.check === 'free',
+    };
   }
 
   /** How soon two values can be chosen, after something else was found to be wrong. */
@@ -93,13 +117,32 @@ export class Futures {
     if (!explorableHere.includes(protocol)) return { steps: 0, impossible: false };
     const asking = (this.#asking = new AbortController());
     const request: ExploreRequest = {
-      ...{ type: 'explore', protocol, mutant, nodes: nodes.length, proposers: nodes.length, values: 2, rounds: 1, crashes: 1 },
-      ...{ statesMax: DISASTER_STATES_MAX, symmetry: false, reduction: true, from, only: [disasterOf(protocol)], ...(slot > 0 && { slot }) },
+      ...{
+        type: 'explore',
+        protocol,
+        mutant,
+        nodes: nodes.length,
+        proposers: nodes.length,
+        values: 2,
+        rounds: 1,
+        crashes: 1,
+      },
+      ...{
+        statesMax: DISASTER_STATES_MAX,
+        symmetry: false,
+        reduction: true,
+        from,
+        only: [disasterOf(protocol)],
+        ...(slot > 0 && { slot }),
+      },
     };
     const { result, findings } = await this.#run(request, asking.signal);
     const found = findings[0];
     if (found !== undefined) this.#found.set(DISASTER, found);
-    return { steps: found === undefined ? 0 : Math.max(1, stepsOf(found, from)), impossible: found === undefined && result.complete };
+    return {
+      steps: found === undefined ? 0 : Math.max(1, stepsOf(found, from)),
+      impossible: found === undefined && result.complete,
+    };
   }
 
   /** Keeps more than one outcome possible for as long as it can. */
@@ -109,7 +152,13 @@ export class Futures {
     const from = await this.#runAt({ place });
     return this.#parts.service.tasks.run('Playing the adversary', async ({ progress, signal }) => {
       signal.addEventListener('abort', () => asking.abort(), { once: true });
-      const request: JobRequest = { type: 'adversary', protocol: from.header.protocol, from, slot, steps: ADVERSARY_STEPS };
+      const request: JobRequest = {
+        type: 'adversary',
+        protocol: from.header.protocol,
+        from,
+        slot,
+        steps: ADVERSARY_STEPS,
+      };
       const { result, findings } = await this.#run(request, asking.signal, progress);
       if (findings[0] !== undefined) this.#found.set(ADVERSARY, findings[0]);
       return { steps: result.progress.counts[0]?.value ?? 0, beaten: !result.complete };
@@ -150,7 +199,12 @@ export class Futures {
   }
 
   /** Looks at every future; a `sample` is still to be taken. */
-  async #search(from: BegunRun, { slot }: FutureQuestion, signal: AbortSignal, progress: (done: number) => void): Promise<FutureAnswer> {
+  async #search(
+    from: BegunRun,
+    { slot }: FutureQuestion,
+    signal: AbortSignal,
+    progress: (done: number) => void,
+  ): Promise<FutureAnswer> {
     const patience = linked(signal);
     const timer = setTimeout(() => patience.abort(), SEARCH_MS);
     const found: Finding[] = [];
@@ -163,11 +217,24 @@ export class Futures {
         const finding = this.#found.get(value)!;
         return { value, free: finding.violation.check === 'free', steps: stepsOf(finding, from), share: 0 };
       });
-      const decided = result.sometimes.map(({ name }): FutureOutcome => ({ value: name, free: false, steps: 0, share: 0 }));
+      const decided = result.sometimes.map(({ name }): FutureOutcome => ({
+        value: name,
+        free: false,
+        steps: 0,
+        share: 0,
+      }));
       const outcomes = [...decided, ...ways];
       const looked = result.progress.counts[0]?.value ?? 0;
-      const why = patience.signal.aborted ? 'to look at all of them takes too long' : `there are more than ${looked.toLocaleString('en')} states to look at`;
-      const basis = result.complete ? 'all' : outcomes.length > 1 ? 'found' : result.sometimes[0]?.meaning === ONLY ? 'settled' : 'sample';
+      const why = patience.signal.aborted
+        ? 'to look at all of them takes too long'
+        : `there are more than ${looked.toLocaleString('en')} states to look at`;
+      const basis = result.complete
+        ? 'all'
+        : outcomes.length > 1
+          ? 'found'
+          : result.sometimes[0]?.meaning === ONLY
+            ? 'settled'
+            : 'sample';
       return { basis, why, looked, outcomes };
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
@@ -177,25 +244,50 @@ export class Futures {
     }
   }
 
-  async #sample(from: BegunRun, { slot }: FutureQuestion, threads: number, signal: AbortSignal, progress: (done: number) => void): Promise<Pick<FutureAnswer, 'looked' | 'outcomes'>> {
+  async #sample(
+    from: BegunRun,
+    { slot }: FutureQuestion,
+    threads: number,
+    signal: AbortSignal,
+    progress: (done: number) => void,
+  ): Promise<Pick<FutureAnswer, 'looked' | 'outcomes'>> {
     const each = Math.ceil(FUTURES / threads);
     const counts = new Map<string, number>();
     const pieces = Array.from({ length: threads }, (_, i) => SEED + i * each);
     await Promise.all(
       pieces.map(async (seed) => {
-        const request: JobRequest = { type: 'futures', protocol: from.header.protocol, from, slot, futures: each, seed, first: seed === SEED };
+        const request: JobRequest = {
+          type: 'futures',
+          protocol: from.header.protocol,
+          from,
+          slot,
+          futures: each,
+          seed,
+          first: seed === SEED,
+        };
         const { result, findings } = await this.#run(request, signal, progress);
         // A shortest way is better to look at.
-        for (const finding of findings) if (!this.#found.has(finding.violation.text)) this.#found.set(finding.violation.text, finding);
+        for (const finding of findings)
+          if (!this.#found.has(finding.violation.text)) this.#found.set(finding.violation.text, finding);
         for (const { name, value } of result.progress.counts) counts.set(name, (counts.get(name) ?? 0) + value);
       }),
     );
     const looked = each * threads;
-    const outcomes = [...counts].map(([value, count]): FutureOutcome => ({ value, free: false, steps: 0, share: count / looked }));
+    const outcomes = [...counts].map(([value, count]): FutureOutcome => ({
+      value,
+      free: false,
+      steps: 0,
+      share: count / looked,
+    }));
     return { looked, outcomes: outcomes.sort((a, b) => b.share - a.share) };
   }
 
-  async #run(request: JobRequest, signal: AbortSignal, told: (done: number) => void = () => {}, findings: Finding[] = []): Promise<{ readonly result: JobResult; readonly findings: readonly Finding[] }> {
+  async #run(
+    request: JobRequest,
+    signal: AbortSignal,
+    told: (done: number) => void = () => {},
+    findings: Finding[] = [],
+  ): Promise<{ readonly result: JobResult; readonly findings: readonly Finding[] }> {
     const onNews: Parameters<StartJob>[1]['onNews'] = (news) => {
       if (news.type === 'finding') findings.push(news.finding);
       else if (news.progress.done !== null) told(news.progress.done);
@@ -208,7 +300,12 @@ function titleOf(value: string, { run, violation }: Finding): string {
   const { words, readableValue } = faceOf({ name: run.header.protocol });
   if (value === ADVERSARY) return 'A future that stays open';
   if (value === DISASTER) return `A future in which two values are ${words.chosen}`;
-  const what = value === '' ? 'nothing' : violation.check === 'free' ? 'something else' : (readableValue?.(violation.text) ?? violation.text);
+  const what =
+    value === ''
+      ? 'nothing'
+      : violation.check === 'free'
+        ? 'something else'
+        : (readableValue?.(violation.text) ?? violation.text);
   return `A future in which ${what} is ${words.chosen}`.slice(0, RUN_TITLE_MAX);
 }
 

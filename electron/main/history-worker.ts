@@ -6,5 +6,6 @@ import { ExpectationJudge, type Expected, type JudgeState } from '../../src/scen
 
 serveHistory(parentPort!, {
   protocolOf,
-  watch: (expected, protocol, from) => new ExpectationJudge(expected as Expected, protocol, from as JudgeState | undefined),
+  watch: (expected, protocol, from) =>
+    new ExpectationJudge(expected as Expected, protocol, from as JudgeState | undefined),
 });

@@ -1,6 +1,6 @@
 /**
- * The app's start: what has to be said before Electron is ready, and the window. The rest (program.ts) is loaded while the
- * page runs its scripts, in a process of its own.
+ * The app's start: what has to be said before Electron is ready, and the window. The rest (program.ts) is loaded while
+ * the page runs its scripts, in a process of its own.
  */
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,14 @@ import { argumentsOf, packStart, saysNothing, userDataOf } from './arguments.ts'
 import { carryOutCommand, commandOf } from './command-line.ts';
 import { keepCompiled } from './compiled.ts';
 import { chromiumFolder, dataFolderProblem, lockProblem } from './data-folder.ts';
-import { catchFailures, endWithError, EXIT_FAILED, recordCrashes, refuseToStart, reloadAfterCrash } from './failures.ts';
+import {
+  catchFailures,
+  endWithError,
+  EXIT_FAILED,
+  recordCrashes,
+  refuseToStart,
+  reloadAfterCrash,
+} from './failures.ts';
 import { declareAppScheme, serveApp } from './security/app-protocol.ts';
 import { lockCommandLine, lockSession, lockWebContents } from './security/lockdown.ts';
 import type { Program, Running } from './program.ts';
@@ -25,8 +32,8 @@ const ASKED_WITHIN_MS = 1000;
 
 /**
  * The page keeps little and throws much away, which V8 would let pile up to several times what is kept. Not
- * `--optimize-for-size`: with it, compiling threads wait for the page to collect garbage, and the page, which needs one of
- * those threads to open a font, may wait for them for ever.
+ * `--optimize-for-size`: with it, compiling threads wait for the page to collect garbage, and the page, which needs one
+ * of those threads to open a font, may wait for them for ever.
  */
 const SMALL_HEAP = '--heap-growing-percent=20 --max-semi-space-size=4';
 
@@ -122,7 +129,8 @@ function open(): Promise<Running> {
   serveApp(session.defaultSession, join(outDir, 'renderer'));
   const window = openWindow(join(outDir, 'preload', 'preload.cjs'), join(app.getPath('userData'), 'window.json'));
   reloadAfterCrash(window);
-  // The page gets its files from this thread. When it asks, it has them, and runs its scripts while the program is loaded.
+  // The page gets its files from this thread. When it asks, it has them, and runs its scripts while the program is
+  // loaded.
   const running: Promise<Running> = new Promise<void>((asked) => {
     setTimeout(asked, ASKED_WITHIN_MS);
     ipcMain.handleOnce(FIRST_QUESTION, async (...question) => {
@@ -134,8 +142,8 @@ function open(): Promise<Running> {
 }
 
 /**
- * A logout, or a terminal that is closed, signals Chromium's other processes too. It then cannot start the one for graphics
- * again, and at the third attempt it would abort the program while that closes the run.
+ * A logout, or a terminal that is closed, signals Chromium's other processes too. It then cannot start the one for
+ * graphics again, and at the third attempt it would abort the program while that closes the run.
  */
 function quitOnSignal(): void {
   app.commandLine.appendSwitch('disable-gpu-process-crash-limit');

@@ -72,7 +72,9 @@ export async function answer<C extends WindowChannel>(
     if (error instanceof Refusal) return refused(error.message);
     // Every other error is a bug, and goes to the log too.
     report(error);
-    return refused(`Synod has an internal error: ${error instanceof Error ? error.message : String(error)}. Try again. If it happens again, please report it`);
+    return refused(
+      `Synod has an internal error: ${error instanceof Error ? error.message : String(error)}. Try again. If it happens again, please report it`,
+    );
   }
 }
 

@@ -45,7 +45,11 @@ export class LabJob {
     return this.#state === 'running';
   }
 
-  /** Takes note of what it tells. @param number the next among all findings of this launch. @returns whether it was used */
+  /**
+   * Takes note of what it tells.
+   * @param number the next among all findings of this launch.
+   * @returns whether it was used
+   */
   take(news: JobNews, number: number): boolean {
     if (news.type === 'progress') this.#take(news.progress);
     else if (++this.#found <= FINDINGS_MAX) return this.findings.push({ id: number, finding: news.finding }) > 0;

@@ -53,7 +53,10 @@ export class Lab {
     this.#parts = parts;
   }
 
-  /** @throws CommandError while a job is under way; ProtocolError when the protocol cannot be fuzzed, or has no such mutant. */
+  /**
+   * @throws CommandError while a job is under way; ProtocolError when the protocol cannot be fuzzed, or has no such
+   *   mutant.
+   */
   fuzz(asked: Asked<'lab:fuzz'>): LabNews {
     this.#mustBeFree();
     fuzzPlanOf(asked.protocol);
@@ -96,7 +99,10 @@ export class Lab {
     return [...this.#latest.values()].map((job) => job.news(0));
   }
 
-  /** The run of a finding becomes the run that goes on, paused at the violation. @throws CommandError when there is none. */
+  /**
+   * The run of a finding becomes the run that goes on, paused at the violation.
+   * @throws CommandError when there is none.
+   */
   async open(id: number): Promise<SessionInfo> {
     const { finding, title } = this.#finding(id);
     const { run, end } = finding;
@@ -185,7 +191,9 @@ function mustBeExplorable(protocol: string, here: boolean): void {
   const those = here ? explorableHere : explorable;
   if (those.includes(protocol)) return;
   const known = those.map((name) => protocolNamed(name).title).join(', ');
-  throw new CommandError(`${protocolNamed(protocol).title} cannot be searched exhaustively${here ? ' from a run' : ''}; ${known} can`);
+  throw new CommandError(
+    `${protocolNamed(protocol).title} cannot be searched exhaustively${here ? ' from a run' : ''}; ${known} can`,
+  );
 }
 
 /** @throws ProtocolError naming those there are. */

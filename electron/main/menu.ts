@@ -24,7 +24,8 @@ function menuTemplate({ act, recent, openRecent, developer }: MenuParts, mac: bo
     label,
     click: () => act(action),
     // macOS would take them from text fields: there it has only keys with a modifier.
-    ...(accelerator !== undefined && (!mac || accelerator.includes('+')) && { accelerator, registerAccelerator: accelerator.includes('+') }),
+    ...(accelerator !== undefined &&
+      (!mac || accelerator.includes('+')) && { accelerator, registerAccelerator: accelerator.includes('+') }),
   });
   const separator: MenuItemConstructorOptions = { type: 'separator' };
   return [
@@ -93,7 +94,14 @@ function menuTemplate({ act, recent, openRecent, developer }: MenuParts, mac: bo
         ...(developer ? [separator, { role: 'reload' } as const, { role: 'toggleDevTools' } as const] : []),
       ],
     },
-    { role: 'help', submenu: [item('Shortcuts', 'show-shortcuts', '?'), item('Report a Problem…', 'report-problem'), item('About Synod', 'about')] },
+    {
+      role: 'help',
+      submenu: [
+        item('Shortcuts', 'show-shortcuts', '?'),
+        item('Report a Problem…', 'report-problem'),
+        item('About Synod', 'about'),
+      ],
+    },
   ];
 }
 

@@ -51,7 +51,11 @@ export const USAGE = [
 export function readOptions(args: readonly string[]): Options {
   let file: string | null = null;
   let protocol: string | null = null;
-  const numbers: { seed: number | null; nodes: number | null; clients: number | null } = { seed: null, nodes: null, clients: null };
+  const numbers: { seed: number | null; nodes: number | null; clients: number | null } = {
+    seed: null,
+    nodes: null,
+    clients: null,
+  };
   const unknown: string[] = [];
   let help = false;
   let version = false;
@@ -76,9 +80,13 @@ export function readOptions(args: readonly string[]): Options {
     else if (file === null) file = fileOf(argument);
     else throw new OptionsError(`only one FILE can be opened, not both ${file} and ${argument}`);
   }
-  const said = Object.entries({ nodes: numbers.nodes, protocol, clients: numbers.clients }).find(([, value]) => value !== null);
+  const said = Object.entries({ nodes: numbers.nodes, protocol, clients: numbers.clients }).find(
+    ([, value]) => value !== null,
+  );
   if (file !== null && said !== undefined) {
-    throw new OptionsError(`--${said[0]} cannot be given together with FILE: the file says how many nodes there are, and what they run`);
+    throw new OptionsError(
+      `--${said[0]} cannot be given together with FILE: the file says how many nodes there are, and what they run`,
+    );
   }
   return { file, ...numbers, protocol, help, version, unknown };
 }

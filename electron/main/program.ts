@@ -76,7 +76,9 @@ let see: () => void = () => {};
 const seen = new Promise<void>((resolve) => (see = resolve));
 const settled = seen.then(() => new Promise<void>((resolve) => setTimeout(resolve, SETTLED_AFTER_MS)));
 
-/** Whether the command line can be followed; otherwise what is wrong is said, or what it asks for, and the program ends. */
+/**
+ * Whether the command line can be followed; otherwise what is wrong is said, or what it asks for, and the program ends.
+ */
 export function understands(args: readonly string[]): boolean {
   return optionsOrExit(args) !== null;
 }
@@ -88,7 +90,12 @@ export function begin(start: Start): Running {
   opened.on('closed', () => (window = null));
   const options = readOptions(start.args);
   const service = createService();
-  const files = new Files(service, systemDialogs(() => window), appInfo(), errorLog());
+  const files = new Files(
+    service,
+    systemDialogs(() => window),
+    appInfo(),
+    errorLog(),
+  );
   const comparisons = createComparisons(service);
   files.onComparison = (start) => comparisons.begin(start);
   const lab = createLab(service, files);
@@ -109,7 +116,19 @@ export function begin(start: Start): Running {
   void settled.then(() => recent.refresh());
   const drop = (dropped: readonly string[]): Promise<void> => openDropped(service, files, dropped);
   const handlers: RequestHandlers = {
-    ...requestHandlers({ service, files, lab, futures, comparisons, recent, info: appInfo(), drop, present: presenter(opened), zoom: (how) => zoom(opened.webContents, how), copy: copyIt }),
+    ...requestHandlers({
+      service,
+      files,
+      lab,
+      futures,
+      comparisons,
+      recent,
+      info: appInfo(),
+      drop,
+      present: presenter(opened),
+      zoom: (how) => zoom(opened.webContents, how),
+      copy: copyIt,
+    }),
     'session:info': async () => (opening ? null : begun.then(() => service.info())),
     async 'session:attach'() {
       see();
@@ -119,7 +138,8 @@ export function begin(start: Start): Running {
   };
   return {
     first: answerRequests(ipcMain, handlers, (contents) => window?.webContents.id === contents, record)['session:info'],
-    secondStart: (argv, folder, given) => takeSecondStart(service, files, askedFile(given, argv, folder, process.defaultApp === true)),
+    secondStart: (argv, folder, given) =>
+      takeSecondStart(service, files, askedFile(given, argv, folder, process.defaultApp === true)),
     openFile: (path) => void openFile(service, files, path, null),
   };
 }
@@ -160,7 +180,13 @@ function createService(): ClusterService {
   mkdirSync(runs, { recursive: true });
   setTimeout(() => void removeOlderRuns(runs, record), REMOVE_OLDER_AFTER_MS);
   return new ClusterService({
-    engine: realEngine(__dirname, { journals: journalFolder(), version: app.getVersion(), seen, settled, report: record }),
+    engine: realEngine(__dirname, {
+      journals: journalFolder(),
+      version: app.getVersion(),
+      seen,
+      settled,
+      report: record,
+    }),
     directory: runs,
     launch: launchName(),
     send: (channel, message) => {
@@ -174,7 +200,13 @@ function createService(): ClusterService {
 
 function appInfo(): AppInfo {
   const { electron, chrome, node } = process.versions;
-  return { version: app.getVersion(), electron: electron!, chromium: chrome!, node, platform: `${process.platform} ${process.arch}` };
+  return {
+    version: app.getVersion(),
+    electron: electron!,
+    chromium: chrome!,
+    node,
+    platform: `${process.platform} ${process.arch}`,
+  };
 }
 
 function createComparisons(service: ClusterService): Comparisons {
@@ -257,7 +289,8 @@ async function openDropped(service: ClusterService, files: Files, [first, ...mor
   const path = first === undefined ? null : pathOf(first);
   const refuse = (detail: string): void => service.tell({ title: 'This cannot be opened', detail });
   if (more.length > 0) return refuse(`${more.length + 1} files were dropped: drop one run or scenario at a time.`);
-  if (path === null || !isAbsolute(path)) return refuse(`${first || 'What was dropped'} is not a file on this computer.`);
+  if (path === null || !isAbsolute(path))
+    return refuse(`${first || 'What was dropped'} is not a file on this computer.`);
   await openFile(service, files, path, null);
 }
 
@@ -282,9 +315,11 @@ function endWith(service: ClusterService, lab: Lab, comparisons: Comparisons): v
     closing = true;
     window?.hide();
     const late = new Promise<void>((done) => setTimeout(done, CLOSE_WITHIN_MS));
-    void Promise.race([Promise.all([lab.end(CLOSING), comparisons.close(), service.close()]).catch(record), late]).then(() => {
-      closed = true;
-      app.quit();
-    });
+    void Promise.race([Promise.all([lab.end(CLOSING), comparisons.close(), service.close()]).catch(record), late]).then(
+      () => {
+        closed = true;
+        app.quit();
+      },
+    );
   });
 }

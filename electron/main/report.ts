@@ -48,7 +48,12 @@ function whole(name: string): RegExp {
  * @param run text of its run file; or why there is none
  * @param logFile path of the log of errors
  */
-export async function reportText(info: AppInfo, run: string | Error, logFile: string, person = thisPerson()): Promise<string> {
+export async function reportText(
+  info: AppInfo,
+  run: string | Error,
+  logFile: string,
+  person = thisPerson(),
+): Promise<string> {
   const log = await readFile(logFile, 'utf8').catch(() => '');
   const clean = (text: string): string => withoutPerson(text, person);
   const report = {
@@ -56,7 +61,9 @@ export async function reportText(info: AppInfo, run: string | Error, logFile: st
     ...info,
     system: `${release()}, ${Math.round(totalmem() / 2 ** 30)} GB of memory`,
     run: run instanceof Error ? clean(run.message) : (JSON.parse(run) as unknown),
-    log: clean(log.slice(-LOG_LENGTH_MAX)).split('\n').filter((line) => line !== ''),
+    log: clean(log.slice(-LOG_LENGTH_MAX))
+      .split('\n')
+      .filter((line) => line !== ''),
   };
   return `${JSON.stringify(report, null, 2)}\n`;
 }

@@ -28,7 +28,19 @@ export interface RequestParts {
 }
 
 /** The handlers of all requests. */
-export function requestHandlers({ service, files, lab, futures, comparisons, recent, info, drop, present, zoom, copy }: RequestParts): RequestHandlers {
+export function requestHandlers({
+  service,
+  files,
+  lab,
+  futures,
+  comparisons,
+  recent,
+  info,
+  drop,
+  present,
+  zoom,
+  copy,
+}: RequestParts): RequestHandlers {
   return {
     'app:info': () => info,
     'session:info': () => service.info(),
@@ -101,7 +113,10 @@ export function requestHandlers({ service, files, lab, futures, comparisons, rec
     'compare:attach': (what) => comparisons.thread.ask('attach', what),
     'compare:command': (what) => comparisons.thread.ask('command', what),
     'compare:transport': ({ playing, speed }) =>
-      comparisons.thread.ask('transport', { ...(playing !== undefined && { playing }), ...(speed !== undefined && { speed }) }),
+      comparisons.thread.ask('transport', {
+        ...(playing !== undefined && { playing }),
+        ...(speed !== undefined && { speed }),
+      }),
     'compare:step': (what) => comparisons.thread.ask('step', what),
     'compare:seek': (what) => comparisons.thread.ask('seek', what),
     'compare:undo': (what) => comparisons.thread.ask('undo', what),
@@ -109,7 +124,8 @@ export function requestHandlers({ service, files, lab, futures, comparisons, rec
     'compare:acknowledge': ({ frames }) => comparisons.acknowledge(frames),
     'compare:alone': ({ cluster }) => comparisons.alone(cluster),
     'compare:repeat': () => comparisons.repeat(),
-    'compare:save': async () => files.saveScenarioText(comparisons.state?.title || 'comparison', await comparisons.text()),
+    'compare:save': async () =>
+      files.saveScenarioText(comparisons.state?.title || 'comparison', await comparisons.text()),
     'compare:export': ({ kind, text }) => files.saveTable(comparisons.state?.title || 'comparison', kind, text),
     'compare:close': () => comparisons.close(),
     'frame:acknowledge': ({ run, frame }) => service.acknowledge(run, frame),

@@ -62,7 +62,8 @@ export class RunTree {
     this.#branches = branches ?? Branches.of({ header, journal: [...journal] }, begun);
     if (readOnly !== '') this.#verdicts.set(this.current, { readOnly, exactUpTo });
     const engine = readOnlyReason(header);
-    if (engine !== '') for (const { id } of this.#branches.list()) this.#verdicts.set(id, { readOnly: engine, exactUpTo: 0 });
+    if (engine !== '')
+      for (const { id } of this.#branches.list()) this.#verdicts.set(id, { readOnly: engine, exactUpTo: 0 });
     this.#listen();
   }
 
@@ -88,7 +89,9 @@ export class RunTree {
   whole({ run, end, digest }: RunSoFar & { readonly digest: string | null }): BranchTree {
     this.#noteProgress();
     const front = this.current;
-    const branches = this.#branches.stored().map((branch) => (branch.id === front ? { ...branch, run, end, digest } : branch));
+    const branches = this.#branches
+      .stored()
+      .map((branch) => (branch.id === front ? { ...branch, run, end, digest } : branch));
     return { branches, front };
   }
 
@@ -242,7 +245,10 @@ export class RunTree {
   async #interrupted(): Promise<void> {
     if (this.#autosave === null) return;
     await this.#autosave.keep(null);
-    this.#host.tell({ title: 'Nothing is lost', detail: 'The run is among the recent ones. Open it there to continue where it stopped.' });
+    this.#host.tell({
+      title: 'Nothing is lost',
+      detail: 'The run is among the recent ones. Open it there to continue where it stopped.',
+    });
     this.#host.interrupted();
   }
 

@@ -103,10 +103,13 @@ export async function readRunOrScenario(path: string, seed: number | null): Prom
   const name = basename(path);
   const text = await readRunText(path);
   const kind = kindOf(text);
-  if (kind === 'journal') throw new CommandError(`${name} is the journal of a session. Choose the run under Recent runs`);
-  if (kind === 'history') throw new CommandError(`${name} is a history of operations, not a run. To check it: synod check ${name}`);
+  if (kind === 'journal')
+    throw new CommandError(`${name} is the journal of a session. Choose the run under Recent runs`);
+  if (kind === 'history')
+    throw new CommandError(`${name} is a history of operations, not a run. To check it: synod check ${name}`);
   if (!isRunName(name) && !isRunFile(text)) {
-    if (comparesIn(text, name)) return { type: 'comparison', start: startOf(parseComparison(text, name), seed, drawSeed()) };
+    if (comparesIn(text, name))
+      return { type: 'comparison', start: startOf(parseComparison(text, name), seed, drawSeed()) };
     return { type: 'scenario', start: scenarioStart(text, name, seed) };
   }
   const file = openRunFile(text, name);
@@ -121,7 +124,10 @@ function isRunName(name: string): boolean {
 
 function scenarioStart(text: string, name: string, seed: number | null): RunStart {
   const scenario = parseScenario(text, name);
-  const { title, header, expected, remarks, notes } = scenarioRun(seed === null ? scenario : { ...scenario, seed }, drawSeed());
+  const { title, header, expected, remarks, notes } = scenarioRun(
+    seed === null ? scenario : { ...scenario, seed },
+    drawSeed(),
+  );
   // Whoever has written something down wants to begin when all are ready.
   return { title, about: scenario.about, header, expected, remarks, paused: notes.length > 0, extras: { notes } };
 }

@@ -15,7 +15,11 @@ export type Deed =
 /** A deed that was undone, with what it takes to redo it. */
 export type Undone =
   /** The branch that was left, to be returned to; `dropped`: nothing was done in it, so that it went from the tree. */
-  | { readonly deed: Deed & { readonly type: 'command' | 'fork' }; readonly left: number; readonly dropped: DeletedBranch | null }
+  | {
+      readonly deed: Deed & { readonly type: 'command' | 'fork' };
+      readonly left: number;
+      readonly dropped: DeletedBranch | null;
+    }
   | { readonly deed: Deed & { readonly type: 'delete' } }
   | { readonly deed: Deed & { readonly type: 'rename' }; readonly name: string };
 

@@ -75,7 +75,9 @@ export function showDocument(window: BrowserWindow, { title, path, edited }: Doc
 function readBounds(file: string): Bounds | null {
   try {
     const bounds: unknown = JSON.parse(readFileSync(file, 'utf8'));
-    return isBounds(bounds) && screen.getAllDisplays().some((display) => overlaps(display.workArea, bounds)) ? bounds : null;
+    return isBounds(bounds) && screen.getAllDisplays().some((display) => overlaps(display.workArea, bounds))
+      ? bounds
+      : null;
   } catch {
     // There is none yet, or somebody wrote something else into it: open where a first window would.
     return null;
@@ -86,9 +88,14 @@ function readBounds(file: string): Bounds | null {
 function isBounds(given: unknown): given is Bounds {
   if (typeof given !== 'object' || given === null) return false;
   const { x, y, width, height, maximized } = given as { readonly [K in keyof Bounds]?: unknown };
-  const isWhole = (value: unknown, min: number, max: number): boolean => Number.isSafeInteger(value) && min <= (value as number) && (value as number) <= max;
+  const isWhole = (value: unknown, min: number, max: number): boolean =>
+    Number.isSafeInteger(value) && min <= (value as number) && (value as number) <= max;
   return (
-    isWhole(x, -FAR, FAR) && isWhole(y, -FAR, FAR) && isWhole(width, SIZE_MIN.width, FAR) && isWhole(height, SIZE_MIN.height, FAR) && typeof maximized === 'boolean'
+    isWhole(x, -FAR, FAR) &&
+    isWhole(y, -FAR, FAR) &&
+    isWhole(width, SIZE_MIN.width, FAR) &&
+    isWhole(height, SIZE_MIN.height, FAR) &&
+    typeof maximized === 'boolean'
   );
 }
 

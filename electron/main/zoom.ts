@@ -1,6 +1,6 @@
 /**
- * Making the window's content larger and smaller with the keyboard. The menu cannot have these keys: it knows `Ctrl` and
- * `+` only where that is the key with `=` on it, and not on a German or Swedish keyboard, nor on the keypad.
+ * Making the window's content larger and smaller with the keyboard. The menu cannot have these keys: it knows `Ctrl`
+ * and `+` only where that is the key with `=` on it, and not on a German or Swedish keyboard, nor on the keypad.
  */
 import type { Input, WebContents } from 'electron';
 
@@ -14,7 +14,10 @@ const LEVEL_MIN = -3;
 const LEVEL_MAX = 5;
 
 /** What a key press asks for; `null`: nothing that concerns the size. */
-export function zoomOf(input: Pick<Input, 'type' | 'key' | 'code' | 'control' | 'meta' | 'alt' | 'shift'>, mac: boolean): Zoom | null {
+export function zoomOf(
+  input: Pick<Input, 'type' | 'key' | 'code' | 'control' | 'meta' | 'alt' | 'shift'>,
+  mac: boolean,
+): Zoom | null {
   const { type, key, code, control, meta, alt, shift } = input;
   if (type !== 'keyDown' || alt || (mac ? control || !meta : meta || !control)) return null;
   if (key === '+' || code === 'NumpadAdd') return 'in';

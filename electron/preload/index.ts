@@ -115,7 +115,11 @@ contextBridge.exposeInMainWorld('synod', bridge);
 
 // A file that is dropped on the window is opened. The page has no part in it, so that it cannot name files.
 window.addEventListener('dragover', (event) => takeDrop(event, () => (event.dataTransfer!.dropEffect = 'copy')), true);
-window.addEventListener('drop', (event) => takeDrop(event, (files) => void ipcRenderer.invoke('run:drop', { files: files() })), true);
+window.addEventListener(
+  'drop',
+  (event) => takeDrop(event, (files) => void ipcRenderer.invoke('run:drop', { files: files() })),
+  true,
+);
 
 /** @param take gets a function that gives paths and addresses, for they are known only when something is dropped */
 function takeDrop(event: DragEvent, take: (files: () => string[]) => void): void {
@@ -127,7 +131,10 @@ function takeDrop(event: DragEvent, take: (files: () => string[]) => void): void
   event.preventDefault();
   take(() => {
     if (hasFiles) return [...dragged.files].map((file) => webUtils.getPathForFile(file));
-    return dragged.getData('text/uri-list').split(/\r?\n/).filter((line) => line !== '' && !line.startsWith('#'));
+    return dragged
+      .getData('text/uri-list')
+      .split(/\r?\n/)
+      .filter((line) => line !== '' && !line.startsWith('#'));
   });
 }
 

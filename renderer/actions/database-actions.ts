@@ -34,7 +34,8 @@ export const databaseActions: readonly Action[] = [
   {
     id: 'begin-transaction',
     group: 'Node',
-    title: ({ database }) => `Begin a transaction${database.client === null ? '' : ` through ${nameOf(database.client)}`}`,
+    title: ({ database }) =>
+      `Begin a transaction${database.client === null ? '' : ` through ${nameOf(database.client)}`}`,
     meaning: 'The client requests a new, unique transaction ID.',
     icon: Ticket,
     chords: ['Shift+T'],

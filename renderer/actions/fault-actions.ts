@@ -1,12 +1,21 @@
 /** Faults of nodes, and their timers. */
-import { nameOf, type CommandPlace, type FaultSettings, type NodeFault, type NodeId } from '../../src/contract/index.ts';
+import {
+  nameOf,
+  type CommandPlace,
+  type FaultSettings,
+  type NodeFault,
+  type NodeId,
+} from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 
 type Done = Promise<CommandPlace | null>;
 
 /** Sets a fault of a node; what is not named stays as it is. */
 export function setFault(node: NodeId, fault: NodeFault, settings: FaultSettings): Done {
-  return useRun().command({ type: 'fault', node, fault: fault.name, settings: { ...settings } }, `${fault.label} on ${nameOf(node)}`);
+  return useRun().command(
+    { type: 'fault', node, fault: fault.name, settings: { ...settings } },
+    `${fault.label} on ${nameOf(node)}`,
+  );
 }
 
 /** The settings with which a fault does nothing. */

@@ -9,7 +9,8 @@ export const labActions: readonly Action[] = [
     id: 'lab',
     group: 'Run',
     title: 'Fuzz and search…',
-    meaning: 'Looks for violations in thousands of runs with random faults, or in every order of events of a small cluster.',
+    meaning:
+      'Looks for violations in thousands of runs with random faults, or in every order of events of a small cluster.',
     icon: FlaskConical,
     chords: ['Mod+E'],
     perform: ({ lab }) => lab.show(),
@@ -21,7 +22,13 @@ export const labActions: readonly Action[] = [
     meaning: 'Searches every state that can follow the current state of this run, within limits.',
     icon: Radar,
     chords: ['Mod+Shift+E'],
-    blocked: ({ run }) => run.locked ?? (run.past !== null ? pastText : run.session?.proven.explorableHere === true ? null : `The search cannot start from a run of ${run.protocol.title}.`),
+    blocked: ({ run }) =>
+      run.locked ??
+      (run.past !== null
+        ? pastText
+        : run.session?.proven.explorableHere === true
+          ? null
+          : `The search cannot start from a run of ${run.protocol.title}.`),
     perform: ({ lab }) => lab.showHere(),
   },
 ];

@@ -1,6 +1,14 @@
 /** What is done to links: cutting and mending directions, patterns of cuts, settings of their own. */
 import { Grid3x3, Link } from '@lucide/vue';
-import { cutFaults, isClient, type CommandPlace, type CutFault, type Direction, type NodeId, type presets } from '../../src/contract/index.ts';
+import {
+  cutFaults,
+  isClient,
+  type CommandPlace,
+  type CutFault,
+  type Direction,
+  type NodeId,
+  type presets,
+} from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 import { useStage } from '../stores/stage.ts';
 import type { Action } from './action.ts';
@@ -23,12 +31,15 @@ export function cutPattern(pattern: CutFault, nodes: readonly NodeId[]): Done {
   return useRun().command({ type: 'cut-pattern', pattern: pattern.name, nodes: [...nodes] }, pattern.label);
 }
 
-/** The patterns that can be drawn around these nodes in a cluster of `cluster` servers; most are between servers only. */
+/**
+ * The patterns that can be drawn around these nodes in a cluster of `cluster` servers; most are between servers only.
+ */
 export function patternsFor(picked: readonly NodeId[], cluster: number): readonly CutFault[] {
   const { length } = picked;
   const noClient = !picked.some(isClient);
   return cutFaults.filter(
-    ({ picks, clients }) => length >= picks.min && length <= picks.max && cluster >= picks.cluster && (clients || noClient),
+    ({ picks, clients }) =>
+      length >= picks.min && length <= picks.max && cluster >= picks.cluster && (clients || noClient),
   );
 }
 

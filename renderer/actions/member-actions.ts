@@ -25,7 +25,10 @@ function needsSpare(): string | null {
   return useMembers().spare === null ? 'The cluster has the maximum number of servers already.' : null;
 }
 
-const named = (verb: string, rest = '') => ({ node }: Context): string => `${verb} ${node === null ? 'a server' : nameOf(node)}${rest}`;
+const named =
+  (verb: string, rest = '') =>
+  ({ node }: Context): string =>
+    `${verb} ${node === null ? 'a server' : nameOf(node)}${rest}`;
 
 export const memberActions: readonly Action[] = [
   {
@@ -35,7 +38,8 @@ export const memberActions: readonly Action[] = [
       const { spare } = useMembers();
       return spare === null ? 'Add a server' : `Add a server, ${nameOf(spare)}`;
     },
-    meaning: 'Adds a server to the island of the selected one, or to the largest. It catches up, then joins through the log.',
+    meaning:
+      'Adds a server to the island of the selected one, or to the largest. It catches up, then joins through the log.',
     icon: CirclePlus,
     chords: ['A'],
     blocked: ({ run }) => (run.protocol.membership ? needsSpare() : fixed),
@@ -87,7 +91,9 @@ export const memberActions: readonly Action[] = [
       const why = needsServer(context);
       if (why !== null) return why;
       if (context.run.nodes.length === 1) return 'The last server cannot be removed.';
-      return isMember(useMembers().membership, context.node!) ? null : `${nameOf(context.node!)} is not a member: remove it the normal way.`;
+      return isMember(useMembers().membership, context.node!)
+        ? null
+        : `${nameOf(context.node!)} is not a member: remove it the normal way.`;
     },
     perform: ({ node }) => useMembers().pullOut(node!),
   },

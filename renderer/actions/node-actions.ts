@@ -5,7 +5,12 @@ import { moveToIsland, partition } from './partition.ts';
 
 /** Where in its next step a node can be made to crash. */
 const crashes = [
-  { id: 'crash', point: 'now', title: 'Crash', meaning: 'Ends the thread between two steps; only what is on disk survives.' },
+  {
+    id: 'crash',
+    point: 'now',
+    title: 'Crash',
+    meaning: 'Ends the thread between two steps; only what is on disk survives.',
+  },
   {
     id: 'crash-before-step',
     point: 'before-step',
@@ -99,7 +104,9 @@ export const nodeActions: readonly Action[] = [
       if (!node.up) return `${nameOf(node.node)} has crashed.`;
       if (context.run.protocol.propose === null) return null;
       const { proposer } = context.run.face.words;
-      return node.view === null || node.view.roles.includes(proposer) ? null : `${nameOf(node.node)} is not a ${proposer}.`;
+      return node.view === null || node.view.roles.includes(proposer)
+        ? null
+        : `${nameOf(node.node)} is not a ${proposer}.`;
     },
     perform: ({ ui, run, database, node }) => {
       if (run.protocol.propose === null) {
@@ -108,24 +115,23 @@ export const nodeActions: readonly Action[] = [
         ui.showBelow('database');
         return database.call();
       }
-      const asked = node ?? run.nodes.find((id) => run.world?.nodes.get(id)?.view?.roles.includes(run.face.words.proposer));
+      const asked =
+        node ?? run.nodes.find((id) => run.world?.nodes.get(id)?.view?.roles.includes(run.face.words.proposer));
       if (asked !== undefined) ui.open({ name: 'propose', node: asked });
     },
   },
-  ...crashes.map(
-    ({ id, point, title, meaning }): Action => ({
-      id,
-      group: 'Node',
-      title,
-      meaning,
-      icon: Skull,
-      ...(point === 'now' && { chords: ['C'] }),
-      perNode: true,
-      tone: 'danger',
-      blocked: needsUp,
-      perform: ({ run, node }) => run.command({ type: 'crash', node: node!, point }, `Crash ${nameOf(node!)}`),
-    }),
-  ),
+  ...crashes.map(({ id, point, title, meaning }): Action => ({
+    id,
+    group: 'Node',
+    title,
+    meaning,
+    icon: Skull,
+    ...(point === 'now' && { chords: ['C'] }),
+    perNode: true,
+    tone: 'danger',
+    blocked: needsUp,
+    perform: ({ run, node }) => run.command({ type: 'crash', node: node!, point }, `Crash ${nameOf(node!)}`),
+  })),
   {
     id: 'restart',
     group: 'Node',
@@ -137,19 +143,17 @@ export const nodeActions: readonly Action[] = [
     blocked: needsDown,
     perform: ({ run, node }) => run.command({ type: 'restart', node: node! }, `Restart ${nameOf(node!)}`),
   },
-  ...badDisks.map(
-    ({ id, disk, title, meaning, icon }): Action => ({
-      id,
-      group: 'Node',
-      title,
-      meaning,
-      icon,
-      perNode: true,
-      tone: 'danger',
-      blocked: (context) => needsDown(context) ?? needsDisk(context),
-      perform: ({ run, node }) => run.command({ type: 'restart', node: node!, disk }, `Restart ${nameOf(node!)}`),
-    }),
-  ),
+  ...badDisks.map(({ id, disk, title, meaning, icon }): Action => ({
+    id,
+    group: 'Node',
+    title,
+    meaning,
+    icon,
+    perNode: true,
+    tone: 'danger',
+    blocked: (context) => needsDown(context) ?? needsDisk(context),
+    perform: ({ run, node }) => run.command({ type: 'restart', node: node!, disk }, `Restart ${nameOf(node!)}`),
+  })),
   {
     id: 'isolate',
     group: 'Network',
@@ -160,7 +164,9 @@ export const nodeActions: readonly Action[] = [
     perNode: true,
     blocked: ({ node, run }) => {
       if (node === null) return needsNode;
-      return run.world?.groups.some((group) => group.length === 1 && group[0] === node) ? `${nameOf(node)} is already alone on its island.` : null;
+      return run.world?.groups.some((group) => group.length === 1 && group[0] === node)
+        ? `${nameOf(node)} is already alone on its island.`
+        : null;
     },
     perform: ({ run, node }) => partition(isolate(run.world?.groups ?? [], [node!]), `Isolate ${nameOf(node!)}`),
   },

@@ -55,7 +55,8 @@ export const packetActions: readonly Action[] = [
     id: 'deliver-next',
     group: 'Network',
     title: 'Deliver the next',
-    meaning: 'On hold, delivers the first packet or fires the first timer in the list. Otherwise delivers the packet that was held first.',
+    meaning:
+      'On hold, delivers the first packet or fires the first timer in the list. Otherwise delivers the packet that was held first.',
     icon: Send,
     chords: ['D'],
     repeats: true,
@@ -63,6 +64,7 @@ export const packetActions: readonly Action[] = [
       if (run.holding) return useHold().waiting.length === 0 ? 'Nothing waits.' : null;
       return nextHeld(run.world) === null ? 'No packet is held.' : null;
     },
-    perform: ({ run }) => (run.holding ? useHold().deliver(useHold().waiting[0]!) : actOnPacket(nextHeld(run.world)!.packet, 'deliver')),
+    perform: ({ run }) =>
+      run.holding ? useHold().deliver(useHold().waiting[0]!) : actOnPacket(nextHeld(run.world)!.packet, 'deliver'),
   },
 ];

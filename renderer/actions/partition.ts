@@ -1,5 +1,13 @@
 /** Partitions of the network. Main decides; the stage follows what comes back, or springs back. */
-import { join, nameOf, nodeList, sameGroups, type CommandPlace, type Groups, type NodeId } from '../../src/contract/index.ts';
+import {
+  join,
+  nameOf,
+  nodeList,
+  sameGroups,
+  type CommandPlace,
+  type Groups,
+  type NodeId,
+} from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 
 /**
@@ -15,5 +23,8 @@ export async function partition(groups: Groups, what: string): Promise<CommandPl
 
 /** Moves nodes to the island of `host`. */
 export function moveToIsland(nodes: readonly NodeId[], host: NodeId): Promise<CommandPlace | null> {
-  return partition(join(useRun().world?.groups ?? [], nodes, host), `Move ${nodeList(nodes)} to the island of ${nameOf(host)}`);
+  return partition(
+    join(useRun().world?.groups ?? [], nodes, host),
+    `Move ${nodeList(nodes)} to the island of ${nameOf(host)}`,
+  );
 }

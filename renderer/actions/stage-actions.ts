@@ -16,7 +16,8 @@ export const stageActions: readonly Action[] = [
     chords: ['Q'],
     looks: true,
     offered: (run) => hasQuorums(run.world?.config),
-    blocked: ({ run }) => (hasQuorums(run.world?.config) ? null : 'Quorums are drawn only for a protocol in which you can set them.'),
+    blocked: ({ run }) =>
+      hasQuorums(run.world?.config) ? null : 'Quorums are drawn only for a protocol in which you can set them.',
     perform: () => useQuorums().toggle(),
   },
   {

@@ -6,7 +6,10 @@ function withDeed(verb: string, deed = ''): string {
   return deed === '' ? verb : `${verb} ${deed}`;
 }
 
-/** The last place to stop before the moment that is shown, a mark or a note; after how many events. `null`: there is none. */
+/**
+ * The last place to stop before the moment that is shown, a mark or a note; after how many events. `null`: there is
+ * none.
+ */
 function stopBefore({ history, notes }: Context): number | null {
   const mark = history.markBefore();
   const stops = [...(mark === null ? [] : [mark.seq + 1]), ...notes.moments().filter((seq) => seq < history.position)];
@@ -15,7 +18,10 @@ function stopBefore({ history, notes }: Context): number | null {
 
 function stopAfter({ history, notes }: Context): number | null {
   const mark = history.markAfter();
-  const stops = [...(mark === null ? [] : [mark.seq + 1]), ...notes.moments().filter((seq) => seq > history.position && seq < history.total)];
+  const stops = [
+    ...(mark === null ? [] : [mark.seq + 1]),
+    ...notes.moments().filter((seq) => seq > history.position && seq < history.total),
+  ];
   return stops.length === 0 ? null : Math.min(...stops);
 }
 

@@ -6,7 +6,8 @@ import type { Action, Context } from './action.ts';
 function changeSpeed({ run }: Context, by: 1 | -1): unknown {
   const at = speeds.indexOf(run.speed);
   // A speed from elsewhere (a scenario file) may stand between two of the list.
-  const from = at >= 0 ? at : speeds.findIndex((speed) => speed === 'max' || speed > (run.speed as number)) - (by > 0 ? 1 : 0);
+  const from =
+    at >= 0 ? at : speeds.findIndex((speed) => speed === 'max' || speed > (run.speed as number)) - (by > 0 ? 1 : 0);
   const next = speeds[Math.min(speeds.length - 1, Math.max(0, from + by))]!;
   return run.setTransport({ speed: next });
 }

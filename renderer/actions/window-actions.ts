@@ -1,4 +1,22 @@
-import { Bug, CircleHelp, GitFork, Info, Keyboard, LayoutPanelLeft, Link2, List, PanelRight, Presentation, Scan, Search, ShieldCheck, SlidersHorizontal, SunMoon, ZoomIn, ZoomOut } from '@lucide/vue';
+import {
+  Bug,
+  CircleHelp,
+  GitFork,
+  Info,
+  Keyboard,
+  LayoutPanelLeft,
+  Link2,
+  List,
+  PanelRight,
+  Presentation,
+  Scan,
+  Search,
+  ShieldCheck,
+  SlidersHorizontal,
+  SunMoon,
+  ZoomIn,
+  ZoomOut,
+} from '@lucide/vue';
 import { whole } from '../../src/contract/index.ts';
 import { latestSlot, slotAtWork } from '../model/slots.ts';
 import { isStuck } from '../model/why/stuck.ts';
@@ -21,8 +39,12 @@ export const windowActions: readonly Action[] = [
     meaning: 'Explains why something was decided, or what is being waited for.',
     icon: CircleHelp,
     chords: ['Y'],
-    blocked: ({ run }) => (run.world === null || (latestSlot(run.world) === 0 && !isStuck(run.world)) ? 'Nothing has been asked for yet.' : null),
-    perform: ({ run, selection, why }) => why.explain(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!)), selection.slot !== null),
+    blocked: ({ run }) =>
+      run.world === null || (latestSlot(run.world) === 0 && !isStuck(run.world))
+        ? 'Nothing has been asked for yet.'
+        : null,
+    perform: ({ run, selection, why }) =>
+      why.explain(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!)), selection.slot !== null),
   },
   {
     id: 'future',
@@ -31,8 +53,10 @@ export const windowActions: readonly Action[] = [
     meaning: 'Looks at every future from this moment, and says what can still be decided.',
     icon: GitFork,
     chords: ['Shift+Y'],
-    blocked: ({ run }) => (run.world === null || latestSlot(run.world) === 0 ? 'Nothing has been asked for yet.' : null),
-    perform: ({ run, selection, why }) => why.lookAhead(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!))),
+    blocked: ({ run }) =>
+      run.world === null || latestSlot(run.world) === 0 ? 'Nothing has been asked for yet.' : null,
+    perform: ({ run, selection, why }) =>
+      why.lookAhead(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!))),
   },
   {
     id: 'heal',
@@ -115,7 +139,12 @@ export const windowActions: readonly Action[] = [
     icon: LayoutPanelLeft,
     perform: ({ ui }) => ui.resetLayout(),
   },
-  ...zooms.map(({ how, ...shown }): Action => ({ id: `zoom-${how}`, group: 'Window', ...shown, perform: ({ ui }) => ui.zoom(how) })),
+  ...zooms.map(({ how, ...shown }): Action => ({
+    id: `zoom-${how}`,
+    group: 'Window',
+    ...shown,
+    perform: ({ ui }) => ui.zoom(how),
+  })),
   {
     id: 'show-shortcuts',
     group: 'Window',

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The stage of one compared cluster: the same as that of the window, with stores of its own. Its settings can stand over it. */
+/**
+ * The stage of one compared cluster: the same as that of the window, with stores of its own. Its settings can stand
+ * over it.
+ */
 import { X } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
 import ProposeDialog from '../dialogs/ProposeDialog.vue';
@@ -19,7 +22,14 @@ useKeyboard();
   <TooltipProvider :delay-duration="500" :skip-delay-duration="200">
     <StageView />
     <aside v-if="panel.open" class="settings" aria-label="Settings" @keydown.esc.stop="panel.open = false">
-      <button type="button" class="button ghost square close" aria-label="Close the settings" @click="panel.open = false"><X aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button ghost square close"
+        aria-label="Close the settings"
+        @click="panel.open = false"
+      >
+        <X aria-hidden="true" />
+      </button>
       <SettingsColumn />
     </aside>
     <ProposeDialog v-if="ui.dialog?.name === 'propose'" :node="ui.dialog.node" @close="ui.closeDialog" />

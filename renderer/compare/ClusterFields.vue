@@ -22,7 +22,10 @@ const protocol = computed(() => protocolNamed(choice.value.protocol));
 const defaults = computed(() => protocol.value.config({}, props.voters) as { readonly [field: string]: unknown });
 const config = computed(() => ({ ...defaults.value, ...choice.value.config }));
 const groups = computed(() => protocol.value.settings ?? []);
-const variants = computed(() => [{ value: HEALTHY, label: 'as it should be' }, ...mutantsOf(choice.value.protocol).map(({ name }) => ({ value: name, label: `broken: ${name}` }))]);
+const variants = computed(() => [
+  { value: HEALTHY, label: 'as it should be' },
+  ...mutantsOf(choice.value.protocol).map(({ name }) => ({ value: name, label: `broken: ${name}` })),
+]);
 const all = protocols.map(({ name, title }) => ({ value: name, label: title }));
 
 function fieldsOf(group: SettingGroup) {
@@ -30,28 +33,77 @@ function fieldsOf(group: SettingGroup) {
 }
 
 function set(group: SettingGroup, name: string, value: string | number | boolean): void {
-  choice.value = { ...choice.value, config: changed(choice.value.config, patchOfConfig(group, config.value, name, value), defaults.value) };
+  choice.value = {
+    ...choice.value,
+    config: changed(choice.value.config, patchOfConfig(group, config.value, name, value), defaults.value),
+  };
 }
 </script>
 
 <template>
   <fieldset class="cluster">
     <legend class="sr-only">Cluster {{ number }}</legend>
-    <UiSelect :model-value="choice.protocol" :label="`Protocol ${number}`" :choices="all" @update:model-value="(name) => (choice = { protocol: name, mutant: '', config: {} })" />
-    <UiSelect :model-value="choice.mutant === '' ? HEALTHY : choice.mutant" :label="`Variant ${number}`" :choices="variants" @update:model-value="(name) => (choice = { ...choice, mutant: name === HEALTHY ? '' : name })" />
+    <UiSelect
+      :model-value="choice.protocol"
+      :label="`Protocol ${number}`"
+      :choices="all"
+      @update:model-value="(name) => (choice = { protocol: name, mutant: '', config: {} })"
+    />
+    <UiSelect
+      :model-value="choice.mutant === '' ? HEALTHY : choice.mutant"
+      :label="`Variant ${number}`"
+      :choices="variants"
+      @update:model-value="(name) => (choice = { ...choice, mutant: name === HEALTHY ? '' : name })"
+    />
     <UiTip text="Settings of this cluster">
-      <button type="button" class="button ghost square" :aria-label="`Settings ${number}`" :aria-expanded="isOpen" :aria-disabled="settingsOf(protocol).length === 0" @click="isOpen = !isOpen"><SlidersHorizontal aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button ghost square"
+        :aria-label="`Settings ${number}`"
+        :aria-expanded="isOpen"
+        :aria-disabled="settingsOf(protocol).length === 0"
+        @click="isOpen = !isOpen"
+      >
+        <SlidersHorizontal aria-hidden="true" />
+      </button>
     </UiTip>
     <UiTip text="Leaves this cluster out">
-      <button type="button" class="button ghost square" :aria-label="`Remove cluster ${number}`" :aria-disabled="!removable" @click="removable && emit('remove')"><X aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button ghost square"
+        :aria-label="`Remove cluster ${number}`"
+        :aria-disabled="!removable"
+        @click="removable && emit('remove')"
+      >
+        <X aria-hidden="true" />
+      </button>
     </UiTip>
     <p>{{ protocol.meaning }}</p>
     <div v-if="isOpen && groups.length > 0" class="settings">
       <template v-for="group in groups" :key="group.title">
         <template v-for="[name, field] in fieldsOf(group)" :key="name">
-          <ChoiceSetting v-if="field.type === 'choice'" :label="field.label" :meaning="field.meaning" :choices="field.choices" :model-value="String(config[name])" @update:model-value="(next) => set(group, name, next)" />
-          <NumberSetting v-else-if="field.type === 'number'" :field="field" free :model-value="Number(config[name])" @update:model-value="(next) => set(group, name, next)" />
-          <UiSwitch v-else :label="field.label" :meaning="field.meaning" :model-value="config[name] === true" @update:model-value="(next) => set(group, name, next)" />
+          <ChoiceSetting
+            v-if="field.type === 'choice'"
+            :label="field.label"
+            :meaning="field.meaning"
+            :choices="field.choices"
+            :model-value="String(config[name])"
+            @update:model-value="(next) => set(group, name, next)"
+          />
+          <NumberSetting
+            v-else-if="field.type === 'number'"
+            :field="field"
+            free
+            :model-value="Number(config[name])"
+            @update:model-value="(next) => set(group, name, next)"
+          />
+          <UiSwitch
+            v-else
+            :label="field.label"
+            :meaning="field.meaning"
+            :model-value="config[name] === true"
+            @update:model-value="(next) => set(group, name, next)"
+          />
         </template>
       </template>
     </div>

@@ -23,7 +23,14 @@ const props = defineProps<{ info: ComparisonInfo; cluster: number }>();
 const comparison = useComparison();
 const ui = useUi();
 const stage = useTemplateRef<HTMLElement>('stage');
-const scope = createScope(clusterBridge(useBridge(), props.info, props.cluster, { together: () => comparison.together, followed: comparison.tell, onFrame: comparison.onFrame, acknowledge: comparison.acknowledge }));
+const scope = createScope(
+  clusterBridge(useBridge(), props.info, props.cluster, {
+    together: () => comparison.together,
+    followed: comparison.tell,
+    onFrame: comparison.onFrame,
+    acknowledge: comparison.acknowledge,
+  }),
+);
 // A stage among others: no dock, no legend, nothing that is said once for all of them.
 scope.ui.presenting = scope.ui.compared = true;
 defineExpose({ run: scope.run });
@@ -38,7 +45,10 @@ const look = throttled<null>(WRITTEN_MS, () => {
   leader.value = world === null ? null : leaderIn(world);
   votes.value = world === null ? null : latestVotes(world);
 });
-watch(() => scope.run.world?.seq, () => look(null));
+watch(
+  () => scope.run.world?.seq,
+  () => look(null),
+);
 
 function leaderIn(world: World) {
   const { face, protocol } = scope.run;
@@ -50,7 +60,9 @@ function leaderIn(world: World) {
 }
 
 /** Where the votes are about one. */
-const slotText = computed(() => ((votes.value?.slot ?? 0) === 0 ? '' : `, ${slotWord(scope.run.protocol)} ${votes.value!.slot}`));
+const slotText = computed(() =>
+  (votes.value?.slot ?? 0) === 0 ? '' : `, ${slotWord(scope.run.protocol)} ${votes.value!.slot}`,
+);
 const tally = computed(() => {
   if (votes.value === null) return '';
   const { stage: at, given, needed } = votes.value;
@@ -76,12 +88,23 @@ watch(
   },
 );
 watch([() => scope.ui.lowerTab, () => scope.ui.logOpen], pointElsewhere);
-watch(() => ui.theme, (theme) => (scope.ui.theme = theme), { immediate: true });
-watch(() => scope.ui.theme, (theme) => (ui.theme = theme));
+watch(
+  () => ui.theme,
+  (theme) => (scope.ui.theme = theme),
+  { immediate: true },
+);
+watch(
+  () => scope.ui.theme,
+  (theme) => (ui.theme = theme),
+);
 
 /** Dialogs and panels belong to a run that has the window. */
 function pointElsewhere(): void {
-  ui.toast({ tone: 'hint', title: 'Open this cluster alone for that', detail: 'The button with the arrows is above its stage.' });
+  ui.toast({
+    tone: 'hint',
+    title: 'Open this cluster alone for that',
+    detail: 'The button with the arrows is above its stage.',
+  });
 }
 
 onMounted(() => {
@@ -97,19 +120,48 @@ onUnmounted(scope.close);
   <section class="cluster" :aria-label="title">
     <header>
       <h2 class="truncate">{{ title }}</h2>
-      <p class="truncate"><b v-if="leader?.node != null" :style="{ color: `var(--node-${leader.node})` }">{{ nameOf(leader.node) }}</b>{{ ' ' }}<span>{{ leader?.text }}</span>{{ ' ' }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span></p>
+      <p class="truncate">
+        <b v-if="leader?.node != null" :style="{ color: `var(--node-${leader.node})` }">{{ nameOf(leader.node) }}</b
+        >{{ ' ' }}<span>{{ leader?.text }}</span>{{ ' '
+        }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span>
+      </p>
       <!-- Who leads changes now and then, these do not. -->
-      <UiTip v-memo="[scope.panel.open]" text="Settings of this cluster. What you set of its network, you set of all clusters, unless you act on one.">
-        <button type="button" class="button ghost square" :aria-label="`Settings of ${title}`" :aria-pressed="scope.panel.open" @click="scope.panel.open = !scope.panel.open"><SlidersHorizontal aria-hidden="true" /></button>
+      <UiTip
+        v-memo="[scope.panel.open]"
+        text="Settings of this cluster. What you set of its network, you set of all clusters, unless you act on one."
+      >
+        <button
+          type="button"
+          class="button ghost square"
+          :aria-label="`Settings of ${title}`"
+          :aria-pressed="scope.panel.open"
+          @click="scope.panel.open = !scope.panel.open"
+        >
+          <SlidersHorizontal aria-hidden="true" />
+        </button>
       </UiTip>
       <UiTip v-memo="[]" text="Opens this run alone, with its past, its log and its checks. The comparison waits.">
-        <button type="button" class="button ghost square" :aria-label="`Open ${title} alone`" @click="comparison.openAlone(cluster)"><Maximize2 aria-hidden="true" /></button>
+        <button
+          type="button"
+          class="button ghost square"
+          :aria-label="`Open ${title} alone`"
+          @click="comparison.openAlone(cluster)"
+        >
+          <Maximize2 aria-hidden="true" />
+        </button>
       </UiTip>
     </header>
     <div class="votes">
       <template v-if="votes !== null">
         <ul class="seats" :class="votes.stage" :aria-label="`Votes: ${tally}`">
-          <li v-for="node in votes.voters" :key="node" :class="{ given: votes.given.includes(node) }" :style="{ '--node': `var(--node-${node})` }">{{ node }}</li>
+          <li
+            v-for="node in votes.voters"
+            :key="node"
+            :class="{ given: votes.given.includes(node) }"
+            :style="{ '--node': `var(--node-${node})` }"
+          >
+            {{ node }}
+          </li>
         </ul>
         <span class="truncate about">{{ capital(votes.rank) }}<span class="slot">{{ slotText }}</span></span>
         <b :class="votes.stage">{{ tally }}</b>

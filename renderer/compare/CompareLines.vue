@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The clusters on one scale of virtual time: who led when, how long nobody did, each decision, and what was done to them. A hand on
- * them goes to the moment under it.
+ * The clusters on one scale of virtual time: who led when, how long nobody did, each decision, and what was done to
+ * them. A hand on them goes to the moment under it.
  */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { latencyText, nameOf, type ComparisonNews, type Face, type World } from '../../src/contract/index.ts';
@@ -30,12 +30,29 @@ const size = useSize(root);
 const room = computed(() => Math.max(1, size.value.width - TITLE));
 const end = computed(() => props.news.end);
 const from = ref(latestFrom(end.value));
-watch([() => props.past, end], ([past, now]) => (from.value = past === null ? latestFrom(now) : fromFor(past, from.value, now)));
-const lines = computed(() => props.clusters.map(({ title, world, face }, i) => ({ title, face, line: world === null ? null : lineOf(world, props.news.gaps[i] ?? [], end.value, from.value) })));
+watch(
+  [() => props.past, end],
+  ([past, now]) => (from.value = past === null ? latestFrom(now) : fromFor(past, from.value, now)),
+);
+const lines = computed(() =>
+  props.clusters.map(({ title, world, face }, i) => ({
+    title,
+    face,
+    line: world === null ? null : lineOf(world, props.news.gaps[i] ?? [], end.value, from.value),
+  })),
+);
 const ticks = computed(() => ticksFrom(from.value));
-const deeds = computed(() => props.news.deeds.map(({ at, command }) => ({ at: shareOf(at, from.value), text: faultText(command) })).filter(({ at }) => at >= 0 && at <= 1));
+const deeds = computed(() =>
+  props.news.deeds
+    .map(({ at, command }) => ({ at: shareOf(at, from.value), text: faultText(command) }))
+    .filter(({ at }) => at >= 0 && at <= 1),
+);
 const height = computed(() => HEAD + ROW * props.clusters.length);
-const spoken = computed(() => lines.value.map(({ title, line }) => `${title}: ${line?.decisions.length ?? 0} decisions in ${SPAN_US / 1_000_000} s`).join('; '));
+const spoken = computed(() =>
+  lines.value
+    .map(({ title, line }) => `${title}: ${line?.decisions.length ?? 0} decisions in ${SPAN_US / 1_000_000} s`)
+    .join('; '),
+);
 
 const x = (share: number): number => TITLE + share * room.value;
 
@@ -66,21 +83,54 @@ function label(face: Face, { node, term, left, right }: Reign): string {
       <path class="decision" d="M2 7v9" />
       <text v-for="tick in ticks" :key="tick.text" class="axis middle" :x="x(tick.at)" y="12">{{ tick.text }}</text>
       <g v-for="(deed, i) in deeds" :key="i" class="deed">
-        <path :d="`M${x(deed.at)} 18V${height}`" /><title>{{ deed.text }}</title>
+        <path :d="`M${x(deed.at)} 18V${height}`" />
+        <title>{{ deed.text }}</title>
       </g>
       <g v-for="({ title, face, line }, row) in lines" :key="title" :transform="`translate(0 ${HEAD + row * ROW})`">
         <text class="title" x="0" :y="BAR / 2 + 1">{{ title.length > 20 ? `${title.slice(0, 19)}…` : title }}</text>
         <template v-if="line !== null">
-          <g v-for="reign in line.reigns" :key="`${reign.term.seq} ${reign.vain} ${reign.left}`" :style="{ '--node': `var(--node-${reign.node})` }">
-            <rect v-if="reign.vain" class="vain" :x="x(reign.left)" :y="BAR / 2 - 1.5" :width="(reign.right - reign.left) * room" height="3" />
+          <g
+            v-for="reign in line.reigns"
+            :key="`${reign.term.seq} ${reign.vain} ${reign.left}`"
+            :style="{ '--node': `var(--node-${reign.node})` }"
+          >
+            <rect
+              v-if="reign.vain"
+              class="vain"
+              :x="x(reign.left)"
+              :y="BAR / 2 - 1.5"
+              :width="(reign.right - reign.left) * room"
+              height="3"
+            />
             <template v-else>
-              <rect class="term" :x="x(reign.left)" y="0" :width="(reign.right - reign.left) * room" :height="BAR" rx="4" />
-              <rect class="edge" :x="x(reign.left)" y="0" :width="Math.min(4, (reign.right - reign.left) * room)" :height="BAR" rx="2" />
+              <rect
+                class="term"
+                :x="x(reign.left)"
+                y="0"
+                :width="(reign.right - reign.left) * room"
+                :height="BAR"
+                rx="4"
+              />
+              <rect
+                class="edge"
+                :x="x(reign.left)"
+                y="0"
+                :width="Math.min(4, (reign.right - reign.left) * room)"
+                :height="BAR"
+                rx="2"
+              />
               <text class="inside" :x="x(reign.left) + 10" :y="BAR / 2 + 1">{{ label(face, reign) }}</text>
             </template>
           </g>
           <template v-for="gap in line.gaps" :key="gap.left">
-            <text v-if="(gap.right - gap.left) * room > 150" class="gap" :x="x((gap.left + gap.right) / 2)" :y="BAR / 2 + 1">{{ latencyText(Math.round(gap.us / 100_000) * 100_000) }} without a leader{{ gap.open ? ', so far' : '' }}</text>
+            <text
+              v-if="(gap.right - gap.left) * room > 150"
+              class="gap"
+              :x="x((gap.left + gap.right) / 2)"
+              :y="BAR / 2 + 1"
+            >
+              {{ latencyText(Math.round(gap.us / 100_000) * 100_000) }} without a leader{{ gap.open ? ', so far' : '' }}
+            </text>
           </template>
           <path class="decision" :d="line.decisions.map((at) => `M${x(at).toFixed(1)} ${BAR + 6}v8`).join('')" />
         </template>

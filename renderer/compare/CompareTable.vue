@@ -2,7 +2,15 @@
 /** What is measured of each cluster: now, or spread over many seeds. A click on a column sorts by it. */
 import { ArrowDown, ArrowUp } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { cellText, columns, isBest, sorted, type Column, type Compared, type Repeated } from '../../src/contract/index.ts';
+import {
+  cellText,
+  columns,
+  isBest,
+  sorted,
+  type Column,
+  type Compared,
+  type Repeated,
+} from '../../src/contract/index.ts';
 import UiTip from '../components/UiTip.vue';
 
 const props = defineProps<{
@@ -28,14 +36,23 @@ function spreadOf({ id }: Column, row: Compared) {
   return props.repeated?.spreads[props.rows.findIndex(({ title }) => title === row.title)]?.[id] ?? null;
 }
 
-/** The spread as a line from the least to the greatest value, with half of the seeds as a box: one scale for a column. */
-function drawn(each: Column, row: Compared): { readonly all: string; readonly half: string; readonly middle: string } | null {
+/**
+ * The spread as a line from the least to the greatest value, with half of the seeds as a box: one scale for a column.
+ */
+function drawn(
+  each: Column,
+  row: Compared,
+): { readonly all: string; readonly half: string; readonly middle: string } | null {
   const own = spreadOf(each, row);
   const column = props.repeated?.spreads.flatMap((spreads) => spreads[each.id] ?? []) ?? [];
   const [least, greatest] = [Math.min(...column.map(({ min }) => min)), Math.max(...column.map(({ max }) => max))];
   if (own === null || greatest === least) return null;
   const x = (value: number): string => (1 + (98 * (value - least)) / (greatest - least)).toFixed(1);
-  return { all: `M${x(own.min)} 4H${x(own.max)}`, half: `M${x(own.p25)} 1H${x(own.p75)}V7H${x(own.p25)}Z`, middle: `M${x(own.median)} 0V8` };
+  return {
+    all: `M${x(own.min)} 4H${x(own.max)}`,
+    half: `M${x(own.p25)} 1H${x(own.p75)}V7H${x(own.p25)}Z`,
+    middle: `M${x(own.median)} 0V8`,
+  };
 }
 
 function direction({ id }: Column): 'ascending' | 'descending' | 'none' {
@@ -53,7 +70,12 @@ function direction({ id }: Column): 'ascending' | 'descending' | 'none' {
         <th v-for="each in columns" :key="each.id" scope="col" :aria-sort="direction(each)">
           <UiTip :text="each.meaning" side="top">
             <button type="button" @click="sort(each)">
-              <component :is="direction(each) === 'ascending' ? ArrowUp : ArrowDown" v-if="by === each.id" class="icon" aria-hidden="true" />{{ each.title }}
+              <component
+                :is="direction(each) === 'ascending' ? ArrowUp : ArrowDown"
+                v-if="by === each.id"
+                class="icon"
+                aria-hidden="true"
+              />{{ each.title }}
             </button>
           </UiTip>
         </th>
@@ -68,8 +90,16 @@ function direction({ id }: Column): 'ascending' | 'descending' | 'none' {
           <template v-else>
             {{ each.text(spreadOf(each, row)!.median) }}
             <small>{{ each.text(spreadOf(each, row)!.p25) }} to {{ each.text(spreadOf(each, row)!.p75) }}</small>
-            <svg v-if="drawn(each, row) !== null" class="spread" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true">
-              <path :d="drawn(each, row)!.all" /><path class="half" :d="drawn(each, row)!.half" /><path class="middle" :d="drawn(each, row)!.middle" />
+            <svg
+              v-if="drawn(each, row) !== null"
+              class="spread"
+              viewBox="0 0 100 8"
+              preserveAspectRatio="none"
+              aria-hidden="true"
+            >
+              <path :d="drawn(each, row)!.all" />
+              <path class="half" :d="drawn(each, row)!.half" />
+              <path class="middle" :d="drawn(each, row)!.middle" />
             </svg>
           </template>
         </td>

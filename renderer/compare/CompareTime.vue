@@ -21,20 +21,63 @@ const choices = speeds.map((each) => ({ value: String(each), label: speedText(ea
 <template>
   <footer class="time" :class="{ past: comparison.past !== null }" role="group" aria-label="Transport">
     <!-- Time changes a few times a second, its controls do not. -->
-    <UiTip v-memo="[comparison.at === 0]" text="Shows all clusters as they were before the last event." chord="," side="top">
-      <button type="button" class="button ghost square" aria-label="Step back" :aria-disabled="comparison.at === 0" @click="comparison.step('back')"><StepBack aria-hidden="true" /></button>
+    <UiTip
+      v-memo="[comparison.at === 0]"
+      text="Shows all clusters as they were before the last event."
+      chord=","
+      side="top"
+    >
+      <button
+        type="button"
+        class="button ghost square"
+        aria-label="Step back"
+        :aria-disabled="comparison.at === 0"
+        @click="comparison.step('back')"
+      >
+        <StepBack aria-hidden="true" />
+      </button>
     </UiTip>
     <UiTip v-memo="[playing]" :text="playing ? 'Pauses all clusters.' : 'Plays all clusters.'" chord="Space" side="top">
-      <button type="button" class="button primary square play" :aria-label="playing ? 'Pause' : 'Play'" @click="comparison.setTransport({ playing: !playing })"><component :is="playing ? Pause : Play" class="solid" aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button primary square play"
+        :aria-label="playing ? 'Pause' : 'Play'"
+        @click="comparison.setTransport({ playing: !playing })"
+      >
+        <component :is="playing ? Pause : Play" class="solid" aria-hidden="true" />
+      </button>
     </UiTip>
     <UiTip v-memo="[]" text="The next thing that happens in any of them." chord="." side="top">
-      <button type="button" class="button ghost square" aria-label="One event" @click="comparison.step()"><StepForward aria-hidden="true" /></button>
+      <button type="button" class="button ghost square" aria-label="One event" @click="comparison.step()">
+        <StepForward aria-hidden="true" />
+      </button>
     </UiTip>
-    <span class="clock mono" role="timer" aria-label="Virtual time" aria-live="off">{{ clockText(comparison.at) }}</span>
+    <span class="clock mono" role="timer" aria-label="Virtual time" aria-live="off">{{
+      clockText(comparison.at)
+    }}</span>
     <UiSelect v-model="speed" class="speed" label="Speed" :choices="choices" />
-    <CompareTrack v-if="comparison.news !== null" :deeds="comparison.news.deeds" :at="comparison.at" :end="comparison.news.end" @seek="comparison.seek" @release="comparison.release" />
-    <UiTip v-memo="[comparison.past === null]" text="Leaves the past, and shows all clusters as they are now." chord="End" side="top">
-      <button type="button" class="button go" :class="{ unneeded: comparison.past === null }" @click="comparison.seek(null)"><ChevronsRight aria-hidden="true" />Go live</button>
+    <CompareTrack
+      v-if="comparison.news !== null"
+      :deeds="comparison.news.deeds"
+      :at="comparison.at"
+      :end="comparison.news.end"
+      @seek="comparison.seek"
+      @release="comparison.release"
+    />
+    <UiTip
+      v-memo="[comparison.past === null]"
+      text="Leaves the past, and shows all clusters as they are now."
+      chord="End"
+      side="top"
+    >
+      <button
+        type="button"
+        class="button go"
+        :class="{ unneeded: comparison.past === null }"
+        @click="comparison.seek(null)"
+      >
+        <ChevronsRight aria-hidden="true" />Go live
+      </button>
     </UiTip>
   </footer>
 </template>

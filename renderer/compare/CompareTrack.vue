@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The whole comparison as one line of virtual time, with what was done to the clusters. A slider for hand and keyboard. */
+/**
+ * The whole comparison as one line of virtual time, with what was done to the clusters. A slider for hand and keyboard.
+ */
 import { computed, useTemplateRef } from 'vue';
 import { clockText, type ComparisonNews } from '../../src/contract/index.ts';
 import { useSize } from '../use-size.ts';
@@ -17,7 +19,14 @@ const emit = defineEmits<{ seek: [at: number | null]; release: [] }>();
 /** Room for a letter, px. */
 const LETTER = 6.5;
 const SECOND_US = 1_000_000;
-const steps: { readonly [key: string]: number } = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10 };
+const steps: { readonly [key: string]: number } = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  PageDown: -10,
+  PageUp: 10,
+};
 
 const track = useTemplateRef<HTMLElement>('track');
 const size = useSize(track);
@@ -76,7 +85,14 @@ function key(event: KeyboardEvent): void {
     @lostpointercapture="emit('release')"
     @keydown="key"
   >
-    <span v-for="(mark, i) in marks" :key="i" class="mark" :style="{ transform: `translateX(${mark.x}px)` }" :title="mark.text"><template v-if="mark.fits">{{ mark.text }}</template></span>
+    <span
+      v-for="(mark, i) in marks"
+      :key="i"
+      class="mark"
+      :style="{ transform: `translateX(${mark.x}px)` }"
+      :title="mark.text"
+      ><template v-if="mark.fits">{{ mark.text }}</template></span
+    >
     <span class="line" />
     <span class="knob" :style="{ transform: `translateX(${placeOf(at)}px)` }" />
   </div>

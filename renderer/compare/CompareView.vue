@@ -1,9 +1,22 @@
 <script setup lang="ts">
-/** Several clusters under the same faults: what is the same stands in the same place. Above each other: stages, time, and the table. */
+/**
+ * Several clusters under the same faults: what is the same stands in the same place. Above each other: stages, time,
+ * and the table.
+ */
 import { Download, Repeat2, X } from '@lucide/vue';
 import { DropdownMenuItem, ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { clockText, latencyText, REPEAT_SEEDS, tableCsv, tableSvg, type Compared, type ComparisonInfo, type Face, type World } from '../../src/contract/index.ts';
+import {
+  clockText,
+  latencyText,
+  REPEAT_SEEDS,
+  tableCsv,
+  tableSvg,
+  type Compared,
+  type ComparisonInfo,
+  type Face,
+  type World,
+} from '../../src/contract/index.ts';
 import MenuButton from '../components/MenuButton.vue';
 import UiTip from '../components/UiTip.vue';
 import { sentence } from '../moment-text.ts';
@@ -39,9 +52,16 @@ function bind(index: number, pane: unknown): void {
 }
 
 const news = computed(() => comparison.news);
-const rows = computed<readonly Compared[]>(() => (news.value === null ? [] : news.value.measured.map((measured, i) => ({ title: props.info.clusters[i]!.title, measured }))));
+const rows = computed<readonly Compared[]>(() =>
+  news.value === null
+    ? []
+    : news.value.measured.map((measured, i) => ({ title: props.info.clusters[i]!.title, measured })),
+);
 type Shown = readonly { readonly title: string; readonly world: World | null; readonly face: Face }[];
-/** Looked at with the news, a few times a second, and not with every frame. After a step through time, a world is another object. */
+/**
+ * Looked at with the news, a few times a second, and not with every frame. After a step through time, a world is
+ * another object.
+ */
 const clusters = shallowRef<Shown>([]);
 /** The same as they are now, whatever moment is shown. */
 const present = shallowRef<Shown>([]);
@@ -58,16 +78,30 @@ watch([news, stableList(() => panes.value.map(({ run }) => run.world)), failures
 const broken = computed(() => brokenIn(clusters.value));
 const now = computed(() => {
   if (broken.value !== null) return `${broken.value.title}: ${broken.value.check} is violated.`;
-  if (news.value === null || clusters.value.length < props.info.clusters.length || clusters.value.some(({ world }) => world === null)) return '';
-  return headline(clusters.value.map(({ title, world }, i) => ({ title, able: isAble(world!, news.value!.gaps[i] ?? [], news.value!.at), leaderless: hasAbleIsland(world!) })));
+  if (
+    news.value === null ||
+    clusters.value.length < props.info.clusters.length ||
+    clusters.value.some(({ world }) => world === null)
+  )
+    return '';
+  return headline(
+    clusters.value.map(({ title, world }, i) => ({
+      title,
+      able: isAble(world!, news.value!.gaps[i] ?? [], news.value!.at),
+      leaderless: hasAbleIsland(world!),
+    })),
+  );
 });
-const name = computed(() => (props.info.title === '' ? props.info.clusters.map(({ title }) => title).join(', ') : props.info.title));
+const name = computed(() =>
+  props.info.title === '' ? props.info.clusters.map(({ title }) => title).join(', ') : props.info.title,
+);
 const header = computed(() => props.info.clusters[0]!.session.header);
 /** What a person should know about what is shown. */
 const remark = computed(() => {
   if (news.value === null) return '';
   if (broken.value !== null) return sentence(broken.value.text);
-  if (comparison.past === null) return `${deedText(news.value, props.info.clusters.length)} Same commands at the same virtual times, same seed.`;
+  if (comparison.past === null)
+    return `${deedText(news.value, props.info.clusters.length)} Same commands at the same virtual times, same seed.`;
   return `This is the past, ${latencyText(news.value.end - comparison.past)} ago. If you act here, all clusters continue from this moment.`;
 });
 
@@ -87,9 +121,13 @@ function save(kind: 'csv' | 'svg'): void {
   <main class="compare" aria-label="Comparison">
     <header class="bar">
       <WordMark />
-      <UiTip v-if="info.about !== ''" :text="info.about"><strong class="truncate" tabindex="0">{{ name }}</strong></UiTip>
+      <UiTip v-if="info.about !== ''" :text="info.about"
+        ><strong class="truncate" tabindex="0">{{ name }}</strong></UiTip
+      >
       <strong v-else class="truncate">{{ name }}</strong>
-      <span class="truncate">{{ info.clusters.length }} clusters, {{ header.nodes.length }} nodes each, seed {{ header.seed }}</span>
+      <span class="truncate"
+        >{{ info.clusters.length }} clusters, {{ header.nodes.length }} nodes each, seed {{ header.seed }}</span
+      >
       <span class="space" />
       <MenuButton label="Save the comparison or its table" look="ghost">
         <template #icon><Download aria-hidden="true" />Save</template>
@@ -108,25 +146,66 @@ function save(kind: 'csv' | 'svg'): void {
         <p class="truncate" :class="{ past: comparison.past !== null }">{{ remark }}</p>
         <p v-if="info.about !== ''" class="about">{{ info.about }}</p>
       </div>
-      <ToggleGroupRoot class="segments" type="single" aria-label="What you do acts on" :model-value="comparison.together ? 'all' : 'one'" @update:model-value="(next) => next !== '' && next !== undefined && (comparison.together = next === 'all')">
-        <UiTip text="What you do to one cluster, you do to all of them, at the same virtual time."><ToggleGroupItem class="segment" value="all" :data-state="comparison.together ? 'on' : 'off'">Act on all</ToggleGroupItem></UiTip>
-        <UiTip text="What you do changes only the cluster in which you do it."><ToggleGroupItem class="segment" value="one" :data-state="comparison.together ? 'off' : 'on'">On one</ToggleGroupItem></UiTip>
+      <ToggleGroupRoot
+        class="segments"
+        type="single"
+        aria-label="What you do acts on"
+        :model-value="comparison.together ? 'all' : 'one'"
+        @update:model-value="(next) => next !== '' && next !== undefined && (comparison.together = next === 'all')"
+      >
+        <UiTip text="What you do to one cluster, you do to all of them, at the same virtual time."
+          ><ToggleGroupItem class="segment" value="all" :data-state="comparison.together ? 'on' : 'off'"
+            >Act on all</ToggleGroupItem
+          ></UiTip
+        >
+        <UiTip text="What you do changes only the cluster in which you do it."
+          ><ToggleGroupItem class="segment" value="one" :data-state="comparison.together ? 'off' : 'on'"
+            >On one</ToggleGroupItem
+          ></UiTip
+        >
       </ToggleGroupRoot>
-      <UiTip text="Packet loss and latency are drawn for each link and packet, so one race is luck. This repeats it up to now with other seeds.">
-        <button type="button" class="button" :aria-disabled="comparison.repeating" @click="repeat"><Repeat2 aria-hidden="true" />Repeat with {{ REPEAT_SEEDS }} seeds</button>
+      <UiTip
+        text="Packet loss and latency are drawn for each link and packet, so one race is luck. This repeats it up to now with other seeds."
+      >
+        <button type="button" class="button" :aria-disabled="comparison.repeating" @click="repeat">
+          <Repeat2 aria-hidden="true" />Repeat with {{ REPEAT_SEEDS }} seeds
+        </button>
       </UiTip>
     </div>
 
     <div class="clusters" :style="{ '--count': info.clusters.length }">
-      <ClusterPane v-for="(cluster, i) in info.clusters" :key="cluster.title" :ref="(pane) => bind(i, pane)" :info="info" :cluster="i" />
+      <ClusterPane
+        v-for="(cluster, i) in info.clusters"
+        :key="cluster.title"
+        :ref="(pane) => bind(i, pane)"
+        :info="info"
+        :cluster="i"
+      />
     </div>
 
-    <CompareLines v-if="news !== null" class="lines" :news="news" :clusters="present" :past="comparison.past" @seek="comparison.seek" @release="comparison.release" />
+    <CompareLines
+      v-if="news !== null"
+      class="lines"
+      :news="news"
+      :clusters="present"
+      :past="comparison.past"
+      @seek="comparison.seek"
+      @release="comparison.release"
+    />
 
     <div class="table">
-      <ToggleGroupRoot v-if="comparison.repeated !== null" class="segments which" type="single" aria-label="What the table shows" :model-value="spread ? 'seeds' : 'now'" @update:model-value="(next) => next !== '' && next !== undefined && (spread = next === 'seeds')">
+      <ToggleGroupRoot
+        v-if="comparison.repeated !== null"
+        class="segments which"
+        type="single"
+        aria-label="What the table shows"
+        :model-value="spread ? 'seeds' : 'now'"
+        @update:model-value="(next) => next !== '' && next !== undefined && (spread = next === 'seeds')"
+      >
         <ToggleGroupItem class="segment" value="now" :data-state="spread ? 'off' : 'on'">This run</ToggleGroupItem>
-        <ToggleGroupItem class="segment" value="seeds" :data-state="spread ? 'on' : 'off'">{{ comparison.repeated.seeds }} seeds: median, and half of them</ToggleGroupItem>
+        <ToggleGroupItem class="segment" value="seeds" :data-state="spread ? 'on' : 'off'"
+          >{{ comparison.repeated.seeds }} seeds: median, and half of them</ToggleGroupItem
+        >
       </ToggleGroupRoot>
       <CompareTable ref="table" :rows="rows" :repeated="spread ? comparison.repeated : null" />
     </div>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Comparisons in the window: the dialog that begins one, and the view that has the whole window while one is looked at. */
+/**
+ * Comparisons in the window: the dialog that begins one, and the view that has the whole window while one is looked at.
+ */
 import { onMounted, watch } from 'vue';
 import { onDemand } from '../on-demand.ts';
 import { useUi } from '../stores/ui.ts';
@@ -24,6 +26,10 @@ onMounted(() => void comparison.look());
 </script>
 
 <template>
-  <CompareView v-if="comparison.shown && comparison.info !== null" :key="comparison.info.comparison" :info="comparison.info" />
+  <CompareView
+    v-if="comparison.shown && comparison.info !== null"
+    :key="comparison.info.comparison"
+    :info="comparison.info"
+  />
   <ProtocolsDialog v-if="ui.dialog?.name === 'protocols'" @close="ui.closeDialog" />
 </template>

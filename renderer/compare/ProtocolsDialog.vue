@@ -1,8 +1,21 @@
 <script setup lang="ts">
-/** Begins a comparison: two to four clusters, each with its own protocol and settings, and what is the same for all of them. */
+/**
+ * Begins a comparison: two to four clusters, each with its own protocol and settings, and what is the same for all of
+ * them.
+ */
 import { Plus } from '@lucide/vue';
 import { computed, onMounted, ref, shallowRef } from 'vue';
-import { CLIENTS_MAX, COMPARED_MAX, COMPARED_MIN, NODES_MAX, NODES_MIN, presets, protocolNamed, protocols, type ComparisonStory } from '../../src/contract/index.ts';
+import {
+  CLIENTS_MAX,
+  COMPARED_MAX,
+  COMPARED_MIN,
+  NODES_MAX,
+  NODES_MIN,
+  presets,
+  protocolNamed,
+  protocols,
+  type ComparisonStory,
+} from '../../src/contract/index.ts';
 import UiDialog from '../components/UiDialog.vue';
 import CountField from '../dialogs/CountField.vue';
 import PresetField from '../dialogs/PresetField.vue';
@@ -17,7 +30,9 @@ const comparison = useComparison();
 
 /** Those that serve clients are most alike: they come first. */
 const first = protocols.filter(({ clients }) => clients > 0).slice(0, COMPARED_MAX - 1);
-const chosen = ref<readonly ClusterChoice[]>((first.length < COMPARED_MIN ? protocols.slice(0, COMPARED_MIN) : first).map(({ name }) => plain(name)));
+const chosen = ref<readonly ClusterChoice[]>(
+  (first.length < COMPARED_MIN ? protocols.slice(0, COMPARED_MIN) : first).map(({ name }) => plain(name)),
+);
 const nodes = ref(5);
 const clients = ref(2);
 const seed = ref(anySeed());
@@ -44,13 +59,15 @@ async function start(request: () => Promise<boolean>): Promise<void> {
 async function begin(): Promise<void> {
   const number = seedNumber.value;
   if (number === null) return;
-  await start(() => comparison.begin({
-    clusters: chosen.value.map(toStart),
-    nodes: nodes.value,
-    ...(hasClients.value && { clients: clients.value }),
-    seed: number,
-    network: { ...presets.find(({ name }) => name === preset.value)!.network },
-  }));
+  await start(() =>
+    comparison.begin({
+      clusters: chosen.value.map(toStart),
+      nodes: nodes.value,
+      ...(hasClients.value && { clients: clients.value }),
+      seed: number,
+      network: { ...presets.find(({ name }) => name === preset.value)!.network },
+    }),
+  );
 }
 </script>
 
@@ -72,7 +89,14 @@ async function begin(): Promise<void> {
         @update:model-value="(next) => (chosen = chosen.with(i, next))"
         @remove="chosen = chosen.toSpliced(i, 1)"
       />
-      <button v-if="chosen.length < COMPARED_MAX" type="button" class="button add" @click="chosen = [...chosen, plain(protocols[0]!.name)]"><Plus aria-hidden="true" />Add a cluster</button>
+      <button
+        v-if="chosen.length < COMPARED_MAX"
+        type="button"
+        class="button add"
+        @click="chosen = [...chosen, plain(protocols[0]!.name)]"
+      >
+        <Plus aria-hidden="true" />Add a cluster
+      </button>
       <CountField v-model="nodes" label="Servers" :min="NODES_MIN" :max="NODES_MAX" />
       <CountField v-if="hasClients" v-model="clients" label="Clients" :min="1" :max="CLIENTS_MAX" />
       <SeedField id="compare-seed" v-model="seed" />
@@ -80,13 +104,27 @@ async function begin(): Promise<void> {
     </form>
     <section v-if="stories.length > 0" class="stories" aria-label="Stories">
       <h3>Or watch a story</h3>
-      <button v-for="story in stories" :key="story.name" type="button" class="story" :aria-disabled="busy" @click="start(() => comparison.beginStory(story.name))">
+      <button
+        v-for="story in stories"
+        :key="story.name"
+        type="button"
+        class="story"
+        :aria-disabled="busy"
+        @click="start(() => comparison.beginStory(story.name))"
+      >
         <b>{{ story.title }}</b><span>{{ story.about }}</span>
       </button>
     </section>
     <template #buttons>
       <button type="button" class="button" @click="emit('close')">Cancel</button>
-      <button type="submit" form="compare-protocols" class="button primary" :aria-disabled="seedNumber === null || busy">Start</button>
+      <button
+        type="submit"
+        form="compare-protocols"
+        class="button primary"
+        :aria-disabled="seedNumber === null || busy"
+      >
+        Start
+      </button>
     </template>
   </UiDialog>
 </template>

@@ -21,18 +21,33 @@ export function settingsOf({ settings = [] }: AnyProtocol): readonly (readonly [
 
 /** A change of settings, without those that are as the protocol has them. @param defaults of the protocol */
 export function changed(config: Config, patch: Config, defaults: Config): Config {
-  return Object.fromEntries(Object.entries({ ...config, ...patch }).filter(([name, value]) => value !== defaults[name]));
+  return Object.fromEntries(
+    Object.entries({ ...config, ...patch }).filter(([name, value]) => value !== defaults[name]),
+  );
 }
 
-export function toStart({ protocol, mutant, config }: ClusterChoice): WindowArgument<'compare:new'>['clusters'][number] {
+export function toStart({
+  protocol,
+  mutant,
+  config,
+}: ClusterChoice): WindowArgument<'compare:new'>['clusters'][number] {
   const title = titleOf({ protocol, mutant, config });
-  return { protocol, ...(title !== null && { title }), ...(mutant !== '' && { mutant }), ...(Object.keys(config).length > 0 && { config }) };
+  return {
+    protocol,
+    ...(title !== null && { title }),
+    ...(mutant !== '' && { mutant }),
+    ...(Object.keys(config).length > 0 && { config }),
+  };
 }
 
-/** The protocol's title and what tells it from another of the same protocol; `null`: the protocol's own title will do. */
+/**
+ * The protocol's title and what tells it from another of the same protocol; `null`: the protocol's own title will do.
+ */
 function titleOf({ protocol: name, mutant, config }: ClusterChoice): string | null {
   const protocol = protocolNamed(name);
-  const words = settingsOf(protocol).flatMap(([field, setting]) => (field in config ? [wordFor(setting, config[field])] : []));
+  const words = settingsOf(protocol).flatMap(([field, setting]) =>
+    field in config ? [wordFor(setting, config[field])] : [],
+  );
   if (words.length === 0) return null;
   const title = [protocol.title, ...(mutant === '' ? [] : [mutant]), ...words].join(', ');
   return title.length <= TITLE_MAX ? title : `${title.slice(0, TITLE_MAX - 1)}…`;

@@ -14,7 +14,12 @@ interface Host {
 
 const ELSEWHERE = 'open this cluster alone for that: the button with the arrows is above its stage';
 
-export function clusterBridge(main: SynodBridge, { clusters }: ComparisonInfo, cluster: number, host: Host): SynodBridge {
+export function clusterBridge(
+  main: SynodBridge,
+  { clusters }: ComparisonInfo,
+  cluster: number,
+  host: Host,
+): SynodBridge {
   const answer = async (channel: string, argument: unknown): Promise<Answer<unknown>> => {
     switch (channel) {
       case 'session:attach': {
@@ -45,6 +50,7 @@ export function clusterBridge(main: SynodBridge, { clusters }: ComparisonInfo, c
   };
   return {
     request: (channel, argument) => answer(channel, argument) as never,
-    on: (channel, listener) => (channel === 'frame' ? host.onFrame(cluster, listener as (frame: Frame) => void) : () => {}),
+    on: (channel, listener) =>
+      channel === 'frame' ? host.onFrame(cluster, listener as (frame: Frame) => void) : () => {},
   };
 }

@@ -1,5 +1,14 @@
 /** What happens in all clusters at once, in a sentence; and what was done to them. Pure. */
-import { commandText, isClient, latencyText, listText, nodeList, type Command, type ComparisonNews, type World } from '../../src/contract/index.ts';
+import {
+  commandText,
+  isClient,
+  latencyText,
+  listText,
+  nodeList,
+  type Command,
+  type ComparisonNews,
+  type World,
+} from '../../src/contract/index.ts';
 import { islandStatus } from '../model/islands.ts';
 import { capital } from '../moment-text.ts';
 
@@ -31,7 +40,8 @@ export function headline(all: readonly Able[]): string {
   if (stuck.length === 0) return `${counts[all.length]} can decide.`;
   // Their islands say that they can.
   const wait = stuck.every(({ leaderless }) => leaderless);
-  if (able.length === 0) return `${all.length === 2 ? 'Neither' : 'None of them'} ${wait ? 'has a leader that can decide' : 'can decide'}.`;
+  if (able.length === 0)
+    return `${all.length === 2 ? 'Neither' : 'None of them'} ${wait ? 'has a leader that can decide' : 'can decide'}.`;
   return `${listOf(able)} can decide. ${listOf(stuck)} ${wait ? `${stuck.length === 1 ? 'needs' : 'need'} a leader` : 'cannot'}.`;
 }
 
@@ -40,7 +50,9 @@ function listOf(all: readonly Able[]): string {
 }
 
 /** The first cluster in which a check has failed, and what it says; `null`: there is none. */
-export function brokenIn(all: readonly { readonly title: string; readonly world: World | null }[]): { readonly title: string; readonly check: string; readonly text: string } | null {
+export function brokenIn(
+  all: readonly { readonly title: string; readonly world: World | null }[],
+): { readonly title: string; readonly check: string; readonly text: string } | null {
   for (const { title, world } of all) {
     const [first] = world?.violations ?? [];
     if (first !== undefined) return { title, check: first.check, text: first.text };
@@ -63,8 +75,15 @@ export function deedText({ at, deeds }: Pick<ComparisonNews, 'at' | 'deeds'>, co
 /** Of a partition, who was cut off is what matters, and clients are at one side or the other. */
 export function faultText(command: Command): string {
   if (command.type !== 'partition') return commandText(command);
-  const islands = command.groups.map((group) => group.filter((node) => !isClient(node))).filter((group) => group.length > 0);
+  const islands = command.groups
+    .map((group) => group.filter((node) => !isClient(node)))
+    .filter((group) => group.length > 0);
   const largest = islands.reduce((best, group) => (group.length > best.length ? group : best), []);
-  const others = islands.filter((group) => group !== largest).flat().sort((a, b) => a - b);
-  return others.length === 0 ? 'the partition was healed' : `${nodeList(others)} ${others.length === 1 ? 'was' : 'were'} cut off`;
+  const others = islands
+    .filter((group) => group !== largest)
+    .flat()
+    .sort((a, b) => a - b);
+  return others.length === 0
+    ? 'the partition was healed'
+    : `${nodeList(others)} ${others.length === 1 ? 'was' : 'were'} cut off`;
 }

@@ -1,6 +1,7 @@
 /**
- * The keys of a comparison that are about all clusters: time, taking back, presenting. They come before those of the stage that was touched
- * last, which are about one cluster. As everywhere, a control that was clicked does not get the next key, one reached with Tab does.
+ * The keys of a comparison that are about all clusters: time, taking back, presenting. They come before those of the
+ * stage that was touched last, which are about one cluster. As everywhere, a control that was clicked does not get the
+ * next key, one reached with Tab does.
  */
 import { onUnmounted } from 'vue';
 import { belongsToFocus, isTakingKeys, matches, type Chord } from '../keys.ts';
@@ -22,7 +23,15 @@ export function useCompareKeys(): void {
     ['Mod+Shift+Z', () => comparison.undo(true)],
     ['Mod+Y', () => comparison.undo(true)],
     ['F5', () => ui.present(!ui.presenting)],
-    ['Mod+K', () => ui.toast({ tone: 'hint', title: '“Find or do” is about one run', detail: 'Open a cluster alone, with the arrows above its stage.' })],
+    [
+      'Mod+K',
+      () =>
+        ui.toast({
+          tone: 'hint',
+          title: '“Find or do” is about one run',
+          detail: 'Open a cluster alone, with the arrows above its stage.',
+        }),
+    ],
   ];
 
   function point(): void {

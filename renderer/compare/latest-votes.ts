@@ -1,8 +1,16 @@
 /**
- * The votes of the latest rank in one language for all protocols, that of Lamport's *Voting*: a rank, who has accepted, how
- * many are needed. An entry that a server has taken from a leader is a vote at that leader's rank. Pure.
+ * The votes of the latest rank in one language for all protocols, that of Lamport's *Voting*: a rank, who has accepted,
+ * how many are needed. An entry that a server has taken from a leader is a vote at that leader's rank. Pure.
  */
-import { compareRanks, isQuorum, smallestQuorum, type Rank, type Face, type NodeId, type World } from '../../src/contract/index.ts';
+import {
+  compareRanks,
+  isQuorum,
+  smallestQuorum,
+  type Rank,
+  type Face,
+  type NodeId,
+  type World,
+} from '../../src/contract/index.ts';
 import { clusterOf, faceIn } from '../model/cluster.ts';
 import { islandStatus } from '../model/islands.ts';
 import { quorumsOf, votersOf } from '../model/voters.ts';
@@ -53,14 +61,15 @@ function votesIn({ votes }: World): Votes | null {
   const slot = Math.max(0, ...votes.slots.keys());
   let best: Votes | null = null;
   for (let tally = votes.slots.get(slot) ?? null; tally !== null; tally = tally.next) {
-    if (best === null || compareRanks(tally.rank, best.rank) > 0) best = { rank: tally.rank, mask: tally.voters, decided: tally.decided, slot };
+    if (best === null || compareRanks(tally.rank, best.rank) > 0)
+      best = { rank: tally.rank, mask: tally.voters, decided: tally.decided, slot };
   }
   return best;
 }
 
 /**
- * The candidate with the highest round, and who has promised it their vote; `null`: nobody asks. One that is cut off from those that
- * can decide is passed over.
+ * The candidate with the highest round, and who has promised it their vote; `null`: nobody asks. One that is cut off
+ * from those that can decide is passed over.
  */
 function candidacy(world: World): Pick<LatestVotes, 'given' | 'rank'> | null {
   const face = faceIn(world);
@@ -75,10 +84,14 @@ function candidacy(world: World): Pick<LatestVotes, 'given' | 'rank'> | null {
     return election === null ? [] : [{ node, ...election }];
   });
   const counts = (node: NodeId): boolean => able.length === 0 || able.some((nodes) => nodes.includes(node));
-  const asking = servers.filter(({ node, goal, trial }) => goal > 0 && !trial && counts(node)).sort((a, b) => b.round - a.round);
+  const asking = servers
+    .filter(({ node, goal, trial }) => goal > 0 && !trial && counts(node))
+    .sort((a, b) => b.round - a.round);
   const [candidate] = asking;
   if (candidate === undefined || candidate.have >= candidate.goal) return null;
-  const given = servers.filter(({ round, vote }) => round === candidate.round && vote === candidate.node).map(({ node }) => node);
+  const given = servers
+    .filter(({ round, vote }) => round === candidate.round && vote === candidate.node)
+    .map(({ node }) => node);
   return { given, rank: rankText(face, { round: candidate.round, node: candidate.node }) };
 }
 

@@ -1,5 +1,12 @@
 /** Who led when in each cluster, and each decision, on one scale of virtual time. Pure. */
-import { compareRanks, type ComparisonNews, type Gap, type NodeId, type Term, type World } from '../../src/contract/index.ts';
+import {
+  compareRanks,
+  type ComparisonNews,
+  type Gap,
+  type NodeId,
+  type Term,
+  type World,
+} from '../../src/contract/index.ts';
 
 /** Virtual time that the lines show, µs. */
 export const SPAN_US = 30_000_000;
@@ -45,7 +52,12 @@ export function shareOf(at: number, from: number): number {
 }
 
 /** @param now how far the cluster has got, µs */
-export function lineOf({ terms, chosen }: World, gaps: ComparisonNews['gaps'][number], now: number, from = latestFrom(now)): Line {
+export function lineOf(
+  { terms, chosen }: World,
+  gaps: ComparisonNews['gaps'][number],
+  now: number,
+  from = latestFrom(now),
+): Line {
   const share = (at: number): number => Math.min(1, Math.max(0, shareOf(at, from)));
   const stretch = (begin: number, until: number): Stretch => ({ left: share(begin), right: share(until) });
   const isSeen = ({ left, right }: Stretch): boolean => right - left > 0.0005;
@@ -53,10 +65,19 @@ export function lineOf({ terms, chosen }: World, gaps: ComparisonNews['gaps'][nu
     const { node } = term;
     const end = term.until ?? now;
     const successor = terms.find(({ rank, from: begun }) => compareRanks(rank, term.rank) > 0 && begun < end);
-    const led = without(gaps, term.from, successor?.from ?? end).map(([begin, until]) => ({ ...stretch(begin, until), node, term, vain: false }));
+    const led = without(gaps, term.from, successor?.from ?? end).map(([begin, until]) => ({
+      ...stretch(begin, until),
+      node,
+      term,
+      vain: false,
+    }));
     return [{ ...stretch(term.from, end), node, term, vain: true }, ...led].filter(isSeen);
   });
-  const lacking = gaps.map((gap: Gap) => ({ ...stretch(gap.from, gap.until ?? now), us: (gap.until ?? now) - gap.from, open: gap.until === null }));
+  const lacking = gaps.map((gap: Gap) => ({
+    ...stretch(gap.from, gap.until ?? now),
+    us: (gap.until ?? now) - gap.from,
+    open: gap.until === null,
+  }));
   const decisions = [...chosen.values()].map(({ at }) => shareOf(at, from)).filter((at) => at >= 0 && at <= 1);
   return { reigns, gaps: lacking.filter(isSeen), decisions };
 }
@@ -81,6 +102,7 @@ const TICK_US = 5_000_000;
 /** Whole seconds in sight, so many apart that they can be read. */
 export function ticksFrom(from: number): readonly { readonly at: number; readonly text: string }[] {
   const ticks = [];
-  for (let at = Math.ceil(from / TICK_US) * TICK_US; shareOf(at, from) < LAST_TICK; at += TICK_US) ticks.push({ at: shareOf(at, from), text: `${at / 1_000_000} s` });
+  for (let at = Math.ceil(from / TICK_US) * TICK_US; shareOf(at, from) < LAST_TICK; at += TICK_US)
+    ticks.push({ at: shareOf(at, from), text: `${at / 1_000_000} s` });
   return ticks;
 }

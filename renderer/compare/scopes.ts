@@ -1,7 +1,7 @@
 /**
- * Stores are scoped to a run: each cluster of a comparison is an app of its own with stores of its own, which speak to that
- * cluster. What is done outside of a component (a menu's entry, the end of a drag) asks for *the* run: that of the cluster in which
- * the person did something last.
+ * Stores are scoped to a run: each cluster of a comparison is an app of its own with stores of its own, which speak to
+ * that cluster. What is done outside of a component (a menu's entry, the end of a drag) asks for *the* run: that of the
+ * cluster in which the person did something last.
  */
 import { createPinia, getActivePinia, setActivePinia, type Pinia } from 'pinia';
 import { createApp, onMounted, onUnmounted, reactive, type App } from 'vue';
@@ -56,7 +56,10 @@ export function createScope(bridge: SynodBridge): Scope {
   };
 }
 
-/** While the component that calls this is mounted, code outside of components gets the run of the cluster that was touched last. */
+/**
+ * While the component that calls this is mounted, code outside of components gets the run of the cluster that was
+ * touched last.
+ */
 export function useScopes(): void {
   const main = getActivePinia();
   let last = main;

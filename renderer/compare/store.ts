@@ -1,7 +1,22 @@
-/** The comparison that is open, and what is done to all of its clusters. Each of them has stores of its own (scopes.ts). */
+/**
+ * The comparison that is open, and what is done to all of its clusters. Each of them has stores of its own (scopes.ts).
+ */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { commandText, mainMessages, type Answer, type ComparisonInfo, type ComparisonNews, type ComparisonStory, type Followed, type Frame, type FrameNumber, type Repeated, type Transport, type WindowArgument } from '../../src/contract/index.ts';
+import {
+  commandText,
+  mainMessages,
+  type Answer,
+  type ComparisonInfo,
+  type ComparisonNews,
+  type ComparisonStory,
+  type Followed,
+  type Frame,
+  type FrameNumber,
+  type Repeated,
+  type Transport,
+  type WindowArgument,
+} from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
@@ -47,7 +62,8 @@ export const useComparison = defineStore('comparison', () => {
   const taken = new Map<number, number>();
   bridge.on('compared-frames', ({ comparison, frames }) => {
     if (comparison !== info.value?.comparison) return;
-    for (const { cluster, frame } of frames) watchers.get(cluster)?.({ ...frame, views: JSON.parse(frame.views) as Frame['views'] });
+    for (const { cluster, frame } of frames)
+      watchers.get(cluster)?.({ ...frame, views: JSON.parse(frame.views) as Frame['views'] });
   });
   watch(shown, (on) => (ui.covered = on), { flush: 'sync' });
 
@@ -105,7 +121,10 @@ export const useComparison = defineStore('comparison', () => {
   }
 
   async function setTransport(change: Partial<Transport>): Promise<void> {
-    await run.answered(change.playing === undefined ? 'Change of speed' : change.playing ? 'Play' : 'Pause', bridge.request('compare:transport', change));
+    await run.answered(
+      change.playing === undefined ? 'Change of speed' : change.playing ? 'Play' : 'Pause',
+      bridge.request('compare:transport', change),
+    );
   }
 
   /** One event on, or back. */
@@ -114,8 +133,8 @@ export const useComparison = defineStore('comparison', () => {
   }
 
   /**
-   * Shows all clusters as they were at a virtual time, µs; `null`: as they are now. However fast a hand drags, one moment is asked
-   * for at a time, and next the one wanted last.
+   * Shows all clusters as they were at a virtual time, µs; `null`: as they are now. However fast a hand drags, one
+   * moment is asked for at a time, and next the one wanted last.
    */
   async function seek(next: number | null): Promise<void> {
     wanted = next ?? 'now';
@@ -125,7 +144,10 @@ export const useComparison = defineStore('comparison', () => {
     while (wanted !== null) {
       const moment: number | 'now' = wanted;
       wanted = null;
-      const answer = await run.answered('Show this moment', bridge.request('compare:seek', { at: moment === 'now' ? null : moment }));
+      const answer = await run.answered(
+        'Show this moment',
+        bridge.request('compare:seek', { at: moment === 'now' ? null : moment }),
+      );
       if (answer.ok) awaited = answer.value;
     }
     seeking = false;
@@ -146,21 +168,39 @@ export const useComparison = defineStore('comparison', () => {
     const what = redo ? 'Redo' : 'Undo';
     const answer = await run.answered(what, bridge.request('compare:undo', { redo }));
     if (!answer.ok) return;
-    if (answer.value === null) ui.toast({ tone: 'hint', title: `There is nothing to ${what.toLowerCase()}.`, detail: '' });
-    else ui.toast({ tone: 'done', title: `${redo ? 'Redone' : 'Undone'}: ${commandText(answer.value)}`, detail: '', ...(!redo && { action: { label: 'Redo', perform: () => void undo(true) } }) });
+    if (answer.value === null)
+      ui.toast({ tone: 'hint', title: `There is nothing to ${what.toLowerCase()}.`, detail: '' });
+    else
+      ui.toast({
+        tone: 'done',
+        title: `${redo ? 'Redone' : 'Undone'}: ${commandText(answer.value)}`,
+        detail: '',
+        ...(!redo && { action: { label: 'Redo', perform: () => void undo(true) } }),
+      });
   }
 
   /** Says which of the others could not follow, and what became of a future. */
   function tell({ refused, fromPast }: Followed): void {
-    if (fromPast) ui.toast({ tone: 'done', title: 'All clusters continue from here', detail: 'Undo returns to what came after this moment.', action: { label: 'Undo', perform: () => void undo() } });
-    if (refused.length > 0) ui.toast({ tone: 'hint', title: 'Not every cluster could follow', detail: refused.join('\n') });
+    if (fromPast)
+      ui.toast({
+        tone: 'done',
+        title: 'All clusters continue from here',
+        detail: 'Undo returns to what came after this moment.',
+        action: { label: 'Undo', perform: () => void undo() },
+      });
+    if (refused.length > 0)
+      ui.toast({ tone: 'hint', title: 'Not every cluster could follow', detail: refused.join('\n') });
   }
 
   /** Opens the run of a cluster by itself; the comparison waits. */
   async function openAlone(cluster: number): Promise<void> {
     if (!(await run.enter('Open alone', bridge.request('compare:alone', { cluster })))) return;
     shown.value = false;
-    ui.toast({ tone: 'done', title: 'The comparison is still open', detail: 'Choose “Compare protocols…” to return to it.' });
+    ui.toast({
+      tone: 'done',
+      title: 'The comparison is still open',
+      detail: 'Choose “Compare protocols…” to return to it.',
+    });
   }
 
   async function repeat(): Promise<void> {
@@ -188,5 +228,31 @@ export const useComparison = defineStore('comparison', () => {
     take(null);
   }
 
-  return { info, news, at, past, shown, together, repeated, repeating, look, onFrame, acknowledge, begin, beginStory, stories, setTransport, step, seek, release, undo, tell, openAlone, repeat, save, exportTable, close };
+  return {
+    info,
+    news,
+    at,
+    past,
+    shown,
+    together,
+    repeated,
+    repeating,
+    look,
+    onFrame,
+    acknowledge,
+    begin,
+    beginStory,
+    stories,
+    setTransport,
+    step,
+    seek,
+    release,
+    undo,
+    tell,
+    openAlone,
+    repeat,
+    save,
+    exportTable,
+    close,
+  };
 });

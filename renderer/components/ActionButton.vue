@@ -5,17 +5,20 @@ import { useActions } from '../actions.ts';
 import type { NodeId } from '../../src/contract/index.ts';
 import UiTip from './UiTip.vue';
 
-const props = withDefaults(defineProps<{
-  /** Its name in the registry. */
-  name: string;
-  node?: NodeId | null;
-  /** Icon only; the name is for screen readers and the tooltip. */
-  square?: boolean;
-  look?: 'plain' | 'ghost' | 'primary';
-  side?: 'top' | 'right' | 'bottom' | 'left';
-  /** For an action that turns something on and off. */
-  pressed?: boolean | undefined;
-}>(), { pressed: undefined });
+const props = withDefaults(
+  defineProps<{
+    /** Its name in the registry. */
+    name: string;
+    node?: NodeId | null;
+    /** Icon only; the name is for screen readers and the tooltip. */
+    square?: boolean;
+    look?: 'plain' | 'ghost' | 'primary';
+    side?: 'top' | 'right' | 'bottom' | 'left';
+    /** For an action that turns something on and off. */
+    pressed?: boolean | undefined;
+  }>(),
+  { pressed: undefined },
+);
 
 const { bind } = useActions();
 const bound = computed(() => bind(props.name, props.node));

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The tooltip of everything that explains itself: every element with `data-explain`. There is one for the whole window, so
- * that a rank in a long list costs nothing. With the keyboard, a control tells the meaning of all that it holds.
+ * The tooltip of everything that explains itself: every element with `data-explain`. There is one for the whole window,
+ * so that a rank in a long list costs nothing. With the keyboard, a control tells the meaning of all that it holds.
  */
 import { onMounted, onUnmounted, shallowRef } from 'vue';
 
@@ -62,7 +62,8 @@ function point({ target }: PointerEvent): void {
 }
 
 function focus({ target }: FocusEvent): void {
-  if (!(target instanceof Element) || !target.matches('[data-explain], button') || !target.matches(':focus-visible')) return;
+  if (!(target instanceof Element) || !target.matches('[data-explain], button') || !target.matches(':focus-visible'))
+    return;
   hide();
   about = target;
   show();
@@ -72,7 +73,14 @@ function press({ key }: KeyboardEvent): void {
   if (key === 'Escape') hide();
 }
 
-const listeners = { pointerover: point, pointerdown: hide, focusin: focus, focusout: hide, keydown: press, blur: hide } as const;
+const listeners = {
+  pointerover: point,
+  pointerdown: hide,
+  focusin: focus,
+  focusout: hide,
+  keydown: press,
+  blur: hide,
+} as const;
 onMounted(() => {
   for (const [name, listener] of Object.entries(listeners)) window.addEventListener(name, listener as EventListener);
 });
@@ -83,7 +91,9 @@ onUnmounted(() => {
 </script>
 
 <template>
-  <div v-if="tip !== null" class="tooltip explain" role="tooltip" :style="{ ...tip.style, maxWidth: `${WIDTH}px` }">{{ tip.text }}</div>
+  <div v-if="tip !== null" class="tooltip explain" role="tooltip" :style="{ ...tip.style, maxWidth: `${WIDTH}px` }">
+    {{ tip.text }}
+  </div>
 </template>
 
 <style scoped>

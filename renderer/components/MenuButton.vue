@@ -19,7 +19,9 @@ const trigger = shallowRef<{ readonly $el: HTMLElement } | null>(null);
 <template>
   <DropdownMenuRoot>
     <UiTip :text="label" :chord="chord">
-      <DropdownMenuTrigger ref="trigger" class="button" :class="look" :aria-label="label" :disabled="disabled"><slot name="icon" /></DropdownMenuTrigger>
+      <DropdownMenuTrigger ref="trigger" class="button" :class="look" :aria-label="label" :disabled="disabled"
+        ><slot name="icon"
+      /></DropdownMenuTrigger>
     </UiTip>
     <DropdownMenuPortal>
       <!-- The trigger counts as the tooltip's anchor, for that is nearer; the menu has to be told. -->

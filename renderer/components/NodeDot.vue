@@ -1,12 +1,17 @@
 <script setup lang="ts">
-/** A server as a small disc with its number, a client as a small square; hollow when what the row says is not true of it. */
+/**
+ * A server as a small disc with its number, a client as a small square; hollow when what the row says is not true of
+ * it.
+ */
 import { isClient, nameOf, type NodeId } from '../../src/contract/index.ts';
 
 defineProps<{ node: NodeId; hollow?: boolean; small?: boolean }>();
 </script>
 
 <template>
-  <span class="dot" :class="{ hollow, small, client: isClient(node) }" :style="{ '--node': `var(--node-${node})` }">{{ isClient(node) ? nameOf(node) : node }}</span>
+  <span class="dot" :class="{ hollow, small, client: isClient(node) }" :style="{ '--node': `var(--node-${node})` }">{{
+    isClient(node) ? nameOf(node) : node
+  }}</span>
 </template>
 
 <style scoped>

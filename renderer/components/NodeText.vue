@@ -15,7 +15,13 @@ interface Part {
 
 /** Names, and what stands between them. */
 function partsOf(text: string): Part[] {
-  return text.split(/\b([nc]\d{1,2})\b/).flatMap((part, i): Part[] => (i % 2 === 1 ? [{ text: part, node: actorNamed(part) ?? 1 }] : run.face.explain(part).map((one) => ({ ...one, node: null }))));
+  return text
+    .split(/\b([nc]\d{1,2})\b/)
+    .flatMap((part, i): Part[] =>
+      i % 2 === 1
+        ? [{ text: part, node: actorNamed(part) ?? 1 }]
+        : run.face.explain(part).map((one) => ({ ...one, node: null })),
+    );
 }
 </script>
 

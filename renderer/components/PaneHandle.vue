@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The line between two panes, before a lower one or within one at the side: drag it, move it with the arrow keys, double-click for the first size. */
+/**
+ * The line between two panes, before a lower one or within one at the side: drag it, move it with the arrow keys,
+ * double-click for the first size.
+ */
 import { ref } from 'vue';
 
 const props = defineProps<{
@@ -26,7 +29,10 @@ function set(next: number): void {
 /** The pane can have less room than it was given. */
 function shownSize({ currentTarget }: Event): number {
   const handle = currentTarget as HTMLElement;
-  const shown = props.pane === 'below' ? (handle.nextElementSibling as HTMLElement | null)?.offsetHeight : handle.parentElement?.offsetWidth;
+  const shown =
+    props.pane === 'below'
+      ? (handle.nextElementSibling as HTMLElement | null)?.offsetHeight
+      : handle.parentElement?.offsetWidth;
   return Math.min(size.value, shown || Infinity);
 }
 

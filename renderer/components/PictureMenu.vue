@@ -41,12 +41,22 @@ const offers = [
   { verb: 'Save', end: ' (SVG)…', perform: () => save('svg') },
   { verb: 'Save', end: ' (PNG)…', perform: () => save('png') },
 ];
-useFindable(() => (props.disabled ? [] : offers.map(({ verb, end, perform }) => ({ title: `${verb} picture of the ${props.name}${end}`, about: 'take a camera', perform }))));
+useFindable(() =>
+  props.disabled
+    ? []
+    : offers.map(({ verb, end, perform }) => ({
+        title: `${verb} picture of the ${props.name}${end}`,
+        about: 'take a camera',
+        perform,
+      })),
+);
 </script>
 
 <template>
   <MenuButton label="Take a picture" look="ghost square" :disabled="disabled">
     <template #icon><Camera aria-hidden="true" /></template>
-    <DropdownMenuItem v-for="{ verb, end, perform } in offers" :key="verb + end" class="menu-item" @select="perform">{{ verb }} picture{{ end }}</DropdownMenuItem>
+    <DropdownMenuItem v-for="{ verb, end, perform } in offers" :key="verb + end" class="menu-item" @select="perform"
+      >{{ verb }} picture{{ end }}</DropdownMenuItem
+    >
   </MenuButton>
 </template>

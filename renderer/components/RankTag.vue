@@ -10,7 +10,14 @@ defineProps<{
 </script>
 
 <template>
-  <span v-if="rank !== null" class="rank mono" :tabindex="inside ? undefined : 0" :data-explain="rank.meaning" :style="{ '--node': `var(--node-${rank.node})` }">{{ rank.text }}</span>
+  <span
+    v-if="rank !== null"
+    class="rank mono"
+    :tabindex="inside ? undefined : 0"
+    :data-explain="rank.meaning"
+    :style="{ '--node': `var(--node-${rank.node})` }"
+    >{{ rank.text }}</span
+  >
   <span v-else class="none" aria-label="none">–</span>
 </template>
 

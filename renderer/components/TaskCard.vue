@@ -11,7 +11,14 @@ defineEmits<{ cancel: [] }>();
     <p class="title truncate">{{ task.title }}</p>
     <span class="share" aria-hidden="true">{{ Math.floor(task.done * 100) }} %</span>
     <button type="button" class="button" @click="$emit('cancel')">Cancel</button>
-    <div class="track" role="progressbar" :aria-label="task.title" aria-valuemin="0" aria-valuemax="100" :aria-valuenow="Math.floor(task.done * 100)">
+    <div
+      class="track"
+      role="progressbar"
+      :aria-label="task.title"
+      aria-valuemin="0"
+      aria-valuemax="100"
+      :aria-valuenow="Math.floor(task.done * 100)"
+    >
       <div class="done" :style="{ transform: `scaleX(${task.done})` }" />
     </div>
   </div>

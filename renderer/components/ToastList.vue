@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** What was done, refused or went wrong, at the lower right of the window. Only what needs no attention goes by itself. */
+/**
+ * What was done, refused or went wrong, at the lower right of the window. Only what needs no attention goes by itself.
+ */
 import { CircleAlert, CircleCheck, Info, TriangleAlert, X } from '@lucide/vue';
 import { computed, onUnmounted, shallowRef, watch } from 'vue';
 import TaskCard from './TaskCard.vue';
@@ -13,7 +15,13 @@ const SHOWN_WITH_ACTION_MS = 9000;
 const ui = useUi();
 const files = useFiles();
 const timers = new Map<number, number>();
-const icons = { done: CircleCheck, hint: Info, refused: CircleAlert, warning: TriangleAlert, problem: TriangleAlert } as const;
+const icons = {
+  done: CircleCheck,
+  hint: Info,
+  refused: CircleAlert,
+  warning: TriangleAlert,
+  problem: TriangleAlert,
+} as const;
 /** From so many on, they can be closed together. */
 const MANY = 3;
 const staying = computed(() => ui.toasts.filter((toast) => !isPassing(toast)).length);
@@ -23,7 +31,10 @@ const size = useSize(root);
 
 function expire(toast: Toast): void {
   if (!isPassing(toast) || timers.has(toast.id)) return;
-  timers.set(toast.id, window.setTimeout(() => ui.dismiss(toast.id), toast.action === undefined ? SHOWN_MS : SHOWN_WITH_ACTION_MS));
+  timers.set(
+    toast.id,
+    window.setTimeout(() => ui.dismiss(toast.id), toast.action === undefined ? SHOWN_MS : SHOWN_WITH_ACTION_MS),
+  );
 }
 
 function act(toast: Toast): void {
@@ -31,22 +42,42 @@ function act(toast: Toast): void {
   toast.action?.perform();
 }
 
-watch(() => ui.toasts, (toasts) => toasts.forEach(expire), { immediate: true });
+watch(
+  () => ui.toasts,
+  (toasts) => toasts.forEach(expire),
+  { immediate: true },
+);
 watch(size, ({ height }) => (ui.toastsHeight = height));
 onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
 </script>
 
 <template>
-  <div ref="root" class="toasts" :class="{ raised: !ui.sideOpen || ui.presenting || ui.covered }" role="region" aria-label="Messages">
+  <div
+    ref="root"
+    class="toasts"
+    :class="{ raised: !ui.sideOpen || ui.presenting || ui.covered }"
+    role="region"
+    aria-label="Messages"
+  >
     <TaskCard v-for="task in files.tasks" :key="task.id" :task="task" @cancel="files.cancel(task)" />
-    <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">Close all {{ staying }} messages</button>
+    <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">
+      Close all {{ staying }} messages
+    </button>
     <TransitionGroup name="toast">
-      <div v-for="toast in ui.toasts" :key="toast.id" class="toast" :class="toast.tone" :role="toast.tone === 'problem' || toast.tone === 'refused' ? 'alert' : 'status'">
+      <div
+        v-for="toast in ui.toasts"
+        :key="toast.id"
+        class="toast"
+        :class="toast.tone"
+        :role="toast.tone === 'problem' || toast.tone === 'refused' ? 'alert' : 'status'"
+      >
         <component :is="icons[toast.tone]" class="icon" aria-hidden="true" />
         <div class="text selectable">
           <p class="title">{{ toast.title }}</p>
           <p v-if="toast.detail" class="detail">{{ toast.detail }}</p>
-          <button v-if="toast.action" type="button" class="button act" @click="act(toast)">{{ toast.action.label }}</button>
+          <button v-if="toast.action" type="button" class="button act" @click="act(toast)">
+            {{ toast.action.label }}
+          </button>
         </div>
         <button type="button" class="button ghost square" aria-label="Close this message" @click="ui.dismiss(toast.id)">
           <X aria-hidden="true" />

@@ -10,7 +10,12 @@ const emit = defineEmits<{ close: [] }>();
   <DialogRoot :open="true" @update:open="(open) => !open && emit('close')">
     <DialogPortal>
       <DialogOverlay class="scrim" />
-      <DialogContent class="dialog" aria-modal="true" :style="{ '--dialog-width': width }" v-bind="description ? {} : { 'aria-describedby': undefined }">
+      <DialogContent
+        class="dialog"
+        aria-modal="true"
+        :style="{ '--dialog-width': width }"
+        v-bind="description ? {} : { 'aria-describedby': undefined }"
+      >
         <div class="head">
           <DialogTitle as="h2">{{ title }}</DialogTitle>
           <DialogDescription v-if="description">{{ description }}</DialogDescription>

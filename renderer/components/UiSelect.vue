@@ -12,7 +12,10 @@ import {
 } from 'reka-ui';
 import { ChevronDown } from '@lucide/vue';
 
-defineProps<{ label: string; choices: readonly { readonly value: T; readonly label: string; readonly hint?: string }[] }>();
+defineProps<{
+  label: string;
+  choices: readonly { readonly value: T; readonly label: string; readonly hint?: string }[];
+}>();
 const value = defineModel<T>({ required: true });
 </script>
 

@@ -21,7 +21,12 @@ onMounted(async () => {
 </script>
 
 <template>
-  <UiDialog title="Synod" description="A real consensus cluster you can take apart with the mouse." width="380px" @close="emit('close')">
+  <UiDialog
+    title="Synod"
+    description="A real consensus cluster you can take apart with the mouse."
+    width="380px"
+    @close="emit('close')"
+  >
     <dl class="selectable">
       <template v-if="info !== null">
         <dt>Version</dt>

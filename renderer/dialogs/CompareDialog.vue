@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Two branches side by side at the same moment: where they part, what differs, what was chosen, and what it cost in messages. */
+/**
+ * Two branches side by side at the same moment: where they part, what differs, what was chosen, and what it cost in
+ * messages.
+ */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { clockText, type Comparison } from '../../src/contract/index.ts';
 import UiDialog from '../components/UiDialog.vue';
@@ -22,7 +25,9 @@ const nothingMore = 'Nothing more happened by then.';
 
 const choices = computed(() => branches.list.map(({ id, name }) => ({ value: String(id), label: name })));
 const same = computed(() => a.value === b.value);
-const mostMessages = computed(() => Math.max(1, ...(comparison.value?.messages ?? []).flatMap((kind) => [kind.a, kind.b])));
+const mostMessages = computed(() =>
+  Math.max(1, ...(comparison.value?.messages ?? []).flatMap((kind) => [kind.a, kind.b])),
+);
 const differing = computed(() => (comparison.value?.chosen ?? []).filter((slot) => slot.a !== slot.b).length);
 
 watch(
@@ -47,7 +52,12 @@ function barWidth(count: number): string {
 </script>
 
 <template>
-  <UiDialog title="Compare branches" description="What they have in common, and what came of the difference." width="760px" @close="emit('close')">
+  <UiDialog
+    title="Compare branches"
+    description="What they have in common, and what came of the difference."
+    width="760px"
+    @close="emit('close')"
+  >
     <div class="pair pickers">
       <UiSelect v-model="a" label="First branch" :choices="choices" />
       <UiSelect v-model="b" label="Second branch" :choices="choices" />
@@ -65,11 +75,22 @@ function barWidth(count: number): string {
           <p class="event selectable">{{ comparison.first.b ?? nothingMore }}</p>
         </div>
 
-        <h3>State <span class="quiet">{{ comparison.differences.length === 0 ? 'the same in both' : 'what differs' }}</span></h3>
+        <h3>
+          State
+          <span class="quiet">{{ comparison.differences.length === 0 ? 'the same in both' : 'what differs' }}</span>
+        </h3>
         <table v-if="comparison.differences.length > 0" class="facts">
-          <colgroup><col class="label" /><col /><col /></colgroup>
+          <colgroup>
+            <col class="label" />
+            <col />
+            <col />
+          </colgroup>
           <thead class="sr-only">
-            <tr><th scope="col">What differs</th><th scope="col">First branch</th><th scope="col">Second branch</th></tr>
+            <tr>
+              <th scope="col">What differs</th>
+              <th scope="col">First branch</th>
+              <th scope="col">Second branch</th>
+            </tr>
           </thead>
           <tbody>
             <tr v-for="fact in comparison.differences" :key="fact.what">
@@ -80,19 +101,36 @@ function barWidth(count: number): string {
           </tbody>
         </table>
 
-        <h3>{{ decisionsText(run.protocol) }} <span class="quiet">{{ differing === 0 ? 'the same in both' : `different in ${differing}` }}</span></h3>
+        <h3>
+          {{ decisionsText(run.protocol) }}
+          <span class="quiet">{{ differing === 0 ? 'the same in both' : `different in ${differing}` }}</span>
+        </h3>
         <p v-if="comparison.chosen.length === 0" class="quiet">Nothing is {{ run.face.words.chosen }} in either.</p>
         <div v-else class="scroll" tabindex="0" role="group" :aria-label="decisionsText(run.protocol)">
           <table>
-            <colgroup><col class="label" /><col /><col /></colgroup>
+            <colgroup>
+              <col class="label" />
+              <col />
+              <col />
+            </colgroup>
             <thead class="sr-only">
-              <tr><th scope="col">{{ slotWord(run.protocol) }}</th><th scope="col">First branch</th><th scope="col">Second branch</th></tr>
+              <tr>
+                <th scope="col">{{ slotWord(run.protocol) }}</th>
+                <th scope="col">First branch</th>
+                <th scope="col">Second branch</th>
+              </tr>
             </thead>
             <tbody>
               <tr v-for="slot in comparison.chosen" :key="slot.slot" :class="{ differs: slot.a !== slot.b }">
                 <th scope="row">{{ slot.slot }}</th>
-                <td><span v-if="slot.a !== null" class="value chosen">{{ slot.a }}</span><span v-else class="none">nothing</span></td>
-                <td><span v-if="slot.b !== null" class="value chosen">{{ slot.b }}</span><span v-else class="none">nothing</span></td>
+                <td>
+                  <span v-if="slot.a !== null" class="value chosen">{{ slot.a }}</span
+                  ><span v-else class="none">nothing</span>
+                </td>
+                <td>
+                  <span v-if="slot.b !== null" class="value chosen">{{ slot.b }}</span
+                  ><span v-else class="none">nothing</span>
+                </td>
               </tr>
             </tbody>
           </table>
@@ -100,15 +138,29 @@ function barWidth(count: number): string {
 
         <h3>Packets sent</h3>
         <table class="messages">
-          <colgroup><col class="label" /><col /><col /></colgroup>
+          <colgroup>
+            <col class="label" />
+            <col />
+            <col />
+          </colgroup>
           <thead class="sr-only">
-            <tr><th scope="col">Kind</th><th scope="col">First branch</th><th scope="col">Second branch</th></tr>
+            <tr>
+              <th scope="col">Kind</th>
+              <th scope="col">First branch</th>
+              <th scope="col">Second branch</th>
+            </tr>
           </thead>
           <tbody>
             <tr v-for="kind in comparison.messages" :key="kind.name">
               <th scope="row">{{ kind.name }}</th>
-              <td><span class="count">{{ countText(kind.a) }}</span><span class="bar" :style="{ width: barWidth(kind.a) }" /></td>
-              <td><span class="count">{{ countText(kind.b) }}</span><span class="bar" :style="{ width: barWidth(kind.b) }" /></td>
+              <td>
+                <span class="count">{{ countText(kind.a) }}</span
+                ><span class="bar" :style="{ width: barWidth(kind.a) }" />
+              </td>
+              <td>
+                <span class="count">{{ countText(kind.b) }}</span
+                ><span class="bar" :style="{ width: barWidth(kind.b) }" />
+              </td>
             </tr>
           </tbody>
         </table>

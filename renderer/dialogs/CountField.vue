@@ -11,7 +11,14 @@ const count = defineModel<number>({ required: true });
 <template>
   <DialogLine :label="label">
     <div class="count">
-      <UiSlider v-model="count" :label="label" :min="min" :max="max" :step="1" :text="`${count} ${label.toLowerCase()}`" />
+      <UiSlider
+        v-model="count"
+        :label="label"
+        :min="min"
+        :max="max"
+        :step="1"
+        :text="`${count} ${label.toLowerCase()}`"
+      />
       <output>{{ count }}</output>
     </div>
   </DialogLine>

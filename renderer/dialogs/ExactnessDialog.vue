@@ -22,7 +22,12 @@ function look(): void {
 </script>
 
 <template>
-  <UiDialog :title="divergence === null ? 'This run is exact' : 'This run is no longer exact'" :description="description" :width="divergence === null ? '440px' : '680px'" @close="emit('close')">
+  <UiDialog
+    :title="divergence === null ? 'This run is exact' : 'This run is no longer exact'"
+    :description="description"
+    :width="divergence === null ? '440px' : '680px'"
+    @close="emit('close')"
+  >
     <p class="checked">{{ countText(history.exactness.checked) }} events compared and found the same.</p>
     <template v-if="divergence !== null">
       <p class="first">The first event that differs is event {{ countText(divergence.seq + 1) }}:</p>

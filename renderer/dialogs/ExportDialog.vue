@@ -10,12 +10,24 @@ const emit = defineEmits<{ close: [] }>();
 
 const run = useRun();
 const files = useFiles();
-const groups: readonly { readonly title: string; readonly entries: readonly { readonly format: ExportFormat; readonly title: string; readonly meaning: string }[] }[] = [
+const groups: readonly {
+  readonly title: string;
+  readonly entries: readonly { readonly format: ExportFormat; readonly title: string; readonly meaning: string }[];
+}[] = [
   {
     title: 'For an audience',
     entries: [
-      { format: 'handout', title: 'Handout', meaning: 'One page with the cluster, the timeline, your notes and all branches. It plays in any browser, offline.' },
-      { format: 'animation', title: 'Animated picture', meaning: 'The cluster in motion, as an SVG file for slides and web pages.' },
+      {
+        format: 'handout',
+        title: 'Handout',
+        meaning:
+          'One page with the cluster, the timeline, your notes and all branches. It plays in any browser, offline.',
+      },
+      {
+        format: 'animation',
+        title: 'Animated picture',
+        meaning: 'The cluster in motion, as an SVG file for slides and web pages.',
+      },
       { format: 'svg', title: 'Diagram', meaning: 'Who sent what to whom, as a picture (SVG) with real text.' },
     ],
   },
@@ -60,17 +72,31 @@ async function copyCommand(): Promise<void> {
     <p v-if="blocked !== null" role="alert">{{ blocked }}</p>
     <fieldset>
       <legend>Stretch of the run</legend>
-      <label>from <input v-model.number="from" class="field" type="number" min="0" step="any" placeholder="0" /> s</label>
-      <label>until <input v-model.number="until" class="field" type="number" min="0" step="any" placeholder="the end" /> s</label>
+      <label
+        >from <input v-model.number="from" class="field" type="number" min="0" step="any" placeholder="0" /> s</label
+      >
+      <label
+        >until
+        <input v-model.number="until" class="field" type="number" min="0" step="any" placeholder="the end" /> s</label
+      >
       <span v-if="wrong !== ''" class="wrong" role="alert">{{ wrong }}</span>
     </fieldset>
     <section v-for="group in groups" :key="group.title">
       <h3>{{ group.title }}</h3>
-      <button v-for="entry in group.entries" :key="entry.format" type="button" class="entry" :disabled="blocked !== null || wrong !== ''" @click="write(entry.format)">
+      <button
+        v-for="entry in group.entries"
+        :key="entry.format"
+        type="button"
+        class="entry"
+        :disabled="blocked !== null || wrong !== ''"
+        @click="write(entry.format)"
+      >
         <strong>{{ entry.title }}…</strong><span>{{ entry.meaning }}</span>
       </button>
     </section>
-    <button type="button" class="entry" :disabled="blocked !== null" @click="copyCommand"><strong>Copy as command</strong><span>What to type in a terminal to replay this run there.</span></button>
+    <button type="button" class="entry" :disabled="blocked !== null" @click="copyCommand">
+      <strong>Copy as command</strong><span>What to type in a terminal to replay this run there.</span>
+    </button>
     <template #buttons><button type="button" class="button" @click="emit('close')">Close</button></template>
   </UiDialog>
 </template>

@@ -46,7 +46,12 @@ const all = computed(() =>
 );
 /** The story is read once, when enough has been typed to look for a sentence. */
 const sentences = shallowRef<readonly Found[] | null>(null);
-const shown = computed(() => [...timeOf(typed.value, run, history), ...search([...all.value, ...momentsOf(history, sentences.value ?? [])], typed.value)].slice(0, SHOWN_MAX));
+const shown = computed(() =>
+  [
+    ...timeOf(typed.value, run, history),
+    ...search([...all.value, ...momentsOf(history, sentences.value ?? [])], typed.value),
+  ].slice(0, SHOWN_MAX),
+);
 
 function choose(one: Found | undefined): void {
   if (one === undefined) return;

@@ -16,7 +16,10 @@ const list = ref<HTMLElement | null>(null);
 
 /** Those with every word that was typed. */
 const shown = computed(() => {
-  const words = wanted.value.toLowerCase().split(/\s+/).filter((word) => word !== '');
+  const words = wanted.value
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => word !== '');
   return (entries.value ?? []).filter((entry) => {
     const text = `${entry.title} ${entry.description} ${entry.name} ${entry.group}`.toLowerCase();
     return words.every((word) => text.includes(word));
@@ -51,11 +54,26 @@ onMounted(async () => {
 </script>
 
 <template>
-  <UiDialog title="Library" description="Each scenario teaches one idea. Open one, watch it, and change what you like." width="760px" @close="emit('close')">
+  <UiDialog
+    title="Library"
+    description="Each scenario teaches one idea. Open one, watch it, and change what you like."
+    width="760px"
+    @close="emit('close')"
+  >
     <div class="body" @keydown="key">
       <label class="search">
         <Search class="icon" aria-hidden="true" />
-        <input ref="field" v-model="wanted" class="field" type="text" placeholder="Find a scenario" aria-label="Find a scenario" autocomplete="off" spellcheck="false" @keydown.enter="open(shown[0])" />
+        <input
+          ref="field"
+          v-model="wanted"
+          class="field"
+          type="text"
+          placeholder="Find a scenario"
+          aria-label="Find a scenario"
+          autocomplete="off"
+          spellcheck="false"
+          @keydown.enter="open(shown[0])"
+        />
       </label>
       <ul ref="list" class="cards" aria-label="Scenarios">
         <template v-for="(entry, i) in shown" :key="entry.name">
@@ -70,7 +88,9 @@ onMounted(async () => {
           </li>
         </template>
       </ul>
-      <p v-if="entries !== null && shown.length === 0" class="nothing">{{ entries.length === 0 ? 'There are no scenarios here.' : 'No scenario matches this text.' }}</p>
+      <p v-if="entries !== null && shown.length === 0" class="nothing">
+        {{ entries.length === 0 ? 'There are no scenarios here.' : 'No scenario matches this text.' }}
+      </p>
     </div>
     <template #buttons>
       <button type="button" class="button" @click="emit('close')">Close</button>

@@ -2,7 +2,16 @@
 /** Begins another run: which protocol, how many nodes and clients, which seed, which network. */
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, ref } from 'vue';
-import { CLIENTS_MAX, hasQuorums, NODES_MAX, NODES_MIN, presets, protocolNamed, protocols, type QuorumSystem } from '../../src/contract/index.ts';
+import {
+  CLIENTS_MAX,
+  hasQuorums,
+  NODES_MAX,
+  NODES_MIN,
+  presets,
+  protocolNamed,
+  protocols,
+  type QuorumSystem,
+} from '../../src/contract/index.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSwitch from '../components/UiSwitch.vue';
 import NumberSetting from '../panels/settings/NumberSetting.vue';
@@ -29,12 +38,18 @@ const seed = ref(anySeed());
 const preset = ref(presets[0]!.name);
 /** As many as the protocol has, unless the person says. */
 const wantedClients = ref<number | null>(null);
-const clients = computed({ get: () => wantedClients.value ?? chosen.value.clients, set: (next) => (wantedClients.value = next) });
+const clients = computed({
+  get: () => wantedClients.value ?? chosen.value.clients,
+  set: (next) => (wantedClients.value = next),
+});
 const hasClients = computed(() => chosen.value.clients > 0);
 const voters = computed(() => Array.from({ length: nodes.value }, (_, i) => i + 1));
 /** What the person has chosen, as far as so many nodes can have it. */
 const wantedQuorums = ref<QuorumSystem>({ type: 'majority' });
-const quorums = computed({ get: () => fitted(wantedQuorums.value, voters.value), set: (next) => (wantedQuorums.value = next) });
+const quorums = computed({
+  get: () => fitted(wantedQuorums.value, voters.value),
+  set: (next) => (wantedQuorums.value = next),
+});
 /** What cannot be changed any more once the run has begun. */
 const fixed = computed(() => fixedFields(chosen.value));
 const defaults = computed(() => chosen.value.config({}, voters.value) as Record<string, number>);
@@ -49,7 +64,9 @@ const seedNumber = computed(() => seedFrom(seed.value));
 
 /** What the person has chosen of what this protocol has. */
 function fixedValues(): Record<string, number> {
-  return Object.fromEntries(fixed.value.flatMap(([field]) => (wanted.value[field] === undefined ? [] : [[field, wanted.value[field]]])));
+  return Object.fromEntries(
+    fixed.value.flatMap(([field]) => (wanted.value[field] === undefined ? [] : [[field, wanted.value[field]]])),
+  );
 }
 
 async function begin(): Promise<void> {
@@ -61,7 +78,11 @@ async function begin(): Promise<void> {
     nodes: nodes.value,
     seed: seedNumber.value,
     network: { ...network },
-    config: { ...(hasQuorums(defaults.value) && { quorum: quorums.value }), ...fixedValues(), ...(hasClients.value && !busyClient.value && { load: { sessions: 0 } }) },
+    config: {
+      ...(hasQuorums(defaults.value) && { quorum: quorums.value }),
+      ...fixedValues(),
+      ...(hasClients.value && !busyClient.value && { load: { sessions: 0 } }),
+    },
     paused: paused.value,
     ...(hasClients.value ? { clients: clients.value } : { client: { enabled: busyClient.value } }),
   });
@@ -71,10 +92,28 @@ async function begin(): Promise<void> {
 </script>
 
 <template>
-  <UiDialog title="New run" width="680px" description="This ends the current run. The same seed and the same commands always give the same run." @close="emit('close')">
+  <UiDialog
+    title="New run"
+    width="680px"
+    description="This ends the current run. The same seed and the same commands always give the same run."
+    @close="emit('close')"
+  >
     <form id="new-run" @submit.prevent="begin">
-      <ToggleGroupRoot class="protocols" type="single" aria-label="Protocol" :model-value="name" @update:model-value="(next) => typeof next === 'string' && next !== '' && (name = next)">
-        <ToggleGroupItem v-for="each in protocols" :key="each.name" class="protocol" :value="each.name" :aria-label="each.title" :aria-describedby="`new-run-${each.name}`">
+      <ToggleGroupRoot
+        class="protocols"
+        type="single"
+        aria-label="Protocol"
+        :model-value="name"
+        @update:model-value="(next) => typeof next === 'string' && next !== '' && (name = next)"
+      >
+        <ToggleGroupItem
+          v-for="each in protocols"
+          :key="each.name"
+          class="protocol"
+          :value="each.name"
+          :aria-label="each.title"
+          :aria-describedby="`new-run-${each.name}`"
+        >
           <b>{{ each.title }}</b><span :id="`new-run-${each.name}`">{{ each.meaning }}</span>
         </ToggleGroupItem>
       </ToggleGroupRoot>
@@ -91,13 +130,25 @@ async function begin(): Promise<void> {
         :model-value="wanted[field] ?? defaults[field]!"
         @update:model-value="(next) => (wanted = { ...wanted, [field]: next })"
       />
-      <UiSwitch v-if="hasClients" v-model="busyClient" label="Clients send requests" meaning="When this is off, only you send requests to the database." />
-      <UiSwitch v-else v-model="busyClient" label="A client keeps proposing" meaning="When this is off, nothing happens until you propose a value." />
+      <UiSwitch
+        v-if="hasClients"
+        v-model="busyClient"
+        label="Clients send requests"
+        meaning="When this is off, only you send requests to the database."
+      />
+      <UiSwitch
+        v-else
+        v-model="busyClient"
+        label="A client keeps proposing"
+        meaning="When this is off, nothing happens until you propose a value."
+      />
       <UiSwitch v-model="paused" label="Start paused" meaning="The run waits at 0 until you press play." />
     </form>
     <template #buttons>
       <button type="button" class="button" @click="emit('close')">Cancel</button>
-      <button type="submit" form="new-run" class="button primary" :aria-disabled="seedNumber === null || busy">Start</button>
+      <button type="submit" form="new-run" class="button primary" :aria-disabled="seedNumber === null || busy">
+        Start
+      </button>
     </template>
   </UiDialog>
 </template>

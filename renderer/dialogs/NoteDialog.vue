@@ -32,20 +32,36 @@ onMounted(() => field.value?.focus());
 </script>
 
 <template>
-  <UiDialog :title="draft?.of ? 'Edit the note' : 'Write a note'" :description="`It is shown when the run comes to ${preciseTime(draft?.at ?? 0)}. With answers it is a question, and playing pauses there.`" width="460px" @close="emit('close')">
+  <UiDialog
+    :title="draft?.of ? 'Edit the note' : 'Write a note'"
+    :description="`It is shown when the run comes to ${preciseTime(draft?.at ?? 0)}. With answers it is a question, and playing pauses there.`"
+    width="460px"
+    @close="emit('close')"
+  >
     <form id="note" @submit.prevent="save">
       <label for="note-text">Text</label>
       <textarea id="note-text" ref="field" v-model="text" class="field" rows="4" maxlength="2000" />
       <fieldset>
         <legend>Answers, if it is a question</legend>
-        <input v-for="(_, i) in answers" :key="i" v-model="answers[i]" class="field" :aria-label="`Answer ${i + 1}`" :placeholder="`${i + 1}`" maxlength="200" autocomplete="off" />
+        <input
+          v-for="(_, i) in answers"
+          :key="i"
+          v-model="answers[i]"
+          class="field"
+          :aria-label="`Answer ${i + 1}`"
+          :placeholder="`${i + 1}`"
+          maxlength="200"
+          autocomplete="off"
+        />
       </fieldset>
       <p v-if="wrong !== ''" class="wrong" role="alert">{{ wrong }}</p>
     </form>
     <template #buttons>
       <button v-if="draft?.of" type="button" class="button danger remove" @click="remove">Remove</button>
       <button type="button" class="button" @click="emit('close')">Cancel</button>
-      <button type="submit" form="note" class="button primary" :disabled="text.trim() === '' || wrong !== ''">Keep</button>
+      <button type="submit" form="note" class="button primary" :disabled="text.trim() === '' || wrong !== ''">
+        Keep
+      </button>
     </template>
   </UiDialog>
 </template>

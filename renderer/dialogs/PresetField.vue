@@ -15,9 +15,17 @@ function choose(next: unknown): void {
 
 <template>
   <DialogLine label="Network">
-    <ToggleGroupRoot class="segments" type="single" aria-label="Network" :model-value="preset" @update:model-value="choose">
+    <ToggleGroupRoot
+      class="segments"
+      type="single"
+      aria-label="Network"
+      :model-value="preset"
+      @update:model-value="choose"
+    >
       <UiTip v-for="each in presets" :key="each.name" :text="each.meaning">
-        <ToggleGroupItem class="segment" :value="each.name" :data-state="preset === each.name ? 'on' : 'off'">{{ each.label }}</ToggleGroupItem>
+        <ToggleGroupItem class="segment" :value="each.name" :data-state="preset === each.name ? 'on' : 'off'">{{
+          each.label
+        }}</ToggleGroupItem>
       </UiTip>
     </ToggleGroupRoot>
   </DialogLine>

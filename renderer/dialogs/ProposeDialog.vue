@@ -26,7 +26,10 @@ const proposers = computed(() =>
 async function propose(): Promise<void> {
   const text = value.value.trim();
   const node = Number(asked.value);
-  const done = await run.command({ type: 'propose', node, ...(text !== '' && { value: text }) }, `Propose at ${nameOf(node)}`);
+  const done = await run.command(
+    { type: 'propose', node, ...(text !== '' && { value: text }) },
+    `Propose at ${nameOf(node)}`,
+  );
   if (done === null) return;
   // While the run is paused nobody would see it otherwise: carry out what is due now.
   if (!run.playing) await run.answered('Propose', bridge.request('transport:step', { due: true }));
@@ -37,12 +40,7 @@ onMounted(() => field.value?.focus());
 </script>
 
 <template>
-  <UiDialog
-    title="Propose a value"
-    :description="run.face.words.asking"
-    width="400px"
-    @close="emit('close')"
-  >
+  <UiDialog title="Propose a value" :description="run.face.words.asking" width="400px" @close="emit('close')">
     <form id="propose" @submit.prevent="propose">
       <div class="line">
         <label for="propose-value">Value</label>

@@ -29,7 +29,9 @@ async function doing(work: Promise<void>): Promise<void> {
       <header>
         <h2>{{ several ? 'Some runs were not closed properly' : 'A run was not closed properly' }}</h2>
         <UiTip text="Later: they stay among the recent runs">
-          <button type="button" class="button ghost square later" aria-label="Later" @click="files.later = true"><X aria-hidden="true" /></button>
+          <button type="button" class="button ghost square later" aria-label="Later" @click="files.later = true">
+            <X aria-hidden="true" />
+          </button>
         </UiTip>
       </header>
       <ul>
@@ -41,8 +43,25 @@ async function doing(work: Promise<void>): Promise<void> {
             <p v-if="found.lost !== ''" class="lost">{{ found.lost }}</p>
           </div>
           <div class="buttons">
-            <button type="button" class="button" :aria-label="`Discard ${found.name}`" :aria-disabled="busy" @click="!busy && doing(files.discard(found))">Discard</button>
-            <button v-if="isReadable(found)" type="button" class="button primary" :aria-label="`Restore ${found.name}`" :aria-disabled="busy" @click="!busy && doing(files.openRecent(found))">Restore</button>
+            <button
+              type="button"
+              class="button"
+              :aria-label="`Discard ${found.name}`"
+              :aria-disabled="busy"
+              @click="!busy && doing(files.discard(found))"
+            >
+              Discard
+            </button>
+            <button
+              v-if="isReadable(found)"
+              type="button"
+              class="button primary"
+              :aria-label="`Restore ${found.name}`"
+              :aria-disabled="busy"
+              @click="!busy && doing(files.openRecent(found))"
+            >
+              Restore
+            </button>
           </div>
         </li>
       </ul>

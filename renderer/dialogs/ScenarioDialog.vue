@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Saves the run as a scenario: what it is called, what to watch for, and what it is to expect, offered from what happened. */
+/**
+ * Saves the run as a scenario: what it is called, what to watch for, and what it is to expect, offered from what
+ * happened.
+ */
 import { computed, ref } from 'vue';
 import { latencyText } from '../../src/contract/index.ts';
 import UiDialog from '../components/UiDialog.vue';
@@ -14,7 +17,11 @@ const OFFERED_MAX = 6;
 
 const run = useRun();
 const files = useFiles();
-const title = ref((run.session?.title ?? '') || files.name.replace(/\.[^.]+$/, '') || `${run.protocol.title}, ${run.nodes.length} nodes`);
+const title = ref(
+  (run.session?.title ?? '') ||
+    files.name.replace(/\.[^.]+$/, '') ||
+    `${run.protocol.title}, ${run.nodes.length} nodes`,
+);
 const about = ref(run.session?.about ?? '');
 const wanted = ref<string[]>([]);
 
@@ -26,9 +33,19 @@ const offers = computed(() => {
   const decisions = [...world.chosen.values()]
     .filter(({ value, conflict }) => conflict === null && !value.includes('"'))
     .slice(-OFFERED_MAX)
-    .map(({ value, slot, at }) => ({ text: `${words(value)} ${face.words.chosen} in ${slotWord(protocol)} ${slot}`, because: `at ${latencyText(at)}` }));
-  const broken = [...new Set(world.violations.map(({ check }) => check))].map((check) => ({ text: `${check} violated`, because: 'as in this run' }));
-  return [...decisions, ...broken, ...(broken.length === 0 ? [{ text: 'never a check violated', because: 'as in this run' }] : [])];
+    .map(({ value, slot, at }) => ({
+      text: `${words(value)} ${face.words.chosen} in ${slotWord(protocol)} ${slot}`,
+      because: `at ${latencyText(at)}`,
+    }));
+  const broken = [...new Set(world.violations.map(({ check }) => check))].map((check) => ({
+    text: `${check} violated`,
+    because: 'as in this run',
+  }));
+  return [
+    ...decisions,
+    ...broken,
+    ...(broken.length === 0 ? [{ text: 'never a check violated', because: 'as in this run' }] : []),
+  ];
 });
 
 async function save(): Promise<void> {
@@ -39,7 +56,12 @@ async function save(): Promise<void> {
 </script>
 
 <template>
-  <UiDialog title="Save as a scenario" description="The cluster, your commands and your notes, as a file that you can read and edit." width="500px" @close="emit('close')">
+  <UiDialog
+    title="Save as a scenario"
+    description="The cluster, your commands and your notes, as a file that you can read and edit."
+    width="500px"
+    @close="emit('close')"
+  >
     <form id="scenario" @submit.prevent="save">
       <label for="scenario-title">Title</label>
       <input id="scenario-title" v-model="title" class="field" maxlength="120" autocomplete="off" />
@@ -47,7 +69,11 @@ async function save(): Promise<void> {
       <textarea id="scenario-about" v-model="about" class="field" rows="4" maxlength="4000" />
       <fieldset v-if="offers.length > 0">
         <legend>Expect it every time</legend>
-        <label v-for="{ text, because } in offers" :key="text" class="offer"><input v-model="wanted" type="checkbox" :value="text" /><span>{{ text }} <small>{{ because }}</small></span></label>
+        <label v-for="{ text, because } in offers" :key="text" class="offer"
+          ><input v-model="wanted" type="checkbox" :value="text" /><span
+            >{{ text }} <small>{{ because }}</small></span
+          ></label
+        >
       </fieldset>
     </form>
     <template #buttons>

@@ -14,9 +14,20 @@ const isWrong = computed(() => seedFrom(seed.value) === null);
 <template>
   <DialogLine label="Seed" :for="id">
     <div class="seed">
-      <input :id="id" v-model="seed" class="field mono" inputmode="numeric" autocomplete="off" spellcheck="false" :aria-invalid="isWrong" :aria-describedby="`${id}-error`" />
+      <input
+        :id="id"
+        v-model="seed"
+        class="field mono"
+        inputmode="numeric"
+        autocomplete="off"
+        spellcheck="false"
+        :aria-invalid="isWrong"
+        :aria-describedby="`${id}-error`"
+      />
       <UiTip text="Another seed">
-        <button type="button" class="button square" aria-label="Another seed" @click="seed = anySeed()"><Dices aria-hidden="true" /></button>
+        <button type="button" class="button square" aria-label="Another seed" @click="seed = anySeed()">
+          <Dices aria-hidden="true" />
+        </button>
       </UiTip>
     </div>
   </DialogLine>

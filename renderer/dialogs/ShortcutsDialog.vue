@@ -9,12 +9,20 @@ defineEmits<{ close: [] }>();
 
 const actions = useActions().offered();
 const groups = actionGroups
-  .map((group) => ({ group, actions: actions.filter((action) => action.group === group && action.chords !== undefined) }))
+  .map((group) => ({
+    group,
+    actions: actions.filter((action) => action.group === group && action.chords !== undefined),
+  }))
   .filter(({ actions: some }) => some.length > 0);
 </script>
 
 <template>
-  <UiDialog title="Keyboard shortcuts" description="Keys for nodes act on the selected node." width="640px" @close="$emit('close')">
+  <UiDialog
+    title="Keyboard shortcuts"
+    description="Keys for nodes act on the selected node."
+    width="640px"
+    @close="$emit('close')"
+  >
     <!-- Can be scrolled with the keyboard where the window is low. -->
     <div class="groups" tabindex="0" role="group" aria-label="Keys">
       <section v-for="{ group, actions: some } in groups" :key="group">
@@ -22,16 +30,28 @@ const groups = actionGroups
         <dl>
           <div v-for="action in some" :key="action.id">
             <dt>{{ listedTitle(action) }}</dt>
-            <dd><kbd v-if="action.chordsText" class="kbd">{{ action.chordsText }}</kbd><UiKeys v-else :chord="action.chords![0]!" /></dd>
+            <dd>
+              <kbd v-if="action.chordsText" class="kbd">{{ action.chordsText }}</kbd
+              ><UiKeys v-else :chord="action.chords![0]!" />
+            </dd>
           </div>
         </dl>
       </section>
       <section>
         <h3>Stage</h3>
         <dl>
-          <div><dt>Isolate a node</dt><dd>Drag it off its island</dd></div>
-          <div><dt>Put it back</dt><dd>Drop it on an island</dd></div>
-          <div><dt>Everything you can do to a node</dt><dd>Right-click it</dd></div>
+          <div>
+            <dt>Isolate a node</dt>
+            <dd>Drag it off its island</dd>
+          </div>
+          <div>
+            <dt>Put it back</dt>
+            <dd>Drop it on an island</dd>
+          </div>
+          <div>
+            <dt>Everything you can do to a node</dt>
+            <dd>Right-click it</dd>
+          </div>
         </dl>
       </section>
     </div>

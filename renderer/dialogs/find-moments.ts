@@ -17,7 +17,16 @@ const TIME = /^(?:(\d+):)?(\d+(?:[.,]\d+)?) ?s?$/;
 
 function marksOf(history: History): Found[] {
   const titleOf = ({ text }: Mark): string => (/^[nc]\d/.test(text) ? text : capital(text));
-  return history.marks().slice(-MARKS_MAX).reverse().map((mark) => ({ id: `moment ${mark.seq} ${mark.kind}`, title: titleOf(mark), kind: preciseTime(mark.at), perform: () => history.seek(mark.seq + 1) }));
+  return history
+    .marks()
+    .slice(-MARKS_MAX)
+    .reverse()
+    .map((mark) => ({
+      id: `moment ${mark.seq} ${mark.kind}`,
+      title: titleOf(mark),
+      kind: preciseTime(mark.at),
+      perform: () => history.seek(mark.seq + 1),
+    }));
 }
 
 /** The latest first. Reads all that the window keeps of the run. */
@@ -26,8 +35,18 @@ export function sentencesOf(run: Run, history: History): Found[] {
   if (session === null || world === null) return [];
   const story = new Story(run.protocol, run.face, new Set(), session);
   for (let position = rows.start; position < rows.end; position++) story.take(rows.at(position)!, world);
-  const told = story.told(world.chosen.values()).flatMap((group) => [...(isMoment(group) ? [group] : []), ...group.lines.map((line) => ({ ...line, title: `${group.title}: ${line.text}` }))]);
-  return told.reverse().map(({ seq, at, title }, i) => ({ id: `sentence ${i}`, title, kind: preciseTime(at), perform: () => history.seek(seq + 1) }));
+  const told = story
+    .told(world.chosen.values())
+    .flatMap((group) => [
+      ...(isMoment(group) ? [group] : []),
+      ...group.lines.map((line) => ({ ...line, title: `${group.title}: ${line.text}` })),
+    ]);
+  return told.reverse().map(({ seq, at, title }, i) => ({
+    id: `sentence ${i}`,
+    title,
+    kind: preciseTime(at),
+    perform: () => history.seek(seq + 1),
+  }));
 }
 
 /** The moment of what was typed, if that is a time. */
@@ -36,7 +55,15 @@ export function timeOf(typed: string, run: Run, history: History): Found[] {
   if (seconds === undefined) return [];
   const at = Math.round((60 * Number(minutes) + Number(seconds.replace(',', '.'))) * 1_000_000);
   const blocked = at > Math.max(run.frameNow, history.scale().at(history.total)) ? 'The run has not got so far.' : null;
-  return [{ id: 'time', title: `Go to ${preciseTime(at)}`, kind: 'Moment', blocked, perform: () => blocked ?? history.seekTime(at) }];
+  return [
+    {
+      id: 'time',
+      title: `Go to ${preciseTime(at)}`,
+      kind: 'Moment',
+      blocked,
+      perform: () => blocked ?? history.seekTime(at),
+    },
+  ];
 }
 
 /** Marks and sentences, but none twice. */

@@ -1,5 +1,14 @@
 /** Everything that can be found by its name and done at once: actions, views, nodes, protocols, scenarios, settings. */
-import { gossipIn, nameOf, nodeFaults, presets, protocols, speeds, type LibraryEntry, type NodeId } from '../../src/contract/index.ts';
+import {
+  gossipIn,
+  nameOf,
+  nodeFaults,
+  presets,
+  protocols,
+  speeds,
+  type LibraryEntry,
+  type NodeId,
+} from '../../src/contract/index.ts';
 import type { useActions } from '../actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
@@ -40,24 +49,70 @@ interface Sources {
 }
 
 export function everything({ actions, run, ui, scenarios, files, select }: Sources): Found[] {
-  const general = actions.offered().filter(({ perNode, id }) => perNode !== true && id !== 'find').map(({ id }): Found => {
-    const { action, title, blocked, perform } = actions.bind(id);
-    return { id, title, kind: 'Action', about: `${id} ${action.meaning}`, chord: action.chordsText === undefined ? action.chords?.[0] : undefined, blocked, perform };
-  });
+  const general = actions
+    .offered()
+    .filter(({ perNode, id }) => perNode !== true && id !== 'find')
+    .map(({ id }): Found => {
+      const { action, title, blocked, perform } = actions.bind(id);
+      return {
+        id,
+        title,
+        kind: 'Action',
+        about: `${id} ${action.meaning}`,
+        chord: action.chordsText === undefined ? action.chords?.[0] : undefined,
+        blocked,
+        perform,
+      };
+    });
   const nodes = run.actors.flatMap((node): Found[] => [
-    { id: `node ${node}`, title: `Show ${nameOf(node)}`, name: nameOf(node), kind: 'Node', perform: () => select(node) },
-    ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({ id: `${action.id} ${node}`, about: action.meaning, title: title.includes(nameOf(node)) ? title : title.includes(' ') ? `${nameOf(node)}: ${title}` : `${title} ${nameOf(node)}`, kind: 'Node', blocked, perform })),
+    {
+      id: `node ${node}`,
+      title: `Show ${nameOf(node)}`,
+      name: nameOf(node),
+      kind: 'Node',
+      perform: () => select(node),
+    },
+    ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({
+      id: `${action.id} ${node}`,
+      about: action.meaning,
+      title: title.includes(nameOf(node))
+        ? title
+        : title.includes(' ')
+          ? `${nameOf(node)}: ${title}`
+          : `${title} ${nameOf(node)}`,
+      kind: 'Node',
+      blocked,
+      perform,
+    })),
   ]);
   return [
     ...general,
     ...viewsOf(run, ui),
     ...nodes,
-    ...protocols.map(({ name, title }): Found => ({ id: `protocol ${name}`, title: `New run of ${title}…`, kind: 'Protocol', about: `${name} seed`, perform: () => ui.open({ name: 'new-run', protocol: name }) })),
-    ...scenarios.map((entry): Found => ({ id: entry.name, title: entry.title, kind: 'Scenario', about: `${entry.group} ${entry.name} ${entry.description}`, perform: () => files.openFromLibrary(entry) })),
+    ...protocols.map(({ name, title }): Found => ({
+      id: `protocol ${name}`,
+      title: `New run of ${title}…`,
+      kind: 'Protocol',
+      about: `${name} seed`,
+      perform: () => ui.open({ name: 'new-run', protocol: name }),
+    })),
+    ...scenarios.map((entry): Found => ({
+      id: entry.name,
+      title: entry.title,
+      kind: 'Scenario',
+      about: `${entry.group} ${entry.name} ${entry.description}`,
+      perform: () => files.openFromLibrary(entry),
+    })),
     ...settingsOf(run, ui),
     ...run.actors.flatMap((node) => menuOf(run, node)),
     ...patternsOf(run, []),
-    ...speeds.map((speed): Found => ({ id: `speed ${speed}`, title: `${speedText(speed)} speed`, kind: 'Action', about: speedText(speed).replace('×', 'x'), perform: () => run.setTransport({ speed }) })),
+    ...speeds.map((speed): Found => ({
+      id: `speed ${speed}`,
+      title: `${speedText(speed)} speed`,
+      kind: 'Action',
+      about: speedText(speed).replace('×', 'x'),
+      perform: () => run.setTransport({ speed }),
+    })),
     ...legendOf(run),
     ...offered().map((offer): Found => ({ ...offer, id: offer.title, kind: 'Action' })),
     ...filesOf(files),
@@ -68,12 +123,29 @@ export function everything({ actions, run, ui, scenarios, files, select }: Sourc
 function menuOf(run: Sources['run'], node: NodeId): Found[] {
   const shown = run.world?.nodes.get(node);
   if (shown === undefined) return [];
-  const item = (title: string, about: string, perform: () => unknown): Found => ({ id: `${title} ${node}`, title: `${nameOf(node)}: ${title}`, kind: 'Node', about, blocked: run.locked, perform });
+  const item = (title: string, about: string, perform: () => unknown): Found => ({
+    id: `${title} ${node}`,
+    title: `${nameOf(node)}: ${title}`,
+    kind: 'Node',
+    about,
+    blocked: run.locked,
+    perform,
+  });
   const faults = nodeFaults.filter(({ freeze }) => freeze === undefined || shown.up);
   return [
-    ...faults.flatMap((fault) => fault.offers.map(({ label, settings }) => item(`${label}${fault.unsafe ? ' (unsafe)' : ''}`, `${fault.label} ${fault.meaning}`, () => setFault(node, fault, settings)))),
-    ...actingFaults(shown, run.world!.at).flatMap(({ fault }) => (fault.freeze === undefined ? [item(`${fault.label}: as it should be`, 'mend', () => mendFault(node, fault))] : [])),
-    ...[...(shown.up ? shown.timers.keys() : [])].map((timer) => item(`Fire timer: ${run.protocol.describeTimer(timer)}`, '', () => fireTimer(node, timer))),
+    ...faults.flatMap((fault) =>
+      fault.offers.map(({ label, settings }) =>
+        item(`${label}${fault.unsafe ? ' (unsafe)' : ''}`, `${fault.label} ${fault.meaning}`, () =>
+          setFault(node, fault, settings),
+        ),
+      ),
+    ),
+    ...actingFaults(shown, run.world!.at).flatMap(({ fault }) =>
+      fault.freeze === undefined ? [item(`${fault.label}: as it should be`, 'mend', () => mendFault(node, fault))] : [],
+    ),
+    ...[...(shown.up ? shown.timers.keys() : [])].map((timer) =>
+      item(`Fire timer: ${run.protocol.describeTimer(timer)}`, '', () => fireTimer(node, timer)),
+    ),
     ...patternsOf(run, [node]),
   ];
 }
@@ -109,7 +181,13 @@ function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
     ...(tab === 'log' && { about: 'Show everything' }),
     perform: () => ui.showBelow(tab),
   }));
-  const beside = sideTabs.map((tab): Found => ({ id: `view ${tab}`, title: labelOfPanel(tab, run.face), kind: 'View', ...(tab === 'node' && { about: 'inspector memory disk' }), perform: () => ui.showBeside(tab) }));
+  const beside = sideTabs.map((tab): Found => ({
+    id: `view ${tab}`,
+    title: labelOfPanel(tab, run.face),
+    kind: 'View',
+    ...(tab === 'node' && { about: 'inspector memory disk' }),
+    perform: () => ui.showBeside(tab),
+  }));
   const primer: Found = {
     id: 'view primer',
     title: 'How to read the stage',
@@ -121,13 +199,32 @@ function viewsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
       ui.showBeside('story');
     },
   };
-  return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) }, ...below, ...beside, primer];
+  return [
+    { id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) },
+    ...below,
+    ...beside,
+    primer,
+  ];
 }
 
 function filesOf(files: Sources['files']): Found[] {
   return [
-    { id: 'copy-command', title: 'Copy as command', kind: 'Action', about: 'terminal replay', perform: files.copyCommand },
-    ...files.recent.filter(({ branches }) => branches > 0).map((one): Found => ({ id: `recent ${one.id}`, title: one.name, kind: 'Recent run', about: 'recent runs', perform: () => files.openRecent(one) })),
+    {
+      id: 'copy-command',
+      title: 'Copy as command',
+      kind: 'Action',
+      about: 'terminal replay',
+      perform: files.copyCommand,
+    },
+    ...files.recent
+      .filter(({ branches }) => branches > 0)
+      .map((one): Found => ({
+        id: `recent ${one.id}`,
+        title: one.name,
+        kind: 'Recent run',
+        about: 'recent runs',
+        perform: () => files.openRecent(one),
+      })),
   ];
 }
 
@@ -144,15 +241,31 @@ function settingsOf(run: Sources['run'], ui: Sources['ui']): Found[] {
         ui.wantedSetting = { name, within };
       },
     })),
-    ...presets.map((preset): Found => ({ id: `preset ${preset.name}`, title: `Network preset: ${preset.label}`, kind: 'Action', blocked: run.locked, perform: () => choosePreset(preset) })),
+    ...presets.map((preset): Found => ({
+      id: `preset ${preset.name}`,
+      title: `Network preset: ${preset.label}`,
+      kind: 'Action',
+      blocked: run.locked,
+      perform: () => choosePreset(preset),
+    })),
   ];
 }
 
-/** Those with every word that was typed: first by their titles, then by what is said of them; in both, first where the words stand together, and at the beginning. */
+/**
+ * Those with every word that was typed: first by their titles, then by what is said of them; in both, first where the
+ * words stand together, and at the beginning.
+ */
 export function search(all: readonly Found[], typed: string): readonly Found[] {
-  const words = typed.toLowerCase().split(/\s+/).filter((word) => word !== '');
+  const words = typed
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => word !== '');
   const has = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
-  const placeIn = (text: string): number => (text.toLowerCase().includes(words.join(' ')) ? 0 : 2) + (text.toLowerCase().startsWith(words[0] ?? '') ? 0 : 1);
-  const rankOf = ({ title, kind, name, about = '' }: Found): number => (name === words.join(' ') ? -1 : has(`${title} ${kind}`) ? placeIn(title) : 4 + placeIn(about));
-  return all.filter(({ title, kind, about = '' }) => has(`${title} ${kind} ${about}`)).sort((a, b) => rankOf(a) - rankOf(b));
+  const placeIn = (text: string): number =>
+    (text.toLowerCase().includes(words.join(' ')) ? 0 : 2) + (text.toLowerCase().startsWith(words[0] ?? '') ? 0 : 1);
+  const rankOf = ({ title, kind, name, about = '' }: Found): number =>
+    name === words.join(' ') ? -1 : has(`${title} ${kind}`) ? placeIn(title) : 4 + placeIn(about);
+  return all
+    .filter(({ title, kind, about = '' }) => has(`${title} ${kind} ${about}`))
+    .sort((a, b) => rankOf(a) - rankOf(b));
 }

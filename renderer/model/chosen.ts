@@ -8,7 +8,9 @@ export function isDecided({ rank, quorum }: ChosenWorld): boolean {
   return rank === null || quorum.length > 0;
 }
 
-/** Who knows it, ascending: who has learned it and, of a log, who has it in its state machine, if only by a snapshot. */
+/**
+ * Who knows it, ascending: who has learned it and, of a log, who has it in its state machine, if only by a snapshot.
+ */
 export function knownTo(world: World, { slot, knownTo: learned }: ChosenWorld): readonly NodeId[] {
   const nodes = [...world.nodes.values()].filter(({ node, applied }) => learned.has(node) || applied >= slot);
   return nodes.map(({ node }) => node).sort((a, b) => a - b);
@@ -25,7 +27,8 @@ export function chosenText(world: World, chosen: ChosenWorld): string {
   const value = readable(faceIn(world), chosen.value);
   const { words } = faceIn(world);
   const known = knownTo(world, chosen).map(nameOf).join(', ');
-  if (!isDecided(chosen)) return `"${value}" is not ${words.chosen}: no quorum has ${words.held} it. ${known === '' ? 'A node' : known} took it to be.`;
+  if (!isDecided(chosen))
+    return `"${value}" is not ${words.chosen}: no quorum has ${words.held} it. ${known === '' ? 'A node' : known} took it to be.`;
   if (known !== '') return `"${value}" is ${words.chosen}, known to ${known}.`;
   return `"${value}" is ${words.chosen}. ${chosen.learnedFirst === null ? 'Nobody knows it yet' : 'Nobody that is up knows it'}.`;
 }

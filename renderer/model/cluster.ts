@@ -49,7 +49,10 @@ export function serverOf(world: World, shown: NodeWorld): Server {
 /** Of a world in which no packet is lost: only cuts keep nodes from hearing each other. */
 const noLoss: Pick<World, 'network' | 'links'> = { network: defaultNetwork(), links: new Map() };
 
-/** Whether anything can arrive: the direction is not cut beside the islands, and loses less than all. A node always reaches itself. */
+/**
+ * Whether anything can arrive: the direction is not cut beside the islands, and loses less than all. A node always
+ * reaches itself.
+ */
 function isOpen({ cuts, links, network }: World, from: NodeId, to: NodeId): boolean {
   const key = directionKey(from, to);
   return from === to || (!cuts.has(key) && !isBlocked(links.get(key) ?? network));
@@ -57,7 +60,9 @@ function isOpen({ cuts, links, network }: World, from: NodeId, to: NodeId): bool
 
 function isBlocked(network: NetworkSettings): boolean {
   // A run of an older engine lacks the faults that came later.
-  return linkFaults.some(({ name, blocks }) => blocks !== undefined && network[name] !== undefined && blocks(network[name]));
+  return linkFaults.some(
+    ({ name, blocks }) => blocks !== undefined && network[name] !== undefined && blocks(network[name]),
+  );
 }
 
 /** Which of the voters hear an actor, and which of those it hears in turn, islands aside. */

@@ -30,14 +30,18 @@ export function isChosenEntry(world: World, rank: Rank | null, slot: number): bo
 }
 
 /** What a server had in a slot until another entry took its place; `null`: nothing that it remembers. */
-export function replacedAt(world: World, row: Pick<Log, 'slots'>, slot: number): { readonly rank: Rank; readonly value: string } | null {
+export function replacedAt(
+  world: World,
+  row: Pick<Log, 'slots'>,
+  slot: number,
+): { readonly rank: Rank; readonly value: string } | null {
   const view = row.slots.get(slot);
   return view === undefined ? null : (faceIn(world).replaced?.(view) ?? null);
 }
 
 /**
- * The later entry whose votes decided this one as well, for it stands before it in the same log; `null`: it had votes of
- * its own.
+ * The later entry whose votes decided this one as well, for it stands before it in the same log; `null`: it had votes
+ * of its own.
  */
 export function carrierOf(world: World, { slot, rank, seq }: ChosenWorld): number | null {
   if (rank === null || world.votes?.log == null || isChosenEntry(world, rank, slot)) return null;

@@ -30,7 +30,10 @@ export function isFrozen(node: NodeWorld, now: number): boolean {
 }
 
 /** The faults that act on the node now, in the order of the registry, without a freeze that is over. */
-export function actingFaults(node: NodeWorld, now: number): { readonly fault: NodeFault; readonly settings: FaultSettings }[] {
+export function actingFaults(
+  node: NodeWorld,
+  now: number,
+): { readonly fault: NodeFault; readonly settings: FaultSettings }[] {
   return nodeFaults.flatMap((fault) => {
     const settings = node.faults.get(fault.name);
     if (settings === undefined || !fault.active(settings)) return [];

@@ -1,5 +1,14 @@
 /** What happens now, in one sentence, and why. Pure. */
-import { isQuorum, nameOf, nodeList, protocolNamed, type ChosenWorld, type Face, type NodeId, type World } from '../../src/contract/index.ts';
+import {
+  isQuorum,
+  nameOf,
+  nodeList,
+  protocolNamed,
+  type ChosenWorld,
+  type Face,
+  type NodeId,
+  type World,
+} from '../../src/contract/index.ts';
 import { capital } from '../moment-text.ts';
 import { isDecided, knownTo } from './chosen.ts';
 import { clusterOf, faceIn, rankOf } from './cluster.ts';
@@ -8,7 +17,18 @@ import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { isNews, tallyAt } from './slots.ts';
 import { quorumsOf, votersOf } from './voters.ts';
-import { abridged, fateOf, isChange, isPlain, placeText, rankPhrase, readable, shortened, slotWord, withoutSameStart } from './words.ts';
+import {
+  abridged,
+  fateOf,
+  isChange,
+  isPlain,
+  placeText,
+  rankPhrase,
+  readable,
+  shortened,
+  slotWord,
+  withoutSameStart,
+} from './words.ts';
 
 export interface Headline {
   /** What is settled comes first and has a colour of its own: `Red is chosen.` */
@@ -32,7 +52,14 @@ const VALUE_MAX = 28;
  * @param fast the run plays too fast to follow single slots of a log
  * @param rivals values that have been wanted in this slot
  */
-export function headlineOf(world: World, slot: number, picked: boolean, scripted = false, fast = false, rivals: readonly string[] = []): Headline {
+export function headlineOf(
+  world: World,
+  slot: number,
+  picked: boolean,
+  scripted = false,
+  fast = false,
+  rivals: readonly string[] = [],
+): Headline {
   const face = faceIn(world);
   const chosen = world.chosen.get(slot);
   const isLog = [...world.nodes.values()].some(({ view }) => view?.replica !== undefined);
@@ -45,17 +72,28 @@ export function headlineOf(world: World, slot: number, picked: boolean, scripted
   const disks = `${listOf(saving)} ${saving.length === 1 ? 'waits for its disk' : 'wait for their disks'}.`;
   // What such a node shows is what it did before.
   if (!isLog && saving.some((node) => own === null || own.text.startsWith(`${nameOf(node)} `))) {
-    return { lead: '', tone: 'open', rest: disks, why: 'A step counts only when it is saved. Until then, a crash would take it back.' };
+    return {
+      lead: '',
+      tone: 'open',
+      rest: disks,
+      why: 'A step counts only when it is saved. Until then, a crash would take it back.',
+    };
   }
   if (own !== null) {
     const obstacle = vainText(world, own.text);
-    if (obstacle !== null) return { lead: '', tone: 'open', rest: own.text.replace(/\.$/, ', but in vain.'), why: obstacle };
+    if (obstacle !== null)
+      return { lead: '', tone: 'open', rest: own.text.replace(/\.$/, ', but in vain.'), why: obstacle };
     const line: Headline = { lead: '', tone: 'open', rest: own.text, why: own.why };
     const told = isLog && !fast && !own.pressing ? slotLine(world, face, slot, line) : line;
     return saving.length > 0 && !fast && told.tone === 'open' ? { ...told, why: `${told.why} ${disks}` } : told;
   }
   return slot === 0
-    ? { lead: '', tone: 'open', rest: 'Nothing has been proposed yet.', why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.' }
+    ? {
+        lead: '',
+        tone: 'open',
+        rest: 'Nothing has been proposed yet.',
+        why: scripted ? 'The scenario proposes a value as it plays.' : 'Right-click a node to propose a value.',
+      }
     : { lead: '', tone: 'open', rest: 'Nothing is being decided.', why: 'Nobody is asking for anything right now.' };
 }
 
@@ -64,10 +102,15 @@ function ownLine(world: World, face: Face, slot: number): ReturnType<Face['now']
   const cluster = clusterOf(world);
   const own = face.now(cluster, slot);
   if (own === null || face.wish === undefined) return own;
-  const wishes = cluster.servers.flatMap(({ view }) => view?.slots.filter((one) => one.slot === slot).flatMap((one) => face.wish!(cluster, one) ?? []) ?? []);
+  const wishes = cluster.servers.flatMap(
+    ({ view }) => view?.slots.filter((one) => one.slot === slot).flatMap((one) => face.wish!(cluster, one) ?? []) ?? [],
+  );
   // One may be the beginning of another.
-  const long = [...new Set(wishes.flatMap(({ value, instead }) => [value, instead ?? '']))].filter(({ length }) => length > VALUE_MAX).sort((a, b) => b.length - a.length);
-  const brief = (text: string): string => long.reduce((so, value) => so.replaceAll(value, () => apartFrom(value, ...long)), text);
+  const long = [...new Set(wishes.flatMap(({ value, instead }) => [value, instead ?? '']))]
+    .filter(({ length }) => length > VALUE_MAX)
+    .sort((a, b) => b.length - a.length);
+  const brief = (text: string): string =>
+    long.reduce((so, value) => so.replaceAll(value, () => apartFrom(value, ...long)), text);
   return { ...own, text: brief(own.text), why: brief(own.why) };
 }
 
@@ -83,41 +126,77 @@ function slotLine(world: World, face: Face, slot: number, usual: Headline): Head
   const tally = tallyAt(world, world.nodes.get(term.node)!, slot);
   if (tally === null) return usual;
   const [name, place] = [nameOf(term.node), `${slotWord(protocolNamed(world.protocol))} ${slot}`];
-  const asking = chosen === undefined ? `${name} has ${tally.text} for ${place}.` : `${name} does not know that ${place} is ${face.words.chosen}, and asks again.`;
+  const asking =
+    chosen === undefined
+      ? `${name} has ${tally.text} for ${place}.`
+      : `${name} does not know that ${place} is ${face.words.chosen}, and asks again.`;
   return { ...usual, why: `${usual.why} ${asking}` };
 }
 
 function conflictLine(world: World, { words }: Face, { value, slot }: ChosenWorld, other: string): Headline {
-  return { lead: `Two values are ${words.chosen}.`, tone: 'broken', rest: '', why: `"${apartFrom(other, value)}" and "${apartFrom(value, other)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.` };
+  return {
+    lead: `Two values are ${words.chosen}.`,
+    tone: 'broken',
+    rest: '',
+    why: `"${apartFrom(other, value)}" and "${apartFrom(value, other)}", both in ${slotWord(protocolNamed(world.protocol))} ${slot}. That must never happen.`,
+  };
 }
 
 function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: readonly string[] = []): Headline {
   const { value, rank, quorum } = chosen;
   const { words } = face;
   if (!isDecided(chosen)) {
-    return { lead: '', tone: 'open', rest: `${nameOfValue(value, rivals)} is not ${words.chosen}.`, why: `No quorum has ${words.held} it, though a node took it to be.` };
+    return {
+      lead: '',
+      tone: 'open',
+      rest: `${nameOfValue(value, rivals)} is not ${words.chosen}.`,
+      why: `No quorum has ${words.held} it, though a node took it to be.`,
+    };
   }
   const carrier = carrierOf(world, chosen);
   const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
   const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const votes = rank === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}`;
+  const votes =
+    rank === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}`;
   // A list of members must not be cut short; and who had to agree to it is not who votes now.
-  if (isChange(world, value)) return { lead: `A change of members is ${words.chosen}.`, tone: 'chosen', rest: knownText(world, chosen), why: `${capital(readable(face, value))}: ${votes}.` };
-  const why = rank === null ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '') : `${votes}: ${enoughText(world, chosen)}.`;
+  if (isChange(world, value))
+    return {
+      lead: `A change of members is ${words.chosen}.`,
+      tone: 'chosen',
+      rest: knownText(world, chosen),
+      why: `${capital(readable(face, value))}: ${votes}.`,
+    };
+  const why =
+    rank === null
+      ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '')
+      : `${votes}: ${enoughText(world, chosen)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   // What is written out as a command has quotation marks of its own.
-  const name = subject === value || face.outcome !== undefined ? nameOfValue(subject, rivals) : abridged(subject, VALUE_MAX);
+  const name =
+    subject === value || face.outcome !== undefined ? nameOfValue(subject, rivals) : abridged(subject, VALUE_MAX);
   const lead = `${name} is ${fate}${placeText(protocolNamed(world.protocol), chosen)}.`;
-  return { lead, tone: 'chosen', value, ...(forcedLine(world, face, chosen) ?? { rest: knownText(world, chosen), why }) };
+  return {
+    lead,
+    tone: 'chosen',
+    value,
+    ...(forcedLine(world, face, chosen) ?? { rest: knownText(world, chosen), why }),
+  };
 }
 
 /** Somebody comes too late with another value, and has to ask for the one that is chosen. */
-function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld): Pick<Headline, 'rest' | 'why'> | null {
+function forcedLine(
+  world: World,
+  face: Face,
+  { slot, value, rank }: ChosenWorld,
+): Pick<Headline, 'rest' | 'why'> | null {
   for (const { node, up, view } of world.nodes.values()) {
     const own = up && node !== rank?.node ? view?.slots.find((one) => one.slot === slot) : undefined;
     const wish = own === undefined || face.trying(own) === null ? null : face.wish?.(clusterOf(world), own);
     if (wish?.instead !== value || wish.bound === null) continue;
-    return { rest: `${nameOf(node)} must ask for it too.`, why: `It wanted ${apartFrom(wish.value, value)}, and gives that up for the vote of ${nameOf(wish.bound.node)}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}` };
+    return {
+      rest: `${nameOf(node)} must ask for it too.`,
+      why: `It wanted ${apartFrom(wish.value, value)}, and gives that up for the vote of ${nameOf(wish.bound.node)}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}`,
+    };
   }
   return null;
 }
@@ -125,10 +204,12 @@ function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld
 /** `3 of 5 are enough`; and what a majority is for. */
 function enoughText(world: World, { quorum, slot }: ChosenWorld): string {
   const [system, voters] = [quorumsOf(world), votersOf(world)];
-  if (quorum.some((node) => !voters.includes(node)) || !isQuorum(system, 2, voters, quorum)) return 'that was enough then';
+  if (quorum.some((node) => !voters.includes(node)) || !isQuorum(system, 2, voters, quorum))
+    return 'that was enough then';
   const share = `${quorum.length} of ${voters.length} ${quorum.length === 1 ? 'is' : 'are'}`;
   // Once a rule is broken, a majority keeps nothing out.
-  if (system.type !== 'majority' || quorum.length >= voters.length || world.violations.length > 0) return `${share} enough`;
+  if (system.type !== 'majority' || quorum.length >= voters.length || world.violations.length > 0)
+    return `${share} enough`;
   const protocol = protocolNamed(world.protocol);
   // Without its place, the next value would seem to prove this wrong.
   const final = faceIn(world).entries === undefined ? 'gets no other value' : 'is never replaced';
@@ -151,7 +232,11 @@ function stuckLine(world: World, face: Face): { readonly text: string; readonly 
   const islands = world.groups.map((nodes) => islandStatus(world, nodes));
   if (islands.some(({ able }) => able)) return null;
   const servers = votersOf(world).flatMap((node) => world.nodes.get(node) ?? []);
-  if (servers.some(({ incarnation }) => incarnation === 0)) return { text: 'The nodes are starting.', why: `So far: ${servers.filter(({ up }) => up).length} of ${servers.length}.` };
+  if (servers.some(({ incarnation }) => incarnation === 0))
+    return {
+      text: 'The nodes are starting.',
+      why: `So far: ${servers.filter(({ up }) => up).length} of ${servers.length}.`,
+    };
   const lacks = lackText(islands.reduce((most, one) => (one.strength > most.strength ? one : most)));
   const leader = leaderOf(world);
   const text = leader === null ? capital(face.stuck) : `${nameOf(leader.node)} leads, but ${face.stuck}`;

@@ -1,5 +1,15 @@
 /** What an island can do, in the words of its protocol, and what a drop would do to it. Pure. */
-import { cutLinks, healedLinks, isClient, nameOf, nodeList, type Groups, type IslandStatus, type NodeId, type World } from '../../src/contract/index.ts';
+import {
+  cutLinks,
+  healedLinks,
+  isClient,
+  nameOf,
+  nodeList,
+  type Groups,
+  type IslandStatus,
+  type NodeId,
+  type World,
+} from '../../src/contract/index.ts';
 import { clusterOf, faceIn, hearersOf } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { leaderOf, successorOf } from './leader.ts';
@@ -28,10 +38,18 @@ export function briefText({ verdict, missing = 0, countShort }: IslandStatus): s
 }
 
 /** Ways to say how many count on an island and how many it takes, the longest first. */
-export function countTexts({ count, needed, missing = 0, countShort, share = count }: IslandStatus): readonly [string, ...string[]] {
+export function countTexts({
+  count,
+  needed,
+  missing = 0,
+  countShort,
+  share = count,
+}: IslandStatus): readonly [string, ...string[]] {
   const plain = needed === '' ? count : `${count}, ${needed}`;
   const lack = `${missing === 1 ? 'one' : missing} more would do`;
-  return missing === 0 ? [plain, countShort] : [`${plain}: ${lack}`, `${count}: ${lack}`, `${share}: ${lack}`, countShort];
+  return missing === 0
+    ? [plain, countShort]
+    : [`${plain}: ${lack}`, `${count}: ${lack}`, `${share}: ${lack}`, countShort];
 }
 
 /** `2 of 5 servers, 3 needed`, and why that is not enough, if it is not the number. */
@@ -51,7 +69,8 @@ export function leaderObstacle(world: World): string | null {
   const status = islandStatus(world, island);
   if (!status.able) return `Its island has only ${lackText(status)}.`;
   const later = successorOf(world, term!);
-  if (later !== null) return `It has not heard that ${nameOf(later.node)} has led since, ${rankPhrase(faceIn(world).rank(later.rank), 'with')}.`;
+  if (later !== null)
+    return `It has not heard that ${nameOf(later.node)} has led since, ${rankPhrase(faceIn(world).rank(later.rank), 'with')}.`;
   const linked = islandStatus(world, hearersOf(world, leader.node, island).answering);
   return linked.able ? null : `Too few answers reach it: it hears ${linked.count}, counting itself; ${linked.needed}.`;
 }
@@ -61,10 +80,7 @@ export function dropText(world: World, before: Groups, after: Groups): string {
   const cuts = linksIn(cutLinks(before, after));
   const heals = linksIn(healedLinks(before, after));
   if (cuts === 0 && heals === 0) return 'changes no link';
-  const changes = [
-    ...(cuts > 0 ? [`cuts ${links(cuts)}`] : []),
-    ...(heals > 0 ? [`heals ${links(heals)}`] : []),
-  ];
+  const changes = [...(cuts > 0 ? [`cuts ${links(cuts)}`] : []), ...(heals > 0 ? [`heals ${links(heals)}`] : [])];
   const statuses = after.map((group) => islandStatus(world, group));
   const largest = statuses.reduce((best, status) => (status.strength > best.strength ? status : best));
   changes.push(

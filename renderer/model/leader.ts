@@ -2,8 +2,8 @@
 import { compareRanks, type NodeId, type Term, type World } from '../../src/contract/index.ts';
 
 /**
- * The term of the leader with the highest rank, of those that are up; `null`: nobody leads. Any other node that still believes
- * that it leads is outdated: those that follow this one turn it away.
+ * The term of the leader with the highest rank, of those that are up; `null`: nobody leads. Any other node that still
+ * believes that it leads is outdated: those that follow this one turn it away.
  */
 export function leaderOf(world: World): Term | null {
   let best: Term | null = null;
@@ -31,7 +31,13 @@ export function termOf(world: World, node: NodeId): Term | null {
   return world.terms.findLast((term) => term.node === node && term.until === null) ?? null;
 }
 
-/** The latest term of a higher rank during this one, even if it is over: who voted for it does not go back. `null`: none. */
+/**
+ * The latest term of a higher rank during this one, even if it is over: who voted for it does not go back. `null`:
+ * none.
+ */
 export function successorOf(world: World, own: Term): Term | null {
-  return world.terms.findLast(({ rank, until }) => (until ?? Infinity) >= own.from && compareRanks(rank, own.rank) > 0) ?? null;
+  return (
+    world.terms.findLast(({ rank, until }) => (until ?? Infinity) >= own.from && compareRanks(rank, own.rank) > 0) ??
+    null
+  );
 }

@@ -73,7 +73,12 @@ export function isDown(world: World, from: NodeId, to: NodeId, at: number): bool
 
 /** Both directions of a link, or one. */
 export function directionsOf([a, b]: Pair, both = true): Direction[] {
-  return both ? [{ from: a, to: b }, { from: b, to: a }] : [{ from: a, to: b }];
+  return both
+    ? [
+        { from: a, to: b },
+        { from: b, to: a },
+      ]
+    : [{ from: a, to: b }];
 }
 
 /** The directions of these that are not cut by hand yet. */
@@ -91,7 +96,9 @@ export function directionTexts(world: World, from: NodeId, to: NodeId, at: numbe
   const settings = settingsOf(world, from, to);
   const state = directionState(world, from, to, at);
   const latency = settings.latency;
-  const others = linkFaults.filter(({ name, active }) => name !== 'latency' && name !== 'loss' && active(settings[name]!));
+  const others = linkFaults.filter(
+    ({ name, active }) => name !== 'latency' && name !== 'loss' && active(settings[name]!),
+  );
   return [
     ...(state === 'open' ? [] : [stateText[state]]),
     ...(settings.loss === undefined ? [] : [lossText(settings.loss)]),

@@ -23,10 +23,14 @@ export function removeText(world: World, membership: Membership, nodes: readonly
   const going = nodes.filter((node) => isMember(membership, node));
   const gone = nodes.filter((node) => !going.includes(node));
   const after = (membership.next?.members ?? membership.members).filter((node) => !going.includes(node));
-  const atOnce = gone.length === 0 ? [] : [`removes ${nodeList(gone)} at once: not ${gone.length === 1 ? 'a member' : 'members'}`];
+  const atOnce =
+    gone.length === 0 ? [] : [`removes ${nodeList(gone)} at once: not ${gone.length === 1 ? 'a member' : 'members'}`];
   if (going.length === 0) return atOnce.join(' · ');
   if (after.length === 0) return 'the last server cannot be removed';
-  const who = leaderOf(world) === null ? `removes ${nodeList(going)} once there is a leader` : `${nodeList(going)} ${going.length === 1 ? 'leaves' : 'leave'} through the log`;
+  const who =
+    leaderOf(world) === null
+      ? `removes ${nodeList(going)} once there is a leader`
+      : `${nodeList(going)} ${going.length === 1 ? 'leaves' : 'leave'} through the log`;
   return [...atOnce, who, `${fromText(world)} ${quorumText(world, after)}`].join(' · ');
 }
 

@@ -2,8 +2,8 @@
 import type { RunNote } from '../../src/contract/index.ts';
 
 /**
- * The note to read once the run has gone on from one moment to another, µs: a question waits for its answer; of the others, the
- * last says what is to be seen.
+ * The note to read once the run has gone on from one moment to another, µs: a question waits for its answer; of the
+ * others, the last says what is to be seen.
  * @param notes ascending
  */
 export function noteReached(notes: readonly RunNote[], before: number, now: number): RunNote | null {

@@ -1,5 +1,12 @@
 /** What nodes show of slots, put together over the cluster. Pure. */
-import { protocolNamed, type NodeId, type NodeWorld, type SlotView, type Tally, type World } from '../../src/contract/index.ts';
+import {
+  protocolNamed,
+  type NodeId,
+  type NodeWorld,
+  type SlotView,
+  type Tally,
+  type World,
+} from '../../src/contract/index.ts';
 import { knownTo } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 
@@ -36,7 +43,9 @@ export function slotAtWork(world: World, highest: number): number {
 /** Whether a slot of a log is worth telling of: it is open, has just been decided, or nobody knows that it has. */
 export function isNews(world: World, slot: number): boolean {
   const chosen = world.chosen.get(slot);
-  return chosen === undefined ? slot > world.chosenLetGo : world.at - chosen.at < NEWS_US || knownTo(world, chosen).length === 0;
+  return chosen === undefined
+    ? slot > world.chosenLetGo
+    : world.at - chosen.at < NEWS_US || knownTo(world, chosen).length === 0;
 }
 
 /** The answers that a node has about a slot, while it asks for them. */
@@ -45,20 +54,29 @@ export function tallyAt(world: World, node: NodeWorld, slot: number): Tally | nu
   return view === null ? null : (faceIn(world).attempt(clusterOf(world), view)?.tally ?? null);
 }
 
-/** What a leader has in flight: the slots that it is working on and does not know to be chosen; `null` when nobody has. */
+/**
+ * What a leader has in flight: the slots that it is working on and does not know to be chosen; `null` when nobody has.
+ */
 export function inFlight(world: World): { readonly node: NodeId; readonly slots: readonly number[] } | null {
   const face = faceIn(world);
   let most: { readonly node: NodeId; readonly slots: readonly number[] } | null = null;
   for (const { node, up, view } of world.nodes.values()) {
     if (!up || view === null || view.replica === undefined) continue;
-    const slots = view.slots.filter((slot) => slot.chosen === null && face.trying(slot) !== null).map(({ slot }) => slot);
+    const slots = view.slots
+      .filter((slot) => slot.chosen === null && face.trying(slot) !== null)
+      .map(({ slot }) => slot);
     if (slots.length > 0 && (most === null || slots.at(-1)! > most.slots.at(-1)!)) most = { node, slots };
   }
   return most;
 }
 
-/** The latest slot that somebody is trying to have decided and that is not, and how far that is; `null` when there is none. */
-export function latestAttempt(world: World): { readonly slot: number; readonly node: NodeId; readonly text: string } | null {
+/**
+ * The latest slot that somebody is trying to have decided and that is not, and how far that is; `null` when there is
+ * none.
+ */
+export function latestAttempt(
+  world: World,
+): { readonly slot: number; readonly node: NodeId; readonly text: string } | null {
   const face = faceIn(world);
   let latest: { readonly node: NodeId; readonly view: SlotView } | null = null;
   for (const { node, up, view } of world.nodes.values()) {

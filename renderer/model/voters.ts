@@ -1,5 +1,12 @@
 /** Who has which role, and who votes. Pure. */
-import { faceOf, quorumsIn, type NodeId, type NodeWorld, type QuorumSystem, type World } from '../../src/contract/index.ts';
+import {
+  faceOf,
+  quorumsIn,
+  type NodeId,
+  type NodeWorld,
+  type QuorumSystem,
+  type World,
+} from '../../src/contract/index.ts';
 import { membershipOf } from './members.ts';
 
 /** The roles of a node: as it shows them, else as configured. */
@@ -13,13 +20,18 @@ export function quorumsOf(world: World): QuorumSystem {
   return quorumsIn(world.config);
 }
 
-/** Who votes now, ascending: the members of a replicated log that are in force, else who began with the role, if voting is one. */
+/**
+ * Who votes now, ascending: the members of a replicated log that are in force, else who began with the role, if voting
+ * is one.
+ */
 export function votersOf(world: World): readonly NodeId[] {
   const { members } = membershipOf(world);
   if (world.members !== null) return members;
   const face = faceOf({ name: world.protocol });
   const { voter } = face.words;
-  return voter in face.roles ? members.filter((_, index) => face.rolesAt(world.config, index).includes(voter)) : members;
+  return voter in face.roles
+    ? members.filter((_, index) => face.rolesAt(world.config, index).includes(voter))
+    : members;
 }
 
 /** The voters among these actors that vote when they are asked: those that are up, and not only learning. */

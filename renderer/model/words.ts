@@ -1,5 +1,15 @@
 /** Words of a protocol, as they stand in sentences of the window. Pure. */
-import { faceOf, protocolNamed, rankPhrase, slotWord as wordOf, type AnyProtocol, type ChosenWorld, type Face, type ShownRank, type World } from '../../src/contract/index.ts';
+import {
+  faceOf,
+  protocolNamed,
+  rankPhrase,
+  slotWord as wordOf,
+  type AnyProtocol,
+  type ChosenWorld,
+  type Face,
+  type ShownRank,
+  type World,
+} from '../../src/contract/index.ts';
 import { capital } from '../moment-text.ts';
 
 export { rankPhrase };
@@ -35,8 +45,14 @@ export function fateOf(face: Face, value: string): { readonly value: string; rea
   return face.outcome?.(value) ?? { value, fate: face.words.chosen };
 }
 
-/** ` in instance 2`, where values are chosen one beside the other: without it, a second would read as if it overturned the first. */
-export function placeText(protocol: Pick<AnyProtocol, 'name' | 'slotName' | 'leaders'>, { slot, rank }: Pick<ChosenWorld, 'slot' | 'rank'>): string {
+/**
+ * ` in instance 2`, where values are chosen one beside the other: without it, a second would read as if it overturned
+ * the first.
+ */
+export function placeText(
+  protocol: Pick<AnyProtocol, 'name' | 'slotName' | 'leaders'>,
+  { slot, rank }: Pick<ChosenWorld, 'slot' | 'rank'>,
+): string {
   return slot > 1 && rank !== null && !protocol.leaders ? ` in ${slotWord(protocol)} ${slot}` : '';
 }
 
@@ -58,7 +74,12 @@ export function isChange({ protocol }: Pick<World, 'protocol'>, value: string): 
 /** At most so many letters of a text, the last of them `…` if it has more. */
 export function shortened(text: string, most: number): string {
   const letters = [...text];
-  return letters.length > most ? `${letters.slice(0, most - 1).join('').trimEnd()}…` : text;
+  return letters.length > most
+    ? `${letters
+        .slice(0, most - 1)
+        .join('')
+        .trimEnd()}…`
+    : text;
 }
 
 /** The same with `…` in the middle: long values differ at their end as often as at their start. */
@@ -68,7 +89,10 @@ export function abridged(text: string, most: number): string {
   return letters.length > most ? `${shortened(text, most - end)}${letters.slice(-end).join('').trimStart()}` : text;
 }
 
-/** Two values that would look the same in so many letters, from where they differ: from the start of that word, if it is near. */
+/**
+ * Two values that would look the same in so many letters, from where they differ: from the start of that word, if it is
+ * near.
+ */
 export function withoutSameStart(one: string, other: string, letters: number): [string, string] {
   const [a, b] = [[...one], [...other]];
   let same = 0;

@@ -27,7 +27,9 @@ function releaseAll(): void {
       <button type="button" class="text" :aria-label="`${count}. ${meaning}`">{{ count }}</button>
     </UiTip>
     <ActionButton name="deliver-next" look="ghost" side="top">Deliver next</ActionButton>
-    <button v-if="all" type="button" class="button ghost" :aria-disabled="run.locked !== null" @click="releaseAll">Release all</button>
+    <button v-if="all" type="button" class="button ghost" :aria-disabled="run.locked !== null" @click="releaseAll">
+      Release all
+    </button>
   </div>
 </template>
 

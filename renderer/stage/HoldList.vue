@@ -23,7 +23,9 @@ function showPacket(packet: number | null, event: MouseEvent): void {
   <section class="hold" aria-label="Hold" data-no-drag>
     <header>
       <strong><Hand aria-hidden="true" />Hold</strong>
-      <ActionButton name="hold-mode" look="ghost" side="bottom"><template #icon><span /></template>Release</ActionButton>
+      <ActionButton name="hold-mode" look="ghost" side="bottom"
+        ><template #icon><span /></template>Release</ActionButton
+      >
     </header>
     <p role="status">Time is stopped. Click what should happen next.</p>
     <ul v-if="hold.waiting.length > 0" aria-label="What waits">

@@ -19,7 +19,9 @@ const LETTER = { line: 6.9, stack: 6.3, short: 6 } as const;
 const PADDING = 12;
 const count = computed(() => {
   const { status, captionForm, captionWidth } = props.island;
-  return countTexts(status).find((text) => text.length * LETTER[captionForm] <= captionWidth - PADDING) ?? status.countShort;
+  return (
+    countTexts(status).find((text) => text.length * LETTER[captionForm] <= captionWidth - PADDING) ?? status.countShort
+  );
 });
 
 /** Enter, Space and a click open the island's menu, as its right mouse button does. */
@@ -27,7 +29,12 @@ function openMenu(event: MouseEvent): void {
   if (event.detail !== 0) return;
   const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
   event.currentTarget?.dispatchEvent(
-    new MouseEvent('contextmenu', { bubbles: true, cancelable: true, clientX: box.left + box.width / 2, clientY: box.bottom }),
+    new MouseEvent('contextmenu', {
+      bubbles: true,
+      cancelable: true,
+      clientX: box.left + box.width / 2,
+      clientY: box.bottom,
+    }),
   );
 }
 </script>

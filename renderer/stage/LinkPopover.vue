@@ -13,7 +13,9 @@ const link = stage.link!;
 const reference = pointReference(link.place);
 const direction = shallowRef<Direction>({ from: link.from, to: link.to });
 const both = ref(true);
-const title = computed(() => `Link ${nameOf(direction.value.from)} ${both.value ? '↔' : '→'} ${nameOf(direction.value.to)}`);
+const title = computed(
+  () => `Link ${nameOf(direction.value.from)} ${both.value ? '↔' : '→'} ${nameOf(direction.value.to)}`,
+);
 
 /** The popover itself and not its first button, which is the least of what can be done here. */
 function focusWhole(event: Event): void {
@@ -41,10 +43,17 @@ function shut(open: boolean): void {
       >
         <div class="head">
           <h2>{{ title }}</h2>
-          <button type="button" class="button ghost square" aria-label="All links in a table" @click="stage.openMatrix(direction)">
+          <button
+            type="button"
+            class="button ghost square"
+            aria-label="All links in a table"
+            @click="stage.openMatrix(direction)"
+          >
             <Grid3x3 aria-hidden="true" />
           </button>
-          <button type="button" class="button ghost square" aria-label="Close" @click="stage.link = null"><X aria-hidden="true" /></button>
+          <button type="button" class="button ghost square" aria-label="Close" @click="stage.link = null">
+            <X aria-hidden="true" />
+          </button>
         </div>
         <LinkEditor v-model="direction" v-model:both="both" class="editor" />
       </PopoverContent>

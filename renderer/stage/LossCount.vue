@@ -18,7 +18,9 @@ const words: Record<LossCause, string> = {
 const run = useRun();
 const causes = computed(() => {
   const lost = run.world?.counters.lost;
-  return lost === undefined ? [] : lossCauses.filter((cause) => lost[cause] > 0).map((cause) => ({ cause, count: lost[cause] }));
+  return lost === undefined
+    ? []
+    : lossCauses.filter((cause) => lost[cause] > 0).map((cause) => ({ cause, count: lost[cause] }));
 });
 const total = computed(() => causes.value.reduce((sum, { count }) => sum + count, 0));
 const text = computed(() => `Lost ${causes.value.map(({ cause, count }) => `${count} ${words[cause]}`).join(', ')}.`);

@@ -39,22 +39,45 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
 </script>
 
 <template>
-  <section v-if="notes.shown !== null" ref="card" class="note" :class="{ asking: notes.isAsking, presenting: ui.presenting, docked: members.can && !ui.presenting, holding: run.holding }" :style="{ marginBottom: `${raised}px` }" role="status" :aria-label="notes.isAsking ? 'Question' : 'Note'">
+  <section
+    v-if="notes.shown !== null"
+    ref="card"
+    class="note"
+    :class="{
+      asking: notes.isAsking,
+      presenting: ui.presenting,
+      docked: members.can && !ui.presenting,
+      holding: run.holding,
+    }"
+    :style="{ marginBottom: `${raised}px` }"
+    role="status"
+    :aria-label="notes.isAsking ? 'Question' : 'Note'"
+  >
     <p class="text selectable">{{ notes.shown.text }}</p>
     <ol v-if="notes.shown.answers" class="answers">
       <li v-for="(answer, i) in notes.shown.answers" :key="i">
-        <button type="button" class="button" :class="{ most: notes.votes[i]! > 0 && notes.votes[i] === Math.max(...notes.votes) }" :aria-label="`${answer}: ${notes.votes[i]}`" @click="notes.vote(i)">
+        <button
+          type="button"
+          class="button"
+          :class="{ most: notes.votes[i]! > 0 && notes.votes[i] === Math.max(...notes.votes) }"
+          :aria-label="`${answer}: ${notes.votes[i]}`"
+          @click="notes.vote(i)"
+        >
           <kbd aria-hidden="true">{{ i + 1 }}</kbd>{{ answer }}<b v-if="notes.votes[i]! > 0">{{ notes.votes[i] }}</b>
         </button>
       </li>
     </ol>
     <div class="buttons">
-      <button v-if="notes.isAsking" type="button" class="button primary" @click="notes.playOn()"><Play aria-hidden="true" />Play on</button>
+      <button v-if="notes.isAsking" type="button" class="button primary" @click="notes.playOn()">
+        <Play aria-hidden="true" />Play on
+      </button>
       <UiTip text="Edit this note"
-        ><button type="button" class="button ghost square" aria-label="Edit this note" @click="notes.edit(notes.shown)"><Pencil aria-hidden="true" /></button
+        ><button type="button" class="button ghost square" aria-label="Edit this note" @click="notes.edit(notes.shown)">
+          <Pencil aria-hidden="true" /></button
       ></UiTip>
       <UiTip text="Close this note"
-        ><button type="button" class="button ghost square" aria-label="Close this note" @click="notes.show(null)"><X aria-hidden="true" /></button
+        ><button type="button" class="button ghost square" aria-label="Close this note" @click="notes.show(null)">
+          <X aria-hidden="true" /></button
       ></UiTip>
     </div>
   </section>

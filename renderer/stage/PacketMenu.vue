@@ -15,7 +15,13 @@ function shut(open: boolean): void {
 </script>
 
 <template>
-  <DropdownMenuRoot v-if="stage.packet !== null" :key="stage.packet.packet" :open="true" :modal="false" @update:open="shut">
+  <DropdownMenuRoot
+    v-if="stage.packet !== null"
+    :key="stage.packet.packet"
+    :open="true"
+    :modal="false"
+    @update:open="shut"
+  >
     <DropdownMenuPortal>
       <DropdownMenuContent
         class="menu"

@@ -32,7 +32,9 @@ function fade(): void {
 function press({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): void {
   if (['Control', 'Shift', 'Alt', 'Meta'].includes(key)) return;
   const name = key === ' ' ? 'Space' : key.length === 1 ? key.toUpperCase() : key;
-  pressed.value = keyNames(`${ctrlKey || metaKey ? 'Mod+' : ''}${shiftKey && key.length > 1 ? 'Shift+' : ''}${name}`).join(' ');
+  pressed.value = keyNames(
+    `${ctrlKey || metaKey ? 'Mod+' : ''}${shiftKey && key.length > 1 ? 'Shift+' : ''}${name}`,
+  ).join(' ');
   clearTimeout(timer);
   timer = setTimeout(() => (pressed.value = ''), KEY_MS);
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The dock: a spare server to drag onto an island, a bin to drag servers to, and who the members are. With the keyboard,
- * either is a button: the one adds a server, the other takes out the selected one.
+ * The dock: a spare server to drag onto an island, a bin to drag servers to, and who the members are. With the
+ * keyboard, either is a button: the one adds a server, the other takes out the selected one.
  */
 import { Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
@@ -26,11 +26,12 @@ const members = useMembers();
 const { bind } = useActions();
 const add = computed(() => bind('add-server', null));
 const remove = computed(() => bind('remove-server'));
-const addTip = computed(() =>
-  add.value.blocked ?? `Drag ${nameOf(members.spare!)} onto an island: it catches up and joins through the log.`,
+const addTip = computed(
+  () => add.value.blocked ?? `Drag ${nameOf(members.spare!)} onto an island: it catches up and joins through the log.`,
 );
 const binTip = computed(
-  () => `Drag a server here to remove it through the log.${remove.value.blocked === null ? ` Click: ${remove.value.title}.` : ''}`,
+  () =>
+    `Drag a server here to remove it through the log.${remove.value.blocked === null ? ` Click: ${remove.value.title}.` : ''}`,
 );
 const membersTip = computed(() => {
   const { members: now, next } = members.membership;
@@ -52,7 +53,8 @@ const membersTip = computed(() => {
         :style="{ '--node': `var(--node-${members.spare ?? 10})` }"
         @click="$event.detail === 0 && add.perform()"
       >
-        <span class="disc">{{ members.spare === null ? '–' : nameOf(members.spare) }}</span><span aria-hidden="true">add</span>
+        <span class="disc">{{ members.spare === null ? '–' : nameOf(members.spare) }}</span
+        ><span aria-hidden="true">add</span>
       </button>
     </UiTip>
     <UiTip :text="binTip" side="left">
@@ -72,7 +74,8 @@ const membersTip = computed(() => {
       <button type="button" class="members" :aria-label="membersTip">
         <span>{{ countText(members.membership.members) }}</span>
         <b v-if="members.membership.next !== null">
-          {{ members.membership.next.members.length }} from {{ slotWord(run.protocol) }} {{ members.membership.next.slot }}
+          {{ members.membership.next.members.length }} from {{ slotWord(run.protocol) }}
+          {{ members.membership.next.slot }}
         </b>
       </button>
     </UiTip>

@@ -44,10 +44,20 @@ const slotName = computed(() => capital(slotWord(run.protocol)));
       <LossCount />
       <span v-if="slotNumber > 0" class="slot">
         <span tabindex="0" :data-explain="run.face.slotMeaning(slotNumber)">{{ slotName }} {{ slotNumber }}</span>
-        <button v-if="selection.slot !== null" type="button" class="latest" @click="selection.selectSlot(null)">show latest</button>
+        <button v-if="selection.slot !== null" type="button" class="latest" @click="selection.selectSlot(null)">
+          show latest
+        </button>
       </span>
-      <ActionButton v-if="cuts > 0" name="mend" side="top"><span>Mend<span class="detail">{{ ' ' }}{{ cuts === 1 ? '1 link' : `${cuts} links` }}</span></span></ActionButton>
-      <ActionButton v-if="parted" name="heal" side="top"><span>Heal<span class="detail">{{ ' ' }}{{ islands === 2 ? 'both' : `all ${islands}` }} islands</span></span></ActionButton>
+      <ActionButton v-if="cuts > 0" name="mend" side="top"
+        ><span
+          >Mend<span class="detail">{{ ' ' }}{{ cuts === 1 ? '1 link' : `${cuts} links` }}</span></span
+        ></ActionButton
+      >
+      <ActionButton v-if="parted" name="heal" side="top"
+        ><span
+          >Heal<span class="detail">{{ ' ' }}{{ islands === 2 ? 'both' : `all ${islands}` }} islands</span></span
+        ></ActionButton
+      >
       <span v-memo="[quorate, quorums.shown, stage.knife, run.holding]" class="tools" role="group" aria-label="Tools">
         <ActionButton v-if="quorate" name="quorums" look="ghost" square side="top" :pressed="quorums.shown" />
         <ActionButton name="knife" look="ghost" square side="top" :pressed="stage.knife !== 'away'" />

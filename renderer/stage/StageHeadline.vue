@@ -14,7 +14,10 @@ import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
 import { inStep } from '../throttle.ts';
 
-/** In a fast run a sentence stands so long, wall ms: it has to be read. Otherwise it changes with the nodes that it is about. */
+/**
+ * In a fast run a sentence stands so long, wall ms: it has to be read. Otherwise it changes with the nodes that it is
+ * about.
+ */
 const STANDS_FAST_MS = 400;
 /** Letters of a value that have room on the button. */
 const ASKED_MAX = 8;
@@ -49,25 +52,73 @@ const question = computed(() => {
   return value === undefined || value.length > ASKED_MAX ? 'Why?' : `Why ${value}?`;
 });
 
-const isScripted = computed(() => run.session?.header.script?.some(({ command }) => command.type === 'propose') === true);
+const isScripted = computed(
+  () => run.session?.header.script?.some(({ command }) => command.type === 'propose') === true,
+);
 
-const look = inStep<null>(() => run.pace(0, STANDS_FAST_MS), () => {
-  const next = run.world === null ? null : headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted.value, run.fast, props.values?.split('\n'));
-  const before = latest.value;
-  explains.value = props.slotNumber > 0 || (run.world !== null && isStuck(run.world));
-  if (next === null || before === null || next.lead !== before.lead || next.rest !== before.rest || next.why !== before.why) latest.value = next;
-});
-watch([() => run.session?.run, () => run.world?.seq, () => props.slotNumber, () => props.values, () => selection.slot, () => run.playing, () => run.fast], () => look(null), { immediate: true });
+const look = inStep<null>(
+  () => run.pace(0, STANDS_FAST_MS),
+  () => {
+    const next =
+      run.world === null
+        ? null
+        : headlineOf(
+            run.world,
+            props.slotNumber,
+            selection.slot !== null,
+            isScripted.value,
+            run.fast,
+            props.values?.split('\n'),
+          );
+    const before = latest.value;
+    explains.value = props.slotNumber > 0 || (run.world !== null && isStuck(run.world));
+    if (
+      next === null ||
+      before === null ||
+      next.lead !== before.lead ||
+      next.rest !== before.rest ||
+      next.why !== before.why
+    )
+      latest.value = next;
+  },
+);
+watch(
+  [
+    () => run.session?.run,
+    () => run.world?.seq,
+    () => props.slotNumber,
+    () => props.values,
+    () => selection.slot,
+    () => run.playing,
+    () => run.fast,
+  ],
+  () => look(null),
+  { immediate: true },
+);
 </script>
 
 <template>
   <div v-if="shown !== null && asks" class="questions" @pointerdown.stop>
-    <button type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)"><CircleHelp aria-hidden="true" />{{ question }}</button>
-    <button v-if="slotNumber > 0" type="button" class="button future" title="Can it still change?" @click="why.lookAhead(slotNumber)"><GitFork aria-hidden="true" /><span>Can it still change?</span></button>
+    <button type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)">
+      <CircleHelp aria-hidden="true" />{{ question }}
+    </button>
+    <button
+      v-if="slotNumber > 0"
+      type="button"
+      class="button future"
+      title="Can it still change?"
+      @click="why.lookAhead(slotNumber)"
+    >
+      <GitFork aria-hidden="true" /><span>Can it still change?</span>
+    </button>
   </div>
   <div v-if="shown !== null" class="headline" :class="{ alone: !asks, hall: ui.presenting, holding: run.holding }">
-    <p class="now" :style="{ '--letters': shown.lead.length + shown.rest.length + 1 }"><strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" /></p>
-    <p class="why" :style="{ '--letters': shown.why.length + 1 }"><NodeText v-for="(sentence, i) in reasons" :key="i" class="sentence" :text="sentence" /></p>
+    <p class="now" :style="{ '--letters': shown.lead.length + shown.rest.length + 1 }">
+      <strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" />
+    </p>
+    <p class="why" :style="{ '--letters': shown.why.length + 1 }">
+      <NodeText v-for="(sentence, i) in reasons" :key="i" class="sentence" :text="sentence" />
+    </p>
   </div>
 </template>
 

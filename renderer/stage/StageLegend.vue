@@ -30,20 +30,43 @@ const open = computed({
   get: () => (many.value ? wanted.value : remember.value),
   set: (next) => (many.value ? (wanted.value = next) : (remember.value = next)),
 });
-useCovering('legend', computed(() => (many.value ? list.value : null)));
+useCovering(
+  'legend',
+  computed(() => (many.value ? list.value : null)),
+);
 
 const toggleIcon = computed(() => {
   if (many.value) return open.value ? ChevronDown : ChevronUp;
   return open.value ? ChevronLeft : ChevronRight;
 });
-const kinds = computed(() => run.protocol.messages.map((kind) => ({ ...kind, path: shapePath(kind.shape, 7), lettered: hasLetter(kind.shape), drop: 7 * letterDrop(kind.shape) })));
+const kinds = computed(() =>
+  run.protocol.messages.map((kind) => ({
+    ...kind,
+    path: shapePath(kind.shape, 7),
+    lettered: hasLetter(kind.shape),
+    drop: 7 * letterDrop(kind.shape),
+  })),
+);
 const counts = shallowRef<readonly number[]>([]);
-const count = inStep<null>(() => run.pace(COUNT_MS, COUNT_MS), () => {
-  const next = kinds.value.map((_, i) => run.world?.counters.byKind[i] ?? 0);
-  if (next.join() !== counts.value.join()) counts.value = next;
+const count = inStep<null>(
+  () => run.pace(COUNT_MS, COUNT_MS),
+  () => {
+    const next = kinds.value.map((_, i) => run.world?.counters.byKind[i] ?? 0);
+    if (next.join() !== counts.value.join()) counts.value = next;
+  },
+);
+watch([() => run.session?.run, () => run.world?.seq, () => run.playing, open], () => open.value && count(null), {
+  immediate: true,
 });
-watch([() => run.session?.run, () => run.world?.seq, () => run.playing, open], () => open.value && count(null), { immediate: true });
-const detail = computed(() => (many.value ? 'counts' : detailWithin(size.value.width, kinds.value.map(({ name }) => name), counts.value)));
+const detail = computed(() =>
+  many.value
+    ? 'counts'
+    : detailWithin(
+        size.value.width,
+        kinds.value.map(({ name }) => name),
+        counts.value,
+      ),
+);
 /** A tip is drawn again with its text, and so only the one that is pointed at has its count. */
 const pointed = ref(-1);
 
@@ -61,9 +84,21 @@ function tipOf(i: number): string {
       </button>
     </UiTip>
     <ul v-if="open" ref="list" class="kinds" aria-label="Kinds of packets">
-      <li v-for="(kind, i) in kinds" :key="kind.name" v-memo="[kind, tipOf(i), briefCount(counts[i] ?? 0)]" @pointerenter="pointed = i" @focusin="pointed = i">
+      <li
+        v-for="(kind, i) in kinds"
+        :key="kind.name"
+        v-memo="[kind, tipOf(i), briefCount(counts[i] ?? 0)]"
+        @pointerenter="pointed = i"
+        @focusin="pointed = i"
+      >
         <UiTip :text="tipOf(i)" side="top">
-          <button type="button" class="kind" :class="{ hollow: isHollow(kind) }" :aria-pressed="!shown.hidden.has(i)" @click="shown.toggle(i)">
+          <button
+            type="button"
+            class="kind"
+            :class="{ hollow: isHollow(kind) }"
+            :aria-pressed="!shown.hidden.has(i)"
+            @click="shown.toggle(i)"
+          >
             <svg viewBox="-10 -10 20 20" aria-hidden="true">
               <path :d="kind.path" />
               <text v-if="kind.lettered" :y="kind.drop">{{ kind.letter }}</text>

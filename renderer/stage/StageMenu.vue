@@ -1,7 +1,13 @@
 <script setup lang="ts">
 /** The context menu of the stage: of a node, a link, a packet, an island, or of the open sea. */
 import { Blend, LayoutGrid } from '@lucide/vue';
-import { ContextMenuContent, ContextMenuItem, ContextMenuLabel, ContextMenuPortal, ContextMenuSeparator } from 'reka-ui';
+import {
+  ContextMenuContent,
+  ContextMenuItem,
+  ContextMenuLabel,
+  ContextMenuPortal,
+  ContextMenuSeparator,
+} from 'reka-ui';
 import { computed } from 'vue';
 import { nodeList, type NodeId } from '../../src/contract/index.ts';
 import { useActions } from '../actions.ts';
@@ -44,7 +50,9 @@ function closed(event: Event): void {
   then = null;
 }
 
-const whole = computed(() => ['heal', 'mend', 'hold-mode', 'knife', 'link-matrix', 'explore-here'].map((id) => bind(id)));
+const whole = computed(() =>
+  ['heal', 'mend', 'hold-mode', 'knife', 'link-matrix', 'explore-here'].map((id) => bind(id)),
+);
 </script>
 
 <template>
@@ -53,8 +61,17 @@ const whole = computed(() => ['heal', 'mend', 'hold-mode', 'knife', 'link-matrix
       <PacketItems v-if="subject.type === 'packet'" :packet="subject.packet" />
       <LinkItems v-else-if="subject.type === 'link'" :link="subject.link" @settings="then = () => emit('settings')" />
       <template v-else>
-        <NodeItems v-if="node !== null" :key="node" :node="node" :together="picked" @inspect="(id) => emit('inspect', id)" @packet="(id) => (then = () => emit('packet', id))" />
-        <ContextMenuLabel v-if="subject.type === 'island'" class="menu-label">Island of {{ nodeList(subject.nodes) }}</ContextMenuLabel>
+        <NodeItems
+          v-if="node !== null"
+          :key="node"
+          :node="node"
+          :together="picked"
+          @inspect="(id) => emit('inspect', id)"
+          @packet="(id) => (then = () => emit('packet', id))"
+        />
+        <ContextMenuLabel v-if="subject.type === 'island'" class="menu-label"
+          >Island of {{ nodeList(subject.nodes) }}</ContextMenuLabel
+        >
         <ContextMenuItem
           v-for="group in otherIslands"
           :key="group.join()"

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A server: a disc with its name and roles, and beside it the plate with what it holds; or a client: a square, and what it waits for. */
+/**
+ * A server: a disc with its name and roles, and beside it the plate with what it holds; or a client: a square, and what
+ * it waits for.
+ */
 import { Check, Crown, Hourglass, RotateCw, Snowflake, X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { isClient, nameOf } from '../../src/contract/index.ts';
@@ -45,13 +48,18 @@ const chip = computed(() => {
   return { chosen: chosen !== '', worded: props.form !== 'tiny' && !(counts && props.form === 'small') };
 });
 /** Around a small disc, the ring of a decision takes its place. */
-const hasTally = computed(() => props.card.goal > 0 && !(props.card.decider && (props.form === 'small' || props.form === 'tiny')));
+const hasTally = computed(
+  () => props.card.goal > 0 && !(props.card.decider && (props.form === 'small' || props.form === 'tiny')),
+);
 /** Share of the circle that the tally takes: it leaves out the badge. */
 const arc = computed(() => (chip.value?.worded !== true ? 1 : ARC_BESIDE_CHIP));
 
 /** It has just crashed, and its memory falls out of it. */
 const falling = ref(false);
-watch(() => props.card.up, (up) => (falling.value = !up && !props.card.starting));
+watch(
+  () => props.card.up,
+  (up) => (falling.value = !up && !props.card.starting),
+);
 
 /** A label, as long as there is room for beside what it names. */
 function label(what: string, named: string): string {
@@ -66,19 +74,28 @@ const short = computed(() => {
   return rank2 === '' ? { rank: rank1, of: of1 } : { rank: rank2, of: of2 };
 });
 
-/** Of a number out of another, both stand on the largest plate, if they have room, and those of votes on any; else the first, which may be a pair. */
+/**
+ * Of a number out of another, both stand on the largest plate, if they have room, and those of votes on any; else the
+ * first, which may be a pair.
+ */
 const value = computed(() => {
   const { counts, goal, progress, value2 } = props.card;
   if (!counts) return value2;
   const both = value2.replace(' of ', '/');
-  return (goal > 0 && !progress) || (props.form === 'full' && both.length <= BOTH_MAX) ? both : value2.split(/(?<!,) /)[0]!;
+  return (goal > 0 && !progress) || (props.form === 'full' && both.length <= BOTH_MAX)
+    ? both
+    : value2.split(/(?<!,) /)[0]!;
 });
 /** What stands on a small plate: not what the badge on the rim says already. */
-const brief = computed(() => (value.value === '' || value.value === props.card.chosen ? props.card.value1 : value.value));
+const brief = computed(() =>
+  value.value === '' || value.value === props.card.chosen ? props.card.value1 : value.value,
+);
 /** A number or a name that would say nothing beside a rank has its label instead: `votes 2/5`. */
 const named = computed(() => {
   const { counts, progress, what2 } = props.card;
-  return counts && !progress && what2 !== '' && /^[\d/n]+$/.test(brief.value) ? `${label(what2, brief.value)} ${brief.value}` : '';
+  return counts && !progress && what2 !== '' && /^[\d/n]+$/.test(brief.value)
+    ? `${label(what2, brief.value)} ${brief.value}`
+    : '';
 });
 const client = computed(() => isClient(props.card.node));
 
@@ -98,7 +115,18 @@ function colourOf(node: number): string {
     :class="[
       `side-${side}`,
       card.standing,
-      { client, down: !card.up && !card.starting, failed: card.error !== '', frozen: card.frozen, selected, together, lit, held, decider: card.decider, calm: card.calm },
+      {
+        client,
+        down: !card.up && !card.starting,
+        failed: card.error !== '',
+        frozen: card.frozen,
+        selected,
+        together,
+        lit,
+        held,
+        decider: card.decider,
+        calm: card.calm,
+      },
     ]"
     :style="{ '--node': `var(--node-${card.node})` }"
     :data-node="card.node"
@@ -121,38 +149,77 @@ function colourOf(node: number): string {
       <RotateCw />{{ card.incarnation }}
     </span>
     <span v-if="faults.length > 0" class="faults">
-      <span v-for="({ state, text, unsafe }, i) in faults" :key="i" class="fault" :class="{ frost: state === 'frozen' && !unsafe, unsafe }">
+      <span
+        v-for="({ state, text, unsafe }, i) in faults"
+        :key="i"
+        class="fault"
+        :class="{ frost: state === 'frozen' && !unsafe, unsafe }"
+      >
         <component :is="faultIcons[state]" v-if="state !== undefined" />{{ text }}
       </span>
     </span>
     <span v-if="quorums !== ''" class="quorums">
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>
     </span>
-    <svg v-if="hasTally" class="tally" :class="{ trial: card.trial }" :style="arc < 1 ? { rotate: `${0.75 - arc / 2}turn` } : undefined" viewBox="-50 -50 100 100" aria-hidden="true">
-      <circle v-for="i in card.goal" :key="i" r="47" :class="{ answered: i <= card.have }" :pathLength="card.goal / arc" stroke-dasharray="0.86 100" :stroke-dashoffset="-(i - 1 + 0.07)" />
+    <svg
+      v-if="hasTally"
+      class="tally"
+      :class="{ trial: card.trial }"
+      :style="arc < 1 ? { rotate: `${0.75 - arc / 2}turn` } : undefined"
+      viewBox="-50 -50 100 100"
+      aria-hidden="true"
+    >
+      <circle
+        v-for="i in card.goal"
+        :key="i"
+        r="47"
+        :class="{ answered: i <= card.have }"
+        :pathLength="card.goal / arc"
+        stroke-dasharray="0.86 100"
+        :stroke-dashoffset="-(i - 1 + 0.07)"
+      />
     </svg>
-    <span v-if="wearsWish" class="worn" :class="{ forced: card.instead !== '' }" dir="auto">{{ distinct(card.instead || card.wish, card.values, WORN) }}</span>
+    <span v-if="wearsWish" class="worn" :class="{ forced: card.instead !== '' }" dir="auto">{{
+      distinct(card.instead || card.wish, card.values, WORN)
+    }}</span>
     <span v-else-if="chip?.chosen" class="chip">
-      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg><span v-if="chip.worded" class="text" dir="auto">{{ distinct(card.chosenBrief, card.values) }}</span>
+      <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M2 6.5 4.6 9 10 3" /></svg
+      ><span v-if="chip.worded" class="text" dir="auto">{{ distinct(card.chosenBrief, card.values) }}</span>
     </span>
-    <span v-else-if="chip !== null" class="chip vote" :class="{ mute: !chip.worded }" :style="{ '--of': colourOf(card.voteOf || card.node) }">
-      <span v-if="chip.worded" class="text" dir="auto">{{ distinct(card.vote, card.values) }}</span><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
+    <span
+      v-else-if="chip !== null"
+      class="chip vote"
+      :class="{ mute: !chip.worded }"
+      :style="{ '--of': colourOf(card.voteOf || card.node) }"
+    >
+      <span v-if="chip.worded" class="text" dir="auto">{{ distinct(card.vote, card.values) }}</span
+      ><span v-if="(form === 'full' || form === 'medium') && card.voteRank !== ''" class="at">{{ card.voteRank }}</span>
     </span>
     <template v-if="client">
       <span v-if="form === 'full' || form === 'medium'" class="plate">
         <span v-if="card.what1 !== ''" class="row asked"><span class="text">{{ card.what1 }}</span></span>
-        <span v-if="form === 'full' || card.what1 === ''" class="row"><span class="text">{{ card.what2 }} {{ card.value2 }}</span></span>
+        <span v-if="form === 'full' || card.what1 === ''" class="row"
+          ><span class="text">{{ card.what2 }} {{ card.value2 }}</span></span
+        >
       </span>
     </template>
     <span v-else-if="!card.rows" v-show="card.wish !== '' && form !== 'tiny'" class="plate wish">
       <span class="wanted" :class="{ tight: wish.tight }">
-        <template v-if="wish.word">wants </template><template v-if="card.instead !== ''"><s dir="auto">{{ wish.own }}</s> → </template><bdi>{{ wish.asked }}</bdi>
+        <template v-if="wish.word">wants </template
+        ><template v-if="card.instead !== ''"><s dir="auto">{{ wish.own }}</s> → </template><bdi>{{ wish.asked }}</bdi>
       </span>
-      <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{ form === 'full' ? card.wishText : card.wishBrief }}</span>
+      <span v-if="form !== 'small'" class="how" :class="{ long: card.instead !== '' }">{{
+        form === 'full' ? card.wishText : card.wishBrief
+      }}</span>
     </span>
     <span v-else-if="form === 'small'" class="plate">
       <span class="row">
-        <b v-if="named === '' && (short.rank !== '' || brief === '')" class="rank" :style="{ '--of': colourOf(short.of) }">{{ short.rank || '–' }}</b>
+        <b
+          v-if="named === '' && (short.rank !== '' || brief === '')"
+          class="rank"
+          :style="{ '--of': colourOf(short.of) }"
+          >{{ short.rank || '–' }}</b
+        >
         <span class="text"><Check v-if="card.progress" class="tick" />{{ named || brief }}</span>
       </span>
     </span>

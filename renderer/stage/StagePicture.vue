@@ -21,12 +21,29 @@ function shapes(): Shape[] {
     if (event.seq < (run.world?.seq ?? 0)) trace.take(event, packet);
   }
   const { words, readableValue: readable } = run.face;
-  const played = playedOf({ title: '', protocol: run.protocol, chosenWord: words.chosen, readable, actors: run.actors, trace, chosen: run.world?.chosen.values() ?? [], lines: [], notes: [], from: 0 });
+  const played = playedOf({
+    title: '',
+    protocol: run.protocol,
+    chosenWord: words.chosen,
+    readable,
+    actors: run.actors,
+    trace,
+    chosen: run.world?.chosen.values() ?? [],
+    lines: [],
+    notes: [],
+    from: 0,
+  });
   return drawStage(played, run.frameNow, SIZE);
 }
 
 function svg(): string {
-  return svgOf(shapes(), { width: SIZE, height: SIZE, title: `${run.protocol.title}: the cluster`, ink: colour, ground: false });
+  return svgOf(shapes(), {
+    width: SIZE,
+    height: SIZE,
+    title: `${run.protocol.title}: the cluster`,
+    ink: colour,
+    ground: false,
+  });
 }
 
 function canvas(): HTMLCanvasElement {

@@ -21,23 +21,55 @@ function placeText({ index, count, more }: PhaseShown): string {
 </script>
 
 <template>
-  <section ref="card" class="card" :class="{ unsafe: quorums.unsafe, short: isShort }" :style="{ top: `${top}px` }" aria-label="Quorums on the stage" data-no-drag>
+  <section
+    ref="card"
+    class="card"
+    :class="{ unsafe: quorums.unsafe, short: isShort }"
+    :style="{ top: `${top}px` }"
+    aria-label="Quorums on the stage"
+    data-no-drag
+  >
     <header>
       <h2 class="truncate">{{ quorums.title }}</h2>
-      <ActionButton name="quorums" look="ghost" square class="close"><template #icon><X aria-hidden="true" /></template></ActionButton>
+      <ActionButton name="quorums" look="ghost" square class="close"
+        ><template #icon><X aria-hidden="true" /></template
+      ></ActionButton>
     </header>
-    <div v-for="shown in quorums.phases" :key="shown.phase" class="phase" :class="[`phase${shown.phase}`, { absent: shown.missing.length > 0 || shown.quorum.length === 0 }]">
+    <div
+      v-for="shown in quorums.phases"
+      :key="shown.phase"
+      class="phase"
+      :class="[`phase${shown.phase}`, { absent: shown.missing.length > 0 || shown.quorum.length === 0 }]"
+    >
       <svg viewBox="0 0 18 10" aria-hidden="true"><path d="M1 5h16" /></svg>
       <div>
         <p><b>Phase {{ shown.phase }}</b> {{ shown.rule }}</p>
         <p class="members">
           <span v-if="!isShort" class="dots">
-            <NodeDot v-for="node in shown.quorum" :key="node" :node="node" :hollow="shown.missing.includes(node)" small />
+            <NodeDot
+              v-for="node in shown.quorum"
+              :key="node"
+              :node="node"
+              :hollow="shown.missing.includes(node)"
+              small
+            />
           </span>
           <span v-if="shown.count > 1" class="step">
-            <button type="button" :aria-label="`Quorum of phase ${shown.phase} before`" @click="store.step(shown.phase, -1)"><ChevronLeft aria-hidden="true" /></button>
+            <button
+              type="button"
+              :aria-label="`Quorum of phase ${shown.phase} before`"
+              @click="store.step(shown.phase, -1)"
+            >
+              <ChevronLeft aria-hidden="true" />
+            </button>
             <span>{{ placeText(shown) }}</span>
-            <button type="button" :aria-label="`Next quorum of phase ${shown.phase}`" @click="store.step(shown.phase, 1)"><ChevronRight aria-hidden="true" /></button>
+            <button
+              type="button"
+              :aria-label="`Next quorum of phase ${shown.phase}`"
+              @click="store.step(shown.phase, 1)"
+            >
+              <ChevronRight aria-hidden="true" />
+            </button>
           </span>
         </p>
         <p v-if="shown.note !== ''" class="note">{{ shown.note }}</p>

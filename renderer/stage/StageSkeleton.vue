@@ -14,7 +14,14 @@ const discs = [0, 1, 2, 3, 4].map((i) => {
 <template>
   <div class="skeleton">
     <svg v-if="!nodes" viewBox="-300 -220 600 440" aria-hidden="true">
-      <circle v-for="(disc, i) in discs" :key="i" :cx="disc.x" :cy="disc.y" r="36" :style="{ animationDelay: `${i * 120}ms` }" />
+      <circle
+        v-for="(disc, i) in discs"
+        :key="i"
+        :cx="disc.x"
+        :cy="disc.y"
+        r="36"
+        :style="{ animationDelay: `${i * 120}ms` }"
+      />
     </svg>
     <p>Starting the cluster…</p>
   </div>

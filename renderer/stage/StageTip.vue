@@ -38,7 +38,11 @@ onUnmounted(() => clearTimeout(timer));
 const packetLines = computed(() => {
   const packet = props.packet?.packet;
   if (packet === undefined) return null;
-  return { title: packetTitle(run.protocol, packet), text: run.face.inFull(packetText(run.protocol, packet)), held: packet.held || run.holding };
+  return {
+    title: packetTitle(run.protocol, packet),
+    text: run.face.inFull(packetText(run.protocol, packet)),
+    held: packet.held || run.holding,
+  };
 });
 
 const linkLines = computed(() => {
@@ -47,7 +51,8 @@ const linkLines = computed(() => {
   const [a, b] = link.link;
   const there = wayText(a, b);
   const back = wayText(b, a);
-  const lines = there === back ? [there] : [`${nameOf(a)} → ${nameOf(b)}: ${there}`, `${nameOf(b)} → ${nameOf(a)}: ${back}`];
+  const lines =
+    there === back ? [there] : [`${nameOf(a)} → ${nameOf(b)}: ${there}`, `${nameOf(b)} → ${nameOf(a)}: ${back}`];
   return { title: `Link ${nameOf(a)} ↔ ${nameOf(b)}`, lines };
 });
 
@@ -62,7 +67,10 @@ const cardLines = computed(() => {
   const roles = Object.entries(run.face.roles).filter(([, { letter }]) => card.roles.includes(letter));
   const named = isClient(card.node) ? 'client' : roles.map(([role]) => role).join(', ');
   const deeds = isClient(card.node) ? '' : roles.map(([, { deed }]) => deed).join(', ');
-  return { title: [nameOf(card.node), named].filter((text) => text !== '').join(' · '), lines: [deeds, ...lines].filter((text) => text !== '') };
+  return {
+    title: [nameOf(card.node), named].filter((text) => text !== '').join(' · '),
+    lines: [deeds, ...lines].filter((text) => text !== ''),
+  };
 });
 
 function clientLines(card: NodeCard): string[] {
@@ -78,7 +86,9 @@ function serverLines(card: NodeCard): string[] {
     standings[card.standing],
     card.leaving,
     ...rowTexts(card).map(run.face.inFull),
-    card.chosen === '' ? '' : `${card.mistaken ? 'takes' : 'knows that'} “${value}” ${card.mistaken ? 'to be' : 'is'} ${fate}`,
+    card.chosen === ''
+      ? ''
+      : `${card.mistaken ? 'takes' : 'knows that'} “${value}” ${card.mistaken ? 'to be' : 'is'} ${fate}`,
     ...troubles(card),
   ];
 }
@@ -105,7 +115,9 @@ const standings: Record<NodeCard['standing'], string> = {
   leaving: 'leaving: it shuts down once the log has removed it',
 };
 
-const at = computed(() => props.packet ?? (linkLines.value !== null ? props.link : cardLines.value === null ? null : props.place));
+const at = computed(
+  () => props.packet ?? (linkLines.value !== null ? props.link : cardLines.value === null ? null : props.place),
+);
 /** Away from the nearer edges. */
 const position = computed(() => {
   if (at.value === null) return {};
@@ -125,7 +137,12 @@ const position = computed(() => {
       <b>{{ packetLines.title }}</b>
       <p>{{ packetLines.text }}</p>
       <p class="faint">
-        {{ packetLines.held ? 'held until you deliver it' : `arrives in ${latencyText(Math.round(packet!.left / 1000) * 1000)}` }} · click for more
+        {{
+          packetLines.held
+            ? 'held until you deliver it'
+            : `arrives in ${latencyText(Math.round(packet!.left / 1000) * 1000)}`
+        }}
+        · click for more
       </p>
     </template>
     <template v-else-if="linkLines !== null">

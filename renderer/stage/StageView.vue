@@ -87,7 +87,10 @@ const scene = useScene({
 const drag = useDrag({ root, size, groups: shown, layout, motion: scene.motion, together, finish: finishDrag });
 const knife = useKnife({ root, groups: shown, motion: scene.motion, pointOf: drag.pointOf, show: scene.showStroke });
 const { quorums, marks } = useQuorumsOnStage(scene.showQuorums);
-const { cards, slot } = useCards(() => members.leaving, (node) => scene.celebrate(node));
+const { cards, slot } = useCards(
+  () => members.leaving,
+  (node) => scene.celebrate(node),
+);
 const threads = stableList(() => threadsOf(cards.value), isSameThread);
 const preview = usePreview(drag.drag, shown);
 const { cuts, heals, text: previewText } = preview;
@@ -97,7 +100,9 @@ const islands = useIslands({ shown, layout, preview, held: drag.held, regroup: s
 const roving = computed(() => (run.actors.includes(last.value) ? last.value : run.actors[0]));
 /** What the inspector says need not cover the stage as well. */
 const isInspected = computed(() => ui.tab === 'node' && selection.node === hovered.value);
-const hoveredCard = computed(() => (isInspected.value ? null : (cards.value.find((card) => card.node === hovered.value) ?? null)));
+const hoveredCard = computed(() =>
+  isInspected.value ? null : (cards.value.find((card) => card.node === hovered.value) ?? null),
+);
 const hoveredPlace = computed(() => (hovered.value === null ? null : (layout.value?.nodes.get(hovered.value) ?? null)));
 const isReady = computed(() => run.world !== null && [...run.world.nodes.values()].some((node) => node.view !== null));
 /** A cluster has run here. Until then the nodes are drawn alone, and the sooner for it. */
@@ -136,7 +141,9 @@ function finishDrag(outcome: Outcome, at: Point): void {
     case 'partition':
       hasDragged.value = true;
       together.value = new Set();
-      void arrangement.drop(outcome.groups, outcome.nodes, at, () => partition(outcome.groups, 'Partition the network'));
+      void arrangement.drop(outcome.groups, outcome.nodes, at, () =>
+        partition(outcome.groups, 'Partition the network'),
+      );
       return;
     case 'add':
       return void dock.add(outcome);
@@ -295,7 +302,19 @@ function showMenuFor(event: MouseEvent): void {
         ref="root"
         v-bind="$attrs"
         class="stage"
-        :class="[`form-${layout?.look.form ?? 'full'}`, { dragging: drag.held.value.length > 0, ready: isReady, fast: run.fast, knife: knife.isOut.value, binning: preview.onBin.value, hall: ui.presenting, hulled: quorums !== null, pointing }]"
+        :class="[
+          `form-${layout?.look.form ?? 'full'}`,
+          {
+            dragging: drag.held.value.length > 0,
+            ready: isReady,
+            fast: run.fast,
+            knife: knife.isOut.value,
+            binning: preview.onBin.value,
+            hall: ui.presenting,
+            hulled: quorums !== null,
+            pointing,
+          },
+        ]"
         :style="{ '--dock': `${edgeWidth}px` }"
         aria-label="Stage"
         @pointerdown="pointerDown"
@@ -359,7 +378,11 @@ function showMenuFor(event: MouseEvent): void {
               :tabindex="roving === card.node ? 0 : -1"
             />
           </div>
-          <StageGhost v-if="dock.ghost.value !== null" :ref="(el) => scene.bindGhost(dock.ghost.value ?? 0, el)" :node="dock.ghost.value" />
+          <StageGhost
+            v-if="dock.ghost.value !== null"
+            :ref="(el) => scene.bindGhost(dock.ghost.value ?? 0, el)"
+            :node="dock.ghost.value"
+          />
         </template>
         <StageDock
           v-if="hasDock && isReady"
@@ -368,18 +391,52 @@ function showMenuFor(event: MouseEvent): void {
           :on="preview.onBin.value"
         />
         <HoldList v-if="run.holding && isReady" :style="{ right: `${dockWidth + 12}px` }" />
-        <div v-if="drag.frame.value !== null" class="frame" :style="{
-          left: `${drag.frame.value.left}px`,
-          top: `${drag.frame.value.top}px`,
-          width: `${drag.frame.value.right - drag.frame.value.left}px`,
-          height: `${drag.frame.value.bottom - drag.frame.value.top}px`,
-        }" />
-        <p v-if="previewText !== ''" class="preview" :class="cuts.length > 0 || preview.onBin.value ? 'cuts' : 'heals'">{{ previewText }}</p>
-        <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">{{ knife.text.value }}</p>
-        <StageTip :packet="scene.tip.value" :link="scene.linkTip.value" :card="hoveredCard" :place="hoveredPlace" :size="size" />
-        <StageFooter v-if="hasRun && !ui.presenting" :class="{ away: previewText !== '' || knife.isOut.value }" :parted="isParted" :islands="shown.length" :slot-number="slot" :held="held" />
+        <div
+          v-if="drag.frame.value !== null"
+          class="frame"
+          :style="{
+            left: `${drag.frame.value.left}px`,
+            top: `${drag.frame.value.top}px`,
+            width: `${drag.frame.value.right - drag.frame.value.left}px`,
+            height: `${drag.frame.value.bottom - drag.frame.value.top}px`,
+          }"
+        />
+        <p v-if="previewText !== ''" class="preview" :class="cuts.length > 0 || preview.onBin.value ? 'cuts' : 'heals'">
+          {{ previewText }}
+        </p>
+        <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">
+          {{ knife.text.value }}
+        </p>
+        <StageTip
+          :packet="scene.tip.value"
+          :link="scene.linkTip.value"
+          :card="hoveredCard"
+          :place="hoveredPlace"
+          :size="size"
+        />
+        <StageFooter
+          v-if="hasRun && !ui.presenting"
+          :class="{ away: previewText !== '' || knife.isOut.value }"
+          :parted="isParted"
+          :islands="shown.length"
+          :slot-number="slot"
+          :held="held"
+        />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :size="size" :top="room.top" />
-        <p v-else-if="!hasDragged && previewText === '' && !ui.presenting && !run.holding && run.locked === null && !isParted && isReady && !knife.isOut.value && stage.cards.size === 0" class="hint">
+        <p
+          v-else-if="
+            !hasDragged &&
+            previewText === '' &&
+            !ui.presenting &&
+            !run.holding &&
+            run.locked === null &&
+            !isParted &&
+            isReady &&
+            !knife.isOut.value &&
+            stage.cards.size === 0
+          "
+          class="hint"
+        >
           <Hand aria-hidden="true" />Drag a node off its island to cut its links
         </p>
         <StageNews />

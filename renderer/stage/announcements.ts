@@ -1,4 +1,7 @@
-/** What a screen reader is told while the run goes on: violations, decisions, leaders, partitions, cuts, crashes, who comes and goes. Pure. */
+/**
+ * What a screen reader is told while the run goes on: violations, decisions, leaders, partitions, cuts, crashes, who
+ * comes and goes. Pure.
+ */
 import { nameOf, nodeList, sameGroups, type Groups, type NodeId, type World } from '../../src/contract/index.ts';
 import { chosenText, isDecided } from '../model/chosen.ts';
 import { faceIn } from '../model/cluster.ts';
@@ -21,9 +24,21 @@ export class Announcer {
   private holding = false;
   private first = true;
 
-  /** Sentences about what has happened since the last call; none the first time. `slotName`: what the protocol calls a slot. */
+  /**
+   * Sentences about what has happened since the last call; none the first time. `slotName`: what the protocol calls a
+   * slot.
+   */
   news(world: World, slotName: string): string[] {
-    const sentences = this.first ? [] : [...this.failures(world), ...this.decisions(world, slotName), ...this.leaders(world), ...this.nodes(world), ...this.parting(world), ...this.links(world)];
+    const sentences = this.first
+      ? []
+      : [
+          ...this.failures(world),
+          ...this.decisions(world, slotName),
+          ...this.leaders(world),
+          ...this.nodes(world),
+          ...this.parting(world),
+          ...this.links(world),
+        ];
     this.first = false;
     this.groups = world.groups;
     this.chosen = world.chosenCount;
@@ -37,7 +52,9 @@ export class Announcer {
   }
 
   private failures({ violations }: World): string[] {
-    return [...new Set(violations.slice(this.violations).map(({ check }) => check))].map((check) => `${check} is violated.`);
+    return [...new Set(violations.slice(this.violations).map(({ check }) => check))].map(
+      (check) => `${check} is violated.`,
+    );
   }
 
   private decisions(world: World, slotName: string): string[] {
@@ -61,9 +78,16 @@ export class Announcer {
 
   private nodes(world: World): string[] {
     const changed = [...world.nodes.values()].filter(({ node, up }) => this.up.has(node) && this.up.get(node) !== up);
-    const added = [...world.nodes.keys()].filter((node) => !this.up.has(node)).map((node) => `${nameOf(node)} was added.`);
-    const gone = [...this.up.keys()].filter((node) => !world.nodes.has(node)).map((node) => `${nameOf(node)} was removed.`);
-    const crashes = changed.map(({ node, up, error }) => `${nameOf(node)} ${up ? 'restarted' : error === null ? 'crashed' : `crashed: ${error}`}.`);
+    const added = [...world.nodes.keys()]
+      .filter((node) => !this.up.has(node))
+      .map((node) => `${nameOf(node)} was added.`);
+    const gone = [...this.up.keys()]
+      .filter((node) => !world.nodes.has(node))
+      .map((node) => `${nameOf(node)} was removed.`);
+    const crashes = changed.map(
+      ({ node, up, error }) =>
+        `${nameOf(node)} ${up ? 'restarted' : error === null ? 'crashed' : `crashed: ${error}`}.`,
+    );
     return [...added, ...gone, ...crashes];
   }
 
@@ -76,10 +100,15 @@ export class Announcer {
 
   private links(world: World): string[] {
     const { size } = world.cuts;
-    const cuts = size === 0 ? 'All cuts are mended.' : `${size} ${size === 1 ? 'direction of a link is' : 'directions of links are'} cut.`;
+    const cuts =
+      size === 0
+        ? 'All cuts are mended.'
+        : `${size} ${size === 1 ? 'direction of a link is' : 'directions of links are'} cut.`;
     return [
       ...(size === this.cuts ? [] : [cuts]),
-      ...(world.holding === this.holding ? [] : [world.holding ? 'Every packet is held.' : 'Packets are no longer held.']),
+      ...(world.holding === this.holding
+        ? []
+        : [world.holding ? 'Every packet is held.' : 'Packets are no longer held.']),
     ];
   }
 }

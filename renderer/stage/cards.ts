@@ -27,7 +27,10 @@ import { fateOf, isChange, rankPhrase, readable, withoutClient } from '../model/
 const COLOURED_MAX = 9;
 const SAVING = 'waits for its disk';
 
-/** Everything a node shows. Strings, numbers and flags only, so that a node whose card is the same need not be drawn again. */
+/**
+ * Everything a node shows. Strings, numbers and flags only, so that a node whose card is the same need not be drawn
+ * again.
+ */
 export interface NodeCard {
   readonly node: NodeId;
   readonly up: boolean;
@@ -48,8 +51,8 @@ export interface NodeCard {
   readonly roles: string;
   readonly status: string;
   /**
-   * Two rows about the slot in focus, each a word, a rank and whose it is, and a value; empty and 0 for none. Their words
-   * are the protocol's. A replica of a log shows how far it has got with that; a client
+   * Two rows about the slot in focus, each a word, a rank and whose it is, and a value; empty and 0 for none. Their
+   * words are the protocol's. A replica of a log shows how far it has got with that; a client
    * what it waits for, and from whom.
    */
   readonly what1: string;
@@ -163,7 +166,8 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
   const isWhole = replica !== undefined && face.logRows !== undefined;
   const tally = isTold && replica !== undefined ? tallyAt(world, node, slot) : null;
   const election = electionOf(world, face, node);
-  const wants = leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
+  const wants =
+    leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
   const known = isTold ? (knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
   const chosen = readable(face, known);
   const saving = world.saves.waiting.has(node.node);
@@ -179,17 +183,23 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     waits: waitsOf(node),
     roles: replica === undefined ? roles.map((role) => face.roles[role]!.letter).join('') : '',
     status: saving ? SAVING : node.up ? (node.view?.status ?? '') : '',
-    ...(isClient(node.node) ? clientRows(node) : rowsOf(isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? [NO_FACT]))),
+    ...(isClient(node.node)
+      ? clientRows(node)
+      : rowsOf(isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? [NO_FACT]))),
     ...wishOf(world, face, replica === undefined ? view : undefined, node.up),
     ...voteOf(world, face, isTold && (replica !== undefined || face.wish !== undefined) ? view : undefined),
     ...election,
     ...(tally !== null && { have: tally.have, goal: tally.goal, wishText: `has ${tally.text}` }),
     decider: isTold && world.chosen.get(slot)?.quorum.includes(node.node) === true,
-    calm: !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
+    calm:
+      !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
     rows: isClient(node.node) || replica !== undefined || face.wish === undefined,
     counts: isWhole,
     chosen,
-    chosenBrief: face.outcome === undefined ? badgeText(world, known) : chosen.slice(0, chosen.length - face.outcome(chosen).value.length).trim(),
+    chosenBrief:
+      face.outcome === undefined
+        ? badgeText(world, known)
+        : chosen.slice(0, chosen.length - face.outcome(chosen).value.length).trim(),
     values: '',
     mistaken: isMistaken(world.chosen.get(slot)),
     incarnation: node.incarnation,
@@ -199,13 +209,19 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     saving,
     faults: actingFaults(node, now)
       .filter(({ fault }) => fault.freeze === undefined)
-      .map(({ fault, settings }) => `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe ? ': unsafe' : ''}`)
+      .map(
+        ({ fault, settings }) =>
+          `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe ? ': unsafe' : ''}`,
+      )
       .join('\n'),
   };
   return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
 }
 
-/** The cards, each with the values from which its own have to be told apart. @param earlier the `values` that this slot had */
+/**
+ * The cards, each with the values from which its own have to be told apart.
+ * @param earlier the `values` that this slot had
+ */
 export function withValues(cards: readonly NodeCard[], earlier = ''): readonly NodeCard[] {
   const worn = cards.flatMap(({ wish, instead, vote, chosenBrief }) => [wish, instead, vote, chosenBrief]);
   const long = new Set([...earlier.split('\n'), ...worn].filter(({ length }) => length > BADGE_LETTERS));
@@ -217,7 +233,9 @@ export function withValues(cards: readonly NodeCard[], earlier = ''): readonly N
 function outdatedText(world: World, own: Term): string {
   const leader = leaderOf(world);
   const other = leader?.node === own.node ? successorOf(world, own) : leader;
-  return other === null ? '' : `${nameOf(other.node)} ${other === leader ? 'leads' : 'has led'} ${rankPhrase(faceIn(world).rank(other.rank), 'with')}`;
+  return other === null
+    ? ''
+    : `${nameOf(other.node)} ${other === leader ? 'leads' : 'has led'} ${rankPhrase(faceIn(world).rank(other.rank), 'with')}`;
 }
 
 function standingOf({ node, view }: NodeWorld, leaving: Focus['leaving']): NodeCard['standing'] {
@@ -232,13 +250,20 @@ function clientRows({ up, view }: NodeWorld): Rows {
   if (!up || client === undefined) return { ...noRanks, what1: '', what2: '', value2: '' };
   if (first === undefined) return { ...noRanks, what1: '', what2: `${client.done} done`, value2: '' };
   const more = client.waitingCount > 1 ? ` +${client.waitingCount - 1}` : '';
-  return { ...noRanks, what1: first.text, what2: `asks ${nameOf(first.server)}`, value2: `${first.attempts > 1 ? `again, ${first.attempts}×` : ''}${more}` };
+  return {
+    ...noRanks,
+    what1: first.text,
+    what2: `asks ${nameOf(first.server)}`,
+    value2: `${first.attempts > 1 ? `again, ${first.attempts}×` : ''}${more}`,
+  };
 }
 
 function waitsOf({ up, view }: NodeWorld): string {
   if (!up) return '';
   return (view?.client?.waiting ?? [])
-    .map(({ text, server, attempts }) => `${text}, asked of ${nameOf(server)}${attempts > 1 ? `, ${attempts} times` : ''}`)
+    .map(
+      ({ text, server, attempts }) => `${text}, asked of ${nameOf(server)}${attempts > 1 ? `, ${attempts} times` : ''}`,
+    )
     .join('\n');
 }
 
@@ -280,7 +305,10 @@ function rowsOf([first, second]: readonly [Fact, Fact?]): Rows {
 type Wished = Pick<NodeCard, 'wish' | 'instead' | 'wishText' | 'wishBrief' | 'boundBy' | 'boundOf' | 'have' | 'goal'>;
 
 function wishOf(world: World, face: Face, view: SlotView | undefined, up: boolean): Wished {
-  const wish = !up || view === undefined || face.wish === undefined || face.trying(view) === null ? null : face.wish(clusterOf(world), view);
+  const wish =
+    !up || view === undefined || face.wish === undefined || face.trying(view) === null
+      ? null
+      : face.wish(clusterOf(world), view);
   return {
     wish: wish?.value ?? '',
     instead: wish?.instead ?? '',
@@ -302,18 +330,33 @@ function badgeText(world: World, value: string): string {
 function voteOf(world: World, face: Face, view: SlotView | undefined): Pick<NodeCard, 'vote' | 'voteRank' | 'voteOf'> {
   const held = view === undefined ? null : face.held(view);
   const rank = rankOf(face, held?.rank ?? null);
-  const owner = rank === null ? 0 : rank.node || (world.terms.findLast((term) => term.rank.round === held!.rank!.round)?.node ?? 0);
+  const owner =
+    rank === null ? 0 : rank.node || (world.terms.findLast((term) => term.rank.round === held!.rank!.round)?.node ?? 0);
   return { vote: badgeText(world, held?.value ?? ''), voteRank: rank?.text ?? '', voteOf: owner };
 }
 
-/** Votes for a leader. A vote is shown while whoever has it is still in its round, and on the same island: else it would look like a link. */
-function electionOf(world: World, face: Face, { node, up, view }: NodeWorld): Pick<NodeCard, 'trial' | 'votedFor' | 'stands'> & Partial<Pick<NodeCard, 'have' | 'goal'>> {
+/**
+ * Votes for a leader. A vote is shown while whoever has it is still in its round, and on the same island: else it would
+ * look like a link.
+ */
+function electionOf(
+  world: World,
+  face: Face,
+  { node, up, view }: NodeWorld,
+): Pick<NodeCard, 'trial' | 'votedFor' | 'stands'> & Partial<Pick<NodeCard, 'have' | 'goal'>> {
   const election = !up || view?.replica === undefined ? null : (face.election?.(view.replica) ?? null);
   if (election === null) return { trial: false, votedFor: 0, stands: false };
   const { round, vote, have, goal, trial } = election;
-  const other = vote === null || vote === node || !connected(world.groups, node, vote) ? undefined : world.nodes.get(vote);
+  const other =
+    vote === null || vote === node || !connected(world.groups, node, vote) ? undefined : world.nodes.get(vote);
   const its = other?.up === true && other.view?.replica !== undefined ? face.election!(other.view.replica) : null;
-  return { have, goal, trial, stands: vote === node || trial, votedFor: its !== null && its.round === round && its.vote === vote ? vote! : 0 };
+  return {
+    have,
+    goal,
+    trial,
+    stands: vote === node || trial,
+    votedFor: its !== null && its.round === round && its.vote === vote ? vote! : 0,
+  };
 }
 
 function isMistaken(chosen: ChosenWorld | undefined): boolean {
@@ -334,7 +377,9 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     isClient(card.node) ? 'client' : roles.join(' '),
     card.up ? 'up' : card.starting ? 'starting' : 'crashed',
     ...(card.error === '' ? [] : [card.error]),
-    ...(card.leading ? [term === null ? 'leading' : `leading ${rankPhrase(faceIn(world).rank(term.rank), 'with')}`] : []),
+    ...(card.leading
+      ? [term === null ? 'leading' : `leading ${rankPhrase(faceIn(world).rank(term.rank), 'with')}`]
+      : []),
     ...(card.outdated === '' ? [] : [`outdated: ${card.outdated}`]),
     card.standing,
     card.leaving,
@@ -343,11 +388,17 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(card.frozen ? ['frozen'] : []),
     ...(card.saving ? [SAVING] : []),
     ...card.faults.split('\n').map((fault) => fault.slice(fault.indexOf(' ') + 1)),
-    ...(isClient(card.node) ? card.waits.split('\n').map((text) => (text === '' ? '' : `waits for ${text}`)) : rowTexts(card)),
+    ...(isClient(card.node)
+      ? card.waits.split('\n').map((text) => (text === '' ? '' : `waits for ${text}`))
+      : rowTexts(card)),
     ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),
-    ...(card.wish === '' ? [] : [`wants ${card.wish}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
+    ...(card.wish === ''
+      ? []
+      : [`wants ${card.wish}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
     card.wishText,
-    ...(card.chosen === '' ? [] : [card.mistaken ? `takes ${known.value} to be ${known.fate}` : `knows ${known.value} is ${known.fate}`]),
+    ...(card.chosen === ''
+      ? []
+      : [card.mistaken ? `takes ${known.value} to be ${known.fate}` : `knows ${known.value} is ${known.fate}`]),
     islandText(world.groups, card.node),
   ];
   return parts.filter((part) => part !== '').join(', ');
@@ -357,6 +408,8 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
 export function rowTexts(rows: Rows): string[] {
   return [
     ...(rows.rank1 === '' && rows.value1 === '' ? [] : [`${rows.what1} ${rows.rank1}${rows.value1}`]),
-    ...(rows.rank2 === '' && rows.value2 === '' ? [] : [`${rows.what2} ${rows.rank2} ${rows.value2}`.replace('  ', ' ')]),
+    ...(rows.rank2 === '' && rows.value2 === ''
+      ? []
+      : [`${rows.what2} ${rows.rank2} ${rows.value2}`.replace('  ', ' ')]),
   ];
 }

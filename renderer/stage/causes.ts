@@ -28,7 +28,16 @@ const LINE = 1.3;
 /** How far pieces reach, as a share of the gap to their words. */
 const PIECES = 0.65;
 /** On which side of the pieces, -1 to 1 each way, the best first. */
-const sides = [[0, -1], [0, 1], [1, 0], [-1, 0], [1, -1], [-1, -1], [1, 1], [-1, 1]] as const;
+const sides = [
+  [0, -1],
+  [0, 1],
+  [1, 0],
+  [-1, 0],
+  [1, -1],
+  [-1, -1],
+  [1, 1],
+  [-1, 1],
+] as const;
 
 /** The cause in a few words. A cut can stop a packet beside a link that is sound, so it says which one it is. */
 const words: Record<LossCause, (to: NodeId) => string> = {
@@ -51,7 +60,12 @@ export function causesOf(losses: readonly Loss[], places: readonly Point[], spac
     const text = words[cause](packet.to);
     const box = boxFor(text, places[n]!, space);
     // It gives way to a newer one, and to the pieces of others: on another side it would be seen to jump.
-    if (box === undefined || written.some((other) => overlaps(box, other, 2)) || pieces.some((other) => overlaps(box, other))) continue;
+    if (
+      box === undefined ||
+      written.some((other) => overlaps(box, other, 2)) ||
+      pieces.some((other) => overlaps(box, other))
+    )
+      continue;
     written.push(box);
     causes[n] = { text, box };
   }
@@ -65,6 +79,7 @@ function boxFor(text: string, at: Point, { type, gap, room, taken }: Space): Rec
     const y = at.y + down * (height / 2 + gap);
     return { left: x - width / 2, top: y - height / 2, right: x + width / 2, bottom: y + height / 2 };
   });
-  const isInRoom = ({ left, top, right, bottom }: Rect): boolean => isWithin(room, { x: left, y: top }) && isWithin(room, { x: right, y: bottom });
+  const isInRoom = ({ left, top, right, bottom }: Rect): boolean =>
+    isWithin(room, { x: left, y: top }) && isWithin(room, { x: right, y: bottom });
   return boxes.find((box) => isInRoom(box) && !taken.some((other) => overlaps(box, other)));
 }

@@ -1,6 +1,7 @@
 /**
  * Dragging on the stage, as a state machine without a screen: what is held, where it is, and what would come of letting
- * go. Every step is O(1) but for `hit`, which asks the few islands; cut links are only looked up when the target changes.
+ * go. Every step is O(1) but for `hit`, which asks the few islands; cut links are only looked up when the target
+ * changes.
  */
 import { isClient, isolate, join, normalise, sameGroups, type Groups, type NodeId } from '../../src/contract/index.ts';
 import { rectBetween, type Point, type Rect } from './geometry.ts';
@@ -17,7 +18,10 @@ export type Grip =
   | { readonly type: 'sea' };
 
 /** What lies under the pointer: an island, named by its nodes, the bin, or the open sea. */
-export type Target = { readonly type: 'island'; readonly nodes: readonly NodeId[] } | { readonly type: 'bin' } | { readonly type: 'sea' };
+export type Target =
+  | { readonly type: 'island'; readonly nodes: readonly NodeId[] }
+  | { readonly type: 'bin' }
+  | { readonly type: 'sea' };
 
 export type Drag =
   | { readonly phase: 'idle' }
@@ -40,7 +44,13 @@ export type Outcome =
   /** `nodes` were put down at `at`; the network is to be parted so. */
   | { readonly type: 'partition'; readonly groups: Groups; readonly nodes: readonly NodeId[]; readonly at: Point }
   /** The spare server was put down at `at` on the island of `beside`; the network would be parted so with it. */
-  | { readonly type: 'add'; readonly node: NodeId; readonly beside: NodeId; readonly groups: Groups; readonly at: Point }
+  | {
+      readonly type: 'add';
+      readonly node: NodeId;
+      readonly beside: NodeId;
+      readonly groups: Groups;
+      readonly at: Point;
+    }
   /** Servers were dropped on the bin. */
   | { readonly type: 'bin'; readonly nodes: readonly NodeId[] }
   /** An island was moved to another place; no link changes. */
@@ -76,7 +86,8 @@ export function move(drag: Drag, at: Point, groups: Groups, hit: (at: Point) => 
 /** The partition changed under the drag: what letting go would make is worked out anew. */
 export function regroup(drag: Drag, groups: Groups): Drag {
   if (drag.phase !== 'dragging') return drag;
-  const target: Target = drag.target.type === 'island' && !groups.some((g) => sameNodes(g, nodesOf(drag.target))) ? sea : drag.target;
+  const target: Target =
+    drag.target.type === 'island' && !groups.some((g) => sameNodes(g, nodesOf(drag.target))) ? sea : drag.target;
   return { ...drag, target, preview: previewOf(drag.grip, target, groups) };
 }
 
@@ -87,7 +98,9 @@ export function release(drag: Drag, groups: Groups): Outcome {
   const { grip, from, at, adding, preview, target } = drag;
   if (grip.type === 'sea') return { type: 'frame', rect: rectBetween(from, at), adding };
   if (grip.type === 'spare') {
-    return target.type === 'island' ? { type: 'add', node: grip.node, beside: target.nodes[0]!, groups: preview, at } : { type: 'nothing' };
+    return target.type === 'island'
+      ? { type: 'add', node: grip.node, beside: target.nodes[0]!, groups: preview, at }
+      : { type: 'nothing' };
   }
   if (target.type === 'bin') return { type: 'bin', nodes: grip.nodes };
   if (!sameGroups(preview, groups)) return { type: 'partition', groups: preview, nodes: grip.nodes, at };

@@ -18,7 +18,10 @@ export function ageOf(at: number, wall: number, lasts: number): number {
 }
 
 /** The same for a lost packet. While the run stands at the moment of the loss, it fades no further than can be read. */
-export function lossAge({ at, when }: Pick<Loss, 'at' | 'when'>, { wall, now, playing }: { readonly wall: number; readonly now: number; readonly playing: boolean }): number {
+export function lossAge(
+  { at, when }: Pick<Loss, 'at' | 'when'>,
+  { wall, now, playing }: { readonly wall: number; readonly now: number; readonly playing: boolean },
+): number {
   return Math.min(ageOf(at, wall, BREAK_MS), !playing && when === now ? STANDING_AGE : 1);
 }
 
@@ -34,8 +37,8 @@ const BOW_MAX = 11;
 const BOW_SHARE = 0.07;
 
 /**
- * The lanes of all ordered pairs of nodes: from the edge of one disc to the edge of the other, bowed to the right of the
- * way, so that the two directions keep apart. Filled anew when nodes have moved; looked up for every packet.
+ * The lanes of all ordered pairs of nodes: from the edge of one disc to the edge of the other, bowed to the right of
+ * the way, so that the two directions keep apart. Filled anew when nodes have moved; looked up for every packet.
  */
 export class Lanes {
   private readonly data: Float64Array;

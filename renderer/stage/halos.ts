@@ -70,7 +70,8 @@ export class Halos {
 
   /** They stay where their nodes are. */
   follow(motion: Motion): void {
-    for (const [node, { sticker, shown }] of this.halos) if (shown !== '') sticker.moveTo(motion.x[node]!, motion.y[node]!);
+    for (const [node, { sticker, shown }] of this.halos)
+      if (shown !== '') sticker.moveTo(motion.x[node]!, motion.y[node]!);
   }
 
   private arcsOf(scene: HaloScene, node: NodeWorld, palette: Palette): Arc[] {
@@ -80,7 +81,14 @@ export class Halos {
     const left = timerLeft(scene, node);
     if (left !== null) {
       const share = reducedMotion ? inSteps(left) : left;
-      arcs.push({ out: small ? 1.75 : 4.5, share, colour: palette.nodes[node.node]!, width: small ? 1.5 : 2, opacity: 0.55, round: true });
+      arcs.push({
+        out: small ? 1.75 : 4.5,
+        share,
+        colour: palette.nodes[node.node]!,
+        width: small ? 1.5 : 2,
+        opacity: 0.55,
+        round: true,
+      });
     }
     const freeze = freezeOf(node);
     if (freeze !== null && now < freeze.until) {
@@ -95,7 +103,15 @@ export class Halos {
   private show(motion: Motion, node: NodeId, arcs: readonly Arc[]): void {
     const reach = circleOf(motion, node);
     // As exact as can be seen: what has not gone so far is not painted again.
-    const text = arcs.length === 0 ? '' : arcs.map(({ out, share, colour, opacity }) => `${(reach + out).toFixed(1)} ${Math.round(share * 2 * Math.PI * reach)} ${colour} ${opacity.toFixed(2)}`).join();
+    const text =
+      arcs.length === 0
+        ? ''
+        : arcs
+            .map(
+              ({ out, share, colour, opacity }) =>
+                `${(reach + out).toFixed(1)} ${Math.round(share * 2 * Math.PI * reach)} ${colour} ${opacity.toFixed(2)}`,
+            )
+            .join();
     let halo = this.halos.get(node);
     if (text === (halo?.shown ?? '')) return;
     if (text === '') {
@@ -119,7 +135,11 @@ export class Halos {
   }
 }
 
-function paintArc(c: CanvasRenderingContext2D, { out, share, colour, width, opacity, dash, round }: Arc, reach: number): void {
+function paintArc(
+  c: CanvasRenderingContext2D,
+  { out, share, colour, width, opacity, dash, round }: Arc,
+  reach: number,
+): void {
   c.globalAlpha = opacity;
   c.strokeStyle = colour;
   c.lineWidth = width;

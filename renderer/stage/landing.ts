@@ -20,7 +20,9 @@ const TIMER_RING = 7;
 const CROWN = 18;
 /** How far the round corners of a client reach, in halves of its side. */
 const CORNER = 1.2;
-/** The corner of each client, in eighths of a turn clockwise from the right: the lower corners first, then the upper. */
+/**
+ * The corner of each client, in eighths of a turn clockwise from the right: the lower corners first, then the upper.
+ */
 const corners = [3, 1, 5, 7, 2, 4, 0, 6];
 
 /** The angle at which a client stands if it can, radians. */
@@ -53,7 +55,11 @@ function landing(node: NodeId, taken: readonly Rect[], ring: Float64Array | null
   for (let i = 0; i < WAYS; i++) {
     const angle = (i / WAYS) * 2 * Math.PI;
     const [c, s] = [Math.cos(angle), Math.sin(angle)];
-    const far = Math.max(ring === null ? 0 : beyond(ring, c, s, reach * CORNER), look.radius + reach + look.pad, way(taken, own, clearance, c, s));
+    const far = Math.max(
+      ring === null ? 0 : beyond(ring, c, s, reach * CORNER),
+      look.radius + reach + look.pad,
+      way(taken, own, clearance, c, s),
+    );
     const [x, y] = [c * far, s * far];
     const wide = Math.max(box.right, x + own.right) - Math.min(box.left, x + own.left);
     const high = Math.max(box.bottom, y + own.bottom) - Math.min(box.top, y + own.top);

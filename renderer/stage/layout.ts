@@ -82,8 +82,8 @@ const SPREAD_MOST = 2.6;
 /** Largest disc, as a share of the shorter side of the stage. */
 const RADIUS_SHARE = 0.075;
 /**
- * Sea around the only island, at each edge, as a share of the room with up to `SEA_NODES` nodes: there must be somewhere
- * to pull a node to. Many nodes need the room themselves.
+ * Sea around the only island, at each edge, as a share of the room with up to `SEA_NODES` nodes: there must be
+ * somewhere to pull a node to. Many nodes need the room themselves.
  */
 const SEA_SHARE = 0.06;
 const SEA_NODES = 5;
@@ -93,7 +93,9 @@ const SEA_UPRIGHT = 0.6;
 const WIDE_ASPECT = 2;
 /** Width to height of the ring of a whole cluster, at most. */
 const WHOLE_ASPECT_MAX = 1.5;
-/** A ring of so many servers may be stretched, so that a low stage has room for their words; and what that costs, px. */
+/**
+ * A ring of so many servers may be stretched, so that a low stage has room for their words; and what that costs, px.
+ */
 const STRETCHED_FROM = 7;
 const STRETCH = 1.6;
 const STRETCH_COST = 3;
@@ -140,7 +142,10 @@ export function roomOf(width: number, height: number, dock = 0, hasFooter = true
   };
 }
 
-/** Lays out the stage. Nothing overlaps with up to 15 servers in any partition from 480×360 px up, with 8 clients from 640×480. */
+/**
+ * Lays out the stage. Nothing overlaps with up to 15 servers in any partition from 480×360 px up, with 8 clients from
+ * 640×480.
+ */
 export function layOut(request: LayoutRequest): Layout {
   const { groups, width, height, room = roomOf(width, height) } = request;
   const all = groups.flat().sort((a, b) => a - b);
@@ -152,11 +157,18 @@ export function layOut(request: LayoutRequest): Layout {
   const attempt = (among: Groups, { look, spread, stretched }: Candidate, place: typeof pushApart) => {
     if (stretched && !among.some(isStretchable)) return null;
     const aspect = among.length === 1 ? wholeAspect : 1.15;
-    const rings = among.map((nodes) => ringOf(nodes, home, look, spread, stretched && isStretchable(nodes) ? STRETCH * aspect : aspect));
-    if (stretched && rings.some(({ box }) => box.right - box.left > STRETCHED_SHARE_MAX * (room.right - room.left))) return null;
+    const rings = among.map((nodes) =>
+      ringOf(nodes, home, look, spread, stretched && isStretchable(nodes) ? STRETCH * aspect : aspect),
+    );
+    if (stretched && rings.some(({ box }) => box.right - box.left > STRETCHED_SHARE_MAX * (room.right - room.left)))
+      return null;
     const placed = (cramped: boolean) => {
       const plots = rings.map((ring) => plotOf(ring, look, cramped));
-      const middles = place(plots.map((plot, i) => parcelOf(plot, wishes[i]!)), among.length === 1 ? wholeRoom : room, CHANNEL);
+      const middles = place(
+        plots.map((plot, i) => parcelOf(plot, wishes[i]!)),
+        among.length === 1 ? wholeRoom : room,
+        CHANNEL,
+      );
       return middles === null ? null : { look, plots, middles };
     };
     // Small islands have their captions in words too, if that costs the nodes no room.
@@ -169,7 +181,9 @@ export function layOut(request: LayoutRequest): Layout {
   const fitting = candidates.filter(({ look }) => look.radius <= radiusMax);
   const whole = fitting.find((candidate) => attempt([all], candidate, pushApart) !== null);
   const largest = whole === undefined ? 0 : looks.indexOf(whole.look);
-  const smaller = fitting.filter(({ look, spread }) => looks.indexOf(look) >= largest && (groups.length === 1 || spread <= PARTED_SPREAD_MAX));
+  const smaller = fitting.filter(
+    ({ look, spread }) => looks.indexOf(look) >= largest && (groups.length === 1 || spread <= PARTED_SPREAD_MAX),
+  );
   const usable = groups.length === 1 && whole !== undefined ? [whole] : smaller;
   for (const place of [pushApart, setInRows]) {
     for (const candidate of usable) {
@@ -180,18 +194,33 @@ export function layOut(request: LayoutRequest): Layout {
   // Only on a stage smaller than the smallest: everything where it is wanted, overlapping or not.
   const look = looks.at(-1)!;
   const plots = groups.map((nodes) => plotOf(ringOf(nodes, home, look, 0.3, 1), look, true));
-  return { ...finish(request, room, look, plots, wishes.map((wish) => wish.wanted)), overflows: true };
+  return {
+    ...finish(
+      request,
+      room,
+      look,
+      plots,
+      wishes.map((wish) => wish.wanted),
+    ),
+    overflows: true,
+  };
 }
 
 function isStretchable(nodes: readonly NodeId[]): boolean {
   return nodes.filter((node) => !isClient(node)).length >= STRETCHED_FROM;
 }
 
-/** The angle at which each actor stands when the cluster is whole, radians: servers evenly around, clients in the corners. */
+/**
+ * The angle at which each actor stands when the cluster is whole, radians: servers evenly around, clients in the
+ * corners.
+ */
 function homes(all: readonly NodeId[]): ReadonlyMap<NodeId, number> {
   const servers = all.filter((node) => !isClient(node));
   return new Map(
-    all.map((node) => [node, isClient(node) ? homeOfClient(node) : TOP + (servers.indexOf(node) / servers.length) * 2 * Math.PI]),
+    all.map((node) => [
+      node,
+      isClient(node) ? homeOfClient(node) : TOP + (servers.indexOf(node) / servers.length) * 2 * Math.PI,
+    ]),
   );
 }
 
@@ -210,9 +239,7 @@ export function remember(layout: Layout, shift: Point = { x: 0, y: 0 }): Memory 
     y: (p.y + shift.y - room.top) / (room.bottom - room.top),
   });
   return {
-    islands: Object.fromEntries(
-      layout.islands.map((island) => [islandKey(island.nodes), share(island.centre)]),
-    ),
+    islands: Object.fromEntries(layout.islands.map((island) => [islandKey(island.nodes), share(island.centre)])),
     nodes: Object.fromEntries([...layout.nodes].map(([node, place]) => [node, share(place)])),
   };
 }
@@ -239,7 +266,13 @@ function plotOf(ring: Ring, look: Look, cramped: boolean): Plot {
   return { ring, caption, box, width: box.right - box.left, height: box.bottom - box.top };
 }
 
-function finish(request: LayoutRequest, room: Rect, look: Look, plots: readonly Plot[], middles: readonly Point[]): Layout {
+function finish(
+  request: LayoutRequest,
+  room: Rect,
+  look: Look,
+  plots: readonly Plot[],
+  middles: readonly Point[],
+): Layout {
   const nodes = new Map<NodeId, NodePlace>();
   const islands = request.groups.map((group, i): Island => {
     const plot = plots[i]!;
@@ -307,7 +340,9 @@ function wishesOf(request: LayoutRequest, room: Rect, home: ReadonlyMap<NodeId, 
   });
 }
 
-/** For each group, the island of before that it goes on from: the one it shares most nodes with, each heir to one only. */
+/**
+ * For each group, the island of before that it goes on from: the one it shares most nodes with, each heir to one only.
+ */
 function heirsOf(groups: Groups, memory: Memory): Map<string, string> {
   const claims = groups.flatMap((group) =>
     Object.keys(memory.islands).map((old) => {
@@ -338,7 +373,10 @@ function atHome(group: readonly NodeId[], room: Rect, home: ReadonlyMap<NodeId, 
 
 function shrunk(rect: Rect, share: number): Rect {
   const x = (rect.right - rect.left) * share;
-  const y = rect.right - rect.left > WIDE_ASPECT * (rect.bottom - rect.top) ? 0 : (rect.bottom - rect.top) * share * SEA_UPRIGHT;
+  const y =
+    rect.right - rect.left > WIDE_ASPECT * (rect.bottom - rect.top)
+      ? 0
+      : (rect.bottom - rect.top) * share * SEA_UPRIGHT;
   return { left: rect.left + x, right: rect.right - x, top: rect.top + y, bottom: rect.bottom - y };
 }
 

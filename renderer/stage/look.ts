@@ -1,8 +1,8 @@
 /** How large a node is drawn, and what is written beside it: one look for all nodes at a time, by the room there is. */
 
 /**
- * `full`: labelled rows beside the disc; `medium`: the same, long labels cut short; `small`: one row; `tiny`: the disc only.
- * What is not written stands in the tooltip and in the accessible name.
+ * `full`: labelled rows beside the disc; `medium`: the same, long labels cut short; `small`: one row; `tiny`: the disc
+ * only. What is not written stands in the tooltip and in the accessible name.
  */
 export type Form = 'full' | 'medium' | 'small' | 'tiny';
 
@@ -19,7 +19,10 @@ export interface Look {
   readonly pad: number;
 }
 
-const plates: Record<Form, { readonly width: number; readonly height: number; readonly gap: number; readonly pad: number }> = {
+const plates: Record<
+  Form,
+  { readonly width: number; readonly height: number; readonly gap: number; readonly pad: number }
+> = {
   full: { width: 134, height: 36, gap: 17, pad: 16 },
   medium: { width: 80, height: 32, gap: 14, pad: 12 },
   small: { width: 62, height: 16, gap: 13, pad: 7 },
@@ -75,14 +78,20 @@ const captions: Record<CaptionForm, CaptionSize> = {
   short: { form: 'short', width: 84, height: 26 },
 };
 
-/** The caption for an island `width` px wide under this look. A wide one has room for more below it. @param cramped room is short */
+/**
+ * The caption for an island `width` px wide under this look. A wide one has room for more below it.
+ * @param cramped room is short
+ */
 export function captionFor(form: Form, width: number, cramped: boolean): CaptionSize {
   if (width >= captions.line.width) return { ...captions.line, width };
   if (!cramped || form === 'full' || form === 'medium') return captions.stack;
   return width >= captions.stack.width ? captions.stack : captions.short;
 }
 
-/** The caption of an island of `nodes` nodes that there would be after a drop. @param before that of the island they stand on */
+/**
+ * The caption of an island of `nodes` nodes that there would be after a drop.
+ * @param before that of the island they stand on
+ */
 export function captionInPreview(nodes: number, form: Form, before: CaptionForm = 'line'): CaptionSize {
   if (nodes > 2) return captions[before];
   return form === 'full' || form === 'medium' ? captions.stack : captions.short;

@@ -11,14 +11,23 @@ const GAP = 8;
 /** Heights that a low stage can ask for: the sentence takes the same room on all of them. */
 const ASKED = { least: 180, most: 420, step: 20 };
 
-/** Lays out the stage beside the cards that would cover something: on the side of each where the nodes can be largest. */
+/**
+ * Lays out the stage beside the cards that would cover something: on the side of each where the nodes can be largest.
+ */
 export function layOutWith(cards: readonly Rect[], request: LayoutRequest, layout = layOut(request)): Layout {
-  const card = cards.find((one) => layout.islands.some(({ box, caption }) => overlaps(one, box) || overlaps(one, caption)));
+  const card = cards.find((one) =>
+    layout.islands.some(({ box, caption }) => overlaps(one, box) || overlaps(one, caption)),
+  );
   if (card === undefined) return layout;
   const others = cards.filter((one) => one !== card);
   const [best] = roomsBeside(card, layout.room)
     .map((room) => layOutWith(others, { ...request, room }))
-    .sort((a, b) => Number(a.overflows ?? false) - Number(b.overflows ?? false) || looks.indexOf(a.look) - looks.indexOf(b.look) || areaOf(b.room) - areaOf(a.room));
+    .sort(
+      (a, b) =>
+        Number(a.overflows ?? false) - Number(b.overflows ?? false) ||
+        looks.indexOf(a.look) - looks.indexOf(b.look) ||
+        areaOf(b.room) - areaOf(a.room),
+    );
   return best ?? layOutWith(others, request, layout);
 }
 
@@ -26,7 +35,17 @@ export function layOutWith(cards: readonly Rect[], request: LayoutRequest, layou
 export function heightNeeded({ groups, width, height, room }: Required<LayoutRequest>): number {
   if (height > ASKED.most) return 0;
   for (let tried = ASKED.least; tried < ASKED.most; tried += ASKED.step) {
-    if (!layOut({ groups, width, height: tried, room: { ...room, bottom: room.bottom + tried - height }, memory: null, drop: null }).overflows) return tried;
+    if (
+      !layOut({
+        groups,
+        width,
+        height: tried,
+        room: { ...room, bottom: room.bottom + tried - height },
+        memory: null,
+        drop: null,
+      }).overflows
+    )
+      return tried;
   }
   return ASKED.most;
 }
@@ -37,7 +56,10 @@ function roomsBeside(card: Rect, room: Rect): Rect[] {
     { ...room, top: card.bottom + GAP },
     { ...room, left: card.right + GAP },
     { ...room, right: card.left - GAP },
-  ].filter(({ left, top, right, bottom }) => bottom - top >= HEIGHT_MIN && right - left >= WIDTH_SHARE_MIN * (room.right - room.left));
+  ].filter(
+    ({ left, top, right, bottom }) =>
+      bottom - top >= HEIGHT_MIN && right - left >= WIDTH_SHARE_MIN * (room.right - room.left),
+  );
 }
 
 function areaOf({ left, top, right, bottom }: Rect): number {

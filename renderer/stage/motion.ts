@@ -40,7 +40,10 @@ export class Motion {
     this.publish();
   }
 
-  /** Gives every node its place; who is not in the layout is gone, unless it is held. Nodes seen for the first time, and all of them when `atOnce`, stand there at once. */
+  /**
+   * Gives every node its place; who is not in the layout is gone, unless it is held. Nodes seen for the first time, and
+   * all of them when `atOnce`, stand there at once.
+   */
   aim(layout: Layout, atOnce: boolean): void {
     const first = this.bodies.size === 0;
     this.radiusSpring.target = layout.look.radius;
@@ -59,7 +62,8 @@ export class Motion {
         settle(body.y);
       }
     }
-    for (const node of this.bodies.keys()) if (!layout.nodes.has(node) && !this.held.has(node)) this.bodies.delete(node);
+    for (const node of this.bodies.keys())
+      if (!layout.nodes.has(node) && !this.held.has(node)) this.bodies.delete(node);
     this.moving = true;
     this.publish();
   }

@@ -69,7 +69,9 @@ function tryPushing(parcels: readonly Parcel[], area: Rect, gap: number, way: (t
   return null;
 }
 
-/** Middles of the parcels set in rows; `null` when they do not fit `area` so. Rows follow the wanted places if they can. */
+/**
+ * Middles of the parcels set in rows; `null` when they do not fit `area` so. Rows follow the wanted places if they can.
+ */
 export function setInRows(parcels: readonly Parcel[], area: Rect, gap: number): Point[] | null {
   const indices = parcels.map((_, i) => i);
   const byPlace = [...indices].sort((a, b) => parcels[a]!.wanted.y - parcels[b]!.wanted.y);

@@ -1,8 +1,16 @@
 /**
- * Packets at their true progress. Each flies on a sticker that is painted once and then only moved, by the compositor while
- * time runs evenly; a crowd is painted on one canvas, from sprites. Paused and held packets make room for each other.
+ * Packets at their true progress. Each flies on a sticker that is painted once and then only moved, by the compositor
+ * while time runs evenly; a crowd is painted on one canvas, from sprites. Paused and held packets make room for each
+ * other.
  */
-import { directionKey, packetProgress, type MessageKind, type NodeId, type PacketWorld, type World } from '../../src/contract/index.ts';
+import {
+  directionKey,
+  packetProgress,
+  type MessageKind,
+  type NodeId,
+  type PacketWorld,
+  type World,
+} from '../../src/contract/index.ts';
 import type { Lanes } from './flight.ts';
 import { around, squareAround, type Point, type Rect } from './geometry.ts';
 import type { Palette } from './palette.ts';
@@ -33,7 +41,10 @@ export interface PacketHit extends Point {
 
 /** More packets than this are a crowd. */
 const STICKERS_MAX = 48;
-/** A crowd that would fill more than this share of the room between the nodes is drawn as dots: its letters could not be read. */
+/**
+ * A crowd that would fill more than this share of the room between the nodes is drawn as dots: its letters could not be
+ * read.
+ */
 const FILL_MAX = 0.25;
 /** Smaller packets count as being of this radius, px: their letters are harder to read. */
 const READABLE = 9.5;
@@ -104,7 +115,13 @@ export class Packets {
   words: readonly Rect[] = [];
 
   /** @param ownerOf whose colour a packet has; 0: nobody's */
-  constructor(parent: Element, kinds: readonly MessageKind[], palette: Palette, lanes: Lanes, ownerOf: Packets['ownerOf']) {
+  constructor(
+    parent: Element,
+    kinds: readonly MessageKind[],
+    palette: Palette,
+    lanes: Lanes,
+    ownerOf: Packets['ownerOf'],
+  ) {
     this.parent = parent;
     this.kinds = kinds;
     this.palette = palette;
@@ -161,7 +178,8 @@ export class Packets {
       const packet = packets[i]!;
       const isMarked = packet.packet === scene.marked;
       const isDot = this.dots || dot[i] === true;
-      if (crowd === null) this.move(this.flyingOf(packet, isMarked, isDot), packet, scene, { x: x[i]!, y: y[i]! }, ahead[i] ?? 0);
+      if (crowd === null)
+        this.move(this.flyingOf(packet, isMarked, isDot), packet, scene, { x: x[i]!, y: y[i]! }, ahead[i] ?? 0);
       else this.draw(crowd, packet, isMarked, isDot, x[i]!, y[i]!);
     }
   }
@@ -210,7 +228,8 @@ export class Packets {
   /** Of two packets on one lane: they are near now, and still when the first arrives. */
   private travelsWith(one: PacketWorld, other: PacketWorld, now: number): boolean {
     const length = this.lanes.lengthOf(one.from, one.to);
-    const isNearAt = (at: number): boolean => Math.abs(packetProgress(one, at) - packetProgress(other, at)) * length < COVERS * this.radius;
+    const isNearAt = (at: number): boolean =>
+      Math.abs(packetProgress(one, at) - packetProgress(other, at)) * length < COVERS * this.radius;
     return isNearAt(now) && isNearAt(Math.max(now, Math.min(one.due, other.due)));
   }
 
@@ -223,7 +242,13 @@ export class Packets {
     this.lanes.aside(from, to, (ahead % ABREAST_MAX) * gap, out);
   }
 
-  private move(flying: Flying, packet: PacketWorld, { now, wall, rate }: PacketScene, { x, y }: Point, ahead: number): void {
+  private move(
+    flying: Flying,
+    packet: PacketWorld,
+    { now, wall, rate }: PacketScene,
+    { x, y }: Point,
+    ahead: number,
+  ): void {
     if (rate === 0 || packet.held || now < packet.goneAt) {
       flying.arrives = null;
       return flying.sticker.moveTo(x, y);
@@ -256,8 +281,21 @@ export class Packets {
     return flying;
   }
 
-  private draw(c: CanvasRenderingContext2D, packet: PacketWorld, marked: boolean, dots: boolean, x: number, y: number): void {
-    this.spritesOf(packet).draw(c, packet.kind, dots ? 'dot' : packet.duplicateOf === null ? 'plain' : 'duplicate', x, y);
+  private draw(
+    c: CanvasRenderingContext2D,
+    packet: PacketWorld,
+    marked: boolean,
+    dots: boolean,
+    x: number,
+    y: number,
+  ): void {
+    this.spritesOf(packet).draw(
+      c,
+      packet.kind,
+      dots ? 'dot' : packet.duplicateOf === null ? 'plain' : 'duplicate',
+      x,
+      y,
+    );
     if (packet.held && !dots) this.drawHeld(c, x, y);
     if (!marked) return;
     c.lineWidth = 2;
@@ -281,7 +319,10 @@ export class Packets {
     c.fillRect(right + r * 0.07, below - r * 0.28, r * 0.17, r * 0.56);
   }
 
-  /** How far a packet is on its lane; `null` when it is not to be seen, or who sent or should get it is not there any more. For all packets in turn, `standing` empty before. */
+  /**
+   * How far a packet is on its lane; `null` when it is not to be seen, or who sent or should get it is not there any
+   * more. For all packets in turn, `standing` empty before.
+   */
   private progressOf(world: World, packet: PacketWorld, now: number): number | null {
     const { from, to, held } = packet;
     if (from === to || !world.nodes.has(from) || !world.nodes.has(to)) return null;
@@ -305,7 +346,8 @@ export class Packets {
   private spritesOf(packet: PacketWorld): Sprites {
     const owner = this.ownerOf(packet);
     let sprites = this.sprites.get(owner);
-    if (sprites === undefined) this.sprites.set(owner, (sprites = new Sprites(this.kinds, this.palette, owner, this.radius, this.ratio)));
+    if (sprites === undefined)
+      this.sprites.set(owner, (sprites = new Sprites(this.kinds, this.palette, owner, this.radius, this.ratio)));
     return sprites;
   }
 }

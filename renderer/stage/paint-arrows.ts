@@ -23,17 +23,26 @@ const CROSS = 5;
 /** A cross stands clear of both nodes: shares of the way. */
 const LOST = { min: 0.25, max: 0.8 } as const;
 
-/** Each way once, however many packets took it; the latest ways first. What is still in flight is on the stage itself. */
+/**
+ * Each way once, however many packets took it; the latest ways first. What is still in flight is on the stage itself.
+ */
 export function arrowsOf(flights: Iterable<Flight>): readonly Arrow[] {
   const ways = new Map<string, Arrow>();
   for (const { from, to, owner, fate, gone } of [...flights].sort((a, b) => b.sentAt - a.sentAt)) {
     const isLost = fate === 'lost';
-    if (from !== to && fate !== 'flying') ways.set(`${from} ${to} ${owner} ${isLost}`, { from, to, of: owner, lostAt: isLost ? gone : null });
+    if (from !== to && fate !== 'flying')
+      ways.set(`${from} ${to} ${owner} ${isLost}`, { from, to, of: owner, lostAt: isLost ? gone : null });
   }
   return [...ways.values()].slice(0, ARROWS_MAX);
 }
 
-export function paintArrows(c: SvgContext, lanes: Lanes, { nodes }: World, arrows: readonly Arrow[], palette: Palette): void {
+export function paintArrows(
+  c: SvgContext,
+  lanes: Lanes,
+  { nodes }: World,
+  arrows: readonly Arrow[],
+  palette: Palette,
+): void {
   if (arrows.length === 0) return;
   c.save();
   c.globalAlpha = 0.6;

@@ -1,4 +1,7 @@
-/** Lost packets: each falls to pieces where it was lost, and the cause stands beside it: for a moment, or until the run continues. */
+/**
+ * Lost packets: each falls to pieces where it was lost, and the cause stands beside it: for a moment, or until the run
+ * continues.
+ */
 import type { World } from '../../src/contract/index.ts';
 import type { Loss } from '../feed.ts';
 import { causesOf, type Cause } from './causes.ts';
@@ -56,17 +59,36 @@ export class BreakPainter {
   }
 
   /** The lost packets that are still seen, whether there are too many for stickers, and whether any still changes. */
-  seen(scene: Omit<BreakScene, 'taken'>): { readonly breaks: readonly Loss[]; readonly crowded: boolean; readonly fading: boolean } {
+  seen(scene: Omit<BreakScene, 'taken'>): {
+    readonly breaks: readonly Loss[];
+    readonly crowded: boolean;
+    readonly fading: boolean;
+  } {
     const { world, losses, hidden, wall } = scene;
-    const breaks = losses.filter((loss) => lossAge(loss, scene) < 1).filter(({ packet: { from, to, kind } }) => !hidden.has(kind) && from !== to && world.nodes.has(from) && world.nodes.has(to));
-    return { breaks, crowded: breaks.length > STICKERS_MAX, fading: breaks.some((loss) => lossAge(loss, scene) === ageOf(loss.at, wall, BREAK_MS)) };
+    const breaks = losses
+      .filter((loss) => lossAge(loss, scene) < 1)
+      .filter(
+        ({ packet: { from, to, kind } }) =>
+          !hidden.has(kind) && from !== to && world.nodes.has(from) && world.nodes.has(to),
+      );
+    return {
+      breaks,
+      crowded: breaks.length > STICKERS_MAX,
+      fading: breaks.some((loss) => lossAge(loss, scene) === ageOf(loss.at, wall, BREAK_MS)),
+    };
   }
 
   /**
    * @param crowd the canvas that all share; `null`: each has its sticker
    * @param radius of a packet, px
    */
-  paint(breaks: readonly Loss[], scene: BreakScene, crowd: CanvasRenderingContext2D | null, palette: Palette, radius: number): void {
+  paint(
+    breaks: readonly Loss[],
+    scene: BreakScene,
+    crowd: CanvasRenderingContext2D | null,
+    palette: Palette,
+    radius: number,
+  ): void {
     const { stickers } = this;
     const { room, taken, reducedMotion, inHall } = scene;
     const type = inHall ? HALL_TYPE : TYPE;
@@ -100,7 +122,15 @@ export class BreakPainter {
   }
 }
 
-function paintPieces(c: CanvasRenderingContext2D, packet: number, x: number, y: number, radius: number, age: number, reducedMotion: boolean): void {
+function paintPieces(
+  c: CanvasRenderingContext2D,
+  packet: number,
+  x: number,
+  y: number,
+  radius: number,
+  age: number,
+  reducedMotion: boolean,
+): void {
   const flown = reducedMotion ? radius : radius * (0.45 + 2.1 * easeOut(age));
   const size = radius * 0.42 * (1 - 0.5 * age);
   for (let i = 0; i < FRAGMENTS; i++) {
@@ -109,7 +139,8 @@ function paintPieces(c: CanvasRenderingContext2D, packet: number, x: number, y: 
     const far = flown * (0.75 + 0.5 * ((packet * 7 + i * 13) % 5) * 0.25);
     const [fx, fy, turn] = [x + Math.cos(angle) * far, y + Math.sin(angle) * far, angle + 3 * age];
     c.beginPath();
-    for (let corner = 0; corner < 3; corner++) c.lineTo(fx + Math.cos(turn + corner * 2.1) * size, fy + Math.sin(turn + corner * 2.1) * size);
+    for (let corner = 0; corner < 3; corner++)
+      c.lineTo(fx + Math.cos(turn + corner * 2.1) * size, fy + Math.sin(turn + corner * 2.1) * size);
     c.fill();
   }
 }

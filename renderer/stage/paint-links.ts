@@ -36,7 +36,10 @@ export interface LinkScene {
 
 /** How much of a link that is cut both ways is left at each end, as a share of what lies between the discs. */
 const STUMP = 0.36;
-/** With more directions cut than this, stumps are only this long, px, and faint: a tangle of them would hide what is open. */
+/**
+ * With more directions cut than this, stumps are only this long, px, and faint: a tangle of them would hide what is
+ * open.
+ */
 const CUTS_MANY = 28;
 const STUMP_SHORT = 16;
 /** A link of a client on which nothing moves. */
@@ -67,7 +70,8 @@ export class LinkPainter {
     const many = world.cuts.size > CUTS_MANY;
     let count = 0;
     const busy = busyLinks(scene);
-    const isWanted = (a: NodeId, b: NodeId): boolean => scene.knife || scene.about === a || scene.about === b || busy.has(directionKey(a, b));
+    const isWanted = (a: NodeId, b: NodeId): boolean =>
+      scene.knife || scene.about === a || scene.about === b || busy.has(directionKey(a, b));
     for (const group of world.groups) {
       // Beside a cut it matters what is open.
       const isSparse = group.filter((node) => !isClient(node)).length > WEB_MAX && world.cuts.size === 0 && !scene.fast;
@@ -174,7 +178,12 @@ export class LinkPainter {
       c.globalAlpha = 0.85;
       c.lineWidth = 2.5;
       c.strokeStyle = palette.danger;
-      c.stroke(paths(struck.map(({ link }) => link), motion));
+      c.stroke(
+        paths(
+          struck.map(({ link }) => link),
+          motion,
+        ),
+      );
     }
     c.globalAlpha = 1;
   }
@@ -183,13 +192,24 @@ export class LinkPainter {
 /** Links on which packets are seen, by the direction from the lower number. */
 function busyLinks({ world, hidden }: LinkScene): ReadonlySet<number> {
   const busy = new Set<number>();
-  for (const { from, to, kind } of world.packets.values()) if (!hidden.has(kind)) busy.add(directionKey(Math.min(from, to), Math.max(from, to)));
+  for (const { from, to, kind } of world.packets.values())
+    if (!hidden.has(kind)) busy.add(directionKey(Math.min(from, to), Math.max(from, to)));
   return busy;
 }
 
-function paintSigns(c: SvgContext, links: readonly Place[], motion: Motion, palette: Palette, colour: string, cut: boolean): void {
+function paintSigns(
+  c: SvgContext,
+  links: readonly Place[],
+  motion: Motion,
+  palette: Palette,
+  colour: string,
+  cut: boolean,
+): void {
   const radius = links.length > 14 ? 4.5 : 7;
-  for (const { link: [a, b], share } of links) {
+  for (const {
+    link: [a, b],
+    share,
+  } of links) {
     const at = {
       x: motion.x[a]! + (motion.x[b]! - motion.x[a]!) * share,
       y: motion.y[a]! + (motion.y[b]! - motion.y[a]!) * share,

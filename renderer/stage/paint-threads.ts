@@ -1,4 +1,7 @@
-/** Threads between nodes: from the vote that binds a proposer, around the others; and from a voter to whoever has its vote. */
+/**
+ * Threads between nodes: from the vote that binds a proposer, around the others; and from a voter to whoever has its
+ * vote.
+ */
 import type { NodeId, World } from '../../src/contract/index.ts';
 import type { NodeCard } from './cards.ts';
 import type { Motion } from './motion.ts';
@@ -28,7 +31,11 @@ const SHARES = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8];
 /** Room between its ends and the discs, px. */
 const GAP = 16;
 
-export function paintThreads(c: SvgContext, { world, motion, threads }: { readonly world: World; readonly motion: Motion; readonly threads: readonly Thread[] }, palette: Palette): void {
+export function paintThreads(
+  c: SvgContext,
+  { world, motion, threads }: { readonly world: World; readonly motion: Motion; readonly threads: readonly Thread[] },
+  palette: Palette,
+): void {
   if (threads.length === 0) return;
   c.save();
   c.lineCap = 'round';
@@ -40,8 +47,13 @@ export function paintThreads(c: SvgContext, { world, motion, threads }: { readon
     const [ux, uy] = [(bx - ax) / length, (by - ay) / length];
     // Outwards: between the nodes is where the packets fly.
     const outwards = side(world, motion, (ax + bx) / 2, (ay + by) / 2, uy, -ux);
-    const controlAt = (bow: number): [number, number] => [(ax + bx) / 2 + outwards * uy * length * bow, (ay + by) / 2 - outwards * ux * length * bow];
-    const [mx, my] = controlAt(straight ? 0 : (BOWS.find((bow) => isClear(world, motion, from, to, ...controlAt(bow))) ?? BOWS[0]!));
+    const controlAt = (bow: number): [number, number] => [
+      (ax + bx) / 2 + outwards * uy * length * bow,
+      (ay + by) / 2 - outwards * ux * length * bow,
+    ];
+    const [mx, my] = controlAt(
+      straight ? 0 : (BOWS.find((bow) => isClear(world, motion, from, to, ...controlAt(bow))) ?? BOWS[0]!),
+    );
     const near = (x: number, y: number, reach: number): [number, number] => {
       const way = Math.hypot(mx - x, my - y) || 1;
       return [x + ((mx - x) / way) * reach, y + ((my - y) / way) * reach];

@@ -1,7 +1,7 @@
 /**
- * What is painted on the stage, outside Vue's reactivity and as little as can be: links lie on the ground and are written
- * anew only when they change; packets fly over it on small canvases; the compositor moves them, and what fades, without
- * frames of the page. One canvas for all of it would be copied and blended whole, sixty times a second.
+ * What is painted on the stage, outside Vue's reactivity and as little as can be: links lie on the ground and are
+ * written anew only when they change; packets fly over it on small canvases; the compositor moves them, and what fades,
+ * without frames of the page. One canvas for all of it would be copied and blended whole, sixty times a second.
  */
 import { isClient, type MessageKind, type NodeId, type PacketWorld } from '../../src/contract/index.ts';
 import { SvgContext } from '../svg-context.ts';
@@ -39,7 +39,10 @@ export interface Places {
 
 /** Lost packets are painted so often, wall ms: every other frame of most screens. */
 const BREAKS_MS = 25;
-/** The same for what runs down around a node, which takes seconds. It is painted when news come, and asks for no frame of its own. */
+/**
+ * The same for what runs down around a node, which takes seconds. It is painted when news come, and asks for no frame
+ * of its own.
+ */
 const HALOS_MS = 80;
 /** What the compositor moves is looked after so often, wall ms: time may have stopped without a word. */
 const LOOK_MS = 150;
@@ -65,10 +68,17 @@ export class Painter {
   private breaksAt = -Infinity;
 
   /** @param ownerOf whose colour a packet has; 0: nobody's */
-  constructor(places: Places, kinds: readonly MessageKind[], palette: Palette, ownerOf: (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId) {
+  constructor(
+    places: Places,
+    kinds: readonly MessageKind[],
+    palette: Palette,
+    ownerOf: (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId,
+  ) {
     this.places = places;
     this.palette = palette;
-    this.layers = ['halos', 'packets', 'breaks'].map((className) => places.air.appendChild(Object.assign(document.createElement('div'), { className })));
+    this.layers = ['halos', 'packets', 'breaks'].map((className) =>
+      places.air.appendChild(Object.assign(document.createElement('div'), { className })),
+    );
     const [halos, packets, breaks] = this.layers as [Element, Element, Element];
     this.packets = new Packets(packets, kinds, palette, this.lanes, ownerOf);
     const colourOf = (packet: PacketWorld): string => this.packets.colourOf(packet);
@@ -121,7 +131,12 @@ export class Painter {
         this.lanes.set(a, b, motion.x, motion.y, motion.reach(a) + 2, motion.reach(b) + 2);
       }
     }
-    this.packets.discs = nodes.map((node) => ({ node, x: motion.x[node]!, y: motion.y[node]!, reach: motion.reach(node) }));
+    this.packets.discs = nodes.map((node) => ({
+      node,
+      x: motion.x[node]!,
+      y: motion.y[node]!,
+      reach: motion.reach(node),
+    }));
     this.halos.follow(motion);
   }
 
@@ -138,7 +153,8 @@ export class Painter {
     const { taken } = this.places;
     const { radius } = this.packets;
     const broken = this.breaks.seen(scene);
-    if (broken.breaks.length > 0 || (!scene.playing && scene.world.packets.size > 0)) taken.look(wall, changed || !scene.playing);
+    if (broken.breaks.length > 0 || (!scene.playing && scene.world.packets.size > 0))
+      taken.look(wall, changed || !scene.playing);
     const pieces = scene.playing ? [] : broken.breaks.map((loss) => squareAround(this.breaks.placeOf(loss), radius));
     this.packets.words = scene.playing ? [] : [...taken.words, ...pieces];
     const { seen, crowded } = this.packets.seen(scene);
@@ -150,10 +166,22 @@ export class Painter {
       this.halosAt = wall;
       this.halos.paint(scene, this.palette);
     }
-    if (changed || !scene.playing || broken.crowded || broken.breaks.length === 0 || wall - this.breaksAt >= BREAKS_MS) {
+    if (
+      changed ||
+      !scene.playing ||
+      broken.crowded ||
+      broken.breaks.length === 0 ||
+      wall - this.breaksAt >= BREAKS_MS
+    ) {
       this.breaksAt = wall;
       const standing = scene.playing ? [] : seen.x.map((x, i) => squareAround({ x, y: seen.y[i]! }, radius));
-      this.breaks.paint(broken.breaks, { ...scene, taken: [...taken.words, ...taken.discs, ...pieces, ...standing] }, broken.crowded ? crowd : null, this.palette, radius);
+      this.breaks.paint(
+        broken.breaks,
+        { ...scene, taken: [...taken.words, ...taken.discs, ...pieces, ...standing] },
+        broken.crowded ? crowd : null,
+        this.palette,
+        radius,
+      );
     }
     const flying = scene.playing && seen.packets.length > 0;
     if (broken.fading || (flying && (crowded || scene.rate === 0))) return 0;
@@ -181,7 +209,10 @@ export class Painter {
   private beginCrowd(): CanvasRenderingContext2D | null {
     const { crowd } = this.places;
     const context = crowd.getContext('2d');
-    const [width, height] = [Math.max(1, Math.round(this.width * this.ratio)), Math.max(1, Math.round(this.height * this.ratio))];
+    const [width, height] = [
+      Math.max(1, Math.round(this.width * this.ratio)),
+      Math.max(1, Math.round(this.height * this.ratio)),
+    ];
     if (crowd.width !== width) crowd.width = width;
     if (crowd.height !== height) crowd.height = height;
     if (crowd.hidden) crowd.hidden = false;

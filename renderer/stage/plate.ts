@@ -37,7 +37,9 @@ export function discRect(look: Look, place: Standing): Rect {
 
 /** An actor's plate, or `null` when the look has none; `radius` of a disc now. */
 export function plateRect(look: Look, place: Standing & { readonly side: Side }, radius = look.radius): Rect | null {
-  const own = isClient(place.node) ? clientPlates[look.form] : { width: look.plateWidth, height: look.plateHeight, gap: look.plateGap };
+  const own = isClient(place.node)
+    ? clientPlates[look.form]
+    : { width: look.plateWidth, height: look.plateHeight, gap: look.plateGap };
   if (own.width === 0) return null;
   const out = reachOf(place.node, radius) + own.gap;
   const w = own.width;

@@ -71,7 +71,8 @@ export class Pulses {
     for (const [node, at] of this.decided) if (wall - at >= DECISION.ms) this.decided.delete(node);
     if (!scene.reducedMotion && !scene.fast) {
       for (const { packet, at } of scene.slow ? arrivals : []) {
-        if (wall - at < ARRIVAL.ms && packet.from !== packet.to && !hidden.has(packet.kind)) arrived.set(packet.to, { at, colour: this.colourOf(packet) });
+        if (wall - at < ARRIVAL.ms && packet.from !== packet.to && !hidden.has(packet.kind))
+          arrived.set(packet.to, { at, colour: this.colourOf(packet) });
       }
       for (const [node, at] of this.decided) decided.set(node, { at, colour: palette.chosen });
     }
@@ -80,7 +81,11 @@ export class Pulses {
     return arrived.size + decided.size > 0;
   }
 
-  private show({ world, motion }: PulseScene, kind: Kind, wanted: ReadonlyMap<NodeId, { at: number; colour: string }>): void {
+  private show(
+    { world, motion }: PulseScene,
+    kind: Kind,
+    wanted: ReadonlyMap<NodeId, { at: number; colour: string }>,
+  ): void {
     const own = this.pulses.get(kind)!;
     for (const [node, { sticker }] of own) if (!wanted.has(node) || !world.nodes.has(node)) sticker.hide();
     for (const [node, { at, colour }] of wanted) {
@@ -90,11 +95,22 @@ export class Pulses {
       if (pulse?.radius !== radius) {
         pulse?.sticker.remove();
         const side = 2 * (radius + Math.ceil(kind.width));
-        own.set(node, (pulse = { sticker: new Sticker(this.parent, side, side, this.ratio), radius, colour: '', at: NaN, x: NaN, y: NaN }));
+        own.set(
+          node,
+          (pulse = {
+            sticker: new Sticker(this.parent, side, side, this.ratio),
+            radius,
+            colour: '',
+            at: NaN,
+            x: NaN,
+            y: NaN,
+          }),
+        );
       }
       if (pulse.colour !== colour) paintRing(pulse.sticker.begin(), kind, radius, colour);
       const [x, y] = [motion.x[node]!, motion.y[node]!];
-      if (pulse.at !== at || pulse.x !== x || pulse.y !== y) pulse.sticker.widen({ x, y }, (radius + kind.to - kind.from) / radius, at, kind.ms);
+      if (pulse.at !== at || pulse.x !== x || pulse.y !== y)
+        pulse.sticker.widen({ x, y }, (radius + kind.to - kind.from) / radius, at, kind.ms);
       Object.assign(pulse, { colour, at, x, y });
     }
   }

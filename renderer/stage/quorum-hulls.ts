@@ -8,7 +8,10 @@ import { blend, DIRECTIONS, outline, shorePath } from './shore.ts';
 const FLOW = 14;
 /** A hull this near to where it should be, px, is there. */
 const REST = 0.2;
-/** Room between the discs and the line, as a share of the room on an island: side by side, and between a disc and its plate. */
+/**
+ * Room between the discs and the line, as a share of the room on an island: side by side, and between a disc and its
+ * plate.
+ */
 const pads: Readonly<Record<Phase, number>> = { 1: 0.9, 2: 0.6 };
 
 interface Hull {
@@ -24,7 +27,10 @@ export class QuorumHulls {
 
   /** Draws these quorums from now on; an empty one not at all. */
   aim(phase1: readonly NodeId[], phase2: readonly NodeId[]): void {
-    for (const [phase, members] of [[1, phase1], [2, phase2]] as const) {
+    for (const [phase, members] of [
+      [1, phase1],
+      [2, phase2],
+    ] as const) {
       const hull = this.hulls[phase];
       // One that comes anew does not flow from where an old one was.
       if (hull.members.length === 0) hull.line.fill(NaN);
@@ -44,7 +50,12 @@ export class QuorumHulls {
     for (const phase of [1, 2] as const) {
       const { members, line } = this.hulls[phase];
       if (members.length === 0) continue;
-      const residents = members.map((node) => ({ node, x: motion.x[node]!, y: motion.y[node]!, side: 'below' as const }));
+      const residents = members.map((node) => ({
+        node,
+        x: motion.x[node]!,
+        y: motion.y[node]!,
+        side: 'below' as const,
+      }));
       outline(residents, { ...look, plateWidth: 0, pad: look.pad * pads[phase] }, motion.radius, this.target, false);
       const part = atOnce || Number.isNaN(line[0]) ? 1 : 1 - Math.exp(-FLOW * seconds);
       if (part === 1) line.set(this.target);

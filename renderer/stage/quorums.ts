@@ -146,16 +146,32 @@ function within(facts: QuorumFacts, phase: Phase, step: number, avoided: readonl
     // Of a large cluster, the first hundred are much alike.
     const far = farthestFrom(facts, phase, reach, avoided);
     const all = [far, ...first.filter((quorum) => quorum.join() !== far.join())];
-    return example(facts, phase, all.toSorted((a, b) => common(a, avoided).length - common(b, avoided).length), step);
+    return example(
+      facts,
+      phase,
+      all.toSorted((a, b) => common(a, avoided).length - common(b, avoided).length),
+      step,
+    );
   }
   const [quorum] = minimalQuorums(facts.system, phase, members, 1, [...reach, ...missing]);
   return { ...fixed(facts, phase, quorum!, `out of reach: ${missing.length} more needed`), missing };
 }
 
 /** A quorum in reach, of which there is one, with few of those that are avoided. */
-function farthestFrom({ system, members }: QuorumFacts, phase: Phase, reach: readonly NodeId[], avoided: readonly NodeId[]): readonly NodeId[] {
+function farthestFrom(
+  { system, members }: QuorumFacts,
+  phase: Phase,
+  reach: readonly NodeId[],
+  avoided: readonly NodeId[],
+): readonly NodeId[] {
   for (let allowed = 0; ; allowed++) {
-    const [found] = minimalQuorums(system, phase, listOf(members), 1, reach.filter((node) => !avoided.includes(node, allowed)));
+    const [found] = minimalQuorums(
+      system,
+      phase,
+      listOf(members),
+      1,
+      reach.filter((node) => !avoided.includes(node, allowed)),
+    );
     if (found !== undefined || allowed >= avoided.length) return found ?? [];
   }
 }

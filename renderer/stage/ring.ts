@@ -1,4 +1,7 @@
-/** The servers of one island in a ring around its middle, its clients ashore. Pure; offsets in px from the middle of the ring. */
+/**
+ * The servers of one island in a ring around its middle, its clients ashore. Pure; offsets in px from the middle of the
+ * ring.
+ */
 import { isClient, type NodeId } from '../../src/contract/index.ts';
 import { overlaps, type Rect } from './geometry.ts';
 import { landings } from './landing.ts';
@@ -57,11 +60,17 @@ function serverRing(
 
 interface Turned {
   readonly order: readonly NodeId[];
-  /** How far from the top the first in `order` stands, in steps from node to node: 0 or a half; 1.5, to the left, for two. */
+  /**
+   * How far from the top the first in `order` stands, in steps from node to node: 0 or a half; 1.5, to the left, for
+   * two.
+   */
   readonly start: number;
 }
 
-/** Of all turns that put a node or a gap at the top (two nodes: side by side), the one that keeps nodes nearest to their home angles. */
+/**
+ * Of all turns that put a node or a gap at the top (two nodes: side by side), the one that keeps nodes nearest to their
+ * home angles.
+ */
 function turn(nodes: readonly NodeId[], home: ReadonlyMap<NodeId, number>): Turned {
   const count = nodes.length;
   const step = (2 * Math.PI) / count;
@@ -70,7 +79,10 @@ function turn(nodes: readonly NodeId[], home: ReadonlyMap<NodeId, number>): Turn
   for (const start of count === 2 ? [1.5] : [0, 0.5]) {
     for (let shift = 0; shift < count; shift++) {
       const order = nodes.map((_, i) => nodes[(i + shift) % count]!);
-      const cost = order.reduce((sum, node, i) => sum + angleBetween(TOP + (start + i) * step, home.get(node) ?? TOP) ** 2, 0);
+      const cost = order.reduce(
+        (sum, node, i) => sum + angleBetween(TOP + (start + i) * step, home.get(node) ?? TOP) ** 2,
+        0,
+      );
       // The margin keeps the first of equally good turns, whatever rounding says.
       if (cost < least - 1e-6) {
         least = cost;

@@ -25,10 +25,14 @@ const SOFTNESS = 5;
 /** Least room between what stands on an island and its shore, as a share of the pad. */
 const NEAREST = 0.45;
 /** Weights of the average: a raised cosine, its sum 1. */
-const bell = Array.from({ length: 2 * SOFTNESS + 1 }, (_, j) => 1 + Math.cos(((j - SOFTNESS) / (SOFTNESS + 1)) * Math.PI)).map(
-  (weight) => weight / (2 * SOFTNESS + 2),
-);
-/** Exponents of an oval's support function: 2 would be an ellipse, 1 a rectangle. The one that fits is found in so many steps. */
+const bell = Array.from(
+  { length: 2 * SOFTNESS + 1 },
+  (_, j) => 1 + Math.cos(((j - SOFTNESS) / (SOFTNESS + 1)) * Math.PI),
+).map((weight) => weight / (2 * SOFTNESS + 2));
+/**
+ * Exponents of an oval's support function: 2 would be an ellipse, 1 a rectangle. The one that fits is found in so many
+ * steps.
+ */
 const OVAL_ROUNDEST = 1.65;
 const OVAL_SQUAREST = 1.2;
 const OVAL_STEPS = 6;
@@ -38,7 +42,13 @@ const tight = new Float64Array(DIRECTIONS);
  * The outline around the residents, of which there is at least one; `radius` of a disc now. Written into `out`.
  * @param full whether it fills the oval of its width and height, as land does; otherwise it follows the residents
  */
-export function outline(residents: readonly Resident[], look: Look, radius: number, out: Float64Array, full = true): void {
+export function outline(
+  residents: readonly Resident[],
+  look: Look,
+  radius: number,
+  out: Float64Array,
+  full = true,
+): void {
   const middle = middleOf(residents);
   tighten(residents, middle, look, radius);
   // An average of outlines is an outline again, but rounder: it cuts corners. The pad is as much larger as they have
@@ -76,14 +86,17 @@ function tighten(residents: readonly Resident[], middle: Point, look: Look, radi
 }
 
 /**
- * Makes a shore the roundest superellipse in its rectangle that has room for it: plates that stand out would give it corners.
+ * Makes a shore the roundest superellipse in its rectangle that has room for it: plates that stand out would give it
+ * corners.
  * @param spare how much of the shore may be cut off
  */
 function fillOval(shore: Float64Array, spare: number): void {
   const { left, top, right, bottom } = boxOf(shore);
   const reach = (i: number, exponent: number): number => {
     const [c, s] = [cosines[i]!, sines[i]!];
-    const own = (Math.abs(((right - left) / 2) * c) ** exponent + Math.abs(((bottom - top) / 2) * s) ** exponent) ** (1 / exponent);
+    const own =
+      (Math.abs(((right - left) / 2) * c) ** exponent + Math.abs(((bottom - top) / 2) * s) ** exponent) **
+      (1 / exponent);
     return own + ((left + right) / 2) * c + ((top + bottom) / 2) * s;
   };
   let [fits, cuts] = [OVAL_SQUAREST, OVAL_ROUNDEST];
@@ -114,7 +127,10 @@ export function contains(shore: Float64Array, p: Point, margin = 0): boolean {
   return true;
 }
 
-/** How far from the origin, in the direction with this cosine and sine, a point lies `margin` outside an outline around the origin. */
+/**
+ * How far from the origin, in the direction with this cosine and sine, a point lies `margin` outside an outline around
+ * the origin.
+ */
 export function beyond(shore: Float64Array, c: number, s: number, margin: number): number {
   let far = Infinity;
   for (let i = 0; i < DIRECTIONS; i++) {
@@ -124,7 +140,10 @@ export function beyond(shore: Float64Array, c: number, s: number, margin: number
   return far;
 }
 
-/** Moves `shore` the share `part` (0 to 1) of the way to `target`. @returns the largest way any of it has still to go */
+/**
+ * Moves `shore` the share `part` (0 to 1) of the way to `target`.
+ * @returns the largest way any of it has still to go
+ */
 export function blend(shore: Float64Array, target: Float64Array, part: number): number {
   let left = 0;
   for (let i = 0; i < DIRECTIONS; i++) {

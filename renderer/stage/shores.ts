@@ -70,9 +70,12 @@ export class Shores {
     if (this.settled && !moved) return false;
     let left = 0;
     for (const island of this.islands) {
-      const residents = island.nodes.map(
-        (node): Resident => ({ node, x: motion.x[node]!, y: motion.y[node]!, side: sideOf(node) }),
-      );
+      const residents = island.nodes.map((node): Resident => ({
+        node,
+        x: motion.x[node]!,
+        y: motion.y[node]!,
+        side: sideOf(node),
+      }));
       outline(residents, look, motion.radius, this.target);
       if (Number.isNaN(island.shore[0])) {
         // A new island rises out of the sea from a little below its final size. Not the first: the window is busy then.

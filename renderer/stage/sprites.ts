@@ -1,6 +1,14 @@
 /** Packets drawn once, on an off-screen canvas, and copied from there by the thousand. */
 import type { Palette } from './palette.ts';
-import { hasLetter, isHollow, letterDrop, NOBODY, shapePath, type MessageKind, type NodeId } from '../../src/contract/index.ts';
+import {
+  hasLetter,
+  isHollow,
+  letterDrop,
+  NOBODY,
+  shapePath,
+  type MessageKind,
+  type NodeId,
+} from '../../src/contract/index.ts';
 
 /** How a packet is drawn: whole, as a copy the network made, or as a dot when there are too many to read. */
 type Variant = 'plain' | 'duplicate' | 'dot';

@@ -1,4 +1,7 @@
-/** Places for paused and held packets: each beside the nodes and the others, as near to its true place as can be. Pure; px. */
+/**
+ * Places for paused and held packets: each beside the nodes and the others, as near to its true place as can be. Pure;
+ * px.
+ */
 import { directionKey, isClient, type NodeId, type PacketWorld } from '../../src/contract/index.ts';
 import type { Lanes } from './flight.ts';
 import { clamp, type Point, type Rect } from './geometry.ts';
@@ -32,7 +35,10 @@ export const ABREAST_GAP = 2.1;
 /** A packet is moved along its lane in steps of so many radii, and by so many of them at most. */
 const STEP = 0.5;
 const STEPS_MAX = 20;
-/** It stands beside its lane by this share of the lane's length at most: farther off, it would seem to belong to another. */
+/**
+ * It stands beside its lane by this share of the lane's length at most: farther off, it would seem to belong to
+ * another.
+ */
 const ASIDE_SHARE = 0.25;
 /** Room for the rings around a disc; around a small one, a share of its radius. */
 const RINGS = 12;
@@ -47,11 +53,17 @@ const moves = Array.from({ length: ABREAST_MAX * (2 * STEPS_MAX + 1) }, (_, i) =
 })).sort((a, b) => Math.abs(a.along) + 2 * a.aside - (Math.abs(b.along) + 2 * b.aside));
 
 /**
- * A packet stays in its half of the lane, and does not pass one that is before it there. Those that are held come first, the
- * oldest first, so that one that is to be pressed keeps its place. Those that find no place are dots in what room is left.
+ * A packet stays in its half of the lane, and does not pass one that is before it there. Those that are held come
+ * first, the oldest first, so that one that is to be pressed keeps its place. Those that find no place are dots in what
+ * room is left.
  * @param radius of a packet
  */
-export function standApart(standing: readonly Standing[], { discs, words }: Between, lanes: Lanes, radius: number): Place[] {
+export function standApart(
+  standing: readonly Standing[],
+  { discs, words }: Between,
+  lanes: Lanes,
+  radius: number,
+): Place[] {
   const places: (Place | undefined)[] = [];
   const taken: Place[] = [];
   const sizeOf = ({ dot }: Place): number => (dot ? DOT_RADIUS * radius : radius);
@@ -89,7 +101,8 @@ export function standApart(standing: readonly Standing[], { discs, words }: Betw
 
 /** Of those that are equally far, a packet on a short lane has the fewest places. */
 function order(a: Standing, b: Standing, lanes: Lanes): number {
-  if (a.packet.held || b.packet.held) return Number(b.packet.held) - Number(a.packet.held) || a.packet.packet - b.packet.packet;
+  if (a.packet.held || b.packet.held)
+    return Number(b.packet.held) - Number(a.packet.held) || a.packet.packet - b.packet.packet;
   const lengthOf = ({ packet }: Standing): number => lanes.lengthOf(packet.from, packet.to);
   return a.progress - b.progress || lengthOf(a) - lengthOf(b) || b.packet.due - a.packet.due;
 }

@@ -1,6 +1,6 @@
 /**
- * A small canvas over the stage, a layer of its own. What is painted on it can be moved without being painted again, and
- * nothing around it is: that costs a fraction of painting the whole stage in every frame.
+ * A small canvas over the stage, a layer of its own. What is painted on it can be moved without being painted again,
+ * and nothing around it is: that costs a fraction of painting the whole stage in every frame.
  */
 import { easeOut } from './flight.ts';
 import type { Point } from './geometry.ts';
@@ -56,12 +56,21 @@ export class Sticker {
    * @param from when it is at the first, wall ms
    */
   glide(way: readonly Point[], from: number, ms: number): void {
-    this.play(way[0]!, way.map((point) => ({ transform: this.placeAt(point) })), from, ms);
+    this.play(
+      way[0]!,
+      way.map((point) => ({ transform: this.placeAt(point) })),
+      from,
+      ms,
+    );
   }
 
   /** The same for a ring that widens by a factor, quickly at first, and fades. */
   widen(at: Point, factor: number, from: number, ms: number): void {
-    const steps = [0, 0.25, 0.5, 1].map((offset) => ({ offset, opacity: 1 - offset, transform: `${this.placeAt(at)} scale(${1 + (factor - 1) * easeOut(offset)})` }));
+    const steps = [0, 0.25, 0.5, 1].map((offset) => ({
+      offset,
+      opacity: 1 - offset,
+      transform: `${this.placeAt(at)} scale(${1 + (factor - 1) * easeOut(offset)})`,
+    }));
     this.play(at, steps, from, ms);
   }
 
@@ -79,7 +88,10 @@ export class Sticker {
   private play({ x, y }: Point, steps: readonly Keyframe[], from: number, ms: number): void {
     this.moveTo(x, y);
     const duration = ms + STANDS_MS;
-    const timed = steps.map((step, i) => ({ ...step, offset: ((step.offset ?? i / (steps.length - 1)) * ms) / duration }));
+    const timed = steps.map((step, i) => ({
+      ...step,
+      offset: ((step.offset ?? i / (steps.length - 1)) * ms) / duration,
+    }));
     this.movement = this.canvas.animate([...timed, { ...steps.at(-1), offset: 1 }], { duration, fill: 'both' });
     this.movement.startTime = from;
   }

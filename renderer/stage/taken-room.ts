@@ -1,4 +1,7 @@
-/** Where nodes and words stand on the stage, as the page has laid them out: what is painted between them keeps clear of it. */
+/**
+ * Where nodes and words stand on the stage, as the page has laid them out: what is painted between them keeps clear of
+ * it.
+ */
 import { shifted, type Rect } from './geometry.ts';
 
 const WORDS = '.caption, .chip, .worn, .badge, .standing, .faults, .plate > *';
@@ -20,7 +23,10 @@ export class TakenRoom {
     if (!atOnce && wall - this.at < FRESH_MS) return;
     this.at = wall;
     const { left, top } = this.stage.getBoundingClientRect();
-    const rectsOf = (selector: string): Rect[] => [...this.stage.querySelectorAll(selector)].map((element) => shifted(element.getBoundingClientRect(), -left, -top));
+    const rectsOf = (selector: string): Rect[] =>
+      [...this.stage.querySelectorAll(selector)].map((element) =>
+        shifted(element.getBoundingClientRect(), -left, -top),
+      );
     this.words = rectsOf(WORDS);
     this.discs = rectsOf('.disc');
   }

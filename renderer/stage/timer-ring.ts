@@ -21,7 +21,10 @@ const OVERDUE = 0.5;
 const STEPS = 4;
 
 /** The share of its timer that is left, 0 to 1; `null`: no timer is shown. */
-export function timerLeft({ world, now, countdown, hiddenTimer, slow, about }: TimerScene, node: NodeWorld): number | null {
+export function timerLeft(
+  { world, now, countdown, hiddenTimer, slow, about }: TimerScene,
+  node: NodeWorld,
+): number | null {
   const isNamed = countdown !== undefined && !isClient(node.node);
   const timer = node.up ? nextTimer(node, (name) => (isNamed ? name === countdown : name !== hiddenTimer)) : null;
   if (timer === null || now >= timer.due) return null;
@@ -35,7 +38,10 @@ export function inSteps(share: number): number {
   return Math.ceil(share * STEPS) / STEPS;
 }
 
-/** A client's pause, a leader's pace, the patience of a follower that hears it: in a healthy log, these would be most of what moves. */
+/**
+ * A client's pause, a leader's pace, the patience of a follower that hears it: in a healthy log, these would be most of
+ * what moves.
+ */
 function isRoutine(world: World, { node, view }: NodeWorld, left: number): boolean {
   if (isClient(node)) return view?.client?.waitingCount === 0;
   const leader = view?.replica === undefined ? null : leaderOf(world);
@@ -43,7 +49,10 @@ function isRoutine(world: World, { node, view }: NodeWorld, left: number): boole
 }
 
 /** Of the timers that are shown, the one that is due first. */
-function nextTimer({ timers }: NodeWorld, isShown: (name: string) => boolean): { readonly setAt: number; readonly due: number } | null {
+function nextTimer(
+  { timers }: NodeWorld,
+  isShown: (name: string) => boolean,
+): { readonly setAt: number; readonly due: number } | null {
   let next: { readonly setAt: number; readonly due: number } | null = null;
   for (const [name, timer] of timers) if (isShown(name) && (next === null || timer.due < next.due)) next = timer;
   return next;

@@ -55,7 +55,8 @@ export function useArrangement(size: Ref<Size>, room: Ref<Rect>) {
     byHand ||= drop !== null;
     const found = layOutWith(cards, request);
     // Islands that commands make go out to one side, and would leave the other empty.
-    const isNew = !byHand && shown.value.length > 1 && shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
+    const isNew =
+      !byHand && shown.value.length > 1 && shown.value.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
     layout.value = isNew ? layOutWith(cards, { ...request, memory: centred(found) }) : found;
     if (found.overflows || stage.leastHeight > 0) stage.leastHeight = heightNeeded(request);
     memory = remember(layout.value);

@@ -27,9 +27,18 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
     }
     const before = new Map(cards.value.map((card) => [card.node, card]));
     let changed = before.size !== world.nodes.size;
-    const focus = { slot: slot.value, picked: selection.slot !== null, fast: run.fast, now: run.frameNow, leaving: leaving() };
+    const focus = {
+      slot: slot.value,
+      picked: selection.slot !== null,
+      fast: run.fast,
+      now: run.frameNow,
+      leaving: leaving(),
+    };
     const earlier = shownSlot === slot.value && shownRun === run.session?.run ? cards.value[0]?.values : '';
-    const next = withValues(run.actors.map((actor) => cardOf(world, world.nodes.get(actor)!, focus)), earlier).map((card) => {
+    const next = withValues(
+      run.actors.map((actor) => cardOf(world, world.nodes.get(actor)!, focus)),
+      earlier,
+    ).map((card) => {
       const old = before.get(card.node);
       if (old !== undefined && sameCard(old, card)) return old;
       changed = true;
@@ -42,16 +51,24 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
   }
 
   /** A node thaws by the clock, without an event. */
-  const thawed = computed(() => [...(run.world?.nodes.values() ?? [])].filter((node) => isFrozen(node, run.frameNow)).length);
+  const thawed = computed(
+    () => [...(run.world?.nodes.values() ?? [])].filter((node) => isFrozen(node, run.frameNow)).length,
+  );
 
-  watch([() => run.session?.run, () => run.world?.seq, slot, () => selection.slot, () => run.fast, leaving, thawed], update, { immediate: true });
+  watch(
+    [() => run.session?.run, () => run.world?.seq, slot, () => selection.slot, () => run.fast, leaving, thawed],
+    update,
+    { immediate: true },
+  );
 
   return { cards, slot };
 }
 
 /** The quorum, when it has just decided. Where no quorum is named, those who have just learned of the decision. */
 function newlyDecided(before: ReadonlyMap<NodeId, NodeCard>, cards: readonly NodeCard[]): NodeId[] {
-  const has = cards.some(({ decider }) => decider) ? ({ decider }: NodeCard) => decider : ({ chosen }: NodeCard) => chosen !== '';
+  const has = cards.some(({ decider }) => decider)
+    ? ({ decider }: NodeCard) => decider
+    : ({ chosen }: NodeCard) => chosen !== '';
   return cards.filter((card) => has(card) && !has(before.get(card.node) ?? card)).map(({ node }) => node);
 }
 

@@ -3,7 +3,11 @@ import { onUnmounted, watch, type Ref, type WatchSource } from 'vue';
 import { useStage, type CardName } from '../stores/stage.ts';
 
 /** @param moves what puts the card elsewhere, besides its own size and that of the stage */
-export function useCovering(name: CardName, card: Readonly<Ref<HTMLElement | null>>, moves: readonly WatchSource[] = []): void {
+export function useCovering(
+  name: CardName,
+  card: Readonly<Ref<HTMLElement | null>>,
+  moves: readonly WatchSource[] = [],
+): void {
   const stage = useStage();
   const observer = new ResizeObserver(measure);
 
@@ -12,7 +16,12 @@ export function useCovering(name: CardName, card: Readonly<Ref<HTMLElement | nul
     const all = card.value?.closest('.stage')?.getBoundingClientRect();
     if (own === undefined || all === undefined || own.width === 0) return stage.cover(name, null);
     const { round } = Math;
-    stage.cover(name, { left: round(own.left - all.left), top: round(own.top - all.top), right: round(own.right - all.left), bottom: round(own.bottom - all.top) });
+    stage.cover(name, {
+      left: round(own.left - all.left),
+      top: round(own.top - all.top),
+      right: round(own.right - all.left),
+      bottom: round(own.bottom - all.top),
+    });
   }
 
   watch(

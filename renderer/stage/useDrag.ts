@@ -1,7 +1,19 @@
 /** Pointer events on the stage, bound to the state machine of drag.ts. */
 import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue';
 import type { Groups, NodeId } from '../../src/contract/index.ts';
-import { fitsBin, heldNodes, idle, move, press, regroup, release, type Drag, type Grip, type Outcome, type Target } from './drag.ts';
+import {
+  fitsBin,
+  heldNodes,
+  idle,
+  move,
+  press,
+  regroup,
+  release,
+  type Drag,
+  type Grip,
+  type Outcome,
+  type Target,
+} from './drag.ts';
 import { isWithin, rectBetween, type Point, type Rect } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import type { Look } from './look.ts';
@@ -28,8 +40,13 @@ export function useDrag(options: DragOptions) {
   const { root, groups, layout } = options;
   const drag = shallowRef<Drag>(idle);
   const held = computed(() => heldNodes(drag.value));
-  /** Nodes that are held by themselves; an island that is moved as a whole stays as it is. The same list while they move. */
-  const carried = computed(() => (drag.value.phase === 'dragging' && drag.value.grip.type === 'nodes' ? drag.value.grip.nodes : null));
+  /**
+   * Nodes that are held by themselves; an island that is moved as a whole stays as it is. The same list while they
+   * move.
+   */
+  const carried = computed(() =>
+    drag.value.phase === 'dragging' && drag.value.grip.type === 'nodes' ? drag.value.grip.nodes : null,
+  );
   /** Something is held that the bin would take. */
   const binFits = computed(() => drag.value.phase === 'dragging' && fitsBin(drag.value.grip));
   /** The frame that chooses nodes, while it is drawn. */
@@ -47,7 +64,10 @@ export function useDrag(options: DragOptions) {
   let pointer: number | null = null;
   let latest: Point | null = null;
 
-  /** Where the stage is. It moves only when its size changes or the window scrolls; to ask for it lays the page out, in the middle of a move. */
+  /**
+   * Where the stage is. It moves only when its size changes or the window scrolls; to ask for it lays the page out, in
+   * the middle of a move.
+   */
   let box: DOMRect | null = null;
   watch(options.size, () => (box = null), { flush: 'sync' });
   const scrolled = ({ target }: Event): void => {
@@ -160,7 +180,8 @@ export function useDrag(options: DragOptions) {
     if (spare > 0) return { type: 'spare', node: spare };
     if (target.closest('[data-no-drag]') !== null) return null;
     const node = Number(target.closest<HTMLElement>('[data-node]')?.dataset.node ?? 0);
-    if (node > 0) return { type: 'nodes', nodes: options.together.value.has(node) ? [...options.together.value] : [node] };
+    if (node > 0)
+      return { type: 'nodes', nodes: options.together.value.has(node) ? [...options.together.value] : [node] };
     const island = target.closest<HTMLElement | SVGElement>('[data-island]')?.dataset.island;
     if (island !== undefined) return { type: 'island', nodes: island.split(',').map(Number) };
     return { type: 'sea' };

@@ -23,20 +23,21 @@ export function useIslands({ shown, layout, preview, held, regroup }: IslandOpti
   const run = useRun();
   const shownIslands = shallowRef(regroup(shown.value));
   const islands = stableList(
-    () => shownIslands.value.map((island): Shown => {
-      const key = islandKey(island.nodes);
-      const place = layout.value?.islands.find((candidate) => islandKey(candidate.nodes) === key);
-      const before = layout.value?.islands.find(({ nodes }) => nodes.includes(island.nodes[0]!));
-      const caption = captionInPreview(island.nodes.length, layout.value?.look.form ?? 'full', before?.captionForm);
-      return {
-        ...island,
-        key,
-        status: islandStatus(run.world!, island.nodes),
-        captionForm: place?.captionForm ?? caption.form,
-        captionWidth: Math.round(place === undefined ? caption.width : place.caption.right - place.caption.left),
-        receives: preview.changes.value && held.value.some((node) => island.nodes.includes(node)),
-      };
-    }),
+    () =>
+      shownIslands.value.map((island): Shown => {
+        const key = islandKey(island.nodes);
+        const place = layout.value?.islands.find((candidate) => islandKey(candidate.nodes) === key);
+        const before = layout.value?.islands.find(({ nodes }) => nodes.includes(island.nodes[0]!));
+        const caption = captionInPreview(island.nodes.length, layout.value?.look.form ?? 'full', before?.captionForm);
+        return {
+          ...island,
+          key,
+          status: islandStatus(run.world!, island.nodes),
+          captionForm: place?.captionForm ?? caption.form,
+          captionWidth: Math.round(place === undefined ? caption.width : place.caption.right - place.caption.left),
+          receives: preview.changes.value && held.value.some((node) => island.nodes.includes(node)),
+        };
+      }),
     isSame,
   );
   watch(preview.groups, (groups) => (shownIslands.value = regroup(groups)));
@@ -51,5 +52,12 @@ export function useIslands({ shown, layout, preview, held, regroup }: IslandOpti
 function isSame(a: Shown, b: Shown): boolean {
   const { status } = b;
   const said = (Object.keys(status) as (keyof typeof status)[]).every((field) => a.status[field] === status[field]);
-  return said && a.id === b.id && a.key === b.key && a.captionForm === b.captionForm && a.captionWidth === b.captionWidth && a.receives === b.receives;
+  return (
+    said &&
+    a.id === b.id &&
+    a.key === b.key &&
+    a.captionForm === b.captionForm &&
+    a.captionWidth === b.captionWidth &&
+    a.receives === b.receives
+  );
 }

@@ -41,9 +41,11 @@ export function useKnife({ root, groups, motion, pointOf, show }: KnifeOptions) 
   );
   const text = computed(() => {
     if (!isOut.value) return '';
-    if (!isDrawing.value || crossed.value.length === 0) return 'Draw across links to cut them · Shift: one way only · Esc: put the knife away';
+    if (!isDrawing.value || crossed.value.length === 0)
+      return 'Draw across links to cut them · Shift: one way only · Esc: put the knife away';
     if (directions.value.length === 0) return 'these links are already cut';
-    if (oneWay.value) return `cuts ${directions.value.map(({ from, to }) => `${nameOf(from)} → ${nameOf(to)}`).join(', ')}`;
+    if (oneWay.value)
+      return `cuts ${directions.value.map(({ from, to }) => `${nameOf(from)} → ${nameOf(to)}`).join(', ')}`;
     const { length } = crossed.value;
     return length === 1 ? `cuts ${crossed.value[0]!.link.map(nameOf).join(' ↔ ')}` : `cuts ${length} links`;
   });

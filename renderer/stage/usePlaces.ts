@@ -40,7 +40,8 @@ export function usePlaces() {
   function recall(groups: Groups): Islands | null {
     const key = keyOf(groups.map(islandKey));
     const isIt = (islands: Islands): boolean => keyOf(Object.keys(islands)) === key;
-    // Another stage of this window may have been parted so: the same islands stand in the same place, whoever asks there.
+    // Another stage of this window may have been parted so: the same islands stand in the same place, whoever asks
+    // there.
     const others = load(storageKey());
     return places.findLast(isIt) ?? others.findLast(isIt) ?? likeOf(groups, others);
   }
@@ -68,7 +69,8 @@ function likeOf(groups: Groups, all: StagePlaces): Islands | null {
   const wanted = groups.map(servers);
   for (const islands of all.toReversed()) {
     const found = new Map(Object.entries(islands).map(([key, at]) => [servers(key.split(',').map(Number)), at]));
-    if (keyOf([...found.keys()]) === keyOf(wanted)) return Object.fromEntries(groups.map((nodes, i) => [islandKey(nodes), found.get(wanted[i]!)!]));
+    if (keyOf([...found.keys()]) === keyOf(wanted))
+      return Object.fromEntries(groups.map((nodes, i) => [islandKey(nodes), found.get(wanted[i]!)!]));
   }
   return null;
 }

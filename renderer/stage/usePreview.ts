@@ -26,7 +26,9 @@ export function usePreview(drag: Ref<Drag>, shown: Ref<Groups>) {
   /** Who stands on which island while that is held: what is over the bin stands on none. */
   const groups = computed<Groups>(() => {
     if (binned.value.length === 0) return after.value;
-    return after.value.map((group) => group.filter((node) => !binned.value.includes(node))).filter((group) => group.length > 0);
+    return after.value
+      .map((group) => group.filter((node) => !binned.value.includes(node)))
+      .filter((group) => group.length > 0);
   });
   const cuts = computed(() => linksOf(cutLinks(shown.value, after.value)));
   const heals = computed(() => linksOf(healedLinks(shown.value, after.value)));

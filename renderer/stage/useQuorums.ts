@@ -22,10 +22,6 @@ export function useQuorumsOnStage(draw: (phase1: readonly NodeId[], phase2: read
   );
   const shown = computed(() => (facts.value === null ? null : quorumsShown(facts.value, quorums.steps)));
 
-  watch(
-    shown,
-    (now) => draw(now?.phases[0].quorum ?? [], now?.phases[1].quorum ?? []),
-    { immediate: true },
-  );
+  watch(shown, (now) => draw(now?.phases[0].quorum ?? [], now?.phases[1].quorum ?? []), { immediate: true });
   return { quorums: shown, marks: computed(() => marksOf(shown.value)) };
 }

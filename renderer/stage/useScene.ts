@@ -105,7 +105,10 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     motion = new Motion();
     painter?.remove();
     const places = root.value === null ? null : placesIn(root.value);
-    painter = places === null ? null : new Painter(places, run.protocol.messages, readPalette(root.value!), ownersOf(run.protocol, run.face));
+    painter =
+      places === null
+        ? null
+        : new Painter(places, run.protocol.messages, readPalette(root.value!), ownersOf(run.protocol, run.face));
     resize();
     aim();
   }
@@ -231,7 +234,11 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
   function find(at: Point | null): { readonly packet: PacketHit | null; readonly link: Pair | null } {
     const world = run.painted();
     if (at === null || world === null || motion === null) return { packet: null, link: null };
-    const packet = painter?.packetAt({ world, now: run.now(), playing: run.playing && run.past === null, hidden: kinds.hidden }, at) ?? null;
+    const packet =
+      painter?.packetAt(
+        { world, now: run.now(), playing: run.playing && run.past === null, hidden: kinds.hidden },
+        at,
+      ) ?? null;
     return { packet, link: packet === null ? linkAt(world, motion, at) : null };
   }
 
@@ -255,7 +262,10 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     return element instanceof HTMLElement ? element : null;
   }
 
-  /** By key, what notes a component's element there: always the same function, or the component would be drawn again for it. */
+  /**
+   * By key, what notes a component's element there: always the same function, or the component would be drawn again for
+   * it.
+   */
   function refsInto(elements: Map<number, HTMLElement>): (key: number) => (bound: Bound) => void {
     const refs: ((bound: Bound) => void)[] = [];
     return (key) =>
@@ -375,5 +385,7 @@ function placesIn(stage: HTMLElement): Places | null {
   const ground = stage.querySelector('.links');
   const air = stage.querySelector('.air');
   const crowd = stage.querySelector<HTMLCanvasElement>('.crowd');
-  return ground === null || air === null || crowd === null || crowd.getContext('2d') === null ? null : { ground, air, crowd, taken: new TakenRoom(stage) };
+  return ground === null || air === null || crowd === null || crowd.getContext('2d') === null
+    ? null
+    : { ground, air, crowd, taken: new TakenRoom(stage) };
 }

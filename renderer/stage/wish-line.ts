@@ -26,12 +26,21 @@ interface WishLine {
 }
 
 /** A long line is set smaller; then two values lose the word; then they are cut short. */
-export function wishLine({ wish, instead, values = '' }: Pick<NodeCard, 'wish' | 'instead' | 'values'>, form: Form, large = false): WishLine {
+export function wishLine(
+  { wish, instead, values = '' }: Pick<NodeCard, 'wish' | 'instead' | 'values'>,
+  form: Form,
+  large = false,
+): WishLine {
   const tight = large ? LETTERS_LARGE[form] : LETTERS[form].tight;
   const usual = Math.min(tight, LETTERS[form].usual);
   if (instead === '') {
     const before = form === 'full' || WORD + wish.length <= usual ? WORD : 0;
-    return { word: before > 0, tight: before + wish.length > usual, own: '', asked: shortened(distinct(wish, values, tight - before), tight - before) };
+    return {
+      word: before > 0,
+      tight: before + wish.length > usual,
+      own: '',
+      asked: shortened(distinct(wish, values, tight - before), tight - before),
+    };
   }
   const both = wish.length + ARROW + instead.length;
   const word = form === 'full' && WORD + both <= tight;
@@ -44,6 +53,8 @@ export function wishLine({ wish, instead, values = '' }: Pick<NodeCard, 'wish' |
 /** Of a value that is too long for so many letters, the part that tells it from the others on the stage. */
 export function distinct(value: string, values: NodeCard['values'] = '', letters = BADGE_LETTERS): string {
   if (value.length <= letters) return value;
-  const parts = values.split('\n').flatMap((other) => (other === value ? [] : [withoutSameStart(value, other, letters)[0]]));
+  const parts = values
+    .split('\n')
+    .flatMap((other) => (other === value ? [] : [withoutSameStart(value, other, letters)[0]]));
   return parts.reduce((least, part) => (part.length < least.length ? part : least), value);
 }

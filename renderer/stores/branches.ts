@@ -27,7 +27,8 @@ export const useBranches = defineStore('branches', () => {
   });
 
   async function switchTo(branch: Branch): Promise<void> {
-    if (!branch.current) await run.enter(`Switch to ${branch.name}`, bridge.request('branch:switch', { branch: branch.id }));
+    if (!branch.current)
+      await run.enter(`Switch to ${branch.name}`, bridge.request('branch:switch', { branch: branch.id }));
   }
 
   /** @returns whether it has that name now */
@@ -40,7 +41,12 @@ export const useBranches = defineStore('branches', () => {
   async function remove(branch: Branch): Promise<void> {
     const answer = await run.answered(`Delete ${branch.name}`, bridge.request('branch:delete', { branch: branch.id }));
     if (!answer.ok) return;
-    ui.toast({ tone: 'done', title: `${branch.name} is deleted`, detail: '', action: { label: 'Undo', perform: () => void undo() } });
+    ui.toast({
+      tone: 'done',
+      title: `${branch.name} is deleted`,
+      detail: '',
+      action: { label: 'Undo', perform: () => void undo() },
+    });
   }
 
   /** `null` when it cannot be had. */
@@ -54,7 +60,13 @@ export const useBranches = defineStore('branches', () => {
     const answer = await run.answered('Undo', bridge.request('session:undo', undefined));
     if (!answer.ok) return;
     if (answer.value === '') ui.toast({ tone: 'hint', title: 'There is nothing to undo.', detail: '' });
-    else ui.toast({ tone: 'done', title: `Undone: ${answer.value}`, detail: '', action: { label: 'Redo', perform: () => void redo() } });
+    else
+      ui.toast({
+        tone: 'done',
+        title: `Undone: ${answer.value}`,
+        detail: '',
+        action: { label: 'Redo', perform: () => void redo() },
+      });
   }
 
   /** Returns to where the run was before the last undo, and says what is done again. */

@@ -37,15 +37,23 @@ export const useChecks = defineStore('checks', () => {
   const states = computed<readonly CheckState[]>(() => {
     if (run.session === null || !isThere.value) return [];
     const of = (all: readonly ViolationWorld[], name: string) => all.filter(({ check }) => check === name);
-    return run.session.proven.checks.map((check) => ({ ...check, now: of(now.value, check.name), known: of(known.value, check.name) }));
+    return run.session.proven.checks.map((check) => ({
+      ...check,
+      now: of(now.value, check.name),
+      known: of(known.value, check.name),
+    }));
   });
   /** How many checks are violated at the moment that is shown. */
   const violated = computed(() => new Set(now.value.map(({ check }) => check)).size);
-  /** What the person has not been told of yet, in order; of what one step contradicts, the most important check first. */
+  /**
+   * What the person has not been told of yet, in order; of what one step contradicts, the most important check first.
+   */
   const news = computed(() => {
     const rank = new Map(states.value.map(({ name }, index) => [name, index]));
     const rankOf = ({ check }: ViolationWorld) => rank.get(check) ?? rank.size;
-    return known.value.filter((violation) => !closed.value.has(keyOf(violation))).sort((a, b) => a.at - b.at || rankOf(a) - rankOf(b));
+    return known.value
+      .filter((violation) => !closed.value.has(keyOf(violation)))
+      .sort((a, b) => a.at - b.at || rankOf(a) - rankOf(b));
   });
 
   function learn(): void {
@@ -78,7 +86,8 @@ export const useChecks = defineStore('checks', () => {
 
   // Who plays on has seen what stood there during the pause; not what comes with the same frame.
   watch([() => run.playing, known], ([playing, all], [wasPlaying, seen]) => {
-    if (playing && !wasPlaying) closed.value = new Set([...closed.value, ...all.filter((one) => seen.includes(one)).map(keyOf)]);
+    if (playing && !wasPlaying)
+      closed.value = new Set([...closed.value, ...all.filter((one) => seen.includes(one)).map(keyOf)]);
   });
 
   /** Shows the panel; with a name, that check in it. */

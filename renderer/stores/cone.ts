@@ -24,7 +24,12 @@ export const useCone = defineStore('cone', () => {
   const told = shallowRef<Highlight | null>(null);
 
   const levels = computed(() => (step.value === null ? [] : coneOf(step.value, direction.value, depth.value)));
-  const canGrow = computed(() => step.value !== null && depth.value < DEPTH_MAX && coneOf(step.value, direction.value, depth.value + 1).length > levels.value.length);
+  const canGrow = computed(
+    () =>
+      step.value !== null &&
+      depth.value < DEPTH_MAX &&
+      coneOf(step.value, direction.value, depth.value + 1).length > levels.value.length,
+  );
   const count = computed(() => levels.value.reduce((sum, level) => sum + level.length, 0));
   const lit = computed(() => {
     if (step.value === null) return told.value;

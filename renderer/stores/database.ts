@@ -33,7 +33,8 @@ export const useDatabase = defineStore('database', () => {
     },
   });
   const server = computed<Asked>({
-    get: () => (wantedServer.value === 'leader' || run.nodes.includes(wantedServer.value) ? wantedServer.value : 'leader'),
+    get: () =>
+      wantedServer.value === 'leader' || run.nodes.includes(wantedServer.value) ? wantedServer.value : 'leader',
     set: (next) => (wantedServer.value = next),
   });
 

@@ -1,6 +1,6 @@
 /**
- * The decision about a slot: the event after which nothing else could be chosen in it. It is looked for in the background while
- * the run is paused, and marked on the timeline.
+ * The decision about a slot: the event after which nothing else could be chosen in it. It is looked for in the
+ * background while the run is paused, and marked on the timeline.
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
@@ -27,7 +27,8 @@ export const useDecisions = defineStore('decisions', () => {
   /** The slot whose decision is of interest now; `null`: none, or it is known. */
   const wanted = computed<number | null>(() => {
     const { world, session, protocol } = run;
-    if (world === null || session === null || session.header.mutant !== undefined || !session.proven.foreseeable) return null;
+    if (world === null || session === null || session.header.mutant !== undefined || !session.proven.foreseeable)
+      return null;
     // Questions of a person are answered first.
     if (why.future !== null && why.future.answer === null && why.future.failure === '') return null;
     if (run.playing && run.liveChosen > FIRST) return null;

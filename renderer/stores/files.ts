@@ -1,7 +1,13 @@
 /** Run files and scenarios: opening, saving, what an earlier launch left behind, and what takes long. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { mainMessages, type LibraryEntry, type RecentRun, type TaskNews, type WindowArgument } from '../../src/contract/index.ts';
+import {
+  mainMessages,
+  type LibraryEntry,
+  type RecentRun,
+  type TaskNews,
+  type WindowArgument,
+} from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
@@ -63,7 +69,8 @@ export const useFiles = defineStore('files', () => {
 
   async function saveScenario(written: WindowArgument<'run:save-scenario'>): Promise<void> {
     const answer = await run.answered('Save as a scenario', bridge.request('run:save-scenario', written));
-    if (answer.ok && answer.value !== null) ui.toast({ tone: 'done', title: 'Saved as a scenario', detail: answer.value });
+    if (answer.ok && answer.value !== null)
+      ui.toast({ tone: 'done', title: 'Saved as a scenario', detail: answer.value });
   }
 
   async function exportRun(wanted: WindowArgument<'run:export'>): Promise<void> {
@@ -95,7 +102,8 @@ export const useFiles = defineStore('files', () => {
 
   async function saveReport(): Promise<void> {
     const answer = await run.answered('Report a problem', bridge.request('report:save', undefined));
-    if (answer.ok && answer.value !== null) ui.toast({ tone: 'done', title: 'The report is written', detail: `${answer.value}. ${REPORT_TO}` });
+    if (answer.ok && answer.value !== null)
+      ui.toast({ tone: 'done', title: 'The report is written', detail: `${answer.value}. ${REPORT_TO}` });
   }
 
   async function library(): Promise<readonly LibraryEntry[]> {

@@ -4,7 +4,16 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { countUpTo, mainMessages, readEvents, STRETCH_EVENTS, type DatedExpectation, type Exactness, type Mark, type TimelineNews } from '../../src/contract/index.ts';
+import {
+  countUpTo,
+  mainMessages,
+  readEvents,
+  STRETCH_EVENTS,
+  type DatedExpectation,
+  type Exactness,
+  type Mark,
+  type TimelineNews,
+} from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { eventsUpTo, pastOf } from '../past.ts';
 import { TimeScale } from '../time-scale.ts';
@@ -103,7 +112,12 @@ export const useHistory = defineStore('history', () => {
     const { state, checked, divergence } = exactness.value;
     const told = news.exactness;
     if (told.state === 'diverged' && state !== 'diverged') {
-      ui.toast({ tone: 'problem', aboutRun: true, title: 'This run is no longer exact', detail: 'Replayed, it gives other events. Click “not exact” in the top bar to see where.' });
+      ui.toast({
+        tone: 'problem',
+        aboutRun: true,
+        title: 'This run is no longer exact',
+        detail: 'Replayed, it gives other events. Click “not exact” in the top bar to see where.',
+      });
     }
     if (told.state !== state || told.checked !== checked || told.divergence !== divergence) exactness.value = told;
     if (JSON.stringify(news.expectations) !== JSON.stringify(judged.value)) judged.value = news.expectations;
@@ -112,7 +126,10 @@ export const useHistory = defineStore('history', () => {
     if (news.reset || news.marks.length > 0 || !run.playing) version.value++;
   }
 
-  /** Two values are chosen, and Agreement is violated by it: one alarm, not two. @returns whether it is raised already */
+  /**
+   * Two values are chosen, and Agreement is violated by it: one alarm, not two.
+   * @returns whether it is raised already
+   */
   function isRaised({ kind, at }: Mark): boolean {
     if (kind !== 'conflict' && kind !== 'violation') return false;
     const other = kind === 'conflict' ? 'violation' : 'conflict';
@@ -124,11 +141,21 @@ export const useHistory = defineStore('history', () => {
     return false;
   }
 
-  /** Before a fork, or before the window was there, happened what never came here: the log is filled with the latest of it. */
+  /**
+   * Before a fork, or before the window was there, happened what never came here: the log is filled with the latest of
+   * it.
+   */
   async function fillLog(): Promise<void> {
     const session = run.session;
-    if (session === null || run.past !== null || run.rows.length >= Math.min(run.liveSeq, AROUND_SETTLED.before)) return;
-    const moment = { run: session.run, seq: run.liveSeq, before: AROUND_SETTLED.before, after: 0, pause: false } as const;
+    if (session === null || run.past !== null || run.rows.length >= Math.min(run.liveSeq, AROUND_SETTLED.before))
+      return;
+    const moment = {
+      run: session.run,
+      seq: run.liveSeq,
+      before: AROUND_SETTLED.before,
+      after: 0,
+      pause: false,
+    } as const;
     const answer = await bridge.request('history:seek', moment);
     if (answer.ok && run.session?.run === session.run) run.fillIn(answer.value);
   }
@@ -146,7 +173,13 @@ export const useHistory = defineStore('history', () => {
 
   /** Moments at which a replay halts, µs, ascending. */
   const stops = shallowRef<readonly number[]>([]);
-  const { replaying, replay, halt } = createReplaying(run, bridge, () => total.value, () => stops.value, () => goLive());
+  const { replaying, replay, halt } = createReplaying(
+    run,
+    bridge,
+    () => total.value,
+    () => stops.value,
+    () => goLive(),
+  );
 
   /** Shows the run after its first `seq` events; after all of them it is live. */
   function seek(seq: number): void {
@@ -171,8 +204,15 @@ export const useHistory = defineStore('history', () => {
     const [mine, { run: number }] = [generation, run.session];
     const overview = await run.answered('Show that moment', bridge.request('history:overview', { run: number }));
     if (!overview.ok || mine !== generation) return;
-    let seq = Math.max(0, overview.value.stretches.findLastIndex((stretch) => stretch.at <= at)) * STRETCH_EVENTS;
-    const moment = await run.answered('Show that moment', bridge.request('history:seek', { run: number, seq, before: 0, after: STRETCH_EVENTS }));
+    let seq =
+      Math.max(
+        0,
+        overview.value.stretches.findLastIndex((stretch) => stretch.at <= at),
+      ) * STRETCH_EVENTS;
+    const moment = await run.answered(
+      'Show that moment',
+      bridge.request('history:seek', { run: number, seq, before: 0, after: STRETCH_EVENTS }),
+    );
     if (!moment.ok || mine !== generation) return;
     for (const event of readEvents(moment.value.ahead)) if (event.at <= at) seq++;
     seek(seq);

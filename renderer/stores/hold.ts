@@ -34,23 +34,34 @@ export const useHold = defineStore('hold', () => {
     const { world, protocol, frameNow } = run;
     if (!run.holding || world === null) return [];
     const when = (due: number): string => `in ${latencyText(Math.max(0, due - frameNow))}`;
-    const packets = [...world.packets.values()].filter(({ from, to }) => from !== to).map((packet): Waiting => {
-      const kind = protocol.messages[packet.kind] ?? null;
-      return {
-        key: `p${packet.packet}`,
-        packet: packet.packet,
-        timer: null,
-        kind,
-        title: kind?.name ?? 'packet',
-        where: `${nameOf(packet.from)} → ${nameOf(packet.to)}`,
-        when: packet.held ? 'held' : when(packet.due),
-        due: packet.held ? Infinity : packet.due,
-      };
-    });
+    const packets = [...world.packets.values()]
+      .filter(({ from, to }) => from !== to)
+      .map((packet): Waiting => {
+        const kind = protocol.messages[packet.kind] ?? null;
+        return {
+          key: `p${packet.packet}`,
+          packet: packet.packet,
+          timer: null,
+          kind,
+          title: kind?.name ?? 'packet',
+          where: `${nameOf(packet.from)} → ${nameOf(packet.to)}`,
+          when: packet.held ? 'held' : when(packet.due),
+          due: packet.held ? Infinity : packet.due,
+        };
+      });
     const timers = [...world.nodes.values()].flatMap(({ node, up, timers }) =>
       [...(up ? timers : [])].map(([name, { due }]): Waiting => {
         const timer = { node, name };
-        return { key: `t${node} ${name}`, packet: null, timer, kind: null, title: protocol.describeTimer(name), where: nameOf(node), when: when(due), due };
+        return {
+          key: `t${node} ${name}`,
+          packet: null,
+          timer,
+          kind: null,
+          title: protocol.describeTimer(name),
+          where: nameOf(node),
+          when: when(due),
+          due,
+        };
       }),
     );
     return [...packets, ...timers].sort((a, b) => (a.due === b.due ? 0 : a.due - b.due)).slice(0, ROWS_MAX);

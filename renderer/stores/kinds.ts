@@ -11,12 +11,16 @@ export const useKinds = defineStore('kinds', () => {
   /** Indices into the protocol's messages. */
   const chosen = shallowRef<ReadonlySet<number>>(new Set());
   /** A lecture hall is shown no refusals either. */
-  const hidden = computed<ReadonlySet<number>>(() => (ui.presenting ? new Set([...chosen.value, ...of('refuse')]) : chosen.value));
+  const hidden = computed<ReadonlySet<number>>(() =>
+    ui.presenting ? new Set([...chosen.value, ...of('refuse')]) : chosen.value,
+  );
 
   /** The timer that is left out with them. */
   const hiddenTimer = computed(() => {
     const { gossip } = run.face;
-    return hidden.value.has(run.protocol.messages.findIndex(({ name }) => name === gossip?.kind)) ? gossip?.timer : undefined;
+    return hidden.value.has(run.protocol.messages.findIndex(({ name }) => name === gossip?.kind))
+      ? gossip?.timer
+      : undefined;
   });
 
   function of(wanted: string): number[] {

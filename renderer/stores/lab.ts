@@ -1,7 +1,14 @@
 /** The fuzzer and the exhaustive search: what is asked for, how it goes on, and what was found. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import { mainMessages, type Answer, type LabFinding, type LabKind, type LabNews, type WindowArgument } from '../../src/contract/index.ts';
+import {
+  mainMessages,
+  type Answer,
+  type LabFinding,
+  type LabKind,
+  type LabNews,
+  type WindowArgument,
+} from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { remembered } from './remembered.ts';
 import { useRun } from './run.ts';
@@ -36,7 +43,8 @@ export const useLab = defineStore('lab', () => {
   function take({ from, ...news }: LabNews): void {
     const before = jobs.value[news.kind];
     // What is older than what is shown was under way when it was asked for.
-    if (before !== null && (news.job < before.job || (news.job === before.job && news.elapsed < before.elapsed))) return;
+    if (before !== null && (news.job < before.job || (news.job === before.job && news.elapsed < before.elapsed)))
+      return;
     const known = before?.job === news.job ? before.findings.slice(0, from) : [];
     // A window that was loaded again has missed the first of them.
     if (known.length < from) return void look();
@@ -49,9 +57,15 @@ export const useLab = defineStore('lab', () => {
   function mention(job: LabJob, foundBefore: number): void {
     if (job.state !== 'running') unseen.value = job;
     const action = { label: 'Show', perform: () => show(job.kind) };
-    if (job.state === 'failed') ui.toast({ tone: 'problem', title: `${names[job.kind]} failed`, detail: job.why, action });
+    if (job.state === 'failed')
+      ui.toast({ tone: 'problem', title: `${names[job.kind]} failed`, detail: job.why, action });
     else if (foundBefore === 0 && job.found > 0) {
-      ui.toast({ tone: 'refused', title: `${names[job.kind]}: ${job.findings[0]?.violation.check ?? 'a check'} is violated`, detail: '', action });
+      ui.toast({
+        tone: 'refused',
+        title: `${names[job.kind]}: ${job.findings[0]?.violation.check ?? 'a check'} is violated`,
+        detail: '',
+        action,
+      });
     }
   }
 
@@ -97,7 +111,10 @@ export const useLab = defineStore('lab', () => {
   }
 
   async function saveScenario({ id }: LabFinding): Promise<void> {
-    saved('Saved as a test', await run.answered('Save as a test', bridge.request('lab:save-scenario', { finding: id })));
+    saved(
+      'Saved as a test',
+      await run.answered('Save as a test', bridge.request('lab:save-scenario', { finding: id })),
+    );
   }
 
   function saved(title: string, answer: Answer<string | null>): void {

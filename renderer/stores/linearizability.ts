@@ -4,7 +4,15 @@
  */
 import { defineStore } from 'pinia';
 import { computed, markRaw, shallowRef, watch } from 'vue';
-import { layOut, type Answer, type Call, type FaultSpan, type Linearization, type Picture, type Verdict } from '../../src/contract/index.ts';
+import {
+  layOut,
+  type Answer,
+  type Call,
+  type FaultSpan,
+  type Linearization,
+  type Picture,
+  type Verdict,
+} from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { useHistory } from './history.ts';
 import { useRun } from './run.ts';
@@ -75,7 +83,9 @@ export const useLinearizability = defineStore('linearizability', () => {
     },
     { flush: 'sync' },
   );
-  watch([() => run.session?.run, () => history.position, () => history.total, shown, states, hasClients], plan, { immediate: true });
+  watch([() => run.session?.run, () => history.position, () => history.total, shown, states, hasClients], plan, {
+    immediate: true,
+  });
 
   /** Sees to it that what is to be known is asked in time. */
   function plan(): void {
@@ -107,8 +117,15 @@ export const useLinearizability = defineStore('linearizability', () => {
     asked = question();
     asking = true;
     askedAt = performance.now();
-    const argument = { run: run.session.run, seq: history.position, since: shown.value ? head : null, states: states.value };
-    const answer = await bridge.request('history:linearize', argument).catch((): Answer<Linearization> => ({ ok: false, error: '' }));
+    const argument = {
+      run: run.session.run,
+      seq: history.position,
+      since: shown.value ? head : null,
+      states: states.value,
+    };
+    const answer = await bridge
+      .request('history:linearize', argument)
+      .catch((): Answer<Linearization> => ({ ok: false, error: '' }));
     if (mine !== turn) return;
     asking = false;
     if (answer.ok) take(answer.value, argument.since !== null);
@@ -166,5 +183,14 @@ export const useLinearizability = defineStore('linearizability', () => {
     states.value = Math.min(STATES_MAX, states.value * STATES_MORE);
   }
 
-  return { picture, judged, shown, hasClients, alarm, searchOn, canSearchOn: computed(() => states.value < STATES_MAX), calls: (): readonly Call[] => calls };
+  return {
+    picture,
+    judged,
+    shown,
+    hasClients,
+    alarm,
+    searchOn,
+    canSearchOn: computed(() => states.value < STATES_MAX),
+    calls: (): readonly Call[] => calls,
+  };
 });

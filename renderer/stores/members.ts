@@ -55,8 +55,15 @@ export const useMembers = defineStore('members', () => {
     await run.command({ type: 'remove', node }, `Remove ${nameOf(node)}`);
   }
 
-  function retire(node: NodeId, how: { readonly replace?: true; readonly cancel?: true }, verb: string): Promise<unknown> {
-    return run.command({ type: 'retire', node, replace: how.replace === true, cancel: how.cancel === true }, `${verb} ${nameOf(node)}`);
+  function retire(
+    node: NodeId,
+    how: { readonly replace?: true; readonly cancel?: true },
+    verb: string,
+  ): Promise<unknown> {
+    return run.command(
+      { type: 'retire', node, replace: how.replace === true, cancel: how.cancel === true },
+      `${verb} ${nameOf(node)}`,
+    );
   }
 
   /** A server that cannot leave says why, once, when it happens. */

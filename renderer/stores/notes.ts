@@ -1,4 +1,7 @@
-/** What is written on the timeline. A note is shown when its moment comes; a question stops the run until somebody plays on. */
+/**
+ * What is written on the timeline. A note is shown when its moment comes; a question stops the run until somebody plays
+ * on.
+ */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { RunNote } from '../../src/contract/index.ts';
@@ -17,7 +20,9 @@ interface Draft {
   readonly of: RunNote | null;
 }
 
-/** While the run plays, a note is read for so long, wall ms, and longer by its length. What it says is of its moment. */
+/**
+ * While the run plays, a note is read for so long, wall ms, and longer by its length. What it says is of its moment.
+ */
 const READ_MS = 5000;
 const READ_LETTER_MS = 70;
 
@@ -89,7 +94,9 @@ export const useNotes = defineStore('notes', () => {
 
   /** What the room has said stays in sight while the run answers. */
   function putAway(): void {
-    const said = (shown.value?.answers ?? []).flatMap((answer, i) => (votes.value[i]! > 0 ? [`${answer} (${votes.value[i]})`] : []));
+    const said = (shown.value?.answers ?? []).flatMap((answer, i) =>
+      votes.value[i]! > 0 ? [`${answer} (${votes.value[i]})`] : [],
+    );
     if (said.length > 0) ui.toast({ tone: 'hint', title: 'The room said', detail: said.join(', ') });
     show(null);
   }
@@ -117,11 +124,9 @@ export const useNotes = defineStore('notes', () => {
     return seq > 0 ? seq : (eventsUpTo(run.liveRows(), at) ?? history.scale().seqAt(at));
   }
 
-  watch(
-    list,
-    (notes) => (history.stops = notes.filter(({ answers }) => answers !== undefined).map(({ at }) => at)),
-    { immediate: true },
-  );
+  watch(list, (notes) => (history.stops = notes.filter(({ answers }) => answers !== undefined).map(({ at }) => at)), {
+    immediate: true,
+  });
   // With the first frame of a run that opens where a note stands.
   watch(
     () => run.frameRun,
@@ -133,38 +138,52 @@ export const useNotes = defineStore('notes', () => {
     { immediate: true },
   );
   // Between two frames the run may have passed a moment: what is written there is read now.
-  watch(
-    [() => run.frameNow, () => run.past === null && run.frameRun],
-    ([now, live], [before, wasLive]) => {
-      if (now === before) return;
-      // Time passes with a step too, and in the frame with which a run pauses.
-      const isStep = live === wasLive && !isAsking.value;
-      // A replay that has caught up with the present has passed the rest.
-      const isOn = run.past === null ? run.playing || replayed || isStep : history.replaying;
-      replayed = history.replaying;
-      if (!isOn || now < before) return;
-      if (shown.value !== null && !isAsking.value && performance.now() - shownAt > READ_MS + READ_LETTER_MS * shown.value.text.length) show(null);
-      const reached = noteReached(list.value, before, now);
-      if (reached === null) return;
-      show(reached);
-      if (reached.answers === undefined) return;
-      if (run.past === null) void run.setTransport({ playing: false });
-      else history.halt();
-    },
-  );
+  watch([() => run.frameNow, () => run.past === null && run.frameRun], ([now, live], [before, wasLive]) => {
+    if (now === before) return;
+    // Time passes with a step too, and in the frame with which a run pauses.
+    const isStep = live === wasLive && !isAsking.value;
+    // A replay that has caught up with the present has passed the rest.
+    const isOn = run.past === null ? run.playing || replayed || isStep : history.replaying;
+    replayed = history.replaying;
+    if (!isOn || now < before) return;
+    if (
+      shown.value !== null &&
+      !isAsking.value &&
+      performance.now() - shownAt > READ_MS + READ_LETTER_MS * shown.value.text.length
+    )
+      show(null);
+    const reached = noteReached(list.value, before, now);
+    if (reached === null) return;
+    show(reached);
+    if (reached.answers === undefined) return;
+    if (run.past === null) void run.setTransport({ playing: false });
+    else history.halt();
+  });
   watch([() => run.playing, () => history.replaying], ([playing, replaying]) => (playing || replaying) && putAway());
   // Who goes to the moment of a note wants to read it; who steps through the past keeps it, or comes to the next.
-  watch(
-    [() => run.past?.seq, () => run.frameNow],
-    ([seq, now], [seqBefore, before]) => {
-      if (history.replaying || seq === seqBefore) return;
-      const isStep = Math.abs((seq ?? history.total) - (seqBefore ?? history.total)) === 1;
-      const kept = shown.value !== null && shown.value.at <= now && !isAsking.value ? shown.value : null;
-      const here = seq === undefined ? undefined : list.value.find((note) => note.at === now || momentOf(note) === seq);
-      const next = here ?? (isStep ? (noteReached(list.value, before, now) ?? kept) : null);
-      if (next !== shown.value) show(next);
-    },
-  );
+  watch([() => run.past?.seq, () => run.frameNow], ([seq, now], [seqBefore, before]) => {
+    if (history.replaying || seq === seqBefore) return;
+    const isStep = Math.abs((seq ?? history.total) - (seqBefore ?? history.total)) === 1;
+    const kept = shown.value !== null && shown.value.at <= now && !isAsking.value ? shown.value : null;
+    const here = seq === undefined ? undefined : list.value.find((note) => note.at === now || momentOf(note) === seq);
+    const next = here ?? (isStep ? (noteReached(list.value, before, now) ?? kept) : null);
+    if (next !== shown.value) show(next);
+  });
 
-  return { list, momentOf, moments: () => list.value.map(momentOf), draft, shown, votes, isAsking, write, edit, save, remove, show, vote, playOn };
+  return {
+    list,
+    momentOf,
+    moments: () => list.value.map(momentOf),
+    draft,
+    shown,
+    votes,
+    isAsking,
+    write,
+    edit,
+    save,
+    remove,
+    show,
+    vote,
+    playOn,
+  };
 });

@@ -1,4 +1,7 @@
-/** The past played again as it was, at the speed of the run, until it has caught up with the present. Nothing in it changes. */
+/**
+ * The past played again as it was, at the speed of the run, until it has caught up with the present. Nothing in it
+ * changes.
+ */
 import { ref, type Ref } from 'vue';
 import type { SynodBridge } from '../../src/contract/index.ts';
 import { eventsUpTo, pastOf, type Past } from '../past.ts';
@@ -23,7 +26,13 @@ export interface Replaying {
  * @param stops moments at which it halts, µs, ascending
  * @param caughtUp told when the past is over
  */
-export function createReplaying(run: ReturnType<typeof useRun>, bridge: SynodBridge, total: () => number, stops: () => readonly number[], caughtUp: () => void): Replaying {
+export function createReplaying(
+  run: ReturnType<typeof useRun>,
+  bridge: SynodBridge,
+  total: () => number,
+  stops: () => readonly number[],
+  caughtUp: () => void,
+): Replaying {
   const replaying = ref(false);
   let asking = false;
   /** Virtual time, µs, and when it was that, wall ms. */

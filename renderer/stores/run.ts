@@ -136,7 +136,9 @@ export const useRun = defineStore('run', () => {
     return readOnly === '' ? null : `This run is read-only: ${readOnly}`;
   });
   /** What a person should know before doing something to the cluster; `null`: nothing. */
-  const notice = computed(() => locked.value ?? (past.value === null ? null : 'This is the past: what you do here starts a new branch.'));
+  const notice = computed(
+    () => locked.value ?? (past.value === null ? null : 'This is the past: what you do here starts a new branch.'),
+  );
   /** Virtual time stands, and what a person does happens at once (hold.ts). */
   const holding = shallowRef(false);
   /** The branch that a command given in the past starts, until it is on the screen. */
@@ -179,7 +181,8 @@ export const useRun = defineStore('run', () => {
       if (!answer.ok) ui.toast({ tone: 'refused', title: `${what} failed`, detail: sentence(answer.error) });
       return answer;
     } catch (error) {
-      const detail = `Synod's main process did not answer. Try again, or save the run and restart Synod. ${error instanceof Error ? error.message : ''}`.trim();
+      const detail =
+        `Synod's main process did not answer. Try again, or save the run and restart Synod. ${error instanceof Error ? error.message : ''}`.trim();
       ui.problem({ title: `${what} failed`, detail });
       return { ok: false, error: detail };
     }
@@ -194,10 +197,16 @@ export const useRun = defineStore('run', () => {
   async function branchOff(what: string, seq: number): Promise<boolean> {
     if (!(await forkAt(what, seq))) return false;
     await new Promise<void>((resolve) => {
-      const stop = watch([past, () => session.value?.run], () => past.value === null && resolve(stop()), { flush: 'sync' });
+      const stop = watch([past, () => session.value?.run], () => past.value === null && resolve(stop()), {
+        flush: 'sync',
+      });
       if (past.value === null) resolve(stop());
     });
-    ui.toast({ tone: 'done', title: 'A new branch starts here', detail: 'The one you came from is kept under Branches.' });
+    ui.toast({
+      tone: 'done',
+      title: 'A new branch starts here',
+      detail: 'The one you came from is kept under Branches.',
+    });
     return true;
   }
 
@@ -220,17 +229,23 @@ export const useRun = defineStore('run', () => {
     if (!answer.ok) return null;
     changes.value++;
     if (holding.value) await answered(what, bridge.request('transport:step', { due: true }));
-    else if (!transport.value.playing && FOR_NEXT_STEP.has(argument.type)) ui.toast({ tone: 'done', title: 'That happens with the next step', detail: 'The run is paused.' });
+    else if (!transport.value.playing && FOR_NEXT_STEP.has(argument.type))
+      ui.toast({ tone: 'done', title: 'That happens with the next step', detail: 'The run is paused.' });
     return answer.value;
   }
 
-  /** Shown at once, so that a second press of a key builds on the first, until a frame says the same. Playing is live. */
+  /**
+   * Shown at once, so that a second press of a key builds on the first, until a frame says the same. Playing is live.
+   */
   async function setTransport(patch: WindowArgument<'transport:set'>): Promise<void> {
     if (patch.playing === true) showLive();
     if (patch.playing !== undefined) wasPlaying = false;
     asked.ask(patch);
     setTransportShown(feed.state.transport);
-    const answer = await answered(patch.speed !== undefined ? 'Change of speed' : patch.playing === true ? 'Play' : 'Pause', bridge.request('transport:set', patch));
+    const answer = await answered(
+      patch.speed !== undefined ? 'Change of speed' : patch.playing === true ? 'Play' : 'Pause',
+      bridge.request('transport:set', patch),
+    );
     if (asked.answered(answer.ok)) setTransportShown(feed.state.transport);
   }
 
@@ -254,7 +269,9 @@ export const useRun = defineStore('run', () => {
     wasPlaying = true;
   }
 
-  /** Remembers that the run plays, before main is asked for its past and pauses it: that may be heard before the answer. */
+  /**
+   * Remembers that the run plays, before main is asked for its past and pauses it: that may be heard before the answer.
+   */
   function leaveLive(): void {
     if (past.value === null && playing.value) wasPlaying = true;
   }
@@ -328,7 +345,9 @@ export const useRun = defineStore('run', () => {
     return changing ? world.value : (past.value?.world ?? feed.state.world);
   }
 
-  /** Virtual time of what is shown, µs, running on smoothly between frames. For painters, called every animation frame. */
+  /**
+   * Virtual time of what is shown, µs, running on smoothly between frames. For painters, called every animation frame.
+   */
   function now(): number {
     return past.value?.at ?? clock.read(performance.now());
   }

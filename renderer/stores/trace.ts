@@ -73,31 +73,52 @@ export const useTrace = defineStore('trace', () => {
   watch([() => run.session?.run, () => run.filled, () => run.frameRun], begin, { flush: 'post' });
   watch([() => run.world?.seq, () => run.past, () => run.liveSeq], goOn, { flush: 'post' });
 
-  /** Has a stretch of time (µs) again of which this window keeps no events: all of them if they are few, else how many they are. */
-  const lookBack = throttled<{ readonly from: number; readonly until: number }>(LOOK_EVERY_MS, async ({ from, until }) => {
-    const session = run.session;
-    const first = trace.value?.from ?? null;
-    if (session === null || first === null || from >= first || asking) return;
-    asking = true;
-    const answer = await bridge.request('history:overview', { run: session.run });
-    if (answer.ok && run.session?.run === session.run) overview.value = answer.value;
-    const { stretches = [] } = overview.value ?? {};
-    const begin = Math.max(0, stretches.findLastIndex(({ at }) => at <= from)) * STRETCH_EVENTS;
-    const end = (stretches.findIndex(({ at }) => at > until) + 1 || stretches.length) * STRETCH_EVENTS;
-    // While the run plays, the history is busy following it.
-    if (!run.playing && end - begin <= 2 * AROUND_MAX && !(far.value !== null && far.value.from <= from && far.value.until >= until)) {
-      const seq = Math.min(session.run === run.session?.run ? run.liveSeq : 0, Math.round((begin + end) / 2));
-      const moment = await bridge.request('history:seek', { run: session.run, seq, before: AROUND_MAX, after: AROUND_MAX, pause: false });
-      if (moment.ok && run.session?.run === session.run) {
-        const { rows } = pastOf(moment.value, 0, null);
-        const found = new Trace(run.protocol, run.face);
-        for (let position = rows.start; position < rows.end; position++) found.take(rows.at(position)!.event, rows.at(position)!.packet);
-        far.value = { trace: found, from: found.from ?? 0, until: found.until };
+  /**
+   * Has a stretch of time (µs) again of which this window keeps no events: all of them if they are few, else how many
+   * they are.
+   */
+  const lookBack = throttled<{ readonly from: number; readonly until: number }>(
+    LOOK_EVERY_MS,
+    async ({ from, until }) => {
+      const session = run.session;
+      const first = trace.value?.from ?? null;
+      if (session === null || first === null || from >= first || asking) return;
+      asking = true;
+      const answer = await bridge.request('history:overview', { run: session.run });
+      if (answer.ok && run.session?.run === session.run) overview.value = answer.value;
+      const { stretches = [] } = overview.value ?? {};
+      const begin =
+        Math.max(
+          0,
+          stretches.findLastIndex(({ at }) => at <= from),
+        ) * STRETCH_EVENTS;
+      const end = (stretches.findIndex(({ at }) => at > until) + 1 || stretches.length) * STRETCH_EVENTS;
+      // While the run plays, the history is busy following it.
+      if (
+        !run.playing &&
+        end - begin <= 2 * AROUND_MAX &&
+        !(far.value !== null && far.value.from <= from && far.value.until >= until)
+      ) {
+        const seq = Math.min(session.run === run.session?.run ? run.liveSeq : 0, Math.round((begin + end) / 2));
+        const moment = await bridge.request('history:seek', {
+          run: session.run,
+          seq,
+          before: AROUND_MAX,
+          after: AROUND_MAX,
+          pause: false,
+        });
+        if (moment.ok && run.session?.run === session.run) {
+          const { rows } = pastOf(moment.value, 0, null);
+          const found = new Trace(run.protocol, run.face);
+          for (let position = rows.start; position < rows.end; position++)
+            found.take(rows.at(position)!.event, rows.at(position)!.packet);
+          far.value = { trace: found, from: found.from ?? 0, until: found.until };
+        }
       }
-    }
-    asking = false;
-    version.value++;
-  });
+      asking = false;
+      version.value++;
+    },
+  );
 
   /** Keeps it up while the component that calls this is mounted. */
   function use(): void {

@@ -10,7 +10,19 @@ export type SideTab = (typeof sideTabs)[number];
 export const lowerTabs = ['diagram', 'log', 'slots', 'database', 'history'] as const;
 export type LowerTab = (typeof lowerTabs)[number];
 type Dialog =
-  | { readonly name: 'shortcuts' | 'about' | 'library' | 'exactness' | 'lab' | 'find' | 'note' | 'scenario' | 'export' | 'protocols' }
+  | {
+      readonly name:
+        | 'shortcuts'
+        | 'about'
+        | 'library'
+        | 'exactness'
+        | 'lab'
+        | 'find'
+        | 'note'
+        | 'scenario'
+        | 'export'
+        | 'protocols';
+    }
   /** Without a protocol, that of the run. */
   | { readonly name: 'new-run'; readonly protocol?: string }
   | { readonly name: 'propose'; readonly node: NodeId }
@@ -52,7 +64,9 @@ export const useUi = defineStore('ui', () => {
   const theme = remembered<Theme>('theme', 'system', (given) => themes.includes(given as Theme));
   const sideTab = remembered<SideTab>('tab', 'story', (given) => sideTabs.includes(given as SideTab));
   /** The panels on the right: shown where there is room, until the person decides. */
-  const side = remembered<'auto' | 'shown' | 'hidden'>('side', 'auto', (given) => ['auto', 'shown', 'hidden'].includes(given as string));
+  const side = remembered<'auto' | 'shown' | 'hidden'>('side', 'auto', (given) =>
+    ['auto', 'shown', 'hidden'].includes(given as string),
+  );
   /** What stands below the stage, and whether anything does. */
   const lowerTab = remembered<LowerTab>('lower-tab', 'log', (given) => lowerTabs.includes(given as LowerTab));
   const logOpen = remembered<boolean>('log-open', false, (given) => typeof given === 'boolean');
@@ -105,7 +119,10 @@ export const useUi = defineStore('ui', () => {
   const rightRoom = computed(() => sideRoom.value - (settingsOpen.value ? leftWidth.value : 0));
   const rightWidth = paneWidth(keptRight, RIGHT_MIN, firstSizes.right, rightRoom);
   /** The settings have taken the room of the panels on the right. */
-  const displaced = computed(() => settingsOpen.value && (narrow.value || (side.value === 'auto' && rightRoom.value < RIGHT_MIN && !bothOpen.value)));
+  const displaced = computed(
+    () =>
+      settingsOpen.value && (narrow.value || (side.value === 'auto' && rightRoom.value < RIGHT_MIN && !bothOpen.value)),
+  );
   const sideOpen: WritableComputedRef<boolean> = computed({
     get: () => !displaced.value && (side.value === 'auto' ? !slim.value : side.value === 'shown'),
     set(shown: boolean) {
@@ -113,8 +130,15 @@ export const useUi = defineStore('ui', () => {
       if (shown !== sideOpen.value) side.value = shown ? 'shown' : 'hidden';
     },
   });
-  /** Where the panels have no room, the text of a scenario has this much, px; 0: the panels are open, or somebody has closed them. */
-  const lessonWidth = computed(() => (side.value === 'auto' && slim.value && !displaced.value ? Math.min(RIGHT_MIN, Math.max(LESSON_MIN, sideRoom.value)) : 0));
+  /**
+   * Where the panels have no room, the text of a scenario has this much, px; 0: the panels are open, or somebody has
+   * closed them.
+   */
+  const lessonWidth = computed(() =>
+    side.value === 'auto' && slim.value && !displaced.value
+      ? Math.min(RIGHT_MIN, Math.max(LESSON_MIN, sideRoom.value))
+      : 0,
+  );
   /** What is asked for is shown. */
   const tab = computed({
     get: () => sideTab.value,

@@ -15,7 +15,10 @@ import { useTrace } from './trace.ts';
 import { useUi } from './ui.ts';
 
 /** `waits`: what keeps the whole cluster from deciding anything. */
-export type Question = { readonly type: 'slot'; readonly slot: number } | { readonly type: 'waits' } | { readonly type: 'lost'; readonly flight: Flight };
+export type Question =
+  | { readonly type: 'slot'; readonly slot: number }
+  | { readonly type: 'waits' }
+  | { readonly type: 'lost'; readonly flight: Flight };
 
 /** What is known of the futures of a slot. */
 interface Future {
@@ -60,7 +63,9 @@ export const useWhy = defineStore('why', () => {
     cone.told = {
       flights: new Set(next.reasons.flatMap(({ flights }) => flights)),
       steps: new Set(next.reasons.flatMap(({ steps }) => steps)),
-      numbers: next.reasons.flatMap(({ at, node }, i) => (at === null || node === null ? [] : [{ text: String(i + 1), at, node }])),
+      numbers: next.reasons.flatMap(({ at, node }, i) =>
+        at === null || node === null ? [] : [{ text: String(i + 1), at, node }],
+      ),
     };
   });
 
@@ -69,7 +74,10 @@ export const useWhy = defineStore('why', () => {
     if (!ui.sideOpen) ui.sideOpen = true;
   }
 
-  /** Asks about what everybody looks at: a slot, unless nothing can be decided. @param picked somebody has chosen the slot */
+  /**
+   * Asks about what everybody looks at: a slot, unless nothing can be decided.
+   * @param picked somebody has chosen the slot
+   */
   function explain(slot: number, picked: boolean): void {
     ask(!picked && run.world !== null && isStuck(run.world) ? { type: 'waits' } : { type: 'slot', slot });
   }
@@ -98,7 +106,11 @@ export const useWhy = defineStore('why', () => {
     future.value = { slot, answer: answer.ok ? answer.value : null, failure: answer.ok ? '' : answer.error };
   }
 
-  /** Opens the future in which this is chosen, and shows how it comes about. @param from after so many events. @default from the moment that is shown */
+  /**
+   * Opens the future in which this is chosen, and shows how it comes about.
+   * @param from after so many events.
+   * @default from the moment that is shown
+   */
   async function play(value: string, from = history.position): Promise<void> {
     if (!(await run.enter('Open the future', bridge.request('future:open', { value })))) return;
     const marks = await settled(from);
@@ -136,8 +148,15 @@ export const useWhy = defineStore('why', () => {
     const answer = await run.answered('Keep it open', bridge.request('future:adversary', { place, slot }));
     if (!answer.ok) return;
     const { steps, beaten } = answer.value;
-    if (steps === 0) return ui.toast({ tone: 'hint', title: 'Only one outcome is left', detail: 'The adversary can delay it, but not change it.' });
-    const detail = beaten ? 'After that, no order of packets was found that keeps it open.' : 'No protocol can prevent this in a network where packets may take any time.';
+    if (steps === 0)
+      return ui.toast({
+        tone: 'hint',
+        title: 'Only one outcome is left',
+        detail: 'The adversary can delay it, but not change it.',
+      });
+    const detail = beaten
+      ? 'After that, no order of packets was found that keeps it open.'
+      : 'No protocol can prevent this in a network where packets may take any time.';
     ui.toast({ tone: 'done', title: `The choice stayed open for ${steps} steps`, detail });
     await play(' adversary');
   }
@@ -145,7 +164,10 @@ export const useWhy = defineStore('why', () => {
   // What was found out is about the moment at which it was asked.
   watch([() => run.changes, () => run.past?.seq, () => run.playing], forget);
   watch(() => run.session?.run, close);
-  watch(() => ui.presenting, (presenting) => presenting && close());
+  watch(
+    () => ui.presenting,
+    (presenting) => presenting && close(),
+  );
 
   return { question, explanation, future, ask, explain, close, lookAhead, play, lookForDisaster, keepOpen };
 });

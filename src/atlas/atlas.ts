@@ -4,7 +4,9 @@ import { classes, type Class, type ClassName, type Letter } from './classes.ts';
 import { allGraphs, type Graph } from './graphs.ts';
 import { allRows, type Row } from './rows.ts';
 
-/** What an atlas is of. Two with the same question have the same cells, wherever and in how many parts they are made. */
+/**
+ * What an atlas is of. Two with the same question have the same cells, wherever and in how many parts they are made.
+ */
 export interface Question {
   /** The names of rows and graphs, in the order of the poster. */
   readonly rows: readonly string[];
@@ -20,7 +22,10 @@ export interface Cell {
   readonly graph: string;
   /** The class of every run, in the order of seeds, as letters: `KKRK`. */
   readonly outcomes: string;
-  /** After how many longest election timeouts decisions continued: the median run of those that recovered, and the slowest. */
+  /**
+   * After how many longest election timeouts decisions continued: the median run of those that recovered, and the
+   * slowest.
+   */
   readonly after: number | null;
   readonly slowest: number | null;
 }
@@ -80,5 +85,8 @@ export function graphNamed(name: string): Graph {
 function found<T extends { readonly name: string }>(all: readonly T[], field: string, name: string): T {
   const one = all.find((other) => other.name === name);
   if (one !== undefined) return one;
-  throw new ProtocolError(field, `there is none called ${JSON.stringify(name)}; there are ${all[0]!.name} to ${all.at(-1)!.name}`);
+  throw new ProtocolError(
+    field,
+    `there is none called ${JSON.stringify(name)}; there are ${all[0]!.name} to ${all.at(-1)!.name}`,
+  );
 }

@@ -3,11 +3,26 @@
 /** From the best to the worst. */
 export const classes = [
   { name: 'keeps', letter: 'K', title: 'keeps deciding', meaning: 'The leader stays, and decisions continue.' },
-  { name: 'recovers', letter: 'R', title: 'recovers', meaning: 'Decisions pause or another server takes over; then they continue for good.' },
-  { name: 'unstable', letter: 'U', title: 'unstable', meaning: 'Leaders keep changing. Something is chosen between the changes.' },
+  {
+    name: 'recovers',
+    letter: 'R',
+    title: 'recovers',
+    meaning: 'Decisions pause or another server takes over; then they continue for good.',
+  },
+  {
+    name: 'unstable',
+    letter: 'U',
+    title: 'unstable',
+    meaning: 'Leaders keep changing. Something is chosen between the changes.',
+  },
   { name: 'livelock', letter: 'L', title: 'livelock', meaning: 'Leaders change, and nothing is chosen.' },
   { name: 'deadlock', letter: 'D', title: 'deadlock', meaning: 'Nobody leads, or one leads in vain.' },
-  { name: 'healing', letter: 'H', title: 'only after healing', meaning: 'No server reaches a majority: nothing can be chosen before the network heals.' },
+  {
+    name: 'healing',
+    letter: 'H',
+    title: 'only after healing',
+    meaning: 'No server reaches a majority: nothing can be chosen before the network heals.',
+  },
   { name: 'never', letter: 'N', title: 'never', meaning: 'Nothing is chosen even after the network has healed.' },
 ] as const;
 
@@ -31,7 +46,10 @@ export interface Seen {
 
 export interface Outcome {
   readonly class: ClassName;
-  /** How long after the cut decisions continued for good, under one leader, in longest election timeouts; `null`: they did not, or the first one stayed. */
+  /**
+   * How long after the cut decisions continued for good, under one leader, in longest election timeouts; `null`: they
+   * did not, or the first one stayed.
+   */
   readonly after: number | null;
   /** The moment that explains it, µs. */
   readonly at: number;

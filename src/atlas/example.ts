@@ -28,7 +28,15 @@ export function exampleRun(example: Example, app: string, start: StartCluster): 
     marks: [...marks],
     expect: null,
     notes: [
-      ...(cut === undefined ? [] : [{ at: cut.at, seq: 0, text: `The network is cut as in graph ${example.graph} of the atlas. ${nameOf(leader)} leads.` }]),
+      ...(cut === undefined
+        ? []
+        : [
+            {
+              at: cut.at,
+              seq: 0,
+              text: `The network is cut as in graph ${example.graph} of the atlas. ${nameOf(leader)} leads.`,
+            },
+          ]),
       { at, seq: 0, text: `${title[0]!.toUpperCase()}${title.slice(1)}. ${meaning}` },
     ],
   };

@@ -1,6 +1,6 @@
 /**
- * The connectivity graphs of the atlas: who reaches whom, with one server marked as the leader. Each stands for all that
- * differ only in the names of the others.
+ * The connectivity graphs of the atlas: who reaches whom, with one server marked as the leader. Each stands for all
+ * that differ only in the names of the others.
  */
 
 /** A server by its role in a graph: 0 is the leader, the others are interchangeable. */
@@ -33,8 +33,18 @@ export const allGraphs: readonly Graph[] = [...undirectedGraphs, ...directedGrap
 
 /** The graph in which these links work, in both directions. @param links pairs of roles, `0-1 1-2` */
 export function graphWith(servers: number, links: string): Graph {
-  const pairs = links.split(' ').filter((pair) => pair !== '').map((pair) => pair.split('-').map(Number) as [Role, Role]);
-  return graphOf(links, servers, pairs.flatMap(([a, b]): Link[] => [[a, b], [b, a]]));
+  const pairs = links
+    .split(' ')
+    .filter((pair) => pair !== '')
+    .map((pair) => pair.split('-').map(Number) as [Role, Role]);
+  return graphOf(
+    links,
+    servers,
+    pairs.flatMap(([a, b]): Link[] => [
+      [a, b],
+      [b, a],
+    ]),
+  );
 }
 
 export function reaches({ links }: Graph, from: Role, to: Role): boolean {
@@ -43,7 +53,9 @@ export function reaches({ links }: Graph, from: Role, to: Role): boolean {
 
 /** Whether a server exchanges messages with a majority, itself included. */
 export function canLead(graph: Graph, server: Role): boolean {
-  const partners = rolesOf(graph.servers).filter((other) => reaches(graph, server, other) && reaches(graph, other, server));
+  const partners = rolesOf(graph.servers).filter(
+    (other) => reaches(graph, server, other) && reaches(graph, other, server),
+  );
   return 2 * (partners.length + 1) > graph.servers;
 }
 
@@ -62,7 +74,9 @@ function graphsOf(servers: number, prefix: string, pairs: readonly (readonly Lin
     if (renamings.some((moves) => renamed(bits, moves) < bits)) continue;
     found.push(graphOf('', servers, pairs.filter((_, i) => (bits >> i) & 1).flat()));
   }
-  const sorted = found.sort((a, b) => order.indexOf(a.capable) - order.indexOf(b.capable) || a.links.length - b.links.length);
+  const sorted = found.sort(
+    (a, b) => order.indexOf(a.capable) - order.indexOf(b.capable) || a.links.length - b.links.length,
+  );
   return sorted.map((graph, i) => ({ ...graph, name: `${prefix}${i + 1}` }));
 }
 
@@ -79,7 +93,16 @@ function renamed(bits: number, moves: readonly number[]): number {
 }
 
 function undirectedPairs(servers: number): Link[][] {
-  return directedPairs(servers).flatMap(([[from, to]]) => (from < to ? [[[from, to], [to, from]] as Link[]] : []));
+  return directedPairs(servers).flatMap(([[from, to]]) =>
+    from < to
+      ? [
+          [
+            [from, to],
+            [to, from],
+          ] as Link[],
+        ]
+      : [],
+  );
 }
 
 function directedPairs(servers: number): [Link][] {
@@ -89,7 +112,9 @@ function directedPairs(servers: number): [Link][] {
 
 function permutationsOf(items: readonly Role[]): Role[][] {
   if (items.length === 0) return [[]];
-  return items.flatMap((item) => permutationsOf(items.filter((other) => other !== item)).map((rest) => [item, ...rest]));
+  return items.flatMap((item) =>
+    permutationsOf(items.filter((other) => other !== item)).map((rest) => [item, ...rest]),
+  );
 }
 
 function rolesOf(servers: number): Role[] {

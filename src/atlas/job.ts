@@ -12,10 +12,12 @@ export interface AtlasPiece extends Place, Pick<Question, 'seed' | 'seeds'> {
 
 export type AtlasNews =
   /** So many runs of a cell are over. */
-  | { readonly type: 'progress'; readonly runs: number }
-  | { readonly type: 'cell'; readonly cell: Cell };
+  { readonly type: 'progress'; readonly runs: number } | { readonly type: 'cell'; readonly cell: Cell };
 
-export function* atlasJob({ row, graph, seed: first, seeds }: AtlasPiece, start: StartCluster): Generator<AtlasNews, readonly Cell[]> {
+export function* atlasJob(
+  { row, graph, seed: first, seeds }: AtlasPiece,
+  start: StartCluster,
+): Generator<AtlasNews, readonly Cell[]> {
   const after: number[] = [];
   let outcomes = '';
   for (let seed = first; seed < first + seeds; seed++) {
@@ -25,7 +27,9 @@ export function* atlasJob({ row, graph, seed: first, seeds }: AtlasPiece, start:
     yield { type: 'progress', runs: outcomes.length };
   }
   after.sort((a, b) => a - b);
-  return [{ row, graph, outcomes, after: rounded(after[Math.floor(after.length / 2)]), slowest: rounded(after.at(-1)) }];
+  return [
+    { row, graph, outcomes, after: rounded(after[Math.floor(after.length / 2)]), slowest: rounded(after.at(-1)) },
+  ];
 }
 
 /** Gives out cells, and gathers them. */

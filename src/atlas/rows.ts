@@ -8,11 +8,13 @@ export interface Row extends Variant {
 }
 
 /** Every row there is, by protocol. */
-export const allRows: readonly Row[] = kits.flatMap(({ machine: { name: protocol, title, leaders, clients }, variants }) => {
-  if (!leaders || clients === 0) return [];
-  const own = variants ?? [{ name: protocol, title, config: {}, checksQuorum: true }];
-  return own.map((variant) => ({ ...variant, protocol }));
-});
+export const allRows: readonly Row[] = kits.flatMap(
+  ({ machine: { name: protocol, title, leaders, clients }, variants }) => {
+    if (!leaders || clients === 0) return [];
+    const own = variants ?? [{ name: protocol, title, config: {}, checksQuorum: true }];
+    return own.map((variant) => ({ ...variant, protocol }));
+  },
+);
 
 /**
  * The rows of these names, in the order of the poster.
@@ -23,7 +25,10 @@ export function rowsNamed(names: readonly string[]): readonly Row[] {
   for (const name of names) {
     if (allRows.some((row) => isNamed(row, name))) continue;
     const known = [...new Set(allRows.map(({ protocol }) => protocol)), ...allRows.map((row) => row.name)];
-    throw new ProtocolError('protocols', `there is no protocol with a leader called ${JSON.stringify(name)}; there are ${[...new Set(known)].join(', ')}`);
+    throw new ProtocolError(
+      'protocols',
+      `there is no protocol with a leader called ${JSON.stringify(name)}; there are ${[...new Set(known)].join(', ')}`,
+    );
   }
   return allRows.filter((row) => names.some((name) => isNamed(row, name)));
 }

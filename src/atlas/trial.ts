@@ -50,7 +50,9 @@ export interface Tried extends Outcome {
   readonly events: number;
 }
 
-/** A client waits so long for an answer before it asks the next server, µs: it has asked all within an election timeout. */
+/**
+ * A client waits so long for an answer before it asks the next server, µs: it has asked all within an election timeout.
+ */
 const CLIENT_TIMEOUT_US = 400_000;
 const PAUSE_US = 800_000;
 /** Of a protocol whose configuration has no `electionMax`, µs. */
@@ -80,7 +82,8 @@ export function play({ row, graph, seed, before }: Trial, start: StartCluster): 
     while (!done() && cluster.now < limit) cluster.runUntil(Math.min(limit, cluster.now + timeout / LOOKS));
     return done();
   };
-  if (!until(HEALTHY * timeout, () => watch.isServed)) throw new Error(`${row.protocol}, seed ${seed}: a healthy cluster chose nothing`);
+  if (!until(HEALTHY * timeout, () => watch.isServed))
+    throw new Error(`${row.protocol}, seed ${seed}: a healthy cluster chose nothing`);
   const places = placesOf(header.nodes, watch.leader!, seed);
   if (before !== undefined) {
     cutTo(before.graph, places, command);
@@ -125,7 +128,9 @@ function placesOf(nodes: readonly NodeId[], leader: NodeId, seed: number): NodeI
 
 /** Cuts what the graph does not have; whether there is anything. */
 function cutTo(graph: Graph, places: readonly NodeId[], command: (given: Command) => void): boolean {
-  const links = places.flatMap((from, a) => places.flatMap((to, b) => (a === b || reaches(graph, a, b) ? [] : [{ from, to }])));
+  const links = places.flatMap((from, a) =>
+    places.flatMap((to, b) => (a === b || reaches(graph, a, b) ? [] : [{ from, to }])),
+  );
   if (links.length > 0) command({ type: 'cut', links });
   return links.length > 0;
 }

@@ -1,8 +1,8 @@
 /**
  * What was read from bytes lately, by the bytes: a broadcast is read once, and so are the votes of many nodes for the
- * same. It copies nothing: it remembers stretches of the buffer that is read from now, which the event log never changes once
- * it is written, and forgets them with that buffer. Direct-mapped, of a fixed size; what is read is plain data that nobody
- * changes.
+ * same. It copies nothing: it remembers stretches of the buffer that is read from now, which the event log never
+ * changes once it is written, and forgets them with that buffer. Direct-mapped, of a fixed size; what is read is plain
+ * data that nobody changes.
  */
 
 const ROWS = 512;
@@ -33,7 +33,8 @@ export class ByteTable<T> {
     if (this.shapes[row] !== shape) return undefined;
     let at = this.starts[row]!;
     let own = from;
-    for (; own + 4 <= to; own += 4, at += 4) if (words.getInt32(at, true) !== words.getInt32(own, true)) return undefined;
+    for (; own + 4 <= to; own += 4, at += 4)
+      if (words.getInt32(at, true) !== words.getInt32(own, true)) return undefined;
     for (; own < to; own++, at++) if (bytes[at] !== bytes[own]) return undefined;
     return this.values[row];
   }

@@ -1,4 +1,6 @@
-/** What the events of a run tell of the nodes' disks: what each held when its node came up, and when a save was synced. */
+/**
+ * What the events of a run tell of the nodes' disks: what each held when its node came up, and when a save was synced.
+ */
 import { conditionsOf } from '../network/faults/conditions.ts';
 import type { FaultSettings } from '../network/faults/fault.ts';
 import { Disk, type DiskData } from '../cluster/disk/disk.ts';

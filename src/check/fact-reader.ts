@@ -47,7 +47,8 @@ export class FactReader {
     if (skipDeletion(reader)) return recordIn(reader.reset(bytes, from, reader.end));
     reader.skip(reader.uint());
     const to = reader.at;
-    return (this.known.get(RECORD, bytes, from, to) ?? this.known.put(RECORD, from, to, recordIn(reader.reset(bytes, from, reader.end)))) as Saved;
+    return (this.known.get(RECORD, bytes, from, to) ??
+      this.known.put(RECORD, from, to, recordIn(reader.reset(bytes, from, reader.end)))) as Saved;
   }
 
   /** The request whose text is `bytes[from … to)`. A new configuration is told to every node. */
@@ -63,7 +64,8 @@ export class FactReader {
     const { bytes, at: from } = reader;
     reader.skip(reader.uint());
     const to = reader.at;
-    return (this.known.get(TEXT, bytes, from, to) ?? this.known.put(TEXT, from, to, textIn(this.reader.reset(bytes, from, to)))) as string;
+    return (this.known.get(TEXT, bytes, from, to) ??
+      this.known.put(TEXT, from, to, textIn(this.reader.reset(bytes, from, to)))) as string;
   }
 }
 

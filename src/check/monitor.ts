@@ -2,9 +2,9 @@
  * Checks a run while it happens: reads its events, makes facts of them, and holds each against all before it, by the
  * checkers of the protocol (checkers.ts).
  *
- * The facts are, in the order of the events: a node comes up, with what its disk holds; a save, when the disk says that it
- * is synced; a request; a message sent, and one that arrives, if a checker asks for its kind; all other effects but timers
- * and notes, if a checker looks at them. What a node sends to many at once, the same to each, is one fact.
+ * The facts are, in the order of the events: a node comes up, with what its disk holds; a save, when the disk says that
+ * it is synced; a request; a message sent, and one that arrives, if a checker asks for its kind; all other effects but
+ * timers and notes, if a checker looks at them. What a node sends to many at once, the same to each, is one fact.
  */
 import type { Monitor } from '../cluster/monitor.ts';
 import type { RunHeader } from '../cluster/run.ts';
@@ -18,7 +18,19 @@ import type { AnyProtocol, NodeId } from '../protocol/protocol.ts';
 import { checkersOf, shortcutOf, wellFormed } from '../protocols/proofs.ts';
 import { EventDisks, type EventDisksData } from './event-disks.ts';
 import { FactReader, recordsIn } from './fact-reader.ts';
-import { APPLY, CHOSEN, DELIVER, NOTE, PACKET, PASS, REQUEST, SAVE, SEND, STEP, treatmentsFor } from './subscriptions.ts';
+import {
+  APPLY,
+  CHOSEN,
+  DELIVER,
+  NOTE,
+  PACKET,
+  PASS,
+  REQUEST,
+  SAVE,
+  SEND,
+  STEP,
+  treatmentsFor,
+} from './subscriptions.ts';
 
 /** More are not told of in one run. */
 export const VIOLATIONS_MAX = 100;
@@ -51,7 +63,9 @@ export function createMonitor(
   shortcut: AnyShortcut | null = shortcutOf(protocol.name),
 ): Monitor | null {
   const checkers = checkersOf(protocol.name);
-  return checkers.length === 0 ? null : new RunMonitor(header, protocol, checkers, shortcut, saved as MonitorData | undefined);
+  return checkers.length === 0
+    ? null
+    : new RunMonitor(header, protocol, checkers, shortcut, saved as MonitorData | undefined);
 }
 
 class RunMonitor implements Monitor {
@@ -79,15 +93,25 @@ class RunMonitor implements Monitor {
   private lastStart = -1;
   private lastLength = 0;
 
-  constructor(header: RunHeader, protocol: AnyProtocol, checkers: readonly AnyChecker[], shortcut: AnyShortcut | null, saved?: MonitorData) {
+  constructor(
+    header: RunHeader,
+    protocol: AnyProtocol,
+    checkers: readonly AnyChecker[],
+    shortcut: AnyShortcut | null,
+    saved?: MonitorData,
+  ) {
     this.engine = header.engine;
     this.checkers = checkers;
     this.shortcut = shortcut;
     this.facts = checkers.map((checker, i) => {
-      return saved === undefined ? checker.create(header.nodes, header.config, header.engine) : checker.fork(saved.facts[i]);
+      return saved === undefined
+        ? checker.create(header.nodes, header.config, header.engine)
+        : checker.fork(saved.facts[i]);
     });
     // Before engine 4 every message was read, and what could not be read was told of.
-    this.told = protocol.messages.map(({ name }) => header.engine < 4 || checkers.some(({ reads }) => reads?.includes(name) ?? true));
+    this.told = protocol.messages.map(
+      ({ name }) => header.engine < 4 || checkers.some(({ reads }) => reads?.includes(name) ?? true),
+    );
     this.heard = protocol.messages.map(({ name }) => checkers.some(({ hears = [] }) => hears.includes(name)));
     this.treatments = treatmentsFor(checkers);
     this.read = new FactReader(protocol);
@@ -194,7 +218,12 @@ class RunMonitor implements Monitor {
   private saveRecords(seq: number, node: NodeId, reader: Reader): void {
     const { bytes, at: from, end: to } = reader;
     const { disks, shortcut } = this;
-    if (shortcut !== null && !disks.isSlow(node) && reader.uint() === 1 && shortcut.acceptsRecord(this.facts, seq, node, reader)) {
+    if (
+      shortcut !== null &&
+      !disks.isSlow(node) &&
+      reader.uint() === 1 &&
+      shortcut.acceptsRecord(this.facts, seq, node, reader)
+    ) {
       disks.saved(node, bytes, from, to);
       return;
     }
@@ -206,7 +235,11 @@ class RunMonitor implements Monitor {
     const id = reader.uint();
     // Who asks.
     reader.skip(reader.uint());
-    this.observe({ seq, node, input: { type: 'request', id, request: this.read.request(reader.bytes, reader.at, reader.end) } });
+    this.observe({
+      seq,
+      node,
+      input: { type: 'request', id, request: this.read.request(reader.bytes, reader.at, reader.end) },
+    });
   }
 
   private chosen(seq: number, node: NodeId, reader: Reader): void {
@@ -232,7 +265,12 @@ class RunMonitor implements Monitor {
     const session = reader.uint();
     const sequence = reader.uint();
     const text = textIn(reader);
-    this.observe({ seq, node, effect: type === 'invoke' ? { type, session, sequence, operation: text } : { type, session, sequence, result: text } });
+    this.observe({
+      seq,
+      node,
+      effect:
+        type === 'invoke' ? { type, session, sequence, operation: text } : { type, session, sequence, result: text },
+    });
   }
 
   /** The rarer events. */
@@ -246,7 +284,8 @@ class RunMonitor implements Monitor {
       case 'synced': {
         const { node } = event;
         const saved = this.disks.synced(node);
-        if (saved !== null) this.observe({ seq, node, effect: { type: 'save', records: recordsIn(new Reader(saved)) } });
+        if (saved !== null)
+          this.observe({ seq, node, effect: { type: 'save', records: recordsIn(new Reader(saved)) } });
         return;
       }
       case 'duplicate': {
@@ -300,7 +339,8 @@ class RunMonitor implements Monitor {
   /** A protocol that is broken may save or say anything: that is found in its run, and does not end it. */
   private unreadable(seq: number, error: unknown): void {
     const why = messageOf(error, this.engine);
-    const text = this.engine < 4 ? `what event ${seq} tells of cannot be read: ${why}` : `event ${seq} cannot be read: ${why}`;
+    const text =
+      this.engine < 4 ? `what event ${seq} tells of cannot be read: ${why}` : `event ${seq} cannot be read: ${why}`;
     this.report({ check: wellFormed.name, slot: 0, text, events: [seq] });
   }
 

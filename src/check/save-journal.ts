@@ -1,7 +1,7 @@
 /**
- * The saves that a disk has synced since it was last looked at, as the bytes of their events. Only a restart or a checkpoint
- * looks, so most records are overwritten or deleted before anybody needs them as text. Those are dropped whenever the journal
- * has doubled, which keeps it in proportion to what the disk holds.
+ * The saves that a disk has synced since it was last looked at, as the bytes of their events. Only a restart or a
+ * checkpoint looks, so most records are overwritten or deleted before anybody needs them as text. Those are dropped
+ * whenever the journal has doubled, which keeps it in proportion to what the disk holds.
  */
 import type { Disk, Write } from '../cluster/disk/disk.ts';
 import { Reader, Writer } from '../protocol/codec.ts';
@@ -46,7 +46,10 @@ export class SaveJournal {
     if (this.lastAt < 0) return;
     const { bytes, length } = this.records;
     const parts = [new Reader(bytes, 0, this.lastAt), new Reader(bytes, this.lastAt, length)];
-    this.disk.take(parts.map((part) => ({ writes: writesIn(part), lies: false })), null);
+    this.disk.take(
+      parts.map((part) => ({ writes: writesIn(part), lies: false })),
+      null,
+    );
     this.records.clear();
     this.lastAt = -1;
     this.count = 0;
@@ -83,7 +86,11 @@ export function writesIn(reader: Reader): Write[] {
 }
 
 /** Where each of `count` records begins, and the last one ends; and of which a later one has the same key. */
-function indexOf(bytes: Uint8Array, length: number, count: number): { readonly starts: Uint32Array; readonly replaced: Uint8Array } {
+function indexOf(
+  bytes: Uint8Array,
+  length: number,
+  count: number,
+): { readonly starts: Uint32Array; readonly replaced: Uint8Array } {
   const starts = new Uint32Array(count + 1);
   const replaced = new Uint8Array(count);
   // Open addressing, at most half full; a row holds the number of a record, from 1.

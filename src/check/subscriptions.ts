@@ -17,7 +17,16 @@ export const NOTE = 9;
 export const REQUEST = 10;
 
 /** Effects that nobody need look at. */
-const optional = ['reply', 'chosen', 'apply', 'lead', 'members', 'invoke', 'return', 'decided'] as const satisfies readonly EventType[];
+const optional = [
+  'reply',
+  'chosen',
+  'apply',
+  'lead',
+  'members',
+  'invoke',
+  'return',
+  'decided',
+] as const satisfies readonly EventType[];
 
 /** By the checkers of a protocol: the fuzzer makes hundreds of monitors a second. */
 const known = new WeakMap<readonly AnyChecker[], Uint8Array>();
@@ -29,8 +38,11 @@ export function treatmentsFor(checkers: readonly AnyChecker[]): Uint8Array {
 }
 
 function findTreatments(checkers: readonly AnyChecker[]): Uint8Array {
-  const isSeen = (type: EventType): boolean => checkers.some(({ sees }) => sees === undefined || sees.includes(type as Effect<unknown>['type']));
-  return Uint8Array.from(eventTypes, (type) => ((optional as readonly EventType[]).includes(type) && !isSeen(type) ? STEP : treatmentOf(type)));
+  const isSeen = (type: EventType): boolean =>
+    checkers.some(({ sees }) => sees === undefined || sees.includes(type as Effect<unknown>['type']));
+  return Uint8Array.from(eventTypes, (type) =>
+    (optional as readonly EventType[]).includes(type) && !isSeen(type) ? STEP : treatmentOf(type),
+  );
 }
 
 function treatmentOf(type: EventType): number {

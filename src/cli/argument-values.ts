@@ -38,7 +38,8 @@ function parsed<T>(args: readonly string[], parse: () => T): T {
   } catch (error) {
     if (!systemCode(error).startsWith('ERR_PARSE_ARGS')) throw error;
     const [, option] = /^Option '(--[\w-]+)' argument is ambiguous/.exec((error as Error).message) ?? [];
-    if (option !== undefined) throw new UsageError(`${option} needs a value, and ${args[args.indexOf(option) + 1]} begins like an option`);
+    if (option !== undefined)
+      throw new UsageError(`${option} needs a value, and ${args[args.indexOf(option) + 1]} begins like an option`);
     // The parser adds advice of its own after its first sentence.
     throw new UsageError((error as Error).message.split('. To specify')[0]!);
   }
@@ -87,14 +88,18 @@ export function hostOf(text: string): HostKind {
 /** A protocol, by the name that files use. */
 export function protocolOf(text: string): string {
   if (protocols.some(({ name }) => name === text)) return text;
-  throw new UsageError(`--protocol must be one of ${protocols.map(({ name }) => name).join(', ')}, not ${JSON.stringify(text)}`);
+  throw new UsageError(
+    `--protocol must be one of ${protocols.map(({ name }) => name).join(', ')}, not ${JSON.stringify(text)}`,
+  );
 }
 
 /** A mutant of a protocol, by the name that files use. */
 export function mutantOf(protocol: string, text: string): string {
   const names = mutantsOf(protocol).map(({ name }) => name);
   if (names.includes(text)) return text;
-  throw new UsageError(`--mutant: ${protocol} has none called ${JSON.stringify(text)}; there are ${listed(names, text)}`);
+  throw new UsageError(
+    `--mutant: ${protocol} has none called ${JSON.stringify(text)}; there are ${listed(names, text)}`,
+  );
 }
 
 export function groupsOf(text: string): LogGroup[] {

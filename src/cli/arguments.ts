@@ -9,7 +9,13 @@ import { CHECK_HELP, readCheckArguments, type CheckOptions } from './check-argum
 import { COMPARE_HELP, readCompareArguments, type CompareOptions } from './compare-arguments.ts';
 import { EXPLORE_HELP, readExploreArguments, type ExploreOptions } from './explore-arguments.ts';
 import { EXPORT_HELP, readExportArguments, type ExportOptions } from './export-arguments.ts';
-import { FUZZ_HELP, readFuzzArguments, type FuzzOptions, type ListMutantsOptions, type MergeOptions } from './fuzz-arguments.ts';
+import {
+  FUZZ_HELP,
+  readFuzzArguments,
+  type FuzzOptions,
+  type ListMutantsOptions,
+  type MergeOptions,
+} from './fuzz-arguments.ts';
 import { readReplayArguments, type ReplayOptions } from './replay-arguments.ts';
 import { readRunArguments, type RunOptions } from './run-arguments.ts';
 import { readSpecArguments, SPEC_HELP, type SpecOptions } from './spec-arguments.ts';
@@ -113,12 +119,14 @@ const readers = new Map<string, (args: readonly string[]) => Request>([
  */
 export function readArguments(args: readonly string[]): Request {
   const [command, ...rest] = args;
-  if (command === undefined || command === 'help' || args.includes('--help') || args.includes('-h')) return { type: 'help' };
+  if (command === undefined || command === 'help' || args.includes('--help') || args.includes('-h'))
+    return { type: 'help' };
   if (args.includes('--version')) return { type: 'version' };
   const read = readers.get(command);
   if (read !== undefined) return read(rest);
   if (command.startsWith('-')) throw new UsageError('a command is missing: synod run, or synod replay FILE');
   // No command has a dot or a slash in it: this is a file.
-  if (/[./\\]/.test(command)) throw new UsageError(`there is no command ${command}; to open a file in the window: synod app ${command}`);
+  if (/[./\\]/.test(command))
+    throw new UsageError(`there is no command ${command}; to open a file in the window: synod app ${command}`);
   throw new UsageError(`there is no command ${command}; there are ${[...readers.keys(), WINDOW_COMMAND].join(', ')}`);
 }

@@ -64,15 +64,20 @@ export function readAtlasArguments(args: readonly string[]): AtlasOptions | Atla
   const { out = null, json = false } = values;
   if (out === '') throw new UsageError('--out must be the name of a folder');
   if (values.merge === true) {
-    const other = (['protocols', 'graphs', 'seeds', 'seed', 'shard', 'threads'] as const).find((name) => values[name] !== undefined);
+    const other = (['protocols', 'graphs', 'seeds', 'seed', 'shard', 'threads'] as const).find(
+      (name) => values[name] !== undefined,
+    );
     if (other !== undefined) throw new UsageError(`--${other} does not go with --merge: the files say it`);
-    if (positionals.length === 0) throw new UsageError('--merge needs the results of the shards: synod atlas --merge a.json b.json');
+    if (positionals.length === 0)
+      throw new UsageError('--merge needs the results of the shards: synod atlas --merge a.json b.json');
     return { type: 'atlas-merge', files: positionals, out, threads: threadsOf(undefined), json };
   }
-  if (positionals.length > 0) throw new UsageError(`synod atlas takes no file, not ${positionals.join(' and ')}; --merge does`);
+  if (positionals.length > 0)
+    throw new UsageError(`synod atlas takes no file, not ${positionals.join(' and ')}; --merge does`);
   const seed = numberOr('seed', values.seed, 1, seedSchema);
   const seeds = numberOr('seeds', values.seeds, SEEDS_DEFAULT, z.int().min(1).max(SEEDS_MAX));
-  if (seed + seeds - 1 > seedSchema.maxValue!) throw new UsageError(`--seeds: there are no ${seeds} seeds from ${seed}; the highest is ${seedSchema.maxValue}`);
+  if (seed + seeds - 1 > seedSchema.maxValue!)
+    throw new UsageError(`--seeds: there are no ${seeds} seeds from ${seed}; the highest is ${seedSchema.maxValue}`);
   const rows = values.protocols === undefined ? allRows : named(() => rowsNamed(listOf(values.protocols!)));
   const wanted = values.graphs === undefined ? null : named(() => listOf(values.graphs!).map(graphNamed));
   const graphs = allGraphs.filter((graph) => wanted === null || wanted.includes(graph));

@@ -19,8 +19,24 @@ export function shapesOf(graph: Graph, x: number, y: number): Shape[] {
     const line: Shape = { type: 'line', points: [a, b], stroke: '--text-2', width: 1.2 };
     if (both) return [line];
     const turn = Math.atan2(b[1] - a[1], b[0] - a[0]);
-    return [line, { type: 'path', path: ARROW, x: a[0] + 0.6 * (b[0] - a[0]), y: a[1] + 0.6 * (b[1] - a[1]), turn, fill: '--text-2' }];
+    return [
+      line,
+      {
+        type: 'path',
+        path: ARROW,
+        x: a[0] + 0.6 * (b[0] - a[0]),
+        y: a[1] + 0.6 * (b[1] - a[1]),
+        turn,
+        fill: '--text-2',
+      },
+    ];
   });
-  const dots = places.map(([cx, cy], i): Shape => ({ type: 'dot', x: cx, y: cy, radius: i === 0 ? 4 : 2.5, fill: i === 0 ? '--accent' : '--text-2' }));
+  const dots = places.map(([cx, cy], i): Shape => ({
+    type: 'dot',
+    x: cx,
+    y: cy,
+    radius: i === 0 ? 4 : 2.5,
+    fill: i === 0 ? '--accent' : '--text-2',
+  }));
   return [...links, ...dots];
 }

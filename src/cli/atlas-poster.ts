@@ -63,7 +63,15 @@ export function posterOf(question: Question, cells: readonly Cell[], title: stri
     shapes.push({ type: 'text', x, y: y + 12, text: heading, ink: '--text', size: TITLE, bold: true });
     for (const [column, graph] of own.entries()) {
       const left = x + column * WIDE;
-      shapes.push({ type: 'text', x: left + WIDE / 2, y: y + 31, text: graph.name, ink: '--text-3', size: 10, align: 'middle' });
+      shapes.push({
+        type: 'text',
+        x: left + WIDE / 2,
+        y: y + 31,
+        text: graph.name,
+        ink: '--text-3',
+        size: 10,
+        align: 'middle',
+      });
       shapes.push(...shapesOf(graph, left + WIDE / 2, y + HEAD + GRAPH / 2 - 2));
       for (const [line, row] of rows.entries()) {
         const top = y + HEAD + GRAPH + line * HIGH;
@@ -76,7 +84,14 @@ export function posterOf(question: Question, cells: readonly Cell[], title: stri
     }
     if (x > MARGIN + LABELS) continue;
     for (const [line, row] of rows.entries()) {
-      shapes.push({ type: 'text', x: MARGIN, y: y + HEAD + GRAPH + (line + 0.5) * HIGH, text: row.title, ink: '--text', size: 12 });
+      shapes.push({
+        type: 'text',
+        x: MARGIN,
+        y: y + HEAD + GRAPH + (line + 0.5) * HIGH,
+        text: row.title,
+        ink: '--text',
+        size: 12,
+      });
     }
   }
   const bottom = Math.max(...groups.map(({ y }) => y)) + HEAD + GRAPH + rows.length * HIGH + GAP;
@@ -88,7 +103,9 @@ export function posterOf(question: Question, cells: readonly Cell[], title: stri
 
 /** `K 8, R 2; recovered after 1.4 election timeouts, at most 2.1`. */
 function spelt(cell: Cell): string {
-  const parts = classes.filter(({ letter }) => countOf(cell.outcomes, letter) > 0).map(({ letter, title }) => `${countOf(cell.outcomes, letter)} × ${title}`);
+  const parts = classes
+    .filter(({ letter }) => countOf(cell.outcomes, letter) > 0)
+    .map(({ letter, title }) => `${countOf(cell.outcomes, letter)} × ${title}`);
   const after = cell.after === null ? '' : `; recovered after ${cell.after} election timeouts, at most ${cell.slowest}`;
   return `${parts.join(', ')}${after}`;
 }
@@ -115,13 +132,27 @@ function arranged(graphs: readonly Graph[], high: number): Group[] {
 /** What most runs came to, large, and beside it whatever else was seen. */
 function cellOf(cell: Cell, x: number, y: number): Shape[] {
   const main = mainClass(cell);
-  const others = classes.filter((one) => one !== main && countOf(cell.outcomes, one.letter) > 0).map(({ letter }) => letter).join('');
+  const others = classes
+    .filter((one) => one !== main && countOf(cell.outcomes, one.letter) > 0)
+    .map(({ letter }) => letter)
+    .join('');
   const { fill, text: ink } = inks[main.name];
   const middle = y + HIGH / 2 - 0.5;
   return [
     { type: 'rect', x: x + 1, y: y + 1, width: WIDE - 2, height: HIGH - 2, radius: 3, fill, stroke: '--line-strong' },
-    { type: 'text', x: x + (others === '' ? WIDE / 2 : 10), y: middle, text: main.letter, ink, size: 13, bold: true, align: 'middle' },
-    ...(others === '' ? [] : [{ type: 'text', x: x + 16, y: middle + 4, text: others.toLowerCase(), ink, size: 9 } as const]),
+    {
+      type: 'text',
+      x: x + (others === '' ? WIDE / 2 : 10),
+      y: middle,
+      text: main.letter,
+      ink,
+      size: 13,
+      bold: true,
+      align: 'middle',
+    },
+    ...(others === ''
+      ? []
+      : [{ type: 'text', x: x + 16, y: middle + 4, text: others.toLowerCase(), ink, size: 9 } as const]),
   ];
 }
 
@@ -129,14 +160,35 @@ function legend(top: number, { seeds }: Question): Shape[] {
   const lines = classes.flatMap(({ name, letter, title, meaning }, i): Shape[] => {
     const y = top + i * 22;
     return [
-      { type: 'rect', x: MARGIN, y: y + 2, width: 22, height: 18, radius: 3, fill: inks[name].fill, stroke: '--line-strong' },
-      { type: 'text', x: MARGIN + 11, y: y + 11, text: letter, ink: inks[name].text, size: 12, bold: true, align: 'middle' },
+      {
+        type: 'rect',
+        x: MARGIN,
+        y: y + 2,
+        width: 22,
+        height: 18,
+        radius: 3,
+        fill: inks[name].fill,
+        stroke: '--line-strong',
+      },
+      {
+        type: 'text',
+        x: MARGIN + 11,
+        y: y + 11,
+        text: letter,
+        ink: inks[name].text,
+        size: 12,
+        bold: true,
+        align: 'middle',
+      },
       { type: 'text', x: MARGIN + 32, y: y + 11, text: title, ink: '--text', size: 12, bold: true },
       { type: 'text', x: MARGIN + 160, y: y + 11, text: meaning, ink: '--text-2', size: 12 },
     ];
   });
   const note = `${seeds} runs a cell. A large letter is what most of them came to; small letters are what others did. The large dot is the server that leads when the network is cut.`;
-  return [...lines, { type: 'text', x: MARGIN, y: top + classes.length * 22 + 11, text: note, ink: '--text-2', size: 12 }];
+  return [
+    ...lines,
+    { type: 'text', x: MARGIN, y: top + classes.length * 22 + 11, text: note, ink: '--text-2', size: 12 },
+  ];
 }
 
 function linked({ x, y, file, text }: Anchor): string {

@@ -23,7 +23,9 @@ const summarySchema = z.object({
   classes: z.array(z.object({ name, letter: name, title: name, meaning: name })),
   shard: z.object({ index: z.int(), of: z.int() }).nullable(),
   complete: z.boolean(),
-  cells: z.array(z.object({ row: name, graph: name, outcomes: z.string().regex(letters), after: timeouts, slowest: timeouts })),
+  cells: z.array(
+    z.object({ row: name, graph: name, outcomes: z.string().regex(letters), after: timeouts, slowest: timeouts }),
+  ),
 });
 
 export type AtlasSummary = z.output<typeof summarySchema>;
@@ -39,7 +41,9 @@ export function atlasSummary(question: Question, cells: readonly Cell[], shard: 
     seed,
     seeds,
     rows: rows.map(rowNamed).map(({ name: row, title, protocol, config }) => ({ name: row, title, protocol, config })),
-    graphs: graphs.map(graphNamed).map(({ links, ...graph }) => ({ ...graph, links: links.map(([from, to]) => [from, to]) })),
+    graphs: graphs
+      .map(graphNamed)
+      .map(({ links, ...graph }) => ({ ...graph, links: links.map(([from, to]) => [from, to]) })),
     classes: [...classes],
     // Shards that were played into one folder are the whole in the end.
     shard: cells.length === places.length ? null : shard,
@@ -64,10 +68,13 @@ export function readAtlas(text: string, file: string): AtlasSummary {
     throw new UsageError(`the last line of ${file} is not JSON`);
   }
   const parsed = summarySchema.safeParse(given);
-  if (!parsed.success) throw new UsageError(`${file} is not a result of synod atlas --json: ${z.prettifyError(parsed.error)}`);
+  if (!parsed.success)
+    throw new UsageError(`${file} is not a result of synod atlas --json: ${z.prettifyError(parsed.error)}`);
   const { app, engine } = parsed.data;
   if (app === manifest.version && engine === ENGINE_VERSION) return parsed.data;
-  throw new UsageError(`${file} was made by Synod ${app} with engine ${engine}; this is ${manifest.version} with engine ${ENGINE_VERSION}. Make it again`);
+  throw new UsageError(
+    `${file} was made by Synod ${app} with engine ${engine}; this is ${manifest.version} with engine ${ENGINE_VERSION}. Make it again`,
+  );
 }
 
 export interface Part {
@@ -83,13 +90,16 @@ export function mergedAtlas(parts: readonly Part[]): AtlasSummary {
   const [first] = parts;
   const question = questionOf(first!.summary);
   for (const { file, summary } of parts) {
-    if (!isSame(questionOf(summary), question)) throw new UsageError(`--merge: ${file} is of another atlas than ${first!.file}: rows, graphs or seeds differ`);
+    if (!isSame(questionOf(summary), question))
+      throw new UsageError(`--merge: ${file} is of another atlas than ${first!.file}: rows, graphs or seeds differ`);
   }
   const cells = parts.flatMap(({ summary }) => summary.cells);
   const missing = placesOf(question).filter((place) => !cells.some(isAt(place)));
   if (missing.length === 0) return atlasSummary(question, sorted(question, cells), null);
   const { row, graph } = missing[0]!;
-  throw new UsageError(`--merge: ${missing.length} cells are missing, such as ${row} with graph ${graph}: a shard is missing or was interrupted`);
+  throw new UsageError(
+    `--merge: ${missing.length} cells are missing, such as ${row} with graph ${graph}: a shard is missing or was interrupted`,
+  );
 }
 
 export function isSame(a: Question, b: Question): boolean {
@@ -111,5 +121,7 @@ export function describeAtlas(summary: AtlasSummary, out: string | null): string
   const all = placesOf(questionOf(summary)).length;
   const runs = (cells.length * seeds).toLocaleString('en-US');
   const head = `${cells.length} cells${cells.length === all ? '' : ` of ${all}`}, ${runs} runs. What most runs of a graph came to:`;
-  return [head, ...lines, ...(out === null ? [] : [`The poster is in ${out}, with a run for each cell.`]), ''].join('\n');
+  return [head, ...lines, ...(out === null ? [] : [`The poster is in ${out}, with a run for each cell.`]), ''].join(
+    '\n',
+  );
 }

@@ -11,7 +11,16 @@ import manifest from '../../package.json' with { type: 'json' };
 import { UsageError } from './argument-values.ts';
 import type { AtlasMergeOptions, AtlasOptions } from './atlas-arguments.ts';
 import { posterOf } from './atlas-poster.ts';
-import { atlasSummary, describeAtlas, isSame, mergedAtlas, questionOf, readAtlas, type AtlasSummary, type Part } from './atlas-report.ts';
+import {
+  atlasSummary,
+  describeAtlas,
+  isSame,
+  mergedAtlas,
+  questionOf,
+  readAtlas,
+  type AtlasSummary,
+  type Part,
+} from './atlas-report.ts';
 import { interrupted } from './command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK } from './exit-codes.ts';
 import { write } from './output.ts';
@@ -30,7 +39,9 @@ export async function atlas({ question, shard, out, threads, json }: AtlasOption
     await makeFolder(out);
     const before = await begun(out);
     if (before !== null && !isSame(questionOf(before), question)) {
-      throw new UsageError(`--out: ${join(out, FILE)} is of another atlas: rows, graphs or seeds differ. Choose another folder`);
+      throw new UsageError(
+        `--out: ${join(out, FILE)} is of another atlas: rows, graphs or seeds differ. Choose another folder`,
+      );
     }
     cells.push(...(before?.cells ?? []));
   }
@@ -56,10 +67,14 @@ export async function atlas({ question, shard, out, threads, json }: AtlasOption
   return conclude(atlasSummary(question, cells, shard), { out, threads, json, signal });
 }
 
-/** @returns the exit code. @throws Refusal when a file cannot be read or is no result, or they do not belong together. */
+/**
+ * @returns the exit code.
+ * @throws Refusal when a file cannot be read or is no result, or they do not belong together.
+ */
 export async function mergeAtlas({ files, out, threads, json }: AtlasMergeOptions): Promise<number> {
   const parts: Part[] = [];
-  for (const file of files) parts.push({ file: basename(file), summary: readAtlas(await readRunText(file), basename(file)) });
+  for (const file of files)
+    parts.push({ file: basename(file), summary: readAtlas(await readRunText(file), basename(file)) });
   return conclude(mergedAtlas(parts), { out, threads, json, signal: interrupted() });
 }
 
@@ -84,11 +99,16 @@ async function conclude(summary: AtlasSummary, { out, threads, json, signal }: C
   return complete ? EXIT_OK : EXIT_INTERRUPTED;
 }
 
-/** The run that each cell opens, unless it is there: of the same question, it is the same run. @returns whether all are */
+/**
+ * The run that each cell opens, unless it is there: of the same question, it is the same run.
+ * @returns whether all are
+ */
 async function saveRuns(summary: AtlasSummary, out: string, threads: number, signal: AbortSignal): Promise<boolean> {
   const question = questionOf(summary);
   await makeFolder(join(out, 'runs'));
-  const missing = summary.cells.map((cell) => exampleOf(question, cell)).filter(({ file }) => !existsSync(join(out, file)));
+  const missing = summary.cells
+    .map((cell) => exampleOf(question, cell))
+    .filter(({ file }) => !existsSync(join(out, file)));
   const saves: Promise<void>[] = [];
   const onNews = ({ file, run }: PlayedExample): void => {
     const save = saveRunFile(join(out, file), run);

@@ -11,7 +11,10 @@ export function inBranch(file: OpenedRun, name: string | null): OpenedRun {
   const { branches, front } = file.tree;
   const branch = branches.find((one) => one.name === name);
   if (branch === undefined) {
-    const names = branches.slice(0, 10).map((one) => JSON.stringify(one.name)).join(', ');
+    const names = branches
+      .slice(0, 10)
+      .map((one) => JSON.stringify(one.name))
+      .join(', ');
     const more = branches.length > 10 ? ` and ${branches.length - 10} more` : '';
     throw new UsageError(`--branch: there is no branch ${JSON.stringify(name)}; there are ${names}${more}`);
   }

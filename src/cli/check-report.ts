@@ -35,7 +35,12 @@ export function checkSummary({ history: { calls }, model, verdict, seconds }: Ch
         ? { property: 'Linearizability', text: failureText(calls, verdict.failure.longest[0]!), ...verdict.failure }
         : null,
     ...(verdict?.type === 'unknown' && {
-      limit: { reached: verdict.limit, option: optionOf[verdict.limit], seconds: Number(seconds.toFixed(3)), megabytes: megabytes(verdict.bytes) },
+      limit: {
+        reached: verdict.limit,
+        option: optionOf[verdict.limit],
+        seconds: Number(seconds.toFixed(3)),
+        megabytes: megabytes(verdict.bytes),
+      },
     }),
   };
 }
@@ -74,7 +79,10 @@ function verdictLines(calls: readonly Call[], verdict: Verdict, seconds: number)
 function orderLines(calls: readonly Call[], order: readonly number[]): string[] {
   const from = Math.max(0, order.length - ORDER_SHOWN);
   const left = from === 0 ? [] : [`    ${countOf(from, 'operation')} before these`];
-  return [...left, ...order.slice(from).map((index, i) => `${String(from + i + 1).padStart(6)}  ${callText(calls[index]!)}`)];
+  return [
+    ...left,
+    ...order.slice(from).map((index, i) => `${String(from + i + 1).padStart(6)}  ${callText(calls[index]!)}`),
+  ];
 }
 
 function megabytes(bytes: number): number {

@@ -24,14 +24,28 @@ import { write } from './output.ts';
 
 const MEGABYTE = 1_000_000;
 
-/** @returns the exit code. @throws Refusal when the file cannot be read or checked, or the picture cannot be written. */
-export async function check({ file, branch, model, seconds, megabytes, states, json, svg }: CheckOptions): Promise<number> {
+/**
+ * @returns the exit code.
+ * @throws Refusal when the file cannot be read or checked, or the picture cannot be written.
+ */
+export async function check({
+  file,
+  branch,
+  model,
+  seconds,
+  megabytes,
+  states,
+  json,
+  svg,
+}: CheckOptions): Promise<number> {
   const [text, name] = [await readRunText(file), basename(file)];
   const signal = interrupted();
   mustBe(['run', 'history'], file, text);
   const isRun = isRunFile(text);
   if (!isRun && branch !== null) throw new UsageError(`--branch: ${file} is a history, and only runs have branches`);
-  const seen = isRun ? await seenIn(inBranch(openRunFile(text, name), branch), name, signal) : { history: readHistory(text, name), faults: [] };
+  const seen = isRun
+    ? await seenIn(inBranch(openRunFile(text, name), branch), name, signal)
+    : { history: readHistory(text, name), faults: [] };
   if (seen === null) return EXIT_INTERRUPTED;
   const { history, faults } = seen;
   const against = model ?? history.model;
@@ -44,7 +58,8 @@ export async function check({ file, branch, model, seconds, megabytes, states, j
   const checked = { history, model: against, verdict, seconds: elapsed() };
   if (svg !== null && verdict !== null) await saved(svg, pictureText(history, faults, verdict, tickText));
   write(json ? `${JSON.stringify(checkSummary(checked))}\n` : checkText(checked));
-  if (svg !== null && verdict === null) process.stderr.write(`synod: ${svg} was not written: there is nothing to draw\n`);
+  if (svg !== null && verdict === null)
+    process.stderr.write(`synod: ${svg} was not written: there is nothing to draw\n`);
   if (verdict?.type === 'violation') return EXIT_VIOLATION;
   return verdict?.type === 'linearizable' ? EXIT_OK : EXIT_UNKNOWN;
 }
@@ -55,7 +70,11 @@ interface Seen {
 }
 
 /** What the clients of a saved run asked for and were answered, and the faults of the run. Null: it was interrupted. */
-async function seenIn({ run, end, digest, readOnly }: OpenedRun, name: string, signal: AbortSignal): Promise<Seen | null> {
+async function seenIn(
+  { run, end, digest, readOnly }: OpenedRun,
+  name: string,
+  signal: AbortSignal,
+): Promise<Seen | null> {
   if (readOnly !== '') throw new UsageError(`${name} cannot be checked. ${readOnly}`);
   const recorder = new HistoryRecorder();
   const faults: FaultEvent[] = [];
@@ -76,7 +95,9 @@ async function seenIn({ run, end, digest, readOnly }: OpenedRun, name: string, s
   if (!replayed.complete) return null;
   const isSame = replayed.divergence === null && (digest === null || digest === replayed.digest);
   if (isSame) return { history: recorder.history(), faults: faultsOf(faults) };
-  throw new UsageError(`${name} cannot be checked: it does not replay exactly; synod replay ${name} says where it differs`);
+  throw new UsageError(
+    `${name} cannot be checked: it does not replay exactly; synod replay ${name} says where it differs`,
+  );
 }
 
 /** Null: it was interrupted. */

@@ -1,6 +1,6 @@
 /**
- * What the command line can do; the installed program knows by these that no window is wanted. They stand in a file that
- * the scripts can read that make packages.
+ * What the command line can do; the installed program knows by these that no window is wanted. They stand in a file
+ * that the scripts can read that make packages.
  */
 import names from './command-names.json' with { type: 'json' };
 

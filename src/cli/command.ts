@@ -5,8 +5,8 @@ import { onOutputEnd } from './output.ts';
 import type { Ending, Report } from './report.ts';
 
 /**
- * One Ctrl+C can arrive twice: the terminal sends it to every program in front, and one that has started another, such as
- * npx, hands it on. What comes so soon after the first, ms, is the same.
+ * One Ctrl+C can arrive twice: the terminal sends it to every program in front, and one that has started another, such
+ * as npx, hands it on. What comes so soon after the first, ms, is the same.
  */
 const AGAIN_AFTER_MS = 500;
 

@@ -47,8 +47,14 @@ virtual times, with the same seed. It prints a table.
   --seeds N        repeats it with N seeds, from that one on, and prints how each value
                    is spread: the median, and between which values half of the seeds lie
   --until SECONDS  virtual time at which the runs end; unless given, what FILE says, or 60
-  --sort COLUMN    the best first: ${columns.slice(0, 5).map(({ id }) => id).join(', ')},
-                   ${columns.slice(5).map(({ id }) => id).join(', ')}
+  --sort COLUMN    the best first: ${columns
+    .slice(0, 5)
+    .map(({ id }) => id)
+    .join(', ')},
+                   ${columns
+                     .slice(5)
+                     .map(({ id }) => id)
+                     .join(', ')}
   --csv            the table as CSV; times in µs
   --svg FILE       saves a picture of the table
   --out DIR        saves each run in DIR; not with --seeds
@@ -61,10 +67,14 @@ export function readCompareArguments(args: readonly string[]): CompareOptions {
   const { values, positionals } = splitArguments(args, options);
   const [file, ...more] = positionals;
   if (file === undefined) throw new UsageError('synod compare needs a FILE: a scenario with "compare"');
-  if (more.length > 0) throw new UsageError(`only one FILE can be compared at a time, not ${positionals.join(' and ')}: it names the protocols`);
+  if (more.length > 0)
+    throw new UsageError(
+      `only one FILE can be compared at a time, not ${positionals.join(' and ')}: it names the protocols`,
+    );
   const { seed, seeds, until, sort, json, csv, svg, out, threads } = values;
   if (json === true && csv === true) throw new UsageError('--json and --csv cannot be given together');
-  if (seeds !== undefined && out !== undefined) throw new UsageError('--out cannot be given together with --seeds: run the seed that you want by itself');
+  if (seeds !== undefined && out !== undefined)
+    throw new UsageError('--out cannot be given together with --seeds: run the seed that you want by itself');
   if (out === '') throw new UsageError('--out must be the name of a folder');
   if (svg === '') throw new UsageError('--svg must be the name of a file');
   return {
@@ -84,5 +94,7 @@ export function readCompareArguments(args: readonly string[]): CompareOptions {
 function columnOf(id: string): Column {
   const found = columnNamed(id);
   if (found !== undefined) return found;
-  throw new UsageError(`--sort must be one of ${columns.map((column) => column.id).join(', ')}, not ${JSON.stringify(id)}`);
+  throw new UsageError(
+    `--sort must be one of ${columns.map((column) => column.id).join(', ')}, not ${JSON.stringify(id)}`,
+  );
 }

@@ -23,9 +23,15 @@ export function subjectText({ title, seed }: Pick<ComparisonStart, 'title' | 'se
 
 export function runsText(about: string, runs: readonly ComparedRun[], sort: Column | null): string {
   const broken = runs.flatMap(({ title, expectations }) => {
-    return expectations.filter(({ state }) => state !== 'met').map(({ text, state, why }) => `${title}: expected ${text}: ${state.toUpperCase()}${why === '' ? '' : `, ${why}`}\n`);
+    return expectations
+      .filter(({ state }) => state !== 'met')
+      .map(
+        ({ text, state, why }) => `${title}: expected ${text}: ${state.toUpperCase()}${why === '' ? '' : `, ${why}`}\n`,
+      );
   });
-  const violated = runs.filter(({ measured }) => measured.violations > 0).map(({ title, measured }) => `${title}: checks found ${measured.violations} violations\n`);
+  const violated = runs
+    .filter(({ measured }) => measured.violations > 0)
+    .map(({ title, measured }) => `${title}: checks found ${measured.violations} violations\n`);
   return `${about}\n\n${tableText(sorted(runs, sort))}${broken.length + violated.length === 0 ? '' : '\n'}${broken.join('')}${violated.join('')}`;
 }
 
@@ -34,12 +40,29 @@ export function runsCsv(runs: readonly ComparedRun[], sort: Column | null): stri
 }
 
 /** A line for each run, then the summary. */
-export function runsJson({ title, seed }: ComparisonStart, until: number, runs: readonly ComparedRun[], sort: Column | null): string {
+export function runsJson(
+  { title, seed }: ComparisonStart,
+  until: number,
+  runs: readonly ComparedRun[],
+  sort: Column | null,
+): string {
   const lines = sorted(runs, sort).map(({ title: own, start, measured, digest, expectations, file }) => {
     const { protocol, mutant = null } = start.header;
-    return { type: 'run', title: own, protocol, mutant, ...valuesOf({ title: own, measured }), ...measured, digest, expectations, file };
+    return {
+      type: 'run',
+      title: own,
+      protocol,
+      mutant,
+      ...valuesOf({ title: own, measured }),
+      ...measured,
+      digest,
+      expectations,
+      file,
+    };
   });
-  return [...lines, { type: 'summary', title, seed, until, runs: runs.length }].map((line) => `${JSON.stringify(line)}\n`).join('');
+  return [...lines, { type: 'summary', title, seed, until, runs: runs.length }]
+    .map((line) => `${JSON.stringify(line)}\n`)
+    .join('');
 }
 
 /** What stands in the columns, by their names. */
@@ -68,16 +91,40 @@ function spreadText(column: Column, { median, p25, p75, min, max }: Spread): str
   return `${column.text(median).padStart(9)}   half of the seeds: ${column.text(p25)} to ${column.text(p75)}, all: ${column.text(min)} to ${column.text(max)}`;
 }
 
-export function spreadsJson({ title, seed }: ComparisonStart, until: number, seeds: number, spreads: readonly Spreads[], titles: readonly string[], complete: boolean): string {
+export function spreadsJson(
+  { title, seed }: ComparisonStart,
+  until: number,
+  seeds: number,
+  spreads: readonly Spreads[],
+  titles: readonly string[],
+  complete: boolean,
+): string {
   const runs = spreads.map((columnsOf, i) => ({ title: titles[i], columns: columnsOf }));
   return `${JSON.stringify({ type: 'summary', title, seed, seeds, until, complete, runs })}\n`;
 }
 
 /** A line for each cluster and column. */
 export function spreadsCsv(titles: readonly string[], spreads: readonly Spreads[]): string {
-  const rows = titles.flatMap((title, i) => columns.flatMap(({ id }) => {
-    const spread = spreads[i]![id];
-    return spread == null ? [] : [[`"${title.replaceAll('"', '""')}"`, id, spread.of, spread.min, spread.p25, spread.median, spread.p75, spread.max]];
-  }));
-  return [['title', 'column', 'seeds', 'min', 'p25', 'median', 'p75', 'max'], ...rows].map((row) => `${row.join(',')}\r\n`).join('');
+  const rows = titles.flatMap((title, i) =>
+    columns.flatMap(({ id }) => {
+      const spread = spreads[i]![id];
+      return spread == null
+        ? []
+        : [
+            [
+              `"${title.replaceAll('"', '""')}"`,
+              id,
+              spread.of,
+              spread.min,
+              spread.p25,
+              spread.median,
+              spread.p75,
+              spread.max,
+            ],
+          ];
+    }),
+  );
+  return [['title', 'column', 'seeds', 'min', 'p25', 'median', 'p75', 'max'], ...rows]
+    .map((row) => `${row.join(',')}\r\n`)
+    .join('');
 }

@@ -23,7 +23,13 @@ if (data === null) serveJobs(port, sweepJob);
 else serve(data);
 
 function serve({ comparison, starts, transport }: LiveData): void {
-  const live = new LiveComparison(comparison, starts, transport, (message: FromLive) => port.postMessage(message), () => performance.now());
+  const live = new LiveComparison(
+    comparison,
+    starts,
+    transport,
+    (message: FromLive) => port.postMessage(message),
+    () => performance.now(),
+  );
   let timer: NodeJS.Timeout | null = null;
   const turn = (): void => {
     timer = null;

@@ -19,7 +19,17 @@ import { writtenExpectations } from '../scenario/run-file.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { interrupted } from './command.ts';
 import type { CompareOptions } from './compare-arguments.ts';
-import { runsCsv, runsJson, runsText, seedJson, spreadsCsv, spreadsJson, spreadsText, subjectText, type ComparedRun } from './compare-report.ts';
+import {
+  runsCsv,
+  runsJson,
+  runsText,
+  seedJson,
+  spreadsCsv,
+  spreadsJson,
+  spreadsText,
+  subjectText,
+  type ComparedRun,
+} from './compare-report.ts';
 import { EXIT_BROKEN, EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from './exit-codes.ts';
 import { mustBe } from './misplaced.ts';
 import { write } from './output.ts';
@@ -46,7 +56,12 @@ export async function compare(options: CompareOptions): Promise<number> {
   return options.seeds > 1 ? repeat(comparison, until, options, signal) : once(comparison, until, options, signal);
 }
 
-async function once(comparison: ComparisonStart, until: number, { format, sort, svg, out }: CompareOptions, signal: AbortSignal): Promise<number> {
+async function once(
+  comparison: ComparisonStart,
+  until: number,
+  { format, sort, svg, out }: CompareOptions,
+  signal: AbortSignal,
+): Promise<number> {
   if (out !== null) await makeFolder(out);
   const runs: ComparedRun[] = [];
   for (const start of comparison.starts) {
@@ -58,7 +73,14 @@ async function once(comparison: ComparisonStart, until: number, { format, sort, 
     }
     const { title } = start;
     const file = out === null ? null : await save(run, title, join(out, `${fileName(title)}.synod`));
-    runs.push({ title, start, measured: run.measured(), digest: run.cluster.digest, expectations: run.expectations(), file });
+    runs.push({
+      title,
+      start,
+      measured: run.measured(),
+      digest: run.cluster.digest,
+      expectations: run.expectations(),
+      file,
+    });
   }
   const about = subjectText(comparison, until);
   if (svg !== null) await saveText(svg, tableSvg(sorted(runs, sort), about));
@@ -80,16 +102,34 @@ function codeOf(runs: readonly ComparedRun[]): number {
 async function save({ cluster, start }: ComparedCluster, title: string, file: string): Promise<string> {
   const { log, now } = cluster.scheduler;
   const end = { at: now, seq: log.seq };
-  await saveRunFile(file, { title, app: manifest.version, run: cluster.run(), end, digest: log.digest, marks: [...log.marks], expect: writtenExpectations(start.expected) });
+  await saveRunFile(file, {
+    title,
+    app: manifest.version,
+    run: cluster.run(),
+    end,
+    digest: log.digest,
+    marks: [...log.marks],
+    expect: writtenExpectations(start.expected),
+  });
   return file;
 }
 
 /** A title as the name of a file on any system. */
 function fileName(title: string): string {
-  return title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '') || 'run';
+  return (
+    title
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}]+/gu, '-')
+      .replace(/^-|-$/g, '') || 'run'
+  );
 }
 
-async function repeat(comparison: ComparisonStart, until: number, options: CompareOptions, signal: AbortSignal): Promise<number> {
+async function repeat(
+  comparison: ComparisonStart,
+  until: number,
+  options: CompareOptions,
+  signal: AbortSignal,
+): Promise<number> {
   const { starts, seed: first } = comparison;
   const seeds = Array.from({ length: options.seeds }, (_, i) => (first + i) % SEED_COUNT);
   const titles = starts.map(({ title }) => title);
@@ -102,7 +142,8 @@ async function repeat(comparison: ComparisonStart, until: number, options: Compa
   const results = await runJob(new SweepPlan({ starts: plain, until, seeds }), { worker, threads, onNews, signal });
   const spreads = spreadsOf(results, starts.length);
   const about = `${comparison.title}: ${results.length} seeds from ${first}`;
-  if (format === 'json') write(spreadsJson(comparison, until, results.length, spreads, titles, results.length === seeds.length));
+  if (format === 'json')
+    write(spreadsJson(comparison, until, results.length, spreads, titles, results.length === seeds.length));
   else write(format === 'csv' ? spreadsCsv(titles, spreads) : spreadsText(about, titles, spreads));
   if (results.some(({ measured }) => measured.some(({ violations }) => violations > 0))) return EXIT_VIOLATION;
   return signal.aborted && results.length < seeds.length ? EXIT_INTERRUPTED : EXIT_OK;

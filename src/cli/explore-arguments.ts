@@ -54,7 +54,8 @@ export function readExploreArguments(args: readonly string[]): ExploreOptions {
   const protocol = protocolOf(given.protocol ?? PROTOCOL_DEFAULT);
   const nodes = number('nodes', given.nodes, 3, 1, 5);
   const proposers = number('proposers', given.proposers, Math.min(2, nodes), 1, nodes);
-  if (given.from !== undefined && given.mutant !== undefined) throw new UsageError('--mutant: the run of --from says what is broken in it');
+  if (given.from !== undefined && given.mutant !== undefined)
+    throw new UsageError('--mutant: the run of --from says what is broken in it');
   const { from = null, branch = null } = given;
   if (branch !== null && from === null) throw new UsageError('--branch: only the run of --from has branches');
   return {
@@ -111,7 +112,9 @@ function number(name: string, text: string | undefined, usual: number, min: numb
 
 function protocolOf(text: string): string {
   if (explorable.includes(text)) return text;
-  throw new UsageError(`--protocol must be one that can be explored (${explorable.join(', ')}), not ${JSON.stringify(text)}`);
+  throw new UsageError(
+    `--protocol must be one that can be explored (${explorable.join(', ')}), not ${JSON.stringify(text)}`,
+  );
 }
 
 function configOf(text: string, protocol: string): { readonly [field: string]: unknown } {

@@ -33,7 +33,10 @@ export function exploreSummary(exploration: Exploration, seconds: number, writte
             length: counterexample.steps.length,
             steps: counterexample.steps,
             live: counterexample.finding.violation.check,
-            ...(written !== null && { file: written.run, ...(written.scenario !== null && { scenario: written.scenario }) }),
+            ...(written !== null && {
+              file: written.run,
+              ...(written.scenario !== null && { scenario: written.scenario }),
+            }),
           },
   };
 }
@@ -46,15 +49,22 @@ export function exploreText(exploration: Exploration, seconds: number, written: 
   const lines = [`${describeProgress(exploration)} (${speed})`];
   if (counterexample !== null) {
     const { check, text, steps, finding } = counterexample;
-    lines.push(`${check} is broken: ${text}`, ...steps.map((step, index) => `${String(index + 1).padStart(4)}  ${step}`));
+    lines.push(
+      `${check} is broken: ${text}`,
+      ...steps.map((step, index) => `${String(index + 1).padStart(4)}  ${step}`),
+    );
     lines.push(`In a run of the app the checks say: ${finding.violation.check}: ${finding.violation.text}`);
-    if (written !== null) lines.push(`The run is in ${written.run}${written.scenario === null ? '' : `, as a scenario in ${written.scenario}`}.`);
+    if (written !== null)
+      lines.push(
+        `The run is in ${written.run}${written.scenario === null ? '' : `, as a scenario in ${written.scenario}`}.`,
+      );
   } else {
     const unsearched = `Not all states were searched: ${count(frontier)} are to go. Nothing is broken so far.`;
     lines.push(complete ? 'All states were searched. Nothing is broken in any of them.' : unsearched);
   }
   const never = sometimes.filter(({ seen }) => !seen);
-  if (never.length > 0) lines.push('What did not happen in any of them:', ...never.map(({ meaning }) => `  ${meaning}`));
+  if (never.length > 0)
+    lines.push('What did not happen in any of them:', ...never.map(({ meaning }) => `  ${meaning}`));
   return `${lines.join('\n')}\n`;
 }
 

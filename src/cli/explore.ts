@@ -38,8 +38,13 @@ export async function explore(options: ExploreOptions): Promise<number> {
   }
   const seconds = (performance.now() - began) / 1000;
   const { counterexample, complete } = exploration;
-  const written = counterexample === null || options.out === null ? null : await save(options.out, counterexample.finding);
-  write(options.json ? `${JSON.stringify(exploreSummary(exploration, seconds, written))}\n` : exploreText(exploration, seconds, written));
+  const written =
+    counterexample === null || options.out === null ? null : await save(options.out, counterexample.finding);
+  write(
+    options.json
+      ? `${JSON.stringify(exploreSummary(exploration, seconds, written))}\n`
+      : exploreText(exploration, seconds, written),
+  );
   if (counterexample !== null) return EXIT_VIOLATION;
   return signal.aborted && !complete ? EXIT_INTERRUPTED : EXIT_OK;
 }
@@ -75,7 +80,15 @@ async function save(folder: string, { violation, run, end, scenario }: Finding):
   const { protocol, mutant } = run.header;
   const name = [protocol, ...(mutant === undefined ? [] : [mutant]), violation.check].join('-');
   const file = join(folder, `${name}.synod`);
-  await saveRunFile(file, { title: `${violation.check} violated`, app: manifest.version, run, end, digest: null, marks: [], expect: null });
+  await saveRunFile(file, {
+    title: `${violation.check} violated`,
+    app: manifest.version,
+    run,
+    end,
+    digest: null,
+    marks: [],
+    expect: null,
+  });
   if (scenario === null) return { run: file, scenario };
   const text = join(folder, `${name}.yaml`);
   await saveText(text, scenario);

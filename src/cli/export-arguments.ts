@@ -72,12 +72,16 @@ function stretchOf(first: string | undefined, last: string | undefined): Stretch
   const until = last === undefined ? Infinity : untilOf(last);
   const from = first === undefined ? 0 : Math.round((decimal(first) ?? NaN) * 1_000_000);
   if (from >= 0 && from < until) return { from, until };
-  throw new UsageError(`--from must be a number of seconds${last === undefined ? '' : ` before --until ${last}`}, not ${JSON.stringify(first)}`);
+  throw new UsageError(
+    `--from must be a number of seconds${last === undefined ? '' : ` before --until ${last}`}, not ${JSON.stringify(first)}`,
+  );
 }
 
 function formatOf(text: string | undefined): FormatName {
   const format = formatNames.find((name) => name === text);
   if (format !== undefined) return format;
   const wrong = text === undefined ? 'is missing: it must be' : 'must be';
-  throw new UsageError(`--format ${wrong} one of ${formatNames.join(', ')}${text === undefined ? '' : `, not ${JSON.stringify(text)}`}`);
+  throw new UsageError(
+    `--format ${wrong} one of ${formatNames.join(', ')}${text === undefined ? '' : `, not ${JSON.stringify(text)}`}`,
+  );
 }

@@ -24,7 +24,15 @@ import { printable } from './printable.ts';
 const TEXT_MAX = 500_000_000;
 
 /** @returns the exit code. @throws Refusal when the file cannot be read or replayed. @throws WriteError */
-export async function exportRun({ file, branch, format, only, stretch, untilEvent, out }: ExportOptions): Promise<number> {
+export async function exportRun({
+  file,
+  branch,
+  format,
+  only,
+  stretch,
+  untilEvent,
+  out,
+}: ExportOptions): Promise<number> {
   const name = basename(file);
   const text = await readRunText(file);
   mustBe(['run'], file, text);
@@ -40,7 +48,12 @@ export async function exportRun({ file, branch, format, only, stretch, untilEven
   }
   const signal = interrupted();
   const world = createWorld(run.header);
-  const writer = formats[format].writer(protocolOf(run.header), [...world.nodes.keys()], { title: opened.title, notes: opened.notes ?? [], world, from: stretch.from });
+  const writer = formats[format].writer(protocolOf(run.header), [...world.nodes.keys()], {
+    title: opened.title,
+    notes: opened.notes ?? [],
+    world,
+    from: stretch.from,
+  });
   const teller = new Teller(writer, world, only, stretch);
   const watch = watchOf(opened);
   const stopAt = Math.min(untilEvent ?? Infinity, end.seq);
@@ -50,7 +63,10 @@ export async function exportRun({ file, branch, format, only, stretch, untilEven
   function put(piece: string): void {
     if (out === null) return write(piece);
     length += piece.length;
-    if (length > TEXT_MAX) throw new UsageError('--out: this run is too long for it; choose events by --only or --until-event, or write to standard output');
+    if (length > TEXT_MAX)
+      throw new UsageError(
+        '--out: this run is too long for it; choose events by --only or --until-event, or write to standard output',
+      );
     pieces.push(printable(piece));
   }
 
@@ -67,7 +83,10 @@ export async function exportRun({ file, branch, format, only, stretch, untilEven
     enough: () => signal.aborted || watch.difference !== null || teller.done || world.seq >= stopAt,
     listener: { events: (all) => take(firstEvents(all, stopAt - all.firstSeq)), ready: drained, problem: () => {} },
   });
-  if (watch.difference !== null || replayed.divergence !== null) throw new UsageError(`${name} does not replay exactly, so what was exported is not what happened; synod replay ${name} says where it differs`);
+  if (watch.difference !== null || replayed.divergence !== null)
+    throw new UsageError(
+      `${name} does not replay exactly, so what was exported is not what happened; synod replay ${name} says where it differs`,
+    );
   if (!teller.done && world.seq < stopAt) return EXIT_INTERRUPTED;
   put(writer.foot);
   if (out !== null) await saveText(out, pieces.join(''));

@@ -13,7 +13,8 @@ export interface Failure {
 
 /** @param args the command line, for the report of a bug */
 export function failureOf(error: unknown, args: readonly string[]): Failure {
-  if (error instanceof UsageError) return { message: `${error.message}\nsynod --help lists the options.`, code: EXIT_USAGE };
+  if (error instanceof UsageError)
+    return { message: `${error.message}\nsynod --help lists the options.`, code: EXIT_USAGE };
   if (error instanceof Refusal) return { message: error.message, code: EXIT_USAGE };
   if (error instanceof WriteError) return { message: error.message, code: EXIT_FAILED };
   const refused = systemText(error);

@@ -84,16 +84,19 @@ export function readFuzzArguments(args: readonly string[]): FuzzOptions | MergeO
   const protocol = values.protocol === undefined ? null : protocolOf(values.protocol);
   if (values['list-mutants'] === true) return { type: 'list-mutants', protocol, json };
   if (values.merge === true) {
-    if (positionals.length === 0) throw new UsageError('--merge needs the summaries of the shards: synod fuzz --merge a.json b.json');
+    if (positionals.length === 0)
+      throw new UsageError('--merge needs the summaries of the shards: synod fuzz --merge a.json b.json');
     return { type: 'fuzz-merge', files: positionals, json };
   }
-  if (positionals.length > 0) throw new UsageError(`synod fuzz takes no file, not ${positionals.join(' and ')}; --merge does`);
+  if (positionals.length > 0)
+    throw new UsageError(`synod fuzz takes no file, not ${positionals.join(' and ')}; --merge does`);
   const { mutant } = values;
   const name = protocol ?? PROTOCOL_DEFAULT;
   named(() => fuzzPlanOf(name));
   const seed = numberOr('seed', values.seed, 1, seedSchema);
   const runs = numberOr('runs', values.runs, RUNS_DEFAULT, z.int().min(1).max(SEED_MAX));
-  if (seed + runs - 1 > SEED_MAX) throw new UsageError(`--runs: there are no ${runs} seeds from ${seed}; the highest is ${SEED_MAX}`);
+  if (seed + runs - 1 > SEED_MAX)
+    throw new UsageError(`--runs: there are no ${runs} seeds from ${seed}; the highest is ${SEED_MAX}`);
   return {
     type: 'fuzz',
     protocol: name,

@@ -53,10 +53,24 @@ export type FuzzSummary = z.output<typeof summarySchema>;
 
 export function findingLine(finding: Finding, file: string | null, scenario: string | null): FuzzFinding {
   const { violation, seed, size: now, before } = finding;
-  return { check: violation.check, text: violation.text, slot: violation.slot, seed: seed!, size: now, before, file, scenario };
+  return {
+    check: violation.check,
+    text: violation.text,
+    slot: violation.slot,
+    seed: seed!,
+    size: now,
+    before,
+    file,
+    scenario,
+  };
 }
 
-export function summaryOf(options: FuzzOptions, result: JobResult, findings: readonly FuzzFinding[], seconds: number): FuzzSummary {
+export function summaryOf(
+  options: FuzzOptions,
+  result: JobResult,
+  findings: readonly FuzzFinding[],
+  seconds: number,
+): FuzzSummary {
   const { progress, complete, sometimes } = result;
   const [runs, events] = [countIn(progress, RUNS), countIn(progress, EVENTS)];
   const { protocol, mutant, nodes, seed, shrink, shard } = options;
@@ -80,10 +94,15 @@ export function summaryOf(options: FuzzOptions, result: JobResult, findings: rea
 export function readSummary(text: string, name: string): FuzzSummary {
   // The last line; or all of it, where another program has indented it.
   const given = jsonIn(text.trimEnd().split('\n').at(-1)!) ?? jsonIn(text);
-  if (given === null) throw new UsageError(`--merge: the last line of ${name} is not JSON; give the output of synod fuzz --shard I/N --json`);
+  if (given === null)
+    throw new UsageError(
+      `--merge: the last line of ${name} is not JSON; give the output of synod fuzz --shard I/N --json`,
+    );
   const parsed = summarySchema.safeParse(given);
   if (parsed.success) return parsed.data;
-  throw new UsageError(`--merge: the last line of ${name} is not a summary of synod fuzz --json: ${z.prettifyError(parsed.error)}`);
+  throw new UsageError(
+    `--merge: the last line of ${name} is not a summary of synod fuzz --json: ${z.prettifyError(parsed.error)}`,
+  );
 }
 
 function jsonIn(text: string): unknown {
@@ -105,7 +124,8 @@ export function merged(parts: readonly { readonly name: string; readonly summary
   for (let index = 1; index <= of; index++) {
     const there = parts.filter(({ summary }) => summary.shard!.index === index);
     if (there.length === 0) throw new UsageError(`--merge: shard ${index}/${of} is missing`);
-    if (there.length > 1) throw new UsageError(`--merge: shard ${index}/${of} is given twice: ${there.map(({ name }) => name).join(', ')}`);
+    if (there.length > 1)
+      throw new UsageError(`--merge: shard ${index}/${of} is given twice: ${there.map(({ name }) => name).join(', ')}`);
   }
   const all = parts.map(({ summary }) => summary).sort((a, b) => a.shard!.index - b.shard!.index);
   const sum = (of: (summary: FuzzSummary) => number): number => all.reduce((total, one) => total + of(one), 0);
@@ -126,7 +146,10 @@ export function merged(parts: readonly { readonly name: string; readonly summary
       Object.keys(first.summary.sometimes).map((name) => [name, all.some(({ sometimes }) => sometimes[name] === true)]),
     ),
     seconds: Math.max(...all.map(({ seconds }) => seconds)),
-    perSecond: { runs: rounded(sum(({ perSecond }) => perSecond.runs)), events: sum(({ perSecond }) => perSecond.events) },
+    perSecond: {
+      runs: rounded(sum(({ perSecond }) => perSecond.runs)),
+      events: sum(({ perSecond }) => perSecond.events),
+    },
     shard: null,
   };
 }
@@ -143,7 +166,8 @@ function mustBelong(part: { readonly name: string; readonly summary: FuzzSummary
     );
   }
   const [given, wanted] = [summary.shard.of, first.summary.shard!.of];
-  if (given !== wanted) throw new UsageError(`--merge: ${name} is one of ${given} shards, and ${first.name} one of ${wanted}`);
+  if (given !== wanted)
+    throw new UsageError(`--merge: ${name} is one of ${given} shards, and ${first.name} one of ${wanted}`);
   if (!summary.complete) throw new UsageError(`--merge: ${name} was interrupted`);
 }
 
@@ -154,7 +178,8 @@ function firstOfEach(findings: readonly FuzzFinding[]): FuzzFinding[] {
 
 /** `seed 17: Agreement: … (3 nodes, 5 commands, 31 packets; found with 5, 14, 220)`. */
 export function describeFinding({ seed, check, text, size: now, before, file, scenario }: FuzzFinding): string {
-  const parts = (given: typeof now): string => `${given.nodes} nodes, ${given.commands} commands, ${given.packets} packets, ${given.events} events`;
+  const parts = (given: typeof now): string =>
+    `${given.nodes} nodes, ${given.commands} commands, ${given.packets} packets, ${given.events} events`;
   const sizes = before === null ? parts(now) : `${parts(now)}; before it was shrunk ${parts(before)}`;
   const files = [file, scenario].filter((one) => one !== null);
   return `seed ${seed}: ${check}: ${text} (${sizes})${files.length === 0 ? '' : `\n  ${files.join('\n  ')}`}\n`;
@@ -162,7 +187,9 @@ export function describeFinding({ seed, check, text, size: now, before, file, sc
 
 export function describeProgress(progress: JobProgress): string {
   const share = Math.floor((progress.done ?? 0) * 100);
-  const [runs, events, violations] = [RUNS, EVENTS, VIOLATIONS].map((name) => countIn(progress, name).toLocaleString('en-US'));
+  const [runs, events, violations] = [RUNS, EVENTS, VIOLATIONS].map((name) =>
+    countIn(progress, name).toLocaleString('en-US'),
+  );
   return `${share} %: ${runs} runs, ${events} events, ${violations} with a violation`;
 }
 
@@ -176,7 +203,9 @@ export function describeSummary(summary: FuzzSummary): string {
     `After healing, ${count(liveness.met)} runs finished everything they were asked for.`,
     ...(linearizability.checked === 0
       ? []
-      : [`Linearizability was checked in ${count(linearizability.checked)} runs, in ${count(linearizability.unknown)} without an answer.`]),
+      : [
+          `Linearizability was checked in ${count(linearizability.checked)} runs, in ${count(linearizability.unknown)} without an answer.`,
+        ]),
     ...Object.entries(summary.sometimes).flatMap(([name, seen]) => (seen ? [] : [`Never happened: ${name}.`])),
   ];
   return `${lines.join('\n')}\n`;

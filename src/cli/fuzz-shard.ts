@@ -6,5 +6,13 @@ import type { FuzzOptions } from './fuzz-arguments.ts';
 export function requestOf({ protocol, mutant, runs, seed, nodes, shrink, shard }: FuzzOptions): FuzzRequest {
   const { index, of } = shard ?? { index: 1, of: 1 };
   const [from, to] = [Math.floor((runs * (index - 1)) / of), Math.floor((runs * index) / of)];
-  return { type: 'fuzz', protocol, mutant, runs: to - from, seed: seed + from, shrink, ...(nodes !== null && { nodes }) };
+  return {
+    type: 'fuzz',
+    protocol,
+    mutant,
+    runs: to - from,
+    seed: seed + from,
+    shrink,
+    ...(nodes !== null && { nodes }),
+  };
 }

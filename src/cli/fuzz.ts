@@ -58,17 +58,28 @@ export async function fuzz(options: FuzzOptions): Promise<number> {
   return conclude(summaryOf(options, result, lines, seconds), json, signal.aborted);
 }
 
-/** @returns the exit code. @throws Refusal when a file cannot be read or has no summary, or they do not belong together. */
+/**
+ * @returns the exit code.
+ * @throws Refusal when a file cannot be read or has no summary, or they do not belong together.
+ */
 export async function mergeShards({ files, json }: MergeOptions): Promise<number> {
   const parts = [];
-  for (const file of files) parts.push({ name: basename(file), summary: readSummary(await readRunText(file), basename(file)) });
+  for (const file of files)
+    parts.push({ name: basename(file), summary: readSummary(await readRunText(file), basename(file)) });
   return conclude(merged(parts), json, false);
 }
 
 export function listMutants({ protocol, json }: ListMutantsOptions): number {
   const list = protocol === null ? mutants : mutantsOf(protocol);
-  const told = list.map(({ name, protocol: of, meaning, control = false }) => ({ name, protocol: of, meaning, control }));
-  const lines = told.map((one) => `${one.protocol.padEnd(11)}${one.name.padEnd(28)}${one.control ? 'harmless: ' : ''}${one.meaning}\n`);
+  const told = list.map(({ name, protocol: of, meaning, control = false }) => ({
+    name,
+    protocol: of,
+    meaning,
+    control,
+  }));
+  const lines = told.map(
+    (one) => `${one.protocol.padEnd(11)}${one.name.padEnd(28)}${one.control ? 'harmless: ' : ''}${one.meaning}\n`,
+  );
   write(json ? `${JSON.stringify(told)}\n` : lines.join(''));
   return EXIT_OK;
 }
@@ -80,7 +91,10 @@ function conclude(summary: FuzzSummary, json: boolean, aborted: boolean): number
 }
 
 /** Saves a finding as a run that opens right after the violation, and as a scenario. */
-async function save(finding: Finding, folder: string): Promise<{ readonly file: string; readonly scenario: string | null }> {
+async function save(
+  finding: Finding,
+  folder: string,
+): Promise<{ readonly file: string; readonly scenario: string | null }> {
   const { run, end, violation, seed, scenario } = finding;
   const { protocol, mutant } = run.header;
   const name = [protocol, ...(mutant === undefined ? [] : [mutant]), violation.check.toLowerCase(), seed].join('-');

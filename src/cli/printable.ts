@@ -1,6 +1,7 @@
 /**
- * Texts from files, for a terminal: a title, a name or a value could otherwise move the cursor, change what stands there
- * already, or turn the direction of what follows. Such characters are written as in JSON, in which they mean the same.
+ * Texts from files, for a terminal: a title, a name or a value could otherwise move the cursor, change what stands
+ * there already, or turn the direction of what follows. Such characters are written as in JSON, in which they mean the
+ * same.
  */
 
 /** Control characters but for tabs and line breaks, and those that turn the direction of text (Unicode, UAX 9). */

@@ -194,12 +194,15 @@ export class Report {
     const label = `  ${word.padEnd(8)}`;
     if (values.length === 0) this.#line(`${label} nothing${this.#proposed ? '' : ': nobody proposed a value'}`);
     const earlier = this.#world.chosenCount - values.length;
-    if (earlier > 0) this.#line(`${label} in ${count(earlier, `earlier ${this.#protocol.slotName}`)}, too many to list here`);
+    if (earlier > 0)
+      this.#line(`${label} in ${count(earlier, `earlier ${this.#protocol.slotName}`)}, too many to list here`);
     for (const chosen of values) {
       const { slot, value, rank, knownTo, learnedFirst, conflict } = chosen;
       const known = servers.every((node) => knownTo.has(node)) ? 'all' : nodeList(ascending(knownTo.keys()));
       const nobody = learnedFirst === null ? 'nobody yet' : 'no running node';
-      this.#line(`${label} in ${slot}: "${value}"${rank === null ? '' : rankText(rank)}${this.#acceptedText(chosen, words.held)}; known to ${known || nobody}`);
+      this.#line(
+        `${label} in ${slot}: "${value}"${rank === null ? '' : rankText(rank)}${this.#acceptedText(chosen, words.held)}; known to ${known || nobody}`,
+      );
       if (conflict !== null) this.#line(`           AGREEMENT IS BROKEN: ${conflictText(conflict, word)}`);
     }
     for (const { check, seq, text } of this.#world.violations) this.#line(`  VIOLATED ${check}, event ${seq}: ${text}`);

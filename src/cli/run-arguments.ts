@@ -3,7 +3,18 @@ import type { Speed } from '../cluster/frames.ts';
 import { clientCountSchema, nodeCountSchema, seedSchema } from '../cluster/run.ts';
 import { logGroups, type LogGroup } from '../contract/log.ts';
 import { PROTOCOL_DEFAULT } from '../protocols/default.ts';
-import { groupsOf, hostOf, mutantOf, protocolOf, speedOf, splitArguments, untilOf, UsageError, wholeNumber, type HostKind } from './argument-values.ts';
+import {
+  groupsOf,
+  hostOf,
+  mutantOf,
+  protocolOf,
+  speedOf,
+  splitArguments,
+  untilOf,
+  UsageError,
+  wholeNumber,
+  type HostKind,
+} from './argument-values.ts';
 
 export interface RunOptions {
   readonly type: 'run';
@@ -51,7 +62,9 @@ export function readRunArguments(args: readonly string[]): RunOptions {
     throw new UsageError('--nodes cannot be given together with FILE: the scenario says how many nodes there are');
   }
   if (file !== null && (protocol ?? clients ?? mutant) !== undefined) {
-    throw new UsageError('--protocol, --clients and --mutant cannot be given together with FILE: the scenario says what runs');
+    throw new UsageError(
+      '--protocol, --clients and --mutant cannot be given together with FILE: the scenario says what runs',
+    );
   }
   if (out === '') throw new UsageError('--out must be the name of a file');
   return {

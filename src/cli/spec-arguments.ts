@@ -33,7 +33,9 @@ const sizesOf = (name: SpecName): readonly SizeOption[] => Object.values(specKit
 const takes = (name: SpecName, option: string): boolean => sizesOf(name).some((size) => size.name === option);
 
 /** The options that set a scope, of all specifications; of several with one name, the first. */
-const sizes = specNames.flatMap(sizesOf).filter((size, index, all) => all.findIndex(({ name }) => name === size.name) === index);
+const sizes = specNames
+  .flatMap(sizesOf)
+  .filter((size, index, all) => all.findIndex(({ name }) => name === size.name) === index);
 
 const options = {
   ...Object.fromEntries(sizes.map(({ name }) => [name, { type: 'string' } as const])),
@@ -59,7 +61,8 @@ export function readSpecArguments(args: readonly string[]): SpecOptions {
   const texts = given as { readonly [option: string]: string | undefined };
   const foreign = sizes.find((size) => texts[size.name] !== undefined && !takes(name, size.name));
   if (foreign !== undefined) throw new UsageError(refusalOf(name, foreign));
-  const size = ({ name: option, usual, min, max }: SizeOption): number => number(option, texts[option], usual, min, max);
+  const size = ({ name: option, usual, min, max }: SizeOption): number =>
+    number(option, texts[option], usual, min, max);
   const voters = size(kit.sizes.voters);
   const system = systemOf(given, voters, kit.voter);
   const scope: SpecScope = {
@@ -100,7 +103,10 @@ function takersOf(option: SizeOption): string {
 }
 
 function namesWith(test: (name: SpecName) => boolean): string {
-  return specNames.filter(test).join(', ').replace(/, (?=[^,]*$)/, ' and ');
+  return specNames
+    .filter(test)
+    .join(', ')
+    .replace(/, (?=[^,]*$)/, ' and ');
 }
 
 const symmetric = namesWith((name) => specKitOf(name).symmetric === true);
@@ -136,7 +142,8 @@ interface QuorumOptions {
 }
 
 function systemOf({ q1, q2, quorum }: QuorumOptions, voters: number, voter: string): QuorumSystem {
-  if (quorum !== undefined && (q1 ?? q2) !== undefined) throw new UsageError('--quorum cannot be given together with --q1 and --q2');
+  if (quorum !== undefined && (q1 ?? q2) !== undefined)
+    throw new UsageError('--quorum cannot be given together with --q1 and --q2');
   if (quorum !== undefined) return readSystem(quorum, voters, voter);
   if (q1 === undefined && q2 === undefined) return { type: 'majority' };
   if (q1 === undefined || q2 === undefined) throw new UsageError('--q1 and --q2 must be given together');
@@ -149,7 +156,8 @@ function readSystem(text: string, voters: number, voter: string): QuorumSystem {
     return checkQuorum('--quorum', JSON.parse(text), nodes, voter);
   } catch (error) {
     if (error instanceof ProtocolError) throw new UsageError(error.message);
-    if (error instanceof SyntaxError) throw new UsageError(`--quorum must be a quorum system as JSON, not ${JSON.stringify(text)}`);
+    if (error instanceof SyntaxError)
+      throw new UsageError(`--quorum must be a quorum system as JSON, not ${JSON.stringify(text)}`);
     throw error;
   }
 }

@@ -30,14 +30,27 @@ export async function spec(options: SpecOptions): Promise<number> {
   }
   const { outcome } = search;
   const seconds = (performance.now() - begun) / 1000;
-  write(json ? `${JSON.stringify(summary(options, outcome, seconds))}\n` : report(specification, only, outcome, seconds));
+  write(
+    json ? `${JSON.stringify(summary(options, outcome, seconds))}\n` : report(specification, only, outcome, seconds),
+  );
   if (outcome.violation !== null) return EXIT_VIOLATION;
   return signal.aborted && !outcome.complete ? EXIT_INTERRUPTED : EXIT_OK;
 }
 
 function summary({ name, mutant }: SpecOptions, outcome: Outcome, seconds: number): object {
   const { distinct, generated, depth, violation, complete, frontier, bytes } = outcome;
-  return { distinct, generated, depth, violation, complete, frontier, bytes, seconds: Number(seconds.toFixed(3)), spec: name, mutant };
+  return {
+    distinct,
+    generated,
+    depth,
+    violation,
+    complete,
+    frontier,
+    bytes,
+    seconds: Number(seconds.toFixed(3)),
+    spec: name,
+    mutant,
+  };
 }
 
 /** The name, and what is searched. */
@@ -54,7 +67,12 @@ function describeProgress({ distinct, generated, depth, frontier }: Progress): s
   return `${count(distinct)} distinct states, ${count(generated)} generated, depth ${depth}, ${count(frontier)} remaining`;
 }
 
-function report({ invariants, steps }: Specification, only: SpecOptions['only'], outcome: Outcome, seconds: number): string {
+function report(
+  { invariants, steps }: Specification,
+  only: SpecOptions['only'],
+  outcome: Outcome,
+  seconds: number,
+): string {
   const { distinct, bytes, violation, complete, frontier } = outcome;
   const speed = `${seconds.toFixed(1)} s, ${count(Math.round(distinct / seconds))} states a second, ${Math.round(bytes / distinct)} bytes each`;
   const lines = [`${describeProgress(outcome)} (${speed})`];
@@ -65,14 +83,23 @@ function report({ invariants, steps }: Specification, only: SpecOptions['only'],
       ...describeState(violation.state),
     );
   } else {
-    const held = [...invariants, ...steps].filter(({ name }) => only?.includes(name) !== false).map(({ meaning }) => `  ${meaning}`);
-    lines.push(complete ? 'All states were searched. In all of them:' : `Not all states were searched: ${count(frontier)} remain. So far:`, ...held);
+    const held = [...invariants, ...steps]
+      .filter(({ name }) => only?.includes(name) !== false)
+      .map(({ meaning }) => `  ${meaning}`);
+    lines.push(
+      complete
+        ? 'All states were searched. In all of them:'
+        : `Not all states were searched: ${count(frontier)} remain. So far:`,
+      ...held,
+    );
   }
   return `${lines.join('\n')}\n`;
 }
 
 function describeState(state: Inspected): string[] {
-  return Object.entries(state).map(([name, value]) => `      ${name}: ${Array.isArray(value) ? value.join('; ') : String(value)}`);
+  return Object.entries(state).map(
+    ([name, value]) => `      ${name}: ${Array.isArray(value) ? value.join('; ') : String(value)}`,
+  );
 }
 
 function count(value: number): string {

@@ -2,7 +2,16 @@
 import { Writer } from '../protocol/codec.ts';
 import type { NodeId } from '../protocol/protocol.ts';
 import { isNews } from '../network/connection.ts';
-import { INPUT_BROKEN, INPUT_CONTROL, INPUT_END, INPUT_FIRE, INPUT_MESSAGE, INPUT_REQUEST, INPUT_START, writeHead } from './batch.ts';
+import {
+  INPUT_BROKEN,
+  INPUT_CONTROL,
+  INPUT_END,
+  INPUT_FIRE,
+  INPUT_MESSAGE,
+  INPUT_REQUEST,
+  INPUT_START,
+  writeHead,
+} from './batch.ts';
 import { writeChecksum } from './checksum.ts';
 import type { NodeInput, NodeState } from './node-state.ts';
 

@@ -1,4 +1,7 @@
-/** Finds patterns in the event stream: an `Observer` reads every event once and keeps the little that they need to know of those before it. */
+/**
+ * Finds patterns in the event stream: an `Observer` reads every event once and keeps the little that they need to know
+ * of those before it.
+ */
 import { compareRanks, NO_RANK, type Rank } from '../protocol/rank.ts';
 import { ENGINE_VOTES } from '../protocol/engine.ts';
 import type { AnyProtocol, NodeId, VoteReader } from '../protocol/protocol.ts';
@@ -28,7 +31,9 @@ export interface ObserverState {
   readonly packets: Map<number, PacketSeen>;
   /** The values chosen, by slot. */
   readonly chosen: Map<number, string[]>;
-  /** Of a log that is voted for as a whole: the values of each slot that were chosen, or that some server took to be. */
+  /**
+   * Of a log that is voted for as a whole: the values of each slot that were chosen, or that some server took to be.
+   */
   readonly taken: Map<number, string[]>;
   /** What the saved votes amount to; null: only learners say what is chosen, as up to engine 3. */
   readonly votes: Votes | null;
@@ -151,7 +156,8 @@ export class Observer {
       case 'chosen':
       case 'decided':
         if (state.votes !== null) {
-          if (state.votes.log !== null && isNew(state.taken, event)) meaning.conflict = state.taken.get(event.slot)!.length > 1;
+          if (state.votes.log !== null && isNew(state.taken, event))
+            meaning.conflict = state.taken.get(event.slot)!.length > 1;
           break;
         }
         if (!isNew(state.chosen, event)) break;
@@ -198,14 +204,18 @@ export class Observer {
     switch (pattern.type) {
       case 'message':
         return (
-          event.type === (({ sent: 'send', delivered: 'deliver', lost: 'lost' }) as const)[pattern.happens] &&
+          event.type === ({ sent: 'send', delivered: 'deliver', lost: 'lost' } as const)[pattern.happens] &&
           meaning.packet !== null &&
           meaning.packet.kind === pattern.kind &&
           (pattern.from ?? meaning.packet.from) === meaning.packet.from &&
           (pattern.to ?? meaning.packet.to) === meaning.packet.to
         );
       case 'learns':
-        return (event.type === 'chosen' || event.type === 'decided') && (pattern.node ?? event.node) === event.node && this.isOf(event, pattern);
+        return (
+          (event.type === 'chosen' || event.type === 'decided') &&
+          (pattern.node ?? event.node) === event.node &&
+          this.isOf(event, pattern)
+        );
       case 'conflict':
         return meaning.conflict;
       case 'leads':
@@ -225,7 +235,9 @@ export class Observer {
           (pattern.result === null || this.isResult(pattern.result, JSON.parse(event.result) as OperationResult))
         );
       case 'joins':
-        return event.type === 'members' && meaning.joined.includes(pattern.node) && !meaning.before?.includes(pattern.node);
+        return (
+          event.type === 'members' && meaning.joined.includes(pattern.node) && !meaning.before?.includes(pattern.node)
+        );
       case 'leaves':
         return (
           event.type === 'members' &&
@@ -267,7 +279,9 @@ export class Observer {
     const { chosen, taken } = this.state;
     this.meaning.news = decisions.filter((one) => isNew(chosen, one));
     if (votes.log === null) return;
-    this.meaning.conflict = this.meaning.news.filter((one) => isNew(taken, one)).some(({ slot }) => taken.get(slot)!.length > 1);
+    this.meaning.conflict = this.meaning.news
+      .filter((one) => isNew(taken, one))
+      .some(({ slot }) => taken.get(slot)!.length > 1);
   }
 
   /** Since engine 4 a value is the same with and without quotation marks. */
@@ -301,7 +315,10 @@ export class Observer {
 }
 
 /** Notes a value of a slot. @returns whether it was not known there */
-function isNew(known: Map<number, string[]>, { slot, value }: { readonly slot: number; readonly value: string }): boolean {
+function isNew(
+  known: Map<number, string[]>,
+  { slot, value }: { readonly slot: number; readonly value: string },
+): boolean {
   const values = known.get(slot);
   if (values === undefined) known.set(slot, [value]);
   else if (values.includes(value)) return false;

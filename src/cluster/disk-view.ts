@@ -3,7 +3,9 @@ import { isClient, type NodeId, type Saved, type View } from '../protocol/protoc
 import { protocolNamed } from '../protocols/kits.ts';
 import type { World } from './world-types.ts';
 
-/** What a node would show if it came up now and heard nothing: what its disk holds. `null` when the disk cannot be read. */
+/**
+ * What a node would show if it came up now and heard nothing: what its disk holds. `null` when the disk cannot be read.
+ */
 export function viewOfDisk(world: World, node: NodeId, stored: readonly Saved[]): View | null {
   const actors = [...world.nodes.keys()];
   try {

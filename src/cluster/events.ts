@@ -2,8 +2,8 @@
  * The events of a run. Their stream is the single source of what is shown: the window folds it (world.ts), the log
  * prints it, the digest is taken over it. Events are kept and sent packed (event-log.ts) and read one by one.
  *
- * An event of a *step* (`start`, `request`, `deliver`, `timer`, `broken`) says that a node took an input; the events of its
- * effects follow it, with the same time and node, up to the next step.
+ * An event of a *step* (`start`, `request`, `deliver`, `timer`, `broken`) says that a node took an input; the events of
+ * its effects follow it, with the same time and node, up to the next step.
  */
 import type { Violation } from '../protocol/checker.ts';
 import type { RecordedEffect } from '../protocol/effects.ts';
@@ -19,9 +19,9 @@ export const crashPoints = ['now', 'before-step', 'after-save', 'after-step'] as
 export type CrashPoint = (typeof crashPoints)[number];
 
 /**
- * What a restart finds on disk. `last-lost`: the last save is not there; `last-torn`: of the last save the first half of
- * its records was written and the record at the tear is gone; `erased`: nothing. All but `kept` break what the protocols
- * assume of stable storage and are marked unsafe.
+ * What a restart finds on disk. `last-lost`: the last save is not there; `last-torn`: of the last save the first half
+ * of its records was written and the record at the tear is gone; `erased`: nothing. All but `kept` break what the
+ * protocols assume of stable storage and are marked unsafe.
  */
 export const restartDisks = ['kept', 'last-lost', 'last-torn', 'erased'] as const;
 export type RestartDisk = (typeof restartDisks)[number];
@@ -34,7 +34,13 @@ export type { LossCause };
 export type EventBody =
   // Steps of a node.
   | { readonly type: 'start'; readonly node: NodeId; readonly incarnation: number; readonly disk: DiskAtStart }
-  | { readonly type: 'request'; readonly node: NodeId; readonly request: number; readonly client: string; readonly body: string }
+  | {
+      readonly type: 'request';
+      readonly node: NodeId;
+      readonly request: number;
+      readonly client: string;
+      readonly body: string;
+    }
   | { readonly type: 'deliver'; readonly node: NodeId; readonly packet: number }
   | { readonly type: 'timer'; readonly node: NodeId; readonly name: string }
   /** A slow disk has synced the save of the step before; the rest of that step's effects follow. */
@@ -143,5 +149,12 @@ export const eventTypes = [
 
 /** Whether the event begins a step of a node. */
 export function isStep(type: EventType): boolean {
-  return type === 'start' || type === 'request' || type === 'deliver' || type === 'timer' || type === 'synced' || type === 'broken';
+  return (
+    type === 'start' ||
+    type === 'request' ||
+    type === 'deliver' ||
+    type === 'timer' ||
+    type === 'synced' ||
+    type === 'broken'
+  );
 }

@@ -22,7 +22,11 @@ export function executeCommand(cluster: Cluster, command: Command): void {
     case 'request': {
       const state = cluster.stateOf(command.node);
       if (!state.up) throw new CommandError(`${nameOf(command.node)} is down; restart it, or ask another`);
-      cluster.ask(state, 'you', checked(() => cluster.protocol.request(command.request, cluster.header.engine)));
+      cluster.ask(
+        state,
+        'you',
+        checked(() => cluster.protocol.request(command.request, cluster.header.engine)),
+      );
       return;
     }
     case 'add':
@@ -67,7 +71,9 @@ export function executeCommand(cluster: Cluster, command: Command): void {
       const settings = { ...cluster.client.settings, ...command.settings };
       for (const node of settings.proposers) cluster.stateOf(node);
       if (settings.enabled && cluster.protocol.propose === null) {
-        throw new CommandError(`in ${cluster.protocol.title} the clients are actors of the run: configure their load instead`);
+        throw new CommandError(
+          `in ${cluster.protocol.title} the clients are actors of the run: configure their load instead`,
+        );
       }
       cluster.client.change(settings, at);
       cluster.log.write(at, { type: 'client', settings });
@@ -93,13 +99,20 @@ function propose(cluster: Cluster, node: NodeId, value: string | undefined, want
   if (!state.up) throw new CommandError(`${nameOf(node)} is down; restart it, or ask another node`);
   const proposers = cluster.protocol.proposers(cluster.config, cluster.servers);
   if (!proposers.includes(node)) {
-    throw new CommandError(`${nameOf(node)} is not a ${faceOf(cluster.protocol).words.proposer}; ask ${proposers.map(nameOf).join(', ')}`);
+    throw new CommandError(
+      `${nameOf(node)} is not a ${faceOf(cluster.protocol).words.proposer}; ask ${proposers.map(nameOf).join(', ')}`,
+    );
   }
   const { propose: requestOf } = cluster.protocol;
-  if (requestOf === null) throw new CommandError(`servers of ${cluster.protocol.title} take requests from clients; ask a client`);
+  if (requestOf === null)
+    throw new CommandError(`servers of ${cluster.protocol.title} take requests from clients; ask a client`);
   let slot = wanted ?? cluster.slotNext;
   if (wanted === undefined) while (state.asked.has(slot)) slot++;
-  const request = cluster.ask(state, 'you', checked(() => requestOf(slot, value ?? cluster.client.word())));
+  const request = cluster.ask(
+    state,
+    'you',
+    checked(() => requestOf(slot, value ?? cluster.client.word())),
+  );
   state.asked.set(slot, request);
 }
 
@@ -112,10 +125,15 @@ function setFault(cluster: Cluster, node: NodeId, name: string, given: unknown):
   const state = cluster.stateOf(node);
   const fault = nodeFaultNamed(name);
   if (fault === undefined) {
-    throw new CommandError(`there is no fault ${name} of a node; there are ${nodeFaults.map((one) => one.name).join(', ')}`);
+    throw new CommandError(
+      `there is no fault ${name} of a node; there are ${nodeFaults.map((one) => one.name).join(', ')}`,
+    );
   }
-  const settings = checked(() => completeFault(fault, given, state.faults.get(name) ?? defaultsOf(fault, cluster.header.engine)));
-  if (fault.freeze !== undefined && !state.up) throw new CommandError(`${nameOf(node)} is down; only a running node can be frozen`);
+  const settings = checked(() =>
+    completeFault(fault, given, state.faults.get(name) ?? defaultsOf(fault, cluster.header.engine)),
+  );
+  if (fault.freeze !== undefined && !state.up)
+    throw new CommandError(`${nameOf(node)} is down; only a running node can be frozen`);
   const at = cluster.now;
   state.faults.set(name, settings);
   const frozenUntil = fault.freeze === undefined ? 0 : at + fault.freeze(settings);

@@ -14,7 +14,9 @@ const WITHIN = ['request', 'settings'];
 
 /** The same with another node where the leader is meant. */
 export function withLeader<T>(command: T, leader: NodeId): T {
-  return Object.fromEntries(Object.entries(command as Plain).map(([key, value]) => [key, replaced(key, value, leader)])) as T;
+  return Object.fromEntries(
+    Object.entries(command as Plain).map(([key, value]) => [key, replaced(key, value, leader)]),
+  ) as T;
 }
 
 function replaced(key: string, value: unknown, leader: NodeId): unknown {
@@ -30,12 +32,14 @@ function inList(value: unknown, leader: NodeId): unknown {
 }
 
 export function namesLeader(command: unknown): boolean {
-  if (typeof command !== 'object' || command === null || !JSON.stringify(command).includes(JSON.stringify(LEADER))) return false;
+  if (typeof command !== 'object' || command === null || !JSON.stringify(command).includes(JSON.stringify(LEADER)))
+    return false;
   return JSON.stringify(command) !== JSON.stringify(withLeader(command, 0));
 }
 
 /**
- * The command with the node that leads now. Of two groups of a partition that have it, it is in the one that names the leader.
+ * The command with the node that leads now. Of two groups of a partition that have it, it is in the one that names the
+ * leader.
  * @throws CommandError when nobody leads, or a link would join the leader with itself.
  */
 export function resolved(command: Command, leader: NodeId | null): Command {
@@ -49,7 +53,9 @@ export function resolved(command: Command, leader: NodeId | null): Command {
     return { ...command, groups: groups.filter((group) => group.length > 0) };
   }
   const found = withLeader(command, leader);
-  const links = found.type === 'link' ? [found] : found.type === 'cut' || found.type === 'mend' ? (found.links ?? []) : [];
-  if (links.some(({ from, to }) => from === to)) throw new CommandError(`${nameOf(leader)} leads now, and a link joins two nodes`);
+  const links =
+    found.type === 'link' ? [found] : found.type === 'cut' || found.type === 'mend' ? (found.links ?? []) : [];
+  if (links.some(({ from, to }) => from === to))
+    throw new CommandError(`${nameOf(leader)} leads now, and a link joins two nodes`);
   return found;
 }

@@ -177,7 +177,9 @@ function mergeEffect(cluster: Cluster, cursor: Cursor, effect: number): void {
 }
 
 /** The types of effects that are only recorded, by their numbers. */
-const recorded = new Map((Object.keys(recordedEffects) as RecordedType[]).map((type) => [recordedEffects[type].number as number, type]));
+const recorded = new Map(
+  (Object.keys(recordedEffects) as RecordedType[]).map((type) => [recordedEffects[type].number as number, type]),
+);
 
 /** The slot, with which the effect begins; the reader stays where it is. */
 function slotAt(reader: Reader): number {
@@ -222,7 +224,12 @@ function mergeSend(cluster: Cluster, cursor: Cursor): void {
  * From now on the body is where the log keeps it; the sender's buffer is used again. One that was corrupted has a body
  * of its own.
  */
-function keep(packet: Packet, sent: Uint8Array, kept: { readonly bytes: Uint8Array; readonly start: number }, length: number): void {
+function keep(
+  packet: Packet,
+  sent: Uint8Array,
+  kept: { readonly bytes: Uint8Array; readonly start: number },
+  length: number,
+): void {
   if (packet.bytes !== sent) return;
   packet.bytes = kept.bytes;
   packet.start = kept.start;

@@ -1,6 +1,6 @@
 /**
- * What checks a run while it happens, as the scheduler knows it: told of every event as it is written, it says after each
- * step what that contradicts, which becomes an event of the run at once. It depends on the events alone, so that a
+ * What checks a run while it happens, as the scheduler knows it: told of every event as it is written, it says after
+ * each step what that contradicts, which becomes an event of the run at once. It depends on the events alone, so that a
  * replay finds the same at the same place. (The one there is: check/monitor.ts.)
  */
 import type { Violation } from '../protocol/checker.ts';
@@ -8,7 +8,9 @@ import type { AnyProtocol } from '../protocol/protocol.ts';
 import type { RunHeader } from './run.ts';
 
 export interface Monitor {
-  /** Takes in the next event, as the log has it: `bytes[from … to)`. It is given every event of the run once, in order. */
+  /**
+   * Takes in the next event, as the log has it: `bytes[from … to)`. It is given every event of the run once, in order.
+   */
   take(bytes: Uint8Array, from: number, to: number): void;
   /** What has been found since the last time it was asked; each kind of contradiction once for each slot. */
   found(): readonly Violation[];

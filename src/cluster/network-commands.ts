@@ -52,7 +52,9 @@ export function executeOnNetwork(cluster: Cluster, command: NetworkCommand): voi
       if (command.links !== undefined) checkLinks(cluster, command.links);
       const links = router.mend(command.links);
       if (links.length === 0) {
-        throw new CommandError(command.links === undefined ? 'no link is cut' : 'none of these links was cut individually');
+        throw new CommandError(
+          command.links === undefined ? 'no link is cut' : 'none of these links was cut individually',
+        );
       }
       log.write(at, { type: 'mend', links });
       return;
@@ -75,11 +77,20 @@ function handlePacket(cluster: Cluster, { packet: number, action, by }: PacketCo
   const { router, log, now: at } = cluster;
   switch (action) {
     case 'hold':
-      return writeMotion(cluster, checked(() => router.hold(number, at)));
+      return writeMotion(
+        cluster,
+        checked(() => router.hold(number, at)),
+      );
     case 'release':
-      return writeMotion(cluster, checked(() => router.release(number, at)));
+      return writeMotion(
+        cluster,
+        checked(() => router.release(number, at)),
+      );
     case 'deliver':
-      return writeMotion(cluster, checked(() => router.deliver(number, at)));
+      return writeMotion(
+        cluster,
+        checked(() => router.deliver(number, at)),
+      );
     case 'drop': {
       const packet = checked(() => router.drop(number));
       log.lost(at, number, 'dropped', progressAt(packet, at));

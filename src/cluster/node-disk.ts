@@ -1,6 +1,6 @@
 /**
- * What a node's disk holds, as far as the world view remembers it: enough to show a node that is down as its disk has it,
- * for its memory is gone. The rules are those of disk/disk.ts.
+ * What a node's disk holds, as far as the world view remembers it: enough to show a node that is down as its disk has
+ * it, for its memory is gone. The rules are those of disk/disk.ts.
  */
 import type { Saved } from '../protocol/protocol.ts';
 import type { DiskAtStart } from './events.ts';
@@ -77,4 +77,3 @@ export function recordsOn(disk: NodeDisk, slotOf: SlotOf): readonly Saved[] {
   for (const record of disk.last) put(now, slotOf, record);
   return [...now.others.values(), ...now.slots.values()];
 }
-

@@ -118,7 +118,16 @@ export function nodeSetup(
   peers: readonly NodeId[] = header.nodes,
 ): NodeSetup<unknown> {
   const seed = mix(header.seed, SEED_NODE, node, incarnation);
-  return { engine: header.engine, node, nodes: header.nodes, peers, clients: clientsOf(header.clients), incarnation, config, seed };
+  return {
+    engine: header.engine,
+    node,
+    nodes: header.nodes,
+    peers,
+    clients: clientsOf(header.clients),
+    incarnation,
+    config,
+    seed,
+  };
 }
 
 /** When something happens at a node without another packet, µs. @param now virtual time. */

@@ -125,7 +125,14 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
     case 'duplicate':
       return { seq, at, type, packet: r.uint(), of: r.uint(), due: at + r.uint() };
     case 'lost':
-      return { seq, at, type, packet: r.uint(), cause: named(lossCauses, r.byte()), progress: r.uint() / PROGRESS_SCALE };
+      return {
+        seq,
+        at,
+        type,
+        packet: r.uint(),
+        cause: named(lossCauses, r.byte()),
+        progress: r.uint() / PROGRESS_SCALE,
+      };
     case 'crash':
       return { seq, at, type, node: r.byte(), point: named(crashPoints, r.byte()), error: r.text() };
     case 'partition':

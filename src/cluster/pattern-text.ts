@@ -13,7 +13,9 @@ export function patternText(pattern: Pattern, protocol: AnyProtocol, count: numb
   const value = 'value' in pattern && pattern.value !== null ? quoted(pattern.value) : '';
   switch (pattern.type) {
     case 'message': {
-      const ends = (['from', 'to'] as const).map((end) => (pattern[end] === null ? '' : ` ${end} ${nameOf(pattern[end])}`));
+      const ends = (['from', 'to'] as const).map((end) =>
+        pattern[end] === null ? '' : ` ${end} ${nameOf(pattern[end])}`,
+      );
       return `${count} ${messages[pattern.kind]!.name} ${pattern.happens}${ends.join('')}`;
     }
     case 'chosen':

@@ -1,7 +1,7 @@
 /**
- * Replays a run from its header and its journal: every command at its place, in whole windows up to its time and in single
- * steps from there (docs/architecture.md, *Why it is so*). This is the order; the host carries out each window that is yielded,
- * at once or on threads. A run that does not come to a place as it was is reported, not thrown.
+ * Replays a run from its header and its journal: every command at its place, in whole windows up to its time and in
+ * single steps from there (docs/architecture.md, *Why it is so*). This is the order; the host carries out each window
+ * that is yielded, at once or on threads. A run that does not come to a place as it was is reported, not thrown.
  */
 import { CommandError } from './command-error.ts';
 import type { JournalEntry } from './commands.ts';
@@ -9,8 +9,8 @@ import type { Place } from './run.ts';
 import { IDLE_WINDOWS_MAX, type Scheduler, type Window } from './scheduler.ts';
 
 /**
- * Takes a cluster through the commands of `journal` that it has not carried out yet, up to `end`. A `null` is yielded after
- * each command: what it asks of the host has to be carried out.
+ * Takes a cluster through the commands of `journal` that it has not carried out yet, up to `end`. A `null` is yielded
+ * after each command: what it asks of the host has to be carried out.
  * @param end with the events of the last command in it; `null`: right after that command
  * @returns why the run does not replay, one sentence; `null` when `end` was reached exactly.
  */
@@ -52,7 +52,7 @@ export function* windowsTo(scheduler: Scheduler, { at, seq }: Place): Generator<
 /** Windows of a single step each, all before `limit` (µs), until the run has `seq` events or nothing more happens. */
 export function* stepsTo(scheduler: Scheduler, limit: number, seq: number): Generator<Window, void> {
   const { log } = scheduler;
-  for (let idle = 0; log.seq < seq && idle < IDLE_WINDOWS_MAX; ) {
+  for (let idle = 0; log.seq < seq && idle < IDLE_WINDOWS_MAX;) {
     const before = log.seq;
     const window = scheduler.plan(limit, true);
     if (window === null) return;

@@ -8,5 +8,7 @@ export function requestText(engine: number, body: unknown): string {
   const text = JSON.stringify(body);
   // Only such halves are written so; a backslash of the text itself is doubled, and costs no more than a second look.
   if (engine < ENGINE_WHOLE_CHARACTERS || !text.includes(String.raw`\ud`)) return text;
-  return JSON.stringify(body, (_key, value: unknown) => (typeof value === 'string' ? value.replace(HALF, '\ufffd') : value));
+  return JSON.stringify(body, (_key, value: unknown) =>
+    typeof value === 'string' ? value.replace(HALF, '\ufffd') : value,
+  );
 }

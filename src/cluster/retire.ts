@@ -1,7 +1,7 @@
 /**
  * Has servers leave through the log, which takes several steps: the leader is asked for a change of members, the change
- * has to hold, and only then the server is removed. An actor of the run, like the client: it looks at the cluster at times
- * of its own. Whatever it does is an event, so that a command after it has a place.
+ * has to hold, and only then the server is removed. An actor of the run, like the client: it looks at the cluster at
+ * times of its own. Whatever it does is an event, so that a command after it has a place.
  */
 import { nameOf, type NodeId } from '../protocol/protocol.ts';
 import type { Cluster } from './cluster.ts';
@@ -23,7 +23,8 @@ export function retire(cluster: Cluster, node: NodeId, replace: boolean): void {
   const { retirements, now } = cluster;
   cluster.stateOf(node);
   if (retirements.all.has(node)) throw new CommandError(`${nameOf(node)} is already being removed`);
-  if (!replace && cluster.servers.length === 1) throw new CommandError(`${nameOf(node)} is the last server; a run has at least one`);
+  if (!replace && cluster.servers.length === 1)
+    throw new CommandError(`${nameOf(node)} is the last server; a run has at least one`);
   const successor = replace ? addServer(cluster, undefined, node) : null;
   const one = { successor, request: 0, next: 0, answer: null, text: '' };
   retirements.all.set(node, one);
@@ -35,7 +36,8 @@ export function retire(cluster: Cluster, node: NodeId, replace: boolean): void {
 export function stay(cluster: Cluster, node: NodeId): void {
   const { members, next } = cluster.roles.membership;
   if (!cluster.retirements.all.has(node)) throw new CommandError(`${nameOf(node)} is not being removed`);
-  if (!(next?.members ?? members).includes(node)) throw new CommandError(`${nameOf(node)} cannot stay: the log has decided that it is not a member`);
+  if (!(next?.members ?? members).includes(node))
+    throw new CommandError(`${nameOf(node)} cannot stay: the log has decided that it is not a member`);
   end(cluster, node, 'its removal was cancelled');
 }
 
@@ -64,7 +66,8 @@ function goOn(cluster: Cluster, node: NodeId, one: Retirement, at: number): void
   if (successor !== null && servers.includes(successor) && !members.includes(successor)) {
     return say(cluster, node, one, `waits for ${nameOf(successor)} to become a member`);
   }
-  if (at < one.next) return answer === null ? undefined : say(cluster, node, one, `requested again soon (${answer.text})`);
+  if (at < one.next)
+    return answer === null ? undefined : say(cluster, node, one, `requested again soon (${answer.text})`);
   const { leader } = roles;
   if (leader === null) return say(cluster, node, one, 'waits for a leader');
   const change = protocol.request({ type: 'change-members', add: [], remove: [node] }, cluster.header.engine);

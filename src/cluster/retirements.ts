@@ -1,4 +1,6 @@
-/** Servers that are to leave for good, and what each waits for: what is remembered of them (retire.ts has the steps). */
+/**
+ * Servers that are to leave for good, and what each waits for: what is remembered of them (retire.ts has the steps).
+ */
 import type { NodeId, Reply } from '../protocol/protocol.ts';
 
 /** How long after an answer it is asked again, if it has to be, µs. */

@@ -105,7 +105,8 @@ export class Scheduler implements Cluster {
     this.log.reader = this.monitor;
     const actors = state?.nodes.filter(({ present }) => present).map(({ node }) => node) ?? actorsOf(header);
     const Network = networkOf(protocol);
-    this.router = state === undefined ? new Network(actors, seed, header.network) : Network.restore(actors, seed, state.router);
+    this.router =
+      state === undefined ? new Network(actors, seed, header.network) : Network.restore(actors, seed, state.router);
     this.client = new Client(header.seed, header.client, state?.client);
     this.roles = new LogRoles(header.nodes, state?.roles);
     this.retirements = new Retirements(state?.retirements);
@@ -175,7 +176,8 @@ export class Scheduler implements Cluster {
         return { from: at, until: at, single: true, batches: [] };
       }
       if (this.turnNext <= at) {
-        if (this.retirements.next <= at && retirementTurn(this, at)) return { from: at, until: at, single: true, batches: [] };
+        if (this.retirements.next <= at && retirementTurn(this, at))
+          return { from: at, until: at, single: true, batches: [] };
         if (this.client.next <= at && clientTurn(this, at)) continue;
         // Nobody to ask. A command that came between the turn and what else happens at this time would not know, by its
         // place, that the turn has been: there is no gap between the two.
@@ -247,7 +249,13 @@ export class Scheduler implements Cluster {
 
   /** A node's next input from outside the network. */
   ask(state: NodeState, client: string, body: unknown): number {
-    state.inputs.push({ type: 'request', at: this.now, client, request: ++this.requests, body: requestText(this.header.engine, body) });
+    state.inputs.push({
+      type: 'request',
+      at: this.now,
+      client,
+      request: ++this.requests,
+      body: requestText(this.header.engine, body),
+    });
     return this.requests;
   }
 
@@ -358,7 +366,11 @@ export class Scheduler implements Cluster {
    */
   private recall(): void {
     for (const { inputs } of this.nodeList) {
-      for (let last = inputs.at(-1); last !== undefined && 'packet' in last && last.time >= this.now; last = inputs.at(-1)) {
+      for (
+        let last = inputs.at(-1);
+        last !== undefined && 'packet' in last && last.time >= this.now;
+        last = inputs.at(-1)
+      ) {
         inputs.pop();
         this.router.putBack(last, this.now);
       }

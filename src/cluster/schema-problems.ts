@@ -85,7 +85,10 @@ function sentenceOf(shape: Shape, given: unknown, issue: z.core.$ZodIssue): stri
   }
   if (issue.code === 'invalid_type' && issue.expected === 'undefined') return `must be left out, not ${shown(found)}`;
   const words = [...new Set(shapes.flatMap((option) => option.const ?? []))].map(String);
-  const expectations = words.length > 1 ? [`one of ${listed(words, typeof found === 'object' ? '' : String(found))}`] : shapes.map(expectation);
+  const expectations =
+    words.length > 1
+      ? [`one of ${listed(words, typeof found === 'object' ? '' : String(found))}`]
+      : shapes.map(expectation);
   const expected = [...new Set(expectations.filter((text) => text !== ''))].join(', or ');
   if (expected === '') return found === undefined ? 'is missing' : issue.message;
   return found === undefined ? `is missing: must be ${expected}` : `must be ${expected}, not ${shown(found)}`;
@@ -107,7 +110,10 @@ function shapesAt(shapes: readonly Shape[], given: unknown, path: readonly Prope
     return fitting.length > 0 ? fitting : options;
   }
   const inner = typeof given === 'object' && given !== null ? (given as Record<PropertyKey, unknown>)[key] : undefined;
-  const next = membersOf(options.filter((option) => fits(option, given)), key);
+  const next = membersOf(
+    options.filter((option) => fits(option, given)),
+    key,
+  );
   // When none is left, it may be the word itself that is wrong.
   return shapesAt(next.length > 0 || rest.length > 0 ? next : membersOf(options, key), inner, rest);
 }

@@ -50,7 +50,8 @@ export class Script {
   private mark: LogMark;
 
   /**
-   * @param header of the run; its commands are in any order: those of one time in theirs, conditional ones one after another
+   * @param header of the run; its commands are in any order: those of one time in theirs, conditional ones one after
+   *   another
    * @param log of the run: what happens from its end on counts
    * @param state what `save` gave at that place; without it, nothing has been done yet
    */
@@ -115,7 +116,8 @@ export class Script {
   /** Has the next command carried out; timed ones come before conditional ones of the same time. */
   strike(log: EventLog, executeCommand: (command: Command, index: number) => void): void {
     const timed = this.timed[this.timedDone];
-    const next = timed !== undefined && timed.at <= (this.dueAt ?? Infinity) ? timed : this.conditional[this.conditionalDone]!;
+    const next =
+      timed !== undefined && timed.at <= (this.dueAt ?? Infinity) ? timed : this.conditional[this.conditionalDone]!;
     executeCommand(next.command, next.index);
     this.pass(next.index, log);
   }

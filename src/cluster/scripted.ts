@@ -18,5 +18,7 @@ export type ScriptedCommand = TimedCommand | ConditionalCommand;
 
 /** After how many events each of the conditional commands has had its turn. */
 export function conditionedIn(journal: readonly JournalEntry[], script: readonly ScriptedCommand[] = []): number[] {
-  return journal.filter(({ scripted }) => scripted !== undefined && 'when' in (script[scripted] ?? {})).map(({ seq }) => seq);
+  return journal
+    .filter(({ scripted }) => scripted !== undefined && 'when' in (script[scripted] ?? {}))
+    .map(({ seq }) => seq);
 }

@@ -46,7 +46,11 @@ export interface Exactness {
   /** Events compared and found the same. */
   readonly checked: number;
   /** The first event that differs: as it happened, and as it should have, each one sentence; `null` for none. */
-  readonly divergence: { readonly seq: number; readonly happened: string | null; readonly replayed: string | null } | null;
+  readonly divergence: {
+    readonly seq: number;
+    readonly happened: string | null;
+    readonly replayed: string | null;
+  } | null;
 }
 
 /** What a scenario expects, and how it stands. */
@@ -92,7 +96,10 @@ export interface Moment {
   readonly events: PackedEvents;
   /** Some events that came after it; empty at the end. */
   readonly ahead: PackedEvents;
-  /** What nodes show of themselves after the step to which the last event belongs; before it, if a packet has had no outcome yet. */
+  /**
+   * What nodes show of themselves after the step to which the last event belongs; before it, if a packet has had no
+   * outcome yet.
+   */
   readonly views: readonly { readonly node: NodeId; readonly view: View }[];
 }
 

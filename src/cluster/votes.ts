@@ -1,11 +1,19 @@
 /**
  * What is chosen, by the papers' meaning: a value for which a phase-2 quorum of nodes has voted in one rank,
  * whether or not anybody knows. A vote counts from the moment at which its voter's disk says that it is saved, and
- * for ever: others may act on it from then on, even if the disk lied or is lost. (The check *Agreement* counts the same.)
+ * for ever: others may act on it from then on, even if the disk lied or is lost. (The check *Agreement* counts the
+ * same.)
  */
 import type { Rank } from '../protocol/rank.ts';
 import { sameJson } from '../protocol/json.ts';
-import { acceptedInLog, countLogVotes, createLogVotes, forkLogVotes, type Decision, type LogVotes } from '../protocol/log-votes.ts';
+import {
+  acceptedInLog,
+  countLogVotes,
+  createLogVotes,
+  forkLogVotes,
+  type Decision,
+  type LogVotes,
+} from '../protocol/log-votes.ts';
 import type { Json, NodeId, Saved, VoteReader } from '../protocol/protocol.ts';
 import { isQuorumMask, type QuorumSystem } from '../protocol/quorum.ts';
 import { protocols } from '../protocols/kits.ts';
@@ -46,7 +54,11 @@ const NO_SLOT = (): number => 0;
 const readers = new Map(protocols.map(({ name, votes }) => [name, votes]));
 
 /** No votes yet; `null` when the protocol does not say which records are votes. */
-export function createVotes({ protocol, nodes, config }: Pick<RunHeader, 'protocol' | 'nodes' | 'config'>): Votes | null {
+export function createVotes({
+  protocol,
+  nodes,
+  config,
+}: Pick<RunHeader, 'protocol' | 'nodes' | 'config'>): Votes | null {
   const reader = readerOf(protocol);
   if (reader === null) return null;
   return {
@@ -77,7 +89,8 @@ export function slotReaderOf(protocol: string): VoteReader<unknown>['slotOf'] {
 /** Takes note of who votes and what a quorum is. */
 export function reformVotes(votes: Votes, event: Extract<RunEvent, { type: 'configure' | 'members' }>): void {
   if (event.type === 'members') {
-    if (event.slot > votes.electorates.at(-1)!.from) votes.electorates = [...votes.electorates, { from: event.slot, nodes: event.members }];
+    if (event.slot > votes.electorates.at(-1)!.from)
+      votes.electorates = [...votes.electorates, { from: event.slot, nodes: event.members }];
     return;
   }
   const reader = readerOf(votes.protocol)!;
@@ -87,7 +100,12 @@ export function reformVotes(votes: Votes, event: Extract<RunEvent, { type: 'conf
 }
 
 /** Counts the votes in what a node has saved. @returns what they decide, most often nothing */
-export function countVotes(votes: Votes, reader: VoteReader<unknown>, node: NodeId, records: readonly Saved[]): readonly Decision[] {
+export function countVotes(
+  votes: Votes,
+  reader: VoteReader<unknown>,
+  node: NodeId,
+  records: readonly Saved[],
+): readonly Decision[] {
   if (votes.log !== null) return countLogVotes(votes.log, reader, votes.quorums, node, records);
   let decisions = NONE;
   for (const record of records) {

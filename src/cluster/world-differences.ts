@@ -25,11 +25,14 @@ export function differencesOf(a: World, b: World): Difference[] {
   add('Cut links', ({ cuts }) => (cuts.size === 0 ? 'none' : `${cuts.size} directions`));
   add('Leader', ({ protocol, terms }) => {
     const term = terms.findLast(({ until }) => until === null);
-    return term === undefined ? 'nobody' : `${nameOf(term.node)} ${rankPhrase(faceOf({ name: protocol }).rank(term.rank), 'with')}`;
+    return term === undefined
+      ? 'nobody'
+      : `${nameOf(term.node)} ${rankPhrase(faceOf({ name: protocol }).rank(term.rank), 'with')}`;
   });
   add('Members', ({ members, founders }) => (members?.members ?? founders).map(nameOf).join(' '));
   add('Violated checks', ({ violations }) => [...new Set(violations.map(({ check }) => check))].join(', ') || 'none');
-  for (const name of keysOf(a.network, b.network)) facts.push(...settings(name, fieldsOf(a.network)[name], fieldsOf(b.network)[name]));
+  for (const name of keysOf(a.network, b.network))
+    facts.push(...settings(name, fieldsOf(a.network)[name], fieldsOf(b.network)[name]));
   facts.push(...settings('', a.config, b.config));
   return facts;
 }

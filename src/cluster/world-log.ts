@@ -1,4 +1,6 @@
-/** The part of the world's fold that is about the log and its clients: what is chosen, who leads, what was asked for. */
+/**
+ * The part of the world's fold that is about the log and its clients: what is chosen, who leads, what was asked for.
+ */
 import type { NodeId } from '../protocol/protocol.ts';
 import { protocolNamed } from '../protocols/kits.ts';
 import type { EventPlace, RunEvent } from './events.ts';
@@ -79,7 +81,9 @@ export function respond(world: World, { node, session, sequence, result, at }: O
 
 function endTerms(world: World, { node, at, seq }: Pick<Of<'crash'>, 'node' | 'at' | 'seq'>): World['terms'] {
   if (!world.terms.some((term) => term.node === node && term.until === null)) return world.terms;
-  return world.terms.map((term) => (term.node === node && term.until === null ? { ...term, until: at, untilSeq: seq } : term));
+  return world.terms.map((term) =>
+    term.node === node && term.until === null ? { ...term, until: at, untilSeq: seq } : term,
+  );
 }
 
 function keepLatest<T>(kept: Map<number, T>, slot: number, one: T, max: number): void {
@@ -91,11 +95,26 @@ function keepLatest<T>(kept: Map<number, T>, slot: number, one: T, max: number):
 }
 
 /** Votes have made a quorum. @returns what is chosen, or contradicted, by that; `null`: it was chosen before */
-export function decide(world: World, { slot, value, rank, quorum }: Decision, { at, seq }: EventPlace): ChosenWorld | null {
+export function decide(
+  world: World,
+  { slot, value, rank, quorum }: Decision,
+  { at, seq }: EventPlace,
+): ChosenWorld | null {
   const known = world.chosen.get(slot);
   if (known === undefined) {
     const sort = protocolNamed(world.protocol).sortOf?.(value) ?? 'command';
-    return add(world, { slot, value, sort, rank, quorum, at, seq, learnedFirst: null, knownTo: new Map(), conflict: null });
+    return add(world, {
+      slot,
+      value,
+      sort,
+      rank,
+      quorum,
+      at,
+      seq,
+      learnedFirst: null,
+      knownTo: new Map(),
+      conflict: null,
+    });
   }
   if (known.value === value) {
     // A learner took it to be chosen before it was.
@@ -108,7 +127,8 @@ export function decide(world: World, { slot, value, rank, quorum }: Decision, { 
   return both;
 }
 
-type Learned = EventPlace & Pick<ChosenWorld, 'slot' | 'value' | 'sort' | 'rank' | 'quorum'> & { readonly node: NodeId };
+type Learned = EventPlace &
+  Pick<ChosenWorld, 'slot' | 'value' | 'sort' | 'rank' | 'quorum'> & { readonly node: NodeId };
 
 /** A node takes a value to be chosen. */
 export function learn(world: World, event: Learned): void {
@@ -117,7 +137,18 @@ export function learn(world: World, event: Learned): void {
   // Where votes count, a quorum that only a learner speaks of is none.
   const quorum = world.votes === null ? event.quorum : [];
   if (known === undefined) {
-    add(world, { slot, value, sort, rank, quorum, at, seq, learnedFirst: node, knownTo: new Map([[node, at]]), conflict: null });
+    add(world, {
+      slot,
+      value,
+      sort,
+      rank,
+      quorum,
+      at,
+      seq,
+      learnedFirst: node,
+      knownTo: new Map([[node, at]]),
+      conflict: null,
+    });
     return;
   }
   world.chosen.set(slot, {

@@ -156,7 +156,10 @@ export interface World {
   config: unknown;
   /** Whether disks are remembered, to show what a node that is down has on its own. */
   readonly disks: boolean;
-  /** What saved votes amount to (votes.ts); `null`: what nodes say counts, as it did up to engine 3, or there are no votes. */
+  /**
+   * What saved votes amount to (votes.ts); `null`: what nodes say counts, as it did up to engine 3, or there are no
+   * votes.
+   */
   readonly votes: Votes | null;
   readonly saves: Saves;
   /** By slot, in the order in which they were chosen; the latest `CHOSEN_KEPT_MAX` of them. */
@@ -167,7 +170,10 @@ export interface World {
   chosenLetGo: number;
   /** The latest terms of office, in the order in which they began. */
   terms: readonly Term[];
-  /** What had been sent by kind, and how many values were chosen, when the latest of them began; the first slot chosen since. */
+  /**
+   * What had been sent by kind, and how many values were chosen, when the latest of them began; the first slot chosen
+   * since.
+   */
   termBase: { readonly byKind: readonly number[]; readonly chosen: number; readonly first: number | null } | null;
   /** The servers that the run began with, ascending. */
   readonly founders: readonly NodeId[];
@@ -184,14 +190,20 @@ export interface World {
   /** Those of them that are not under way any more, by `operationKey`, in the order in which that came to be. */
   readonly settled: Set<string>;
   /** Requests not answered yet: the node and what was asked. */
-  readonly requests: Map<number, { readonly node: NodeId; readonly client: string; readonly body: string; readonly at: number }>;
+  readonly requests: Map<
+    number,
+    { readonly node: NodeId; readonly client: string; readonly body: string; readonly at: number }
+  >;
   readonly counters: Counters;
   /** Checks that have failed, in their order. Never changed in place. */
   violations: readonly ViolationWorld[];
 }
 
 /** Names an operation among all of its run. */
-export function operationKey({ client, session, sequence }: Pick<OperationWorld, 'client' | 'session' | 'sequence'>): string {
+export function operationKey({
+  client,
+  session,
+  sequence,
+}: Pick<OperationWorld, 'client' | 'session' | 'sequence'>): string {
   return `${client}.${session}.${sequence}`;
 }
-

@@ -14,14 +14,22 @@ import { createSaves, forkSaves, savedBy } from './saves.ts';
 import { countVotes, createVotes, forkVotes, readerOf, reformVotes, slotReaderOf } from './votes.ts';
 import { latestChange } from './membership.ts';
 import { decide, forget, invoke, lead, learn, respond, retire } from './world-log.ts';
-import { VIOLATIONS_KEPT_MAX, type ChosenWorld, type Counters, type NodeWorld, type PacketWorld, type World } from './world-types.ts';
+import {
+  VIOLATIONS_KEPT_MAX,
+  type ChosenWorld,
+  type Counters,
+  type NodeWorld,
+  type PacketWorld,
+  type World,
+} from './world-types.ts';
 
 export { packetProgress };
 export * from './world-types.ts';
 
 /**
  * The world before the first event.
- * @param counts whose word it is that a value is chosen: that of the saved votes or, as up to engine 3, that of learners
+ * @param counts whose word it is that a value is chosen: that of the saved votes or, as up to engine 3, that of
+ *   learners
  */
 export function createWorld(header: RunHeader, counts: 'votes' | 'learners' = 'votes'): World {
   const actors = actorsOf(header);
@@ -264,7 +272,8 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
     }
     case 'violation': {
       const { seq, at, check, slot, text, events } = event;
-      if (world.violations.length < VIOLATIONS_KEPT_MAX) world.violations = [...world.violations, { seq, at, check, slot, text, events }];
+      if (world.violations.length < VIOLATIONS_KEPT_MAX)
+        world.violations = [...world.violations, { seq, at, check, slot, text, events }];
       break;
     }
     case 'save':
@@ -325,7 +334,9 @@ export function forkWorld(world: World): World {
   };
 }
 
-/** Puts in what a node showed of itself after its last step. Views are derived from events and not events themselves. */
+/**
+ * Puts in what a node showed of itself after its last step. Views are derived from events and not events themselves.
+ */
 export function applyView(world: World, node: NodeId, view: View): void {
   const shown = world.nodes.get(node);
   // A server that was removed meanwhile shows nothing any more, and one that went down what its disk holds.

@@ -25,10 +25,15 @@ const count = (value: number): string => value.toLocaleString('en');
 const short = (value: number): string => String(Number(value.toPrecision(3)));
 
 function bytesText(value: number): string {
-  return value < 1000 ? `${short(value)} B` : value < 1_000_000 ? `${short(value / 1000)} kB` : `${short(value / 1_000_000)} MB`;
+  return value < 1000
+    ? `${short(value)} B`
+    : value < 1_000_000
+      ? `${short(value / 1000)} kB`
+      : `${short(value / 1_000_000)} MB`;
 }
 
-const perDecision = (value: number, { decisions }: Measured): number | null => (decisions === 0 ? null : value / decisions);
+const perDecision = (value: number, { decisions }: Measured): number | null =>
+  decisions === 0 ? null : value / decisions;
 
 function latencyColumn(id: string, title: string, meaning: string, of: (measured: Measured) => Latency | null): Column {
   return {
@@ -99,7 +104,8 @@ export const columns: readonly Column[] = [
   {
     id: 'stale-reads',
     title: 'Stale reads refused',
-    meaning: 'Reads that a deposed leader did not answer, because it could no longer be sure that it had the latest value.',
+    meaning:
+      'Reads that a deposed leader did not answer, because it could no longer be sure that it had the latest value.',
     unit: '',
     value: ({ staleReads }) => staleReads,
     text: count,

@@ -36,7 +36,9 @@ export class Durations {
     const places = waiting.map((us, i) => i + countUpTo(ranked, us));
     return wanted.map((rank) => {
       const before = countUpTo(places, rank - 1);
-      return places[before] === rank ? { us: waiting[before]!, open: true } : { us: ranked[rank - before]!, open: false };
+      return places[before] === rank
+        ? { us: waiting[before]!, open: true }
+        : { us: ranked[rank - before]!, open: false };
     });
   }
 }

@@ -31,7 +31,10 @@ export interface ComparisonNews {
   readonly redo: Command | null;
 }
 
-/** Where a command took its place in the cluster to which it was given, and why others could not follow, one sentence each. */
+/**
+ * Where a command took its place in the cluster to which it was given, and why others could not follow, one sentence
+ * each.
+ */
 export interface Followed extends Place {
   readonly refused: readonly string[];
   /** It was done in the past: what came after that moment is left. */
@@ -51,21 +54,37 @@ export interface LiveRequests {
   /** The next frame of this cluster is a snapshot. */
   readonly attach: { readonly argument: { readonly cluster: number }; readonly answer: null };
   /**
-   * Does something to a cluster and, with `all`, the same to the others at the same virtual time. While a moment of the past is
-   * shown, all clusters go on from there.
+   * Does something to a cluster and, with `all`, the same to the others at the same virtual time. While a moment of the
+   * past is shown, all clusters go on from there.
    */
-  readonly command: { readonly argument: { readonly cluster: number; readonly all: boolean; readonly command: Command }; readonly answer: Followed };
+  readonly command: {
+    readonly argument: { readonly cluster: number; readonly all: boolean; readonly command: Command };
+    readonly answer: Followed;
+  };
   readonly transport: { readonly argument: Partial<Transport>; readonly answer: null };
-  /** The next thing that happens in any of them; `due`: only what is due at this very moment. `back`: as it was before the last. */
+  /**
+   * The next thing that happens in any of them; `due`: only what is due at this very moment. `back`: as it was before
+   * the last.
+   */
   readonly step: { readonly argument: { readonly which: 'next' | 'due' | 'back' }; readonly answer: null };
-  /** Shows all clusters as they were at a virtual time, µs; `null`: as they are now. The answer is `seeks` of the first news of it. */
+  /**
+   * Shows all clusters as they were at a virtual time, µs; `null`: as they are now. The answer is `seeks` of the first
+   * news of it.
+   */
   readonly seek: { readonly argument: { readonly at: number | null }; readonly answer: number };
   /** Takes back the last command, or gives it again. The answer is the command; `null`: there was none. */
   readonly undo: { readonly argument: { readonly redo: boolean }; readonly answer: Command | null };
-  readonly inspect: { readonly argument: { readonly cluster: number; readonly node: NodeId }; readonly answer: NodeInspection };
+  readonly inspect: {
+    readonly argument: { readonly cluster: number; readonly node: NodeId };
+    readonly answer: NodeInspection;
+  };
   readonly runs: { readonly argument: null; readonly answer: readonly LiveRun[] };
 }
-export type LiveRequest = { readonly [Type in keyof LiveRequests]: { readonly type: Type } & { readonly argument: LiveRequests[Type]['argument'] } }[keyof LiveRequests];
+export type LiveRequest = {
+  readonly [Type in keyof LiveRequests]: { readonly type: Type } & {
+    readonly argument: LiveRequests[Type]['argument'];
+  };
+}[keyof LiveRequests];
 
 /** `views` as JSON: on its way to the page, an object is copied field by field, again and again, and a text is not. */
 export interface ClusterFrame {

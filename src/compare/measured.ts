@@ -23,12 +23,15 @@ export interface Measured {
   readonly messages: number;
   readonly bytes: number;
   /**
-   * From a client's request to its answer, or, where servers are asked directly, until one of them knows the decision. Reads,
-   * which decide nothing, do not count. `null`: nobody asked for anything.
+   * From a client's request to its answer, or, where servers are asked directly, until one of them knows the decision.
+   * Reads, which decide nothing, do not count. `null`: nobody asked for anything.
    */
   readonly median: Latency | null;
   readonly p99: Latency | null;
-  /** How long nobody led whom a quorum could hear, µs, and how often a server became leader. `null`: the protocol has no leaders. */
+  /**
+   * How long nobody led whom a quorum could hear, µs, and how often a server became leader. `null`: the protocol has no
+   * leaders.
+   */
   readonly leaderless: number | null;
   readonly elections: number | null;
   /** `null`: the protocol knows no reads. */

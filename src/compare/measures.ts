@@ -11,7 +11,17 @@ import { ReadWatch } from './reads.ts';
 
 /** After these, somebody else may be able to lead. */
 const ABOUT_LEADERS: ReadonlySet<RunEvent['type']> = new Set([
-  'lead', 'crash', 'start', 'partition', 'cut', 'mend', 'members', 'configure', 'added', 'removed', 'fault',
+  'lead',
+  'crash',
+  'start',
+  'partition',
+  'cut',
+  'mend',
+  'members',
+  'configure',
+  'added',
+  'removed',
+  'fault',
 ]);
 
 /** Times without a leader that are remembered. */
@@ -79,7 +89,10 @@ export class Measures {
   /** What has been measured by a time at or after the last event, µs. */
   measured(at: number): Measured {
     const { protocol, world, decisions, messages, bytes, elections } = this;
-    const [median, p99] = this.answered.ranks([0.5, 0.99], [...this.waiting.values()].map((asked) => at - asked.at)) as [Latency | null, Latency | null];
+    const [median, p99] = this.answered.ranks(
+      [0.5, 0.99],
+      [...this.waiting.values()].map((asked) => at - asked.at),
+    ) as [Latency | null, Latency | null];
     return {
       at,
       events: world.seq,
@@ -114,7 +127,10 @@ export class Measures {
       case 'return':
         return this.answer(`${event.node}.${event.session}.${event.sequence}`, event.at);
       case 'request': {
-        const slot = this.slotField === null ? undefined : (JSON.parse(event.body) as { readonly [field: string]: unknown })[this.slotField];
+        const slot =
+          this.slotField === null
+            ? undefined
+            : (JSON.parse(event.body) as { readonly [field: string]: unknown })[this.slotField];
         // A second request for a slot that is being decided, or is decided, changes nothing.
         if (typeof slot !== 'number' || this.world.chosen.has(slot) || this.waiting.has(slotKey(slot))) return;
         this.waiting.set(slotKey(slot), { node: event.node, at: event.at });

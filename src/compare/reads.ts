@@ -1,6 +1,6 @@
 /**
- * Reads that would have been stale: they waited at a leader when it lost its office, so that it could no longer be sure that
- * it had the latest value, and it did not answer them. Only messages between clients and servers are looked into.
+ * Reads that would have been stale: they waited at a leader when it lost its office, so that it could no longer be sure
+ * that it had the latest value, and it did not answer them. Only messages between clients and servers are looked into.
  */
 import type { World } from '../cluster/world.ts';
 import type { RunEvent } from '../cluster/events.ts';
@@ -66,7 +66,10 @@ export class ReadWatch {
   }
 }
 
-function nameOf(client: NodeId, { session, sequence }: { readonly session: number; readonly sequence: number }): string {
+function nameOf(
+  client: NodeId,
+  { session, sequence }: { readonly session: number; readonly sequence: number },
+): string {
   return `${client}.${session}.${sequence}`;
 }
 

@@ -26,10 +26,12 @@ export type Spreads = { readonly [column: string]: Spread | null };
 /** For each cluster, in their order. */
 export function spreadsOf(results: readonly SeedResult[], clusters: number): readonly Spreads[] {
   return Array.from({ length: clusters }, (_, i) => {
-    return Object.fromEntries(columns.map((column) => {
-      const values = results.map(({ measured }) => column.value(measured[i]!)).filter((value) => value !== null);
-      return [column.id, spreadOf(values.sort((a, b) => a - b))];
-    }));
+    return Object.fromEntries(
+      columns.map((column) => {
+        const values = results.map(({ measured }) => column.value(measured[i]!)).filter((value) => value !== null);
+        return [column.id, spreadOf(values.sort((a, b) => a - b))];
+      }),
+    );
   });
 }
 

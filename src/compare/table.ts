@@ -5,18 +5,39 @@ import { cellText, columns, isBest, type Compared } from './columns.ts';
 
 /** Lines of equal length: titles of the columns, then a line for each run. */
 export function tableText(all: readonly Compared[]): string {
-  const lines = [['', ...columns.map(({ title }) => title)], ...all.map(({ title, measured }) => [title, ...columns.map((column) => cellText(column, measured))])];
+  const lines = [
+    ['', ...columns.map(({ title }) => title)],
+    ...all.map(({ title, measured }) => [title, ...columns.map((column) => cellText(column, measured))]),
+  ];
   const widths = lines[0]!.map((_, i) => Math.max(...lines.map((line) => line[i]!.length)));
-  return lines.map((line) => `${line.map((cell, i) => (i === 0 ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]!))).join('  ').trimEnd()}\n`).join('');
+  return lines
+    .map(
+      (line) =>
+        `${line
+          .map((cell, i) => (i === 0 ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]!)))
+          .join('  ')
+          .trimEnd()}\n`,
+    )
+    .join('');
 }
 
 /** RFC 4180. Times in µs; what is not known is empty; of a latency that is not over, `open` says so. */
 export function tableCsv(all: readonly Compared[]): string {
-  const head = ['title', 'at_us', ...columns.flatMap(({ id, unit, isOpen }) => [named(id, unit), ...(isOpen === undefined ? [] : [`${named(id, '')}_open`])])];
+  const head = [
+    'title',
+    'at_us',
+    ...columns.flatMap(({ id, unit, isOpen }) => [
+      named(id, unit),
+      ...(isOpen === undefined ? [] : [`${named(id, '')}_open`]),
+    ]),
+  ];
   const rows = all.map(({ title, measured }) => [
     title,
     measured.at,
-    ...columns.flatMap((column) => [column.value(measured) ?? '', ...(column.isOpen === undefined ? [] : [column.isOpen(measured)])]),
+    ...columns.flatMap((column) => [
+      column.value(measured) ?? '',
+      ...(column.isOpen === undefined ? [] : [column.isOpen(measured)]),
+    ]),
   ]);
   return [head, ...rows].map((row) => `${row.map(field).join(',')}\r\n`).join('');
 }
@@ -52,14 +73,37 @@ export function tableSvg(all: readonly Compared[], about: string): string {
   const height = top + ROW * (all.length + 1) + EDGE / 2;
   const shapes: Shape[] = [
     { type: 'text', x: EDGE, y: EDGE + 10, text: about, ink: '--text', size: 16, bold: true },
-    ...columns.map((column, i): Shape => ({ type: 'text', x: right(i), y: top + ROW / 2, text: column.title, ink: '--text-2', size: SIZES.head, align: 'end' })),
+    ...columns.map((column, i): Shape => ({
+      type: 'text',
+      x: right(i),
+      y: top + ROW / 2,
+      text: column.title,
+      ink: '--text-2',
+      size: SIZES.head,
+      align: 'end',
+    })),
     ...all.flatMap((one, row): Shape[] => {
       const y = top + ROW * (row + 1);
       return [
-        { type: 'line', points: [[EDGE, y], [width - EDGE, y]], stroke: '--line', width: 1 },
+        {
+          type: 'line',
+          points: [
+            [EDGE, y],
+            [width - EDGE, y],
+          ],
+          stroke: '--line',
+          width: 1,
+        },
         { type: 'text', x: EDGE, y: y + ROW / 2, text: one.title, ink: '--text', size: SIZES.name, bold: true },
         ...columns.map((column, i): Shape => ({
-          type: 'text', x: right(i), y: y + ROW / 2, text: cellText(column, one.measured), ink: '--text', size: SIZES.cell, align: 'end', bold: isBest(column, one, all),
+          type: 'text',
+          x: right(i),
+          y: y + ROW / 2,
+          text: cellText(column, one.measured),
+          ink: '--text',
+          size: SIZES.cell,
+          align: 'end',
+          bold: isBest(column, one, all),
         })),
       ];
     }),

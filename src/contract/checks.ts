@@ -11,6 +11,12 @@ export type { GroupedCheck };
  * By what the protocol of a run is broken on purpose; `null`: by nothing.
  * @throws ProtocolError when there is no such mutant.
  */
-export function mutantOf({ protocol, mutant }: { readonly protocol: string; readonly mutant?: string }): Omit<Mutant, 'change'> | null {
+export function mutantOf({
+  protocol,
+  mutant,
+}: {
+  readonly protocol: string;
+  readonly mutant?: string;
+}): Omit<Mutant, 'change'> | null {
   return mutant === undefined ? null : mutantNamed(protocol, mutant);
 }

@@ -62,7 +62,9 @@ export function commandText(command: Command): string {
 /** Both directions between two nodes are one link. */
 function cutText(links: readonly Direction[]): string {
   const count = new Set(links.map(({ from, to }) => `${Math.min(from, to)} ${Math.max(from, to)}`)).size;
-  return count === 1 ? `cut ${nameOf(links[0]!.from)} ${links.length === 1 ? '→' : '↔'} ${nameOf(links[0]!.to)}` : `cut of ${count} links`;
+  return count === 1
+    ? `cut ${nameOf(links[0]!.from)} ${links.length === 1 ? '→' : '↔'} ${nameOf(links[0]!.to)}`
+    : `cut of ${count} links`;
 }
 
 const packetText = {

@@ -46,7 +46,10 @@ export interface Repeated {
   readonly spreads: readonly Spreads[];
 }
 
-const cluster = z.int().min(0).max(COMPARED_MAX - 1);
+const cluster = z
+  .int()
+  .min(0)
+  .max(COMPARED_MAX - 1);
 
 export const compareRequests = {
   /** Begins a comparison. The run that was open before stays as it is, paused. */
@@ -67,8 +70,14 @@ export const compareRequests = {
   'compare:attach': z.strictObject({ cluster }),
   /** Does something to a cluster and, with `all`, the same to the others at the same virtual time. */
   'compare:command': z.strictObject({ cluster, all: z.boolean(), command: commandSchema }),
-  'compare:transport': z.strictObject({ playing: z.boolean().optional(), speed: z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]).optional() }),
-  /** The next thing that happens in any of them; pauses first. `due`: only what is due at this very moment. `back`: as it was before the last. */
+  'compare:transport': z.strictObject({
+    playing: z.boolean().optional(),
+    speed: z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]).optional(),
+  }),
+  /**
+   * The next thing that happens in any of them; pauses first. `due`: only what is due at this very moment. `back`: as
+   * it was before the last.
+   */
   'compare:step': z.strictObject({ which: z.enum(['next', 'due', 'back']) }),
   /** Shows all clusters as they were at a virtual time, µs; `null`: as they are now. */
   'compare:seek': z.strictObject({ at: z.int().min(0).nullable() }),
@@ -76,7 +85,9 @@ export const compareRequests = {
   'compare:undo': z.strictObject({ redo: z.boolean() }),
   'compare:inspect': z.strictObject({ cluster, node: z.int().min(1).max(ACTORS_MAX) }),
   /** The stages have taken in these frames, and those before them. */
-  'compare:acknowledge': z.strictObject({ frames: z.array(z.strictObject({ cluster, frame: z.int().min(0) })).max(COMPARED_MAX) }),
+  'compare:acknowledge': z.strictObject({
+    frames: z.array(z.strictObject({ cluster, frame: z.int().min(0) })).max(COMPARED_MAX),
+  }),
   /** Opens the run of a cluster as it is now, by itself and with all that a run has. The comparison stays, paused. */
   'compare:alone': z.strictObject({ cluster }),
   /** Repeats the comparison up to this moment with other seeds. */
@@ -117,17 +128,37 @@ export interface ComparedFrames {
   readonly frames: readonly ClusterFrame[];
 }
 
-const framesShape = z.object({ comparison: z.int(), frames: z.array(z.object({ cluster, frame: z.object({ run: z.int(), frame: z.int() }) })) });
+const framesShape = z.object({
+  comparison: z.int(),
+  frames: z.array(z.object({ cluster, frame: z.object({ run: z.int(), frame: z.int() }) })),
+});
 const infoShape = z.object({
   comparison: z.int(),
   title: z.string(),
-  clusters: z.array(z.object({ title: z.string(), session: z.object({ run: z.int() }) })).min(COMPARED_MIN).max(COMPARED_MAX),
+  clusters: z
+    .array(z.object({ title: z.string(), session: z.object({ run: z.int() }) }))
+    .min(COMPARED_MIN)
+    .max(COMPARED_MAX),
 });
-const newsShape = z.object({ comparison: z.int(), at: z.number(), end: z.number(), seeks: z.int(), transport: z.object({ playing: z.boolean() }), measured: z.array(z.object({ decisions: z.int() })), deeds: z.array(z.unknown()) });
+const newsShape = z.object({
+  comparison: z.int(),
+  at: z.number(),
+  end: z.number(),
+  seeks: z.int(),
+  transport: z.object({ playing: z.boolean() }),
+  measured: z.array(z.object({ decisions: z.int() })),
+  deeds: z.array(z.unknown()),
+});
 
 export const compareMessages = {
   /** Another comparison is open; `null`: none is any more. */
-  comparison: z.custom<ComparisonInfo | null>((given) => given === null || infoShape.safeParse(given).success, 'a comparison was expected'),
+  comparison: z.custom<ComparisonInfo | null>(
+    (given) => given === null || infoShape.safeParse(given).success,
+    'a comparison was expected',
+  ),
   'compared-frames': z.custom<ComparedFrames>((given) => framesShape.safeParse(given).success, 'frames were expected'),
-  compared: z.custom<ComparisonNews>((given) => newsShape.safeParse(given).success, 'news of a comparison were expected'),
+  compared: z.custom<ComparisonNews>(
+    (given) => newsShape.safeParse(given).success,
+    'news of a comparison were expected',
+  ),
 } as const satisfies Record<string, z.ZodType>;

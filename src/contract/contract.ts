@@ -91,16 +91,21 @@ export const windowRequests = {
   'session:command': commandSchema,
   'transport:set': z.strictObject({ playing: z.boolean().optional(), speed: speedSchema.optional() }),
   /**
-   * Lets exactly one step of one node, or one event of the network, happen; pauses if the run was playing. With `due`, all
-   * that is due at this very moment: virtual time does not move.
+   * Lets exactly one step of one node, or one event of the network, happen; pauses if the run was playing. With `due`,
+   * all that is due at this very moment: virtual time does not move.
    */
   'transport:step': z.strictObject({ due: z.literal(true) }).optional(),
   'node:inspect': z.strictObject({ node }),
   /**
-   * The run after its first `seq` events, with up to `before` of the latest events and `after` of those that follow. It pauses the
-   * run, unless the window only reads: such a question may cross a press of Play.
+   * The run after its first `seq` events, with up to `before` of the latest events and `after` of those that follow. It
+   * pauses the run, unless the window only reads: such a question may cross a press of Play.
    */
-  'history:seek': z.strictObject({ ...place, before: z.int().min(0).max(4000), after: z.int().min(0).max(4000), pause: z.literal(false).optional() }),
+  'history:seek': z.strictObject({
+    ...place,
+    before: z.int().min(0).max(4000),
+    after: z.int().min(0).max(4000),
+    pause: z.literal(false).optional(),
+  }),
   /** How much happened when, over the whole run; the run goes on meanwhile. */
   'history:overview': z.strictObject({ run: z.int().min(0) }),
   /** Memory and disk of a node then. */
@@ -110,7 +115,11 @@ export const windowRequests = {
    * happened from event `since` on, up to now; `null`: none. The search gives up after so many states, and one for each
    * operation. What is asked next calls off what was asked before.
    */
-  'history:linearize': z.strictObject({ ...place, since: z.int().min(0).nullable(), states: z.int().min(1).max(SEARCH_STATES_MAX) }),
+  'history:linearize': z.strictObject({
+    ...place,
+    since: z.int().min(0).nullable(),
+    states: z.int().min(1).max(SEARCH_STATES_MAX),
+  }),
   /** Asks for a file, and writes the picture of a history, or the history, there. */
   'history:export': z.strictObject({ kind: z.enum(['svg', 'json']), text: z.string().max(HISTORY_LENGTH_MAX) }),
   /** Goes on from that moment in a new branch; the branch that was left is kept. */
@@ -136,21 +145,34 @@ export const windowRequests = {
   /** Saves the run to its file; with `as`, or without a file, asks for one. */
   'run:save': z.strictObject({ as: z.boolean() }),
   /** Asks for a file, and writes the run there as a scenario; by default with the title of the run. */
-  'run:save-scenario': z.strictObject({
-    title: z.string().trim().min(1).max(RUN_TITLE_MAX),
-    about: z.string().trim().max(4000),
-    expect: z.array(z.string().max(TEXT_LENGTH_MAX)).max(100),
-  }).optional(),
+  'run:save-scenario': z
+    .strictObject({
+      title: z.string().trim().min(1).max(RUN_TITLE_MAX),
+      about: z.string().trim().max(4000),
+      expect: z.array(z.string().max(TEXT_LENGTH_MAX)).max(100),
+    })
+    .optional(),
   /** What is written on the timeline from now on. */
   'notes:set': z.strictObject({ run: z.int().min(0), notes: z.array(noteSchema).max(RUN_NOTES_MAX) }),
   /** Asks for a file, and writes the run there in a format for other tools, or as something to take home. */
-  'run:export': z.strictObject({ format: z.enum(exportFormats), from: z.int().min(0).optional(), until: z.int().min(1).optional() }),
+  'run:export': z.strictObject({
+    format: z.enum(exportFormats),
+    from: z.int().min(0).optional(),
+    until: z.int().min(1).optional(),
+  }),
   /** What to type in a terminal to have the run there, up to this moment. */
   'run:command': z.undefined(),
   /** Asks for a file, and writes a picture there. */
-  'picture:save': z.strictObject({ name: z.string().max(RUN_TITLE_MAX), kind: z.enum(['svg', 'png']), data: z.union([z.string(), z.instanceof(Uint8Array)]) }),
+  'picture:save': z.strictObject({
+    name: z.string().max(RUN_TITLE_MAX),
+    kind: z.enum(['svg', 'png']),
+    data: z.union([z.string(), z.instanceof(Uint8Array)]),
+  }),
   /** Puts a text or a picture (PNG) on the clipboard. */
-  copy: z.union([z.strictObject({ text: z.string().max(20_000_000) }), z.strictObject({ png: z.instanceof(Uint8Array) })]),
+  copy: z.union([
+    z.strictObject({ text: z.string().max(20_000_000) }),
+    z.strictObject({ png: z.instanceof(Uint8Array) }),
+  ]),
   /** Asks for a file, and writes what is to be attached to a report of a problem. */
   'report:save': z.undefined(),
   'library:list': z.undefined(),
@@ -282,7 +304,10 @@ export const mainMessages = {
   frame: z.custom<Frame>((given) => frameShape.safeParse(given).success, 'a frame was expected'),
   session: z.custom<SessionInfo>((given) => sessionShape.safeParse(given).success, 'a session was expected'),
   menu: z.enum(menuActions),
-  timeline: z.custom<TimelineNews>((given) => timelineShape.safeParse(given).success, 'news of the timeline were expected'),
+  timeline: z.custom<TimelineNews>(
+    (given) => timelineShape.safeParse(given).success,
+    'news of the timeline were expected',
+  ),
   branches: z.custom<readonly Branch[]>((given) => branchesShape.safeParse(given).success, 'branches were expected'),
   deeds: z.strictObject({ undo: z.string(), redo: z.string() }) satisfies z.ZodType<Deeds>,
   task: z.custom<TaskNews>((given) => taskShape.safeParse(given).success, 'news of a task were expected'),
@@ -329,7 +354,9 @@ const timelineShape = z.object({
   marks: z.array(z.object({ seq: z.int().min(0), at: z.int().min(0), kind: z.string(), text: z.string() })),
   reset: z.boolean(),
   exactness: z.object({ state: z.enum(['checking', 'exact', 'diverged']), checked: z.int().min(0) }),
-  expectations: z.array(z.object({ text: z.string(), state: z.enum(['open', 'met', 'broken', 'not-evaluated']), why: z.string() })),
+  expectations: z.array(
+    z.object({ text: z.string(), state: z.enum(['open', 'met', 'broken', 'not-evaluated']), why: z.string() }),
+  ),
   conditioned: z.array(z.int().min(0)),
 });
 
@@ -337,6 +364,13 @@ const branchesShape = z.array(
   z.object({ id: z.int().min(1), name: z.string(), seq: z.int().min(0), at: z.int().min(0), current: z.boolean() }),
 );
 
-const recentShape = z.array(z.object({ id: z.string(), name: z.string(), saved: z.string(), closed: z.boolean(), lost: z.string() }));
+const recentShape = z.array(
+  z.object({ id: z.string(), name: z.string(), saved: z.string(), closed: z.boolean(), lost: z.string() }),
+);
 
-const taskShape = z.object({ id: z.int().min(0), title: z.string(), done: z.number().min(0).max(1), over: z.boolean() });
+const taskShape = z.object({
+  id: z.int().min(0),
+  title: z.string(),
+  done: z.number().min(0).max(1),
+  over: z.boolean(),
+});

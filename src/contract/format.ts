@@ -12,7 +12,8 @@ export function latencyText(us: number): string {
 
 /** A moment on an axis, µs, so exact that it differs from its neighbours, which are a `step` apart: `1 min 5.2 s`. */
 export function tickText(us: number, step: number): string {
-  const text = (value: number, unit: number): string => String(Number((value / unit).toFixed(Math.max(0, Math.ceil(Math.log10(unit / step))))));
+  const text = (value: number, unit: number): string =>
+    String(Number((value / unit).toFixed(Math.max(0, Math.ceil(Math.log10(unit / step))))));
   if (us < 1000) return `${us} µs`;
   if (us < 1_000_000) return `${text(us, 1000)} ms`;
   const minutes = Math.floor(us / 60_000_000);
@@ -30,8 +31,12 @@ export function clockText(us: number): string {
 
 /** What tells a recent run from others of its name: `3 commands, 2 branches, 12.4 s`. */
 export function recentText({ commands, branches, at }: RecentRun): string {
-  const some = (count: number, one: string, many: string): string => `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
-  const parts = [some(commands, 'command', 'commands'), ...(branches > 1 ? [some(branches, 'branch', 'branches')] : [])];
+  const some = (count: number, one: string, many: string): string =>
+    `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+  const parts = [
+    some(commands, 'command', 'commands'),
+    ...(branches > 1 ? [some(branches, 'branch', 'branches')] : []),
+  ];
   return [...parts, latencyText(at)].join(', ');
 }
 

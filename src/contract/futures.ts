@@ -6,7 +6,10 @@ const count = z.int().min(0);
 const placeSchema = z.strictObject({ at: count, seq: count });
 
 export const futureRequests = {
-  /** From the moment at `place`, or from now on: what can be chosen in the slot. The answer is called off by `future:cancel`. */
+  /**
+   * From the moment at `place`, or from now on: what can be chosen in the slot. The answer is called off by
+   * `future:cancel`.
+   */
   'future:ask': z.strictObject({
     place: placeSchema.nullable(),
     slot: z.int().min(1),
@@ -65,8 +68,9 @@ export interface Delay {
 }
 
 /**
- * `all`: every future was looked at, and the outcomes are all there are. `found`: ways to more than one outcome were found.
- * `settled`: every later quorum has a node in it that voted for what is chosen. `sample`: some futures were played.
+ * `all`: every future was looked at, and the outcomes are all there are. `found`: ways to more than one outcome were
+ * found. `settled`: every later quorum has a node in it that voted for what is chosen. `sample`: some futures were
+ * played.
  */
 type FutureBasis = 'all' | 'found' | 'settled' | 'sample';
 

@@ -84,7 +84,18 @@ export { faceOf, mutantsOf, protocolNamed, protocols } from '../protocols/kits.t
 export { learns, rankPhrase, slotWord } from '../protocol/face.ts';
 export { pluralOf } from '../protocol/plural.ts';
 export { commandText } from './command-text.ts';
-export type { Cluster, Entries, Explained, Face, Fact, IslandStatus, Line, ShownRank, Server, Tally } from '../protocol/face.ts';
+export type {
+  Cluster,
+  Entries,
+  Explained,
+  Face,
+  Fact,
+  IslandStatus,
+  Line,
+  ShownRank,
+  Server,
+  Tally,
+} from '../protocol/face.ts';
 export type { Mutant } from '../protocol/mutant.ts';
 export type { PartialOrder, Verdict } from '../check/linearizability/check.ts';
 export type { FaultSpan } from '../check/linearizability/faults.ts';
@@ -92,7 +103,15 @@ export { historyText } from '../check/linearizability/file.ts';
 export { historyBefore, type Call } from '../check/linearizability/history.ts';
 export type { Linearization } from '../check/linearizability/linearization.ts';
 export { drawPicture } from '../check/linearizability/picture/draw.ts';
-export { barAt, layOut, placeOrder, type Bar, type Lane, type Order, type Picture } from '../check/linearizability/picture/layout.ts';
+export {
+  barAt,
+  layOut,
+  placeOrder,
+  type Bar,
+  type Lane,
+  type Order,
+  type Picture,
+} from '../check/linearizability/picture/layout.ts';
 export { fitted, textWidth, type Shape } from '../picture/shapes.ts';
 export { svgOf } from '../picture/svg.ts';
 export { NOBODY, ownersOf } from '../picture/owners.ts';
@@ -107,7 +126,14 @@ export type { DiagramDrawn, Numbered } from '../picture/diagram/drawn.ts';
 export * as pictureView from '../check/linearizability/picture/view.ts';
 export { countOf, objectsText, verdictText } from '../check/linearizability/sentences.ts';
 export * from '../network/topology.ts';
-export { completeNetwork, defaultNetwork, everyFault, presets, type NetworkSettings, type Preset } from '../network/settings.ts';
+export {
+  completeNetwork,
+  defaultNetwork,
+  everyFault,
+  presets,
+  type NetworkSettings,
+  type Preset,
+} from '../network/settings.ts';
 export { cutFaults, faults, linkFaults, nodeFaults } from '../network/faults/registry.ts';
 export { lossCauses } from '../network/packet.ts';
 export { drawLatency, LATENCY_MAX_US } from '../network/faults/latency.ts';

@@ -30,7 +30,12 @@ export interface LogRow {
 /** The row of an event; `world` is the world *before* the event is folded in, or, for `send`, either. */
 export function logRow(world: World, event: RunEvent): LogRow {
   const { type } = event;
-  const about = type === 'duplicate' ? event.of : type === 'deliver' || type === 'lost' || type === 'held' || type === 'retimed' ? event.packet : null;
+  const about =
+    type === 'duplicate'
+      ? event.of
+      : type === 'deliver' || type === 'lost' || type === 'held' || type === 'retimed'
+        ? event.packet
+        : null;
   return rowWith(event, about === null ? null : (world.packets.get(about) ?? null));
 }
 
@@ -131,7 +136,9 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'chosen':
       return (
         `${nameOf(event.node)} learned that "${event.value}" is ${words.chosen} in ${slot} ${event.slot}, ` +
-        (event.quorum.length === 0 ? `from another ${words.learner ?? 'node'}` : byText(rank(event.rank), words.held, event.quorum))
+        (event.quorum.length === 0
+          ? `from another ${words.learner ?? 'node'}`
+          : byText(rank(event.rank), words.held, event.quorum))
       );
     case 'decided':
       return `${nameOf(event.node)} knows that "${event.value}" is ${words.chosen} in ${slot} ${event.slot}`;
@@ -202,7 +209,9 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
 
 /** `3.1 accepted by n1 and n2`; `in term 3: n1 and n2 have it`, for they may have appended it in an earlier one. */
 function byText(rank: ShownRank, held: string, quorum: readonly NodeId[]): string {
-  return rank.name === undefined ? `${rank.text} ${held} by ${nodeList(quorum)}` : `in ${rank.name}: ${nodeList(quorum)} have it`;
+  return rank.name === undefined
+    ? `${rank.text} ${held} by ${nodeList(quorum)}`
+    : `in ${rank.name}: ${nodeList(quorum)} have it`;
 }
 
 const lossText = {

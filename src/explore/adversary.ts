@@ -1,7 +1,8 @@
 /**
- * The adversary of Fischer, Lynch and Paterson (*Impossibility of Distributed Consensus with One Faulty Process*): it brings
- * packets in an order in which more than one outcome stays possible. That an outcome is possible is shown by coming to it: a
- * proposer whose packets alone arrive has something chosen in the end. Where that shows only one, ways to two are searched.
+ * The adversary of Fischer, Lynch and Paterson (*Impossibility of Distributed Consensus with One Faulty Process*): it
+ * brings packets in an order in which more than one outcome stays possible. That an outcome is possible is shown by
+ * coming to it: a proposer whose packets alone arrive has something chosen in the end. Where that shows only one, ways
+ * to two are searched.
  */
 import { readEvents } from '../cluster/event-log.ts';
 import type { RunEvent } from '../cluster/events.ts';
@@ -22,7 +23,9 @@ const APART_US = 4;
 const PATIENCE_US = 30_000_000;
 const TURN_US = 250_000;
 const PACKETS_MAX = 500;
-/** Another outcome that is not found among so many states is as good as impossible: the adversary does something else. */
+/**
+ * Another outcome that is not found among so many states is as good as impossible: the adversary does something else.
+ */
 const STATES_MAX = 6000;
 
 /** Whether more than one outcome is possible. @param past what happened before the log of the cluster begins */
@@ -45,8 +48,10 @@ function waiting(cluster: InlineCluster): readonly Moving[] {
   const { scheduler } = cluster;
   const protocol = protocolOf(scheduler.header);
   const { owner } = faceOf(protocol);
-  return arrivingIn(cluster)
-    .map(({ packet, kind, from, to, bytes, start, end }) => ({ packet, owner: owner(protocol.decode(kind, new Reader(bytes.subarray(start, end))), from, to) ?? 0 }));
+  return arrivingIn(cluster).map(({ packet, kind, from, to, bytes, start, end }) => ({
+    packet,
+    owner: owner(protocol.decode(kind, new Reader(bytes.subarray(start, end))), from, to) ?? 0,
+  }));
 }
 
 /** What is chosen in the slot if only what is about the ranks of this proposer arrives; empty: nothing. */
@@ -55,7 +60,7 @@ function favoured(from: InlineCluster, checkpoint: ClusterCheckpoint, slot: numb
   const { log } = cluster.scheduler;
   const limit = cluster.now + PATIENCE_US;
   let mark = log.mark();
-  for (let brought = 0; brought < PACKETS_MAX && cluster.now < limit; ) {
+  for (let brought = 0; brought < PACKETS_MAX && cluster.now < limit;) {
     const next = waiting(cluster).find(({ owner }) => owner === proposer);
     if (next === undefined) cluster.runUntil(cluster.now + TURN_US);
     else {

@@ -1,6 +1,7 @@
 /**
- * The decision: the moment at which the last other outcome of a slot became impossible. That can be long before anybody knows,
- * and even before a quorum has voted. What has become impossible stays so, whence it is found by searching from a few moments.
+ * The decision: the moment at which the last other outcome of a slot became impossible. That can be long before anybody
+ * knows, and even before a quorum has voted. What has become impossible stays so, whence it is found by searching from
+ * a few moments.
  */
 import { readEvents } from '../cluster/event-log.ts';
 import type { Place } from '../cluster/run.ts';
@@ -17,14 +18,17 @@ import { BEGINNING, startFrom } from './search/replay-path.ts';
 const PLACES_MAX = 256;
 
 /**
- * Tells the place as `seq` and `at`, and a future in which it goes otherwise, from the last moment at which one could. Complete:
- * it is the decision; otherwise there were too many futures, and it is the deciding vote.
+ * Tells the place as `seq` and `at`, and a future in which it goes otherwise, from the last moment at which one could.
+ * Complete: it is the decision; otherwise there were too many futures, and it is the deciding vote.
  */
 export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
   const { value, places } = changesBefore(from, slot);
   const last = places.length - 1;
   const told = (at: number, complete: boolean): JobResult => {
-    const counts = [{ name: 'seq', value: places[at]!.seq }, { name: 'at', value: places[at]!.at }];
+    const counts = [
+      { name: 'seq', value: places[at]!.seq },
+      { name: 'at', value: places[at]!.at },
+    ];
     return { progress: { done: null, counts }, complete, sometimes: [] };
   };
   // Between the two: after the first something else is still possible, and after the second nothing is.
@@ -48,16 +52,27 @@ export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
   return told(shut, true);
 
   function somethingElse(end: Place, anew: boolean, budget: Budget): Generator<JobNews, Way | null> {
-    return shortestWay(futureFrom(startAt(end)), slot, { besides: [value], anew }, budget, () => told(last, false).progress);
+    return shortestWay(
+      futureFrom(startAt(end)),
+      slot,
+      { besides: [value], anew },
+      budget,
+      () => told(last, false).progress,
+    );
   }
 
   function startAt(end: Place): BegunRun {
-    const journal = from.journal.filter((entry) => entry.seq < end.seq || (entry.seq === end.seq && entry.at <= end.at));
+    const journal = from.journal.filter(
+      (entry) => entry.seq < end.seq || (entry.seq === end.seq && entry.at <= end.at),
+    );
     return { header: from.header, journal, end, settled: true };
   }
 }
 
-/** Right after each step in which a server has saved something, from when the slot was first asked about to the deciding vote. */
+/**
+ * Right after each step in which a server has saved something, from when the slot was first asked about to the deciding
+ * vote.
+ */
 function changesBefore(from: BegunRun, slot: number): { readonly value: string; readonly places: readonly Place[] } {
   const { scheduler } = startFrom(from.header, from);
   const packed = scheduler.log.since(BEGINNING);
@@ -73,7 +88,8 @@ function changesBefore(from: BegunRun, slot: number): { readonly value: string; 
     if (places.at(-1)?.at === event.at) places.pop();
     places.push({ at: event.at, seq: event.seq + 1 });
     const chosen = world.chosen.get(slot);
-    if (chosen !== undefined && chosen.seq <= event.seq) return { value: chosen.value, places: places.slice(-PLACES_MAX) };
+    if (chosen !== undefined && chosen.seq <= event.seq)
+      return { value: chosen.value, places: places.slice(-PLACES_MAX) };
   }
   throw new Refusal('nothing is decided there');
 }

@@ -3,8 +3,8 @@ import type { InlineCluster } from '../host/inline.ts';
 import type { Finding } from './job.ts';
 
 /**
- * What a future comes to: a value is decided (empty: none is); whatever is asked for next can be; or the choice is still open.
- * It stands in the place of a check.
+ * What a future comes to: a value is decided (empty: none is); whatever is asked for next can be; or the choice is
+ * still open. It stands in the place of a check.
  */
 type FutureEnd = 'decided' | 'free' | 'open';
 

@@ -1,6 +1,6 @@
 /**
- * What can still come of a run, as a sample: it is played on many times from where it is, each time with other latencies,
- * until something is chosen. Latencies are changed by commands, so every future is a run like any other.
+ * What can still come of a run, as a sample: it is played on many times from where it is, each time with other
+ * latencies, until something is chosen. Latencies are changed by commands, so every future is a run like any other.
  */
 import { readEvents } from '../cluster/event-log.ts';
 import { outcomesOf } from './adversary.ts';
@@ -47,7 +47,13 @@ function learnedIn({ scheduler: { log } }: InlineCluster, slot: number): string 
 }
 
 /** Plays one future until something is chosen in the slot. `value` is empty: nothing was. */
-function play(run: Run, checkpoint: ClusterCheckpoint, slot: number, known: string, random: Random): { readonly value: string; readonly finding: Finding } {
+function play(
+  run: Run,
+  checkpoint: ClusterCheckpoint,
+  slot: number,
+  known: string,
+  random: Random,
+): { readonly value: string; readonly finding: Finding } {
   const cluster = InlineCluster.resume(run, checkpoint, { checks: false });
   const { scheduler } = cluster;
   const { log } = scheduler;
@@ -59,14 +65,21 @@ function play(run: Run, checkpoint: ClusterCheckpoint, slot: number, known: stri
   let mark = log.mark();
   do {
     for (const [packet, takes] of fresh) {
-      if (takes > 0 && nextFloat(random) < DELAYED) cluster.command({ type: 'packet', packet, action: 'delay', by: nextInteger(random, 1, Math.min(600_000_000, Math.max(1, SLOWER * takes))) });
+      if (takes > 0 && nextFloat(random) < DELAYED)
+        cluster.command({
+          type: 'packet',
+          packet,
+          action: 'delay',
+          by: nextInteger(random, 1, Math.min(600_000_000, Math.max(1, SLOWER * takes))),
+        });
     }
     if (!cluster.window(limit)) break;
     fresh = new Map();
     for (const event of readEvents(log.since(mark)!)) {
       if (event.type === 'send' && event.to !== event.node) fresh.set(event.packet, event.due - event.at);
       else if (event.type === 'deliver' || event.type === 'lost' || event.type === 'held') fresh.delete(event.packet);
-      else if ((event.type === 'chosen' || event.type === 'decided') && event.slot === slot && value === '') value = event.value;
+      else if ((event.type === 'chosen' || event.type === 'decided') && event.slot === slot && value === '')
+        value = event.value;
     }
     mark = log.mark();
   } while (value === '' && log.seq < last);

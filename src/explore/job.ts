@@ -91,7 +91,10 @@ export interface FuturesRequest {
 /** A run, and how far it has got; without an end, right after its last command. */
 export interface BegunRun extends Run {
   readonly end?: Place;
-  /** It ends with the last of what is due there: steps are whole, and what was just asked for is known. @default false */
+  /**
+   * It ends with the last of what is due there: steps are whole, and what was just asked for is known.
+   * @default false
+   */
   readonly settled?: boolean;
 }
 
@@ -104,7 +107,13 @@ export interface AdversaryRequest {
   readonly steps: number;
 }
 
-export type JobRequest = FuzzRequest | ExploreRequest | OutlookRequest | DecisionRequest | FuturesRequest | AdversaryRequest;
+export type JobRequest =
+  | FuzzRequest
+  | ExploreRequest
+  | OutlookRequest
+  | DecisionRequest
+  | FuturesRequest
+  | AdversaryRequest;
 
 /** A violation, and a run that comes to it: it opens in the app. */
 export interface Finding {
@@ -151,5 +160,7 @@ export type JobNews =
   | { readonly type: 'progress'; readonly progress: JobProgress }
   | { readonly type: 'finding'; readonly finding: Finding };
 
-/** A job under way: yields news often enough for a person to watch it and to cancel it (at least every 100 ms of work). */
+/**
+ * A job under way: yields news often enough for a person to watch it and to cancel it (at least every 100 ms of work).
+ */
 export type Job = Generator<JobNews, JobResult>;

@@ -1,6 +1,6 @@
 /**
- * What can still come to be decided in a slot: one outcome after the other is looked for, besides those that are known, until
- * there is no other. Each comes with a shortest way to it.
+ * What can still come to be decided in a slot: one outcome after the other is looked for, besides those that are known,
+ * until there is no other. Each comes with a shortest way to it.
  */
 import type { InlineCluster } from '../host/inline.ts';
 import { futureFinding } from './future-finding.ts';
@@ -43,8 +43,11 @@ export function* outlookJob({ from, slot, statesMax }: OutlookRequest): Job {
   const { decided, isSettled, fresh } = outlookFrom(cluster, slot);
   const budget: Budget = { left: statesMax, looked: 0 };
   const known = [...decided];
-  const progress = (): JobResult['progress'] => ({ done: Math.min(1, budget.looked / statesMax), counts: [{ name: 'distinct states', value: budget.looked }] });
-  for (let goesOn = true; goesOn; ) {
+  const progress = (): JobResult['progress'] => ({
+    done: Math.min(1, budget.looked / statesMax),
+    counts: [{ name: 'distinct states', value: budget.looked }],
+  });
+  for (let goesOn = true; goesOn;) {
     if (isSettled || known.length > 1) budget.left = Math.min(budget.left, ENOUGH_STATES);
     const way = yield* shortestWay(cluster, slot, { besides: known }, budget, progress);
     goesOn = way !== null;
@@ -56,7 +59,9 @@ export function* outlookJob({ from, slot, statesMax }: OutlookRequest): Job {
   return { progress: progress(), complete: budget.left > 0, sometimes: already };
 }
 
-/** Some way to something else being decided, found soon, if it is the usual one: a few servers go on, or elect another. */
+/**
+ * Some way to something else being decided, found soon, if it is the usual one: a few servers go on, or elect another.
+ */
 export function usualWay(cluster: InlineCluster, slot: number, scope: OutlookFrom): Way | null {
   const begun = outlookFrom(cluster, slot, scope);
   const locals = new ConnectedLocals(begun.model);
@@ -66,8 +71,8 @@ export function usualWay(cluster: InlineCluster, slot: number, scope: OutlookFro
 }
 
 /**
- * A shortest way to something else being decided, if any proposer may begin another round; `null`: there is none or, if nothing is left
- * of the budget, there are too many futures.
+ * A shortest way to something else being decided, if any proposer may begin another round; `null`: there is none or, if
+ * nothing is left of the budget, there are too many futures.
  */
 export function* shortestWay(
   cluster: InlineCluster,
@@ -80,8 +85,11 @@ export function* shortestWay(
   const { servers, protocol } = cluster.scheduler;
   for (const candidate of protocol.channels === 'ordered' ? [undefined] : servers) {
     if (budget.left <= 0) return best;
-    const { locals, search } = searchOf(outlookFrom(cluster, slot, { ...scope, ...(candidate !== undefined && { candidate }) }), budget.left);
-    for (let before = 0, goesOn = true; goesOn; ) {
+    const { locals, search } = searchOf(
+      outlookFrom(cluster, slot, { ...scope, ...(candidate !== undefined && { candidate }) }),
+      budget.left,
+    );
+    for (let before = 0, goesOn = true; goesOn;) {
       goesOn = search.advance(PIECE_STATES);
       budget.left -= search.size - before;
       budget.looked += search.size - before;
@@ -95,7 +103,10 @@ export function* shortestWay(
   return best;
 }
 
-function searchOf(begun: Beginning, statesMax: number): { readonly locals: Labelled; readonly search: OutlookSearch | GroupSearch } {
+function searchOf(
+  begun: Beginning,
+  statesMax: number,
+): { readonly locals: Labelled; readonly search: OutlookSearch | GroupSearch } {
   if (begun.model.protocol.channels === 'ordered') {
     const locals = new ConnectedLocals(begun.model);
     return { locals, search: new GroupSearch(locals, begun) };

@@ -1,4 +1,6 @@
-/** From the bytes of a file to its text, whatever the editor saved it as: the one place for every file a person opens. */
+/**
+ * From the bytes of a file to its text, whatever the editor saved it as: the one place for every file a person opens.
+ */
 import { isUtf8 } from 'node:buffer';
 import { Refusal } from '../protocol/refusal.ts';
 
@@ -32,7 +34,10 @@ export function fileText(bytes: Buffer): string {
   if (isUtf8(body)) return body.toString('utf8');
   if (body.includes(0)) throw new EncodingError('this is not a text file');
   const line = firstBadLine(body);
-  throw new EncodingError('this line is not UTF-8 text (an editor may call it ANSI or Windows-1252): save the file as UTF-8', line);
+  throw new EncodingError(
+    'this line is not UTF-8 text (an editor may call it ANSI or Windows-1252): save the file as UTF-8',
+    line,
+  );
 }
 
 /** @param bytes little-endian, with the mark */

@@ -24,7 +24,10 @@ const FRAME_MS = 16;
 const FRAME_SLOW_MS = 32;
 /** The same when nothing has happened: such a frame only says what time it is. */
 const FRAME_QUIET_MS = 90;
-/** Wall time between two looks at the nodes of a fast run, ms: views are most of a frame, and are copied four times on their way. */
+/**
+ * Wall time between two looks at the nodes of a fast run, ms: views are most of a frame, and are copied four times on
+ * their way.
+ */
 const LOOK_FAST_MS = 100;
 /** Events that may wait for a watcher before they are folded away. */
 const WAITING_EVENTS_MAX = 20_000;
@@ -134,7 +137,16 @@ export class FrameSource {
     this.changed.clear();
     this.foldEvents(events);
     for (const { node, view } of views) applyView(this.world, node, view);
-    return { run: this.run, frame: ++this.frames, events, views, now, transport, world, ...(this.viewsPending && { viewsPending: true }) };
+    return {
+      run: this.run,
+      frame: ++this.frames,
+      events,
+      views,
+      now,
+      transport,
+      world,
+      ...(this.viewsPending && { viewsPending: true }),
+    };
   }
 
   private pending(): PackedEvents {

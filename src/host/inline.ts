@@ -26,7 +26,10 @@ export interface InlineOptions {
   readonly checks?: boolean;
 }
 
-/** A cluster between two windows: plain data that `structuredClone` takes, independent of the cluster, and never changed. */
+/**
+ * A cluster between two windows: plain data that `structuredClone` takes, independent of the cluster, and never
+ * changed.
+ */
 export interface ClusterCheckpoint {
   readonly scheduler: SchedulerState;
   /** The nodes that are up. */
@@ -104,7 +107,7 @@ export class InlineCluster {
   runEvents(count: number): void {
     const { log } = this.scheduler;
     let idle = 0;
-    for (const end = log.seq + count; log.seq < end && idle < IDLE_WINDOWS_MAX; ) {
+    for (const end = log.seq + count; log.seq < end && idle < IDLE_WINDOWS_MAX;) {
       const before = log.seq;
       const window = this.scheduler.plan(Infinity, false);
       if (window === null) return;

@@ -1,6 +1,6 @@
 /**
- * Making a folder, with those above it that are missing. Level by level: where the system makes none, such as below `/proc`, Node's
- * own recursive way never ends.
+ * Making a folder, with those above it that are missing. Level by level: where the system makes none, such as below
+ * `/proc`, Node's own recursive way never ends.
  */
 import { mkdir, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
@@ -16,7 +16,10 @@ export async function makeFolder(path: string): Promise<void> {
   } catch (error) {
     if (error instanceof WriteError || systemCode(error) === '') throw error;
     // The folder above it is there: the system has no other word for this.
-    const { reason, remedy } = systemCode(error) === 'ENOENT' ? { reason: 'no folder can be made there', remedy: 'Use another folder.' } : systemFault(error, 'write');
+    const { reason, remedy } =
+      systemCode(error) === 'ENOENT'
+        ? { reason: 'no folder can be made there', remedy: 'Use another folder.' }
+        : systemFault(error, 'write');
     throw new WriteError(path, reason, remedy);
   }
 }

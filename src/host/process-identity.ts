@@ -8,7 +8,10 @@ export function ownIdentity(): ProcessIdentity {
   return { pid: process.pid, start: startOf(process.pid) ?? '', host: hostname() };
 }
 
-/** Whether a process of this machine still runs: one with this number is there, and it is not another that was given the number later. */
+/**
+ * Whether a process of this machine still runs: one with this number is there, and it is not another that was given the
+ * number later.
+ */
 export function isRunning({ pid, start }: Omit<ProcessIdentity, 'host'>): boolean {
   try {
     process.kill(pid, 0);

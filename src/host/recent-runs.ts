@@ -1,4 +1,6 @@
-/** The runs that somebody worked on, as the journals in the folder of the autosave have them: closed, or interrupted. */
+/**
+ * The runs that somebody worked on, as the journals in the folder of the autosave have them: closed, or interrupted.
+ */
 import { readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -27,8 +29,8 @@ export interface Recovered extends ReadSession {
 /** Most runs that are kept. */
 export const RECENT_MAX = 50;
 /**
- * Nobody can ask another machine whether a session still goes on there. One that says nothing for so long, ms, has ended,
- * or is paused; it is offered, and its journal stays.
+ * Nobody can ask another machine whether a session still goes on there. One that says nothing for so long, ms, has
+ * ended, or is paused; it is offered, and its journal stays.
  */
 const ELSEWHERE_QUIET_MS = 24 * 3600 * 1000;
 
@@ -77,7 +79,9 @@ export async function recover(folder: string, id: string): Promise<Recovered> {
   if (await isInUse(folder, id, session)) throw goesOn(id);
   const branches: SessionBranch[] = [];
   for (const branch of session.branches) {
-    branches.push(session.unmarked.includes(branch.id) ? { ...branch, ...(await afterLastCommand(branch.run)) } : branch);
+    branches.push(
+      session.unmarked.includes(branch.id) ? { ...branch, ...(await afterLastCommand(branch.run)) } : branch,
+    );
   }
   const { run, end, digest } = branches.find((branch) => branch.id === session.live)!;
   return { ...session, branches, run, end, digest };
@@ -98,7 +102,8 @@ export async function supersede(folder: string, id: string, { lost, process }: R
   const path = pathOf(folder, id);
   if (lost !== '') await rename(path, join(folder, id + DAMAGED_SUFFIX));
   // The other machine may still be at it.
-  else if (!isElsewhere(process.host) || (await readSession(folder, id))?.closed === true) await rm(path, { force: true });
+  else if (!isElsewhere(process.host) || (await readSession(folder, id))?.closed === true)
+    await rm(path, { force: true });
 }
 
 async function look(folder: string, id: string): Promise<Listed | null> {
@@ -115,7 +120,10 @@ async function look(folder: string, id: string): Promise<Listed | null> {
     const summary = readSummary(text, id);
     if (summary !== null) {
       const { title, header, ...about } = summary;
-      return { run: { id, saved, title, name: nameFor(title, header), ...about, closed: true, lost: '' }, touched: true };
+      return {
+        run: { id, saved, title, name: nameFor(title, header), ...about, closed: true, lost: '' },
+        touched: true,
+      };
     }
     const session = parseSession(text, id + JOURNAL_SUFFIX);
     if (await isInUse(folder, id, session)) return null;
@@ -130,7 +138,10 @@ async function look(folder: string, id: string): Promise<Listed | null> {
   } catch (error) {
     if (!(error instanceof RunFileError)) throw error;
     const lost = `Nothing of it can be read: ${error.message}`;
-    return { run: { id, saved, title: '', name: 'Damaged run', commands: 0, at: 0, branches: 0, closed: false, lost }, touched: true };
+    return {
+      run: { id, saved, title: '', name: 'Damaged run', commands: 0, at: 0, branches: 0, closed: false, lost },
+      touched: true,
+    };
   }
 }
 

@@ -33,7 +33,11 @@ function checkedText(text: string, name: string): string {
   if (text.trim() === '') throw refusal(name, null, 'the file is empty');
   const fence = /^\s*(```|~~~)/.exec(text)?.[1];
   if (fence === undefined) return text;
-  throw refusal(name, 1, `${fence} is from the page that this text was copied from: remove the lines that begin with it`);
+  throw refusal(
+    name,
+    1,
+    `${fence} is from the page that this text was copied from: remove the lines that begin with it`,
+  );
 }
 
 /**

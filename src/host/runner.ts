@@ -167,7 +167,14 @@ export class NodeRunner {
   /** What a batch with nothing in it would come to, and what the node shows of itself; nothing changes. */
   look(): NodeOutput {
     const { blockedUntil } = this;
-    return { node: this.setup.node, bytes: new Uint8Array(0), nextDue: this.nextDue(), blockedUntil, busy: this.busy(), view: this.view() };
+    return {
+      node: this.setup.node,
+      bytes: new Uint8Array(0),
+      nextDue: this.nextDue(),
+      blockedUntil,
+      busy: this.busy(),
+      view: this.view(),
+    };
   }
 
   /** Memory and disk, for the inspector; `stored` is what the disk holds now. */

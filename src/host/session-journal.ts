@@ -1,7 +1,7 @@
 /**
- * Autosave: the session in progress on disk, as it happens. Every command is synced before `append` resolves, and how far
- * the run has got at least every second, so that a process that is killed loses no more than that. What is found later
- * stands among the recent runs (recent-runs.ts); a session in which nobody did anything leaves nothing.
+ * Autosave: the session in progress on disk, as it happens. Every command is synced before `append` resolves, and how
+ * far the run has got at least every second, so that a process that is killed loses no more than that. What is found
+ * later stands among the recent runs (recent-runs.ts); a session in which nobody did anything leaves nothing.
  *
  * A disk that fails loses nothing: what is not synced is kept in memory, tried again, and the person is told.
  */
@@ -9,7 +9,15 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, rm, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalEntry } from '../cluster/commands.ts';
-import { closedText, entryText, markText, sessionText, type ProgressMark, type RecordPlace, type Session } from '../cluster/run-file/journal.ts';
+import {
+  closedText,
+  entryText,
+  markText,
+  sessionText,
+  type ProgressMark,
+  type RecordPlace,
+  type Session,
+} from '../cluster/run-file/journal.ts';
 import type { ProcessIdentity } from '../cluster/run-file/journal.ts';
 import { ownIdentity } from './process-identity.ts';
 import { replaceFile } from './write-file.ts';
@@ -21,7 +29,9 @@ import { replaceFile } from './write-file.ts';
 const MARK_EVERY_MS = 500;
 /** Wall time before a failed write is tried again, ms. */
 const RETRY_MS = 1000;
-/** From this size on, bytes, and when it has doubled, the file is written anew, without the marks that are out of date. */
+/**
+ * From this size on, bytes, and when it has doubled, the file is written anew, without the marks that are out of date.
+ */
 const COMPACT_BYTES = 1024 * 1024;
 
 export const JOURNAL_SUFFIX = '.journal';
@@ -247,7 +257,7 @@ export class SessionJournal {
     try {
       const bytes = Buffer.from(records.join(''));
       // At its place, not at the end: after a failure, half of it may be there already.
-      for (let done = 0; done < bytes.length; ) {
+      for (let done = 0; done < bytes.length;) {
         done += (await this.#handle!.write(bytes, done, bytes.length - done, this.#length + done)).bytesWritten;
       }
       await this.#handle!.datasync();

@@ -1,6 +1,6 @@
 /**
- * What the operating system refuses, as a sentence with a remedy: the one place that knows its codes. Nobody should have
- * to read `ENOSPC`, or a stack trace, because a disk is full.
+ * What the operating system refuses, as a sentence with a remedy: the one place that knows its codes. Nobody should
+ * have to read `ENOSPC`, or a stack trace, because a disk is full.
  */
 
 /** What was tried. */
@@ -36,7 +36,11 @@ const texts: { readonly [code: string]: Texts } = {
   EBUSY: ['another program uses it', 'Close that program, and try again.', 'Close that program, and try again.'],
   ETXTBSY: ['another program uses it', 'Close that program, and try again.', 'Close that program, and try again.'],
   EIO: ['the disk reports an error', 'Use another disk, and check this one.', 'Check the disk.'],
-  ESTALE: ['the network folder is no longer connected', 'Connect it again, or use another folder.', 'Connect it again.'],
+  ESTALE: [
+    'the network folder is no longer connected',
+    'Connect it again, or use another folder.',
+    'Connect it again.',
+  ],
   ETIMEDOUT: ['the network folder does not respond', 'Connect it again, or use another folder.', 'Connect it again.'],
 };
 

@@ -23,9 +23,15 @@ export async function makeWorkFolder(chosen = process.env.TMPDIR, usual = tmpdir
 }
 
 async function isWritable(place: string): Promise<boolean> {
-  return access(place, constants.W_OK | constants.X_OK).then(() => true, () => false);
+  return access(place, constants.W_OK | constants.X_OK).then(
+    () => true,
+    () => false,
+  );
 }
 
 async function isInMemory(place: string): Promise<boolean> {
-  return statfs(place).then(({ type }) => IN_MEMORY.includes(type), () => false);
+  return statfs(place).then(
+    ({ type }) => IN_MEMORY.includes(type),
+    () => false,
+  );
 }

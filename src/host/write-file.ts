@@ -1,6 +1,6 @@
 /**
- * Writing a file: whole or not at all, so that a crash leaves the old file or the new one, never half. Everything that a
- * person asks to have written comes through here.
+ * Writing a file: whole or not at all, so that a crash leaves the old file or the new one, never half. Everything that
+ * a person asks to have written comes through here.
  */
 import { randomBytes } from 'node:crypto';
 import { lstat, open, readlink, realpath, rename, rm, stat, type FileHandle } from 'node:fs/promises';
@@ -25,8 +25,8 @@ export class WriteError extends Error {
 const saving = new Map<string, Promise<void>>();
 
 /**
- * Saves a text in a file, which is there whole and synced when this resolves. A link stays, and the file that it leads to
- * is written.
+ * Saves a text in a file, which is there whole and synced when this resolves. A link stays, and the file that it leads
+ * to is written.
  * @throws WriteError; what was there before is still there.
  */
 export async function saveText(path: string, text: string | Uint8Array): Promise<void> {

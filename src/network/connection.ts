@@ -1,6 +1,6 @@
 /**
- * A connection between two servers, for protocols that ask for one: it delivers in order, or it breaks, and both ends hear
- * of that. Plain data; ordered-router.ts has the rules.
+ * A connection between two servers, for protocols that ask for one: it delivers in order, or it breaks, and both ends
+ * hear of that. Plain data; ordered-router.ts has the rules.
  */
 import { isClient, type NodeId } from '../protocol/protocol.ts';
 import { directionKey } from './topology.ts';
@@ -29,7 +29,14 @@ export function isNews({ kind }: Pick<Packet, 'kind'>): boolean {
 }
 
 export function createConnection(a: NodeId, b: NodeId): Connection {
-  return { ends: [Math.min(a, b), Math.max(a, b)], breaks: 0, heard: [0, 0], used: false, due: [0, 0], fails: [null, null] };
+  return {
+    ends: [Math.min(a, b), Math.max(a, b)],
+    breaks: 0,
+    heard: [0, 0],
+    used: false,
+    due: [0, 0],
+    fails: [null, null],
+  };
 }
 
 /** A number for the pair. */

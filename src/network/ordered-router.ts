@@ -1,10 +1,11 @@
 /**
- * The network of a protocol whose servers have connections (`channels: 'ordered'`), as with TCP: what one end sends arrives
- * in order, or the connection breaks, and then both ends hear of it. Clients send datagrams as ever.
+ * The network of a protocol whose servers have connections (`channels: 'ordered'`), as with TCP: what one end sends
+ * arrives in order, or the connection breaks, and then both ends hear of it. Clients send datagrams as ever.
  *
- * Nothing here depends on how long windows are. What becomes of a packet is known when it is sent; a break happens at the
- * time at which a packet is lost, and news of it arrives one least latency later at the earliest, after all that was sent
- * to that end before. An end that has not heard sends in vain; what it sends after that arrives after the other has heard.
+ * Nothing here depends on how long windows are. What becomes of a packet is known when it is sent; a break happens at
+ * the time at which a packet is lost, and news of it arrives one least latency later at the earliest, after all that
+ * was sent to that end before. An end that has not heard sends in vain; what it sends after that arrives after the
+ * other has heard.
  */
 import type { NodeId } from '../protocol/protocol.ts';
 import { areConnected, createConnection, endOf, isNews, newsOf, pairKey, type Connection } from './connection.ts';
@@ -50,7 +51,11 @@ export class OrderedRouter extends Router {
     const { latency, lot: bad } = this.attempt(outgoing);
     const due = Math.max(at + latency, connection.due[end]);
     connection.due[end] = due;
-    const packet = this.packetOf(outgoing, due, bad?.cause === 'queue' ? bad : this.lotOf(connection, outgoing, due, bad));
+    const packet = this.packetOf(
+      outgoing,
+      due,
+      bad?.cause === 'queue' ? bad : this.lotOf(connection, outgoing, due, bad),
+    );
     packet.connection = heard;
     if (bad?.cause === 'queue') {
       this.lost(packet, at);
@@ -72,7 +77,10 @@ export class OrderedRouter extends Router {
       if (verdict.overflow) return { latency, lot: { cause: 'queue', at } };
       const isLost = verdict.lost || verdict.corrupted;
       if (verdict.broken || (isLost && tries === TRIES)) {
-        return { latency, lot: { cause: verdict.broken ? 'broken' : 'loss', at: at + Math.floor(latency * verdict.lostAfter) } };
+        return {
+          latency,
+          lot: { cause: verdict.broken ? 'broken' : 'loss', at: at + Math.floor(latency * verdict.lostAfter) },
+        };
       }
       if (!isLost) return { latency, lot: null };
       latency += verdict.latency;
@@ -92,7 +100,8 @@ export class OrderedRouter extends Router {
     const connection = this.between(from, to);
     // Whoever is down gets nothing anyway, until it restarts.
     const behind = this.running.has(to) ? this.traffic.on(from, to) : [];
-    for (const one of behind) if (one.packet > packet.packet && one.connection === own && one.lot === null) this.lose(one, now);
+    for (const one of behind)
+      if (one.packet > packet.packet && one.connection === own && one.lot === null) this.lose(one, now);
     if (own !== connection.breaks) return;
     // Nobody can know before its acknowledgement is overdue; behind a cut, it is sent again and again, in vain.
     const isCut = packet.doom?.cause === 'cut' || !this.reach.open(from, to);
@@ -109,7 +118,10 @@ export class OrderedRouter extends Router {
     connection.fails[0] = connection.fails[1] = null;
     // What moves arrives before the news; what stands still never would.
     for (const packet of [...this.traffic.on(a, b), ...this.traffic.on(b, a)]) if (packet.held) this.lose(packet, now);
-    for (const [to, peer] of [[a, b], [b, a]] as const) {
+    for (const [to, peer] of [
+      [a, b],
+      [b, a],
+    ] as const) {
       if (!this.running.has(to)) continue;
       const end = endOf(connection, to);
       // While all stands still, nothing is on its way that would have to come first.
@@ -145,11 +157,14 @@ export class OrderedRouter extends Router {
     if (on) {
       for (const connection of this.connections.values()) {
         const [a, b] = connection.ends;
-        for (const packet of [...this.traffic.on(a, b), ...this.traffic.on(b, a)]) if (packet.connection! < connection.breaks) this.lose(packet, now);
+        for (const packet of [...this.traffic.on(a, b), ...this.traffic.on(b, a)])
+          if (packet.connection! < connection.breaks) this.lose(packet, now);
       }
     }
     const packets = super.setHolding(on, now);
-    for (const { ends: [a, b] } of this.connections.values()) {
+    for (const {
+      ends: [a, b],
+    } of this.connections.values()) {
       this.restack(a, b, now);
       this.restack(b, a, now);
       // Nobody waits for the news of a break while a person plays the network.
@@ -288,7 +303,9 @@ export class OrderedRouter extends Router {
 
   /** The others in flight in its direction, news too, in order; none beside a datagram. */
   private sameWay(packet: Packet): readonly Packet[] {
-    return packet.connection === undefined ? [] : this.traffic.on(packet.from, packet.to).filter((one) => one !== packet);
+    return packet.connection === undefined
+      ? []
+      : this.traffic.on(packet.from, packet.to).filter((one) => one !== packet);
   }
 
   private between(a: NodeId, b: NodeId): Connection {
@@ -299,7 +316,9 @@ export class OrderedRouter extends Router {
   }
 
   private connectionsOf(node: NodeId): readonly Connection[] {
-    return [...this.connections.values()].filter(({ ends }) => ends.includes(node)).sort((a, b) => pairKey(...a.ends) - pairKey(...b.ends));
+    return [...this.connections.values()]
+      .filter(({ ends }) => ends.includes(node))
+      .sort((a, b) => pairKey(...a.ends) - pairKey(...b.ends));
   }
 }
 

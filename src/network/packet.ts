@@ -1,4 +1,6 @@
-/** A packet on its way between two nodes. Its body is opaque here: a stretch of bytes that only its receiver decodes. */
+/**
+ * A packet on its way between two nodes. Its body is opaque here: a stretch of bytes that only its receiver decodes.
+ */
 import type { NodeId } from '../protocol/protocol.ts';
 
 /**

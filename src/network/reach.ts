@@ -1,6 +1,15 @@
 /** Which directions are open: both ends stand on one island, and the direction itself is not cut. */
 import type { NodeId } from '../protocol/protocol.ts';
-import { directionKey, directionOf, directionsWhere, groupOf, joinsTwoOf, whole, type Direction, type Groups } from './topology.ts';
+import {
+  directionKey,
+  directionOf,
+  directionsWhere,
+  groupOf,
+  joinsTwoOf,
+  whole,
+  type Direction,
+  type Groups,
+} from './topology.ts';
 
 /** Reach as plain data. */
 export interface ReachState {

@@ -160,8 +160,8 @@ export class Router {
   }
 
   /**
-   * Other actors are there from now on, each in one of the groups. What is in flight goes on, to those who are gone too;
-   * gives the packets that a cut has caught: those of a number which has come back, on another island.
+   * Other actors are there from now on, each in one of the groups. What is in flight goes on, to those who are gone
+   * too; gives the packets that a cut has caught: those of a number which has come back, on another island.
    */
   populate(nodes: readonly NodeId[], groups: Groups): readonly Packet[] {
     const before = this.reach.openDirections(nodes);
@@ -341,7 +341,25 @@ export class Router {
   protected packetOf(outgoing: Outgoing, due: number, lot: Doom | null): Packet {
     const { from, to, at: sentAt, kind, bytes, start, end, checksum } = outgoing;
     const packet = ++this.packets;
-    return { packet, from, to, kind, sentAt, due, bytes, start, end, checksum, gone: 0, goneAt: sentAt, held: false, lot, doom: lot, time: due, place: to };
+    return {
+      packet,
+      from,
+      to,
+      kind,
+      sentAt,
+      due,
+      bytes,
+      start,
+      end,
+      checksum,
+      gone: 0,
+      goneAt: sentAt,
+      held: false,
+      lot,
+      doom: lot,
+      time: due,
+      place: to,
+    };
   }
 
   /** Takes out and gives the packets on directions that were open before and are not now, by their numbers. */

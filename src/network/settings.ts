@@ -10,13 +10,19 @@ export const LATENCY_MIN_US = 1;
 
 export { SettingsError };
 
-/** Settings by fault name. Complete: every fault and field is present, but for faults that came later and were never set. */
+/**
+ * Settings by fault name. Complete: every fault and field is present, but for faults that came later and were never
+ * set.
+ */
 export type NetworkSettings = { readonly [fault: string]: FaultSettings };
 
 /** Settings of some faults and of some of their fields, laid over those of the network for one direction of a link. */
 export type LinkOverride = { readonly [fault: string]: FaultSettings };
 
-/** All faults at their defaults: the classroom. Those that came later are absent until somebody sets them, as in older runs. */
+/**
+ * All faults at their defaults: the classroom. Those that came later are absent until somebody sets them, as in older
+ * runs.
+ */
 export function defaultNetwork(engine = ENGINE_VERSION): NetworkSettings {
   const first = linkFaults.filter(({ since }) => since === undefined);
   return Object.fromEntries(first.map((fault) => [fault.name, defaultsOf(fault, engine)]));
@@ -24,7 +30,10 @@ export function defaultNetwork(engine = ENGINE_VERSION): NetworkSettings {
 
 const whole = new WeakMap<NetworkSettings, NetworkSettings>();
 
-/** The same with every fault: those that are absent, because nobody has set them, at their defaults. For those who show them. */
+/**
+ * The same with every fault: those that are absent, because nobody has set them, at their defaults. For those who show
+ * them.
+ */
 export function everyFault(settings: NetworkSettings): NetworkSettings {
   let all = whole.get(settings);
   if (all === undefined) {
@@ -43,14 +52,25 @@ export function completeNetwork(given: unknown, base: NetworkSettings = defaultN
   const faults = plainObject(given, 'network');
   for (const name of Object.keys(faults)) {
     if (!linkFaults.some((fault) => fault.name === name)) {
-      throw new SettingsError(`network.${name}`, `no such fault; there are ${linkFaults.map((f) => f.name).join(', ')}`);
+      throw new SettingsError(
+        `network.${name}`,
+        `no such fault; there are ${linkFaults.map((f) => f.name).join(', ')}`,
+      );
     }
   }
   const there = linkFaults.filter(({ name, since }) => since === undefined || name in base || name in faults);
   return Object.fromEntries(
     there.map((fault) => {
       const before = base[fault.name] ?? defaultsOf(fault);
-      return [fault.name, completeSettings(`network.${fault.name}`, fault.fields, Object.hasOwn(faults, fault.name) ? faults[fault.name] : {}, before)];
+      return [
+        fault.name,
+        completeSettings(
+          `network.${fault.name}`,
+          fault.fields,
+          Object.hasOwn(faults, fault.name) ? faults[fault.name] : {},
+          before,
+        ),
+      ];
     }),
   );
 }
@@ -119,7 +139,8 @@ export const presets: readonly Preset[] = [
   {
     name: 'terrible',
     label: 'Terrible',
-    meaning: 'Three in ten packets lost, one in ten duplicated, some corrupted, and late ones overtaken by many others.',
+    meaning:
+      'Three in ten packets lost, one in ten duplicated, some corrupted, and late ones overtaken by many others.',
     network: completeNetwork({
       loss: { probability: 0.3 },
       latency: { distribution: 'exponential', min: 200 * ms, mean: 500 * ms },

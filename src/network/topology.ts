@@ -126,7 +126,10 @@ export function healedLinks(before: Groups, after: Groups): [NodeId, NodeId][] {
 }
 
 export function sameGroups(a: Groups, b: Groups): boolean {
-  return a.length === b.length && a.every((group, i) => group.length === b[i]!.length && group.every((n, j) => n === b[i]![j]));
+  return (
+    a.length === b.length &&
+    a.every((group, i) => group.length === b[i]!.length && group.every((n, j) => n === b[i]![j]))
+  );
 }
 
 /** All groups but the largest; of two that are as large, the first stays. */

@@ -10,7 +10,10 @@ export const NOBODY = -1;
 const LOUD = ['phase1', 'phase2', 'refuse'];
 
 /** Every message is read once, however often it is drawn. */
-export function ownersOf(protocol: AnyProtocol, face: Face): (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId {
+export function ownersOf(
+  protocol: AnyProtocol,
+  face: Face,
+): (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId {
   const known = new WeakMap<Uint8Array, NodeId>();
   return ({ kind, body, from, to }) => {
     let owner = known.get(body);

@@ -1,4 +1,7 @@
-/** What a picture is drawn with: the same on a canvas and in a file. Lengths in pixels; an ink is a design token, `--text`. */
+/**
+ * What a picture is drawn with: the same on a canvas and in a file. Lengths in pixels; an ink is a design token,
+ * `--text`.
+ */
 export type Shape =
   | {
       readonly type: 'rect';
@@ -36,7 +39,15 @@ export type Shape =
       readonly strokeWidth?: number;
       readonly opacity?: number;
     }
-  | { readonly type: 'dot'; readonly x: number; readonly y: number; readonly radius: number; readonly fill: string; readonly stroke?: string; readonly opacity?: number }
+  | {
+      readonly type: 'dot';
+      readonly x: number;
+      readonly y: number;
+      readonly radius: number;
+      readonly fill: string;
+      readonly stroke?: string;
+      readonly opacity?: number;
+    }
   | {
       readonly type: 'text';
       readonly x: number;

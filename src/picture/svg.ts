@@ -73,7 +73,9 @@ export function svgOf(shapes: readonly Shape[], { width, height, title, ink, gro
     }
     if (clips.length > 0) parts.push('</g>');
     parts.push(`<g clip-path="url(#clip${clips.length})">`);
-    clips.push(`<clipPath id="clip${clips.length}"><rect ${numbers({ x: shape.x, y: shape.y, width: shape.width, height: shape.height })}/></clipPath>`);
+    clips.push(
+      `<clipPath id="clip${clips.length}"><rect ${numbers({ x: shape.x, y: shape.y, width: shape.width, height: shape.height })}/></clipPath>`,
+    );
   }
   if (clips.length > 0) parts.push('</g>');
   const size = `width="${round(width)}" height="${round(height)}" viewBox="0 0 ${round(width)} ${round(height)}"`;
@@ -125,7 +127,9 @@ function dashed(length: number | undefined): string {
 }
 
 function numbers(values: { readonly [name: string]: number }): string {
-  return Object.entries(values).map(([name, value]) => `${name}="${round(value)}"`).join(' ');
+  return Object.entries(values)
+    .map(([name, value]) => `${name}="${round(value)}"`)
+    .join(' ');
 }
 
 function round(value: number): number {

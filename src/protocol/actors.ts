@@ -1,8 +1,9 @@
 /** Who takes part in a run: servers and clients, their numbers and names. */
 
 /**
- * Identity of an actor: a server, from 1 to 15, shown as `n1` … `n15`; or a client, from 16 to 23, shown as `c1` … `c8`.
- * Both are threads with a state, an inbox and timers, and packets to and from either go over the same faulty network.
+ * Identity of an actor: a server, from 1 to 15, shown as `n1` … `n15`; or a client, from 16 to 23, shown as `c1` …
+ * `c8`. Both are threads with a state, an inbox and timers, and packets to and from either go over the same faulty
+ * network.
  */
 export type NodeId = number;
 

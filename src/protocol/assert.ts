@@ -7,8 +7,8 @@ class BrokenInvariant extends Error {
 }
 
 /**
- * For what holds in every run, also in protocols that are broken on purpose, on disks that lie and with quorums that miss
- * each other: a run must not end where it went on before.
+ * For what holds in every run, also in protocols that are broken on purpose, on disks that lie and with quorums that
+ * miss each other: a run must not end where it went on before.
  */
 export function assert(holds: boolean, invariant: string): asserts holds {
   if (!holds) throw new BrokenInvariant(invariant);

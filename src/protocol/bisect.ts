@@ -6,7 +6,7 @@
  */
 export function partitionPoint(from: number, to: number, isBefore: (index: number) => boolean): number {
   let low = from;
-  for (let high = to; low < high; ) {
+  for (let high = to; low < high;) {
     const middle = low + ((high - low) >> 1);
     if (isBefore(middle)) low = middle + 1;
     else high = middle;
@@ -19,7 +19,10 @@ export function countUpTo<T>(items: readonly T[], limit: number, keyOf: (item: T
   return partitionPoint(0, items.length, (i) => keyOf(items[i]!) <= limit);
 }
 
-/** How many items have a key below `limit`: the index of the first that has not. @param items ascending by their keys */
+/**
+ * How many items have a key below `limit`: the index of the first that has not.
+ * @param items ascending by their keys
+ */
 export function countBelow<T>(items: readonly T[], limit: number, keyOf: (item: T) => number = Number): number {
   return partitionPoint(0, items.length, (i) => keyOf(items[i]!) < limit);
 }

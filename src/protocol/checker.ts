@@ -20,7 +20,10 @@ export interface Violation {
   readonly text: string;
   /** The events that tell of them, ascending; the last is the one by which it came to light. */
   readonly events: readonly number[];
-  /** From a checker only: the sentence of runs up to engine 3 (engine.ts). The monitor tells of the one that fits the run. */
+  /**
+   * From a checker only: the sentence of runs up to engine 3 (engine.ts). The monitor tells of the one that fits the
+   * run.
+   */
   readonly ofEngine3?: string;
 }
 
@@ -58,8 +61,8 @@ export interface Checker<Facts, Message, Config, Request> {
 export type AnyChecker = Checker<any, any, any, any>;
 
 /**
- * Accepts the usual facts for all checkers of a protocol at once, with much less work than they would have, and hands them
- * every other. What they would have remembered it keeps in a shorter form, until one of them needs it.
+ * Accepts the usual facts for all checkers of a protocol at once, with much less work than they would have, and hands
+ * them every other. What they would have remembered it keeps in a shorter form, until one of them needs it.
  */
 export interface Shortcut<Message, Request> {
   /**

@@ -1,6 +1,6 @@
 /**
- * The effects that a run only records, one line each: what writes, reads and skips them, and their types, follow from it.
- * Effects that do something besides (messages, saves, timers, replies) stand where that is done.
+ * The effects that a run only records, one line each: what writes, reads and skips them, and their types, follow from
+ * it. Effects that do something besides (messages, saves, timers, replies) stand where that is done.
  */
 import type { NodeId } from './actors.ts';
 import type { Rank } from './rank.ts';
@@ -51,7 +51,10 @@ const flag = <Name extends string>(name: Name): Field<Name, boolean> => ({
   skip: (reader) => reader.byte(),
 });
 
-const oneOf = <Name extends string, Value extends string>(name: Name, values: readonly Value[]): Field<Name, Value> => ({
+const oneOf = <Name extends string, Value extends string>(
+  name: Name,
+  values: readonly Value[],
+): Field<Name, Value> => ({
   name,
   write: (writer, value) => writer.byte(values.indexOf(value)),
   read(reader) {
@@ -92,22 +95,29 @@ export const recordedEffects = {
    * This node has learned that `value` is chosen in `slot`, by the phase-2 quorum `quorum`, ascending (empty: told by
    * another learner). `sort`, by the protocol's `sortOf`, is added by the host.
    */
-  chosen: { number: 21, fields: [uint('slot'), text('value'), rank('rank'), nodes('quorum'), oneOf('sort', valueSorts)] },
+  chosen: {
+    number: 21,
+    fields: [uint('slot'), text('value'), rank('rank'), nodes('quorum'), oneOf('sort', valueSorts)],
+  },
   /** One readable sentence about something that is no message, timer or save. */
   note: { number: 22, fields: [text('text')] },
-  /** Its state machine has taken in the slots `from` … `to`, in order; `snapshot`: all at once, from another's snapshot. */
+  /**
+   * Its state machine has taken in the slots `from` … `to`, in order; `snapshot`: all at once, from another's snapshot.
+   */
   apply: { number: 23, fields: [uint('from'), uintFrom('to', 'from'), oneOf('by', ['log', 'snapshot'])] },
   /** A term of office begins (`on`), in which this node leads with the rank, or ends. */
   lead: { number: 24, fields: [rank('rank'), flag('on')] },
   /** This node has learned that from `slot` on these servers, ascending, vote. */
   members: { number: 25, fields: [uint('slot'), nodes('members')] },
-  /** A client asks the service for something: the invocation in its history. `operation` is JSON (service/operation.ts). */
+  /**
+   * A client asks the service for something: the invocation in its history. `operation` is JSON (service/operation.ts).
+   */
   invoke: { number: 26, fields: [uint('session'), uint('sequence'), text('operation')] },
   /** A client has its answer: the response to that invocation. `result` is JSON (service/operation.ts). */
   return: { number: 27, fields: [uint('session'), uint('sequence'), text('result')] },
   /**
-   * This node knows for good what is decided in `slot`, in a protocol that has neither ranks nor quorums. Who decides says
-   * so first.
+   * This node knows for good what is decided in `slot`, in a protocol that has neither ranks nor quorums. Who decides
+   * says so first.
    */
   decided: { number: 28, fields: [uint('slot'), text('value')] },
 } as const;
@@ -116,11 +126,15 @@ type Table = typeof recordedEffects;
 export type RecordedType = keyof Table;
 type ValueOf<One> = One extends Field<string, infer Value> ? Value : never;
 type FieldsOf<Fields extends readonly unknown[]> = {
-  readonly [One in Fields[number] as One extends { readonly name: infer Name extends string } ? Name : never]: ValueOf<One>;
+  readonly [
+    One in Fields[number] as One extends { readonly name: infer Name extends string } ? Name : never
+  ]: ValueOf<One>;
 };
 
 /** As a run records it, but for the node. */
-export type RecordedEffect = { [Type in RecordedType]: { readonly type: Type } & FieldsOf<Table[Type]['fields']> }[RecordedType];
+export type RecordedEffect = {
+  [Type in RecordedType]: { readonly type: Type } & FieldsOf<Table[Type]['fields']>;
+}[RecordedType];
 
 type AnyField = Field<string, unknown>;
 
@@ -135,7 +149,10 @@ export function writeRecorded(writer: Writer, effect: RecordedEffect): void {
 }
 
 /** Adds the fields to what is known of the effect. */
-export function readRecorded<Known extends { readonly type: RecordedType }>(reader: Reader, known: Known): Known & RecordedEffect {
+export function readRecorded<Known extends { readonly type: RecordedType }>(
+  reader: Reader,
+  known: Known,
+): Known & RecordedEffect {
   const whole = known as unknown as { [field: string]: unknown };
   for (const field of fieldsOf(known.type)) whole[field.name] = field.read(reader, whole as never);
   return whole as unknown as Known & RecordedEffect;

@@ -1,7 +1,7 @@
 /**
- * The engine of a run: whatever could write other events than before asks it. A run that somebody saved replays to its own
- * digest for ever, so an event's bytes change for new runs only. docs/compatibility.md says how to change an event, a
- * setting, a fault or a sentence.
+ * The engine of a run: whatever could write other events than before asks it. A run that somebody saved replays to its
+ * own digest for ever, so an event's bytes change for new runs only. docs/compatibility.md says how to change an event,
+ * a setting, a fault or a sentence.
  */
 
 /** The engine of new runs. Engine 4 stays open until it is released; from then on the next change needs engine 5. */
@@ -17,8 +17,8 @@ export const ENGINE_FIRST_KEPT = 3;
 export const ENGINE_VOTES = 4;
 
 /**
- * The engine since which half a character in what somebody asks for is a replacement character from the start, as it is in
- * every packet. Before, a proposer and its packets had two values.
+ * The engine since which half a character in what somebody asks for is a replacement character from the start, as it is
+ * in every packet. Before, a proposer and its packets had two values.
  */
 export const ENGINE_WHOLE_CHARACTERS = 4;
 

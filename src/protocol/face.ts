@@ -46,7 +46,10 @@ export interface Words {
   readonly rank: string;
   /** The two kinds of quorums. */
   readonly phases: readonly [first: string, second: string];
-  /** What a slot is called on the screen, one and several, where its name in files does not read well. @default that name */
+  /**
+   * What a slot is called on the screen, one and several, where its name in files does not read well.
+   * @default that name
+   */
   readonly slot?: readonly [one: string, several: string];
   /** What a newcomer must know to read the stage, a sentence or two each. @default what a slot is */
   readonly primer?: readonly string[];
@@ -54,7 +57,10 @@ export interface Words {
   readonly crown?: string;
 }
 
-/** What has to be said of a log whose entries can be overwritten until they are chosen, and keep the rank they came with. */
+/**
+ * What has to be said of a log whose entries can be overwritten until they are chosen, and keep the rank they came
+ * with.
+ */
 export interface Entries {
   /** What it means that an entry is chosen at a server that has not applied it. */
   readonly chosen: string;
@@ -63,7 +69,10 @@ export interface Entries {
   readonly replacing: string;
   /** What the server does with it, in the past: `overwrote`. */
   readonly gaveUp: string;
-  /** What a server that has a chosen entry does for it in an election: `votes for nobody whose log lacks it`. @default `has it` */
+  /**
+   * What a server that has a chosen entry does for it in an election: `votes for nobody whose log lacks it`.
+   * @default `has it`
+   */
   readonly kept?: string;
   /** What an entry is for that holds nothing. @default there is none */
   readonly empty?: string;
@@ -246,13 +255,20 @@ export interface Face {
   whyDecided?(cluster: Cluster, value: string, first: NodeId | null): string;
   /** A value as a person reads it. @default as it is */
   readableValue?(value: string): string;
-  /** By kind of message: what somebody who sends it does, `asks for promises at 1.1`, where that is part of the story. */
+  /**
+   * By kind of message: what somebody who sends it does, `asks for promises at 1.1`, where that is part of the story.
+   */
   readonly deeds: { readonly [kind: string]: (message: never) => string };
   /** Those of the deeds that answer another node, and are told with what that one wants. @default none */
   readonly answers?: readonly string[];
-  /** The kind of message with which a server begins to follow another. It is told of one that has noted some trouble. */
+  /**
+   * The kind of message with which a server begins to follow another. It is told of one that has noted some trouble.
+   */
   readonly follows?: string;
-  /** A note of a node as the story tells it. The note itself is part of the run, and cannot be changed. @default as it is */
+  /**
+   * A note of a node as the story tells it. The note itself is part of the run, and cannot be changed.
+   * @default as it is
+   */
   retold?(note: string): string;
   /** Whose rank a message between these two is about, and whose colour it has; `null`: nobody's. */
   owner(message: unknown, from: NodeId, to: NodeId): NodeId | null;
@@ -289,7 +305,11 @@ export function learns({ words }: Face, roles: readonly string[]): boolean {
 }
 
 /** What a slot is called in sentences: `slot`; of several, `slots`. */
-export function slotWord({ words: { slot } }: Pick<Face, 'words'>, { slotName }: { readonly slotName: string }, count = 1): string {
+export function slotWord(
+  { words: { slot } }: Pick<Face, 'words'>,
+  { slotName }: { readonly slotName: string },
+  count = 1,
+): string {
   return count === 1 ? (slot?.[0] ?? slotName) : (slot?.[1] ?? pluralOf(slotName));
 }
 

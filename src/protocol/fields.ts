@@ -13,7 +13,8 @@ export function objectField(field: string, given: unknown, known: readonly strin
     throw new ProtocolError(field, `must be an object, not ${show(given)}`);
   }
   for (const key of Object.keys(given)) {
-    if (known && !known.includes(key)) throw new ProtocolError(`${field}.${key}`, `there is no such field; there are ${listed(known, key)}`);
+    if (known && !known.includes(key))
+      throw new ProtocolError(`${field}.${key}`, `there is no such field; there are ${listed(known, key)}`);
   }
   return given as Fields;
 }

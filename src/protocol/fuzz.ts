@@ -12,7 +12,10 @@ export interface FuzzPlan<Config, Shape> {
   config(random: Random, nodes: readonly NodeId[], shape: Shape): object;
   /** Settings that may change while it runs. @default none do */
   reconfigure?(random: Random): object;
-  /** Faults of links, by name, that came later than the seeds of other protocols and are drawn for this one. @default none */
+  /**
+   * Faults of links, by name, that came later than the seeds of other protocols and are drawn for this one.
+   * @default none
+   */
   readonly faults?: readonly string[];
   /** Requests to a server that nobody needs, by name: they may come at any time. */
   readonly requests?: { readonly [name: string]: object };

@@ -1,7 +1,8 @@
 /**
- * What is chosen in a log whose servers vote for all of it at once: an entry is, as soon as a quorum has taken it from the
- * leader who made it, and with it all that stands before it in that log. Where leaders begin with a history that a quorum takes
- * over, all of that is. Who votes is said by the log itself. (cluster/votes.ts says what a vote is, and how long it counts.)
+ * What is chosen in a log whose servers vote for all of it at once: an entry is, as soon as a quorum has taken it from
+ * the leader who made it, and with it all that stands before it in that log. Where leaders begin with a history that a
+ * quorum takes over, all of that is. Who votes is said by the log itself. (cluster/votes.ts says what a vote is, and
+ * how long it counts.)
  */
 import type { Rank } from './rank.ts';
 import { sameJson } from './json.ts';
@@ -66,14 +67,22 @@ export function forkLogVotes({ slots, electorates, takeovers }: LogVotes): LogVo
 }
 
 /** Counts the votes in what a node has saved. @returns what they decide, ascending by slot */
-export function countLogVotes(log: LogVotes, reader: VoteReader<unknown>, quorums: QuorumSystem, node: NodeId, records: readonly Saved[]): Decision[] {
+export function countLogVotes(
+  log: LogVotes,
+  reader: VoteReader<unknown>,
+  quorums: QuorumSystem,
+  node: NodeId,
+  records: readonly Saved[],
+): Decision[] {
   const bit = 1 << node;
   const voted: number[] = [];
   for (const record of records) {
     const slot = reader.slotOf(record);
     if (slot === 0) continue;
     const vote = record.value === null ? null : reader.voteOf(record);
-    const others = (log.slots.get(slot) ?? []).map((entry) => ((entry.holders & bit) === 0 ? entry : heldBy(entry, entry.holders & ~bit, entry.voters)));
+    const others = (log.slots.get(slot) ?? []).map((entry) =>
+      (entry.holders & bit) === 0 ? entry : heldBy(entry, entry.holders & ~bit, entry.voters),
+    );
     if (vote === null) {
       if (others.length > 0) log.slots.set(slot, others);
       continue;
@@ -91,7 +100,8 @@ export function countLogVotes(log: LogVotes, reader: VoteReader<unknown>, quorum
   for (const slot of voted.sort((a, b) => b - a)) decisions.push(...decide(log, reader, quorums, slot, bit));
   for (const record of reader.log!.historyOf === undefined ? [] : records) {
     const history = reader.log!.historyOf!(record);
-    if (history !== null) decisions.push(...decide(log, reader, quorums, history.slot, bit, takeOver(log, history.rank, bit)));
+    if (history !== null)
+      decisions.push(...decide(log, reader, quorums, history.slot, bit, takeOver(log, history.rank, bit)));
   }
   decisions.reverse();
   // Where those who vote are others once a change is decided, that can decide what comes after it.
@@ -138,7 +148,11 @@ function elect(log: LogVotes, reader: VoteReader<unknown>, slot: number, rank: R
 function electorateAt({ electorates, slots }: LogVotes, slot: number, bit: number): Electorate {
   const found = electorates.findLast((one) => {
     if (one.slot > slot || one.rank === null) return false;
-    return slots.get(one.slot)?.some((entry) => isSame(entry.rank, one.rank!) && (entry.decided || (entry.holders & bit) !== 0)) ?? false;
+    return (
+      slots
+        .get(one.slot)
+        ?.some((entry) => isSame(entry.rank, one.rank!) && (entry.decided || (entry.holders & bit) !== 0)) ?? false
+    );
   });
   return found ?? electorates[0]!;
 }
@@ -147,13 +161,22 @@ function electorateAt({ electorates, slots }: LogVotes, slot: number, bit: numbe
  * Whether the entry of a slot that the node has is decided, and then all below it in its log that were not. Descending.
  * @param by who votes for it. @default those who took it from its leader
  */
-function decide(log: LogVotes, reader: VoteReader<unknown>, quorums: QuorumSystem, slot: number, bit: number, by?: Takeover): Decision[] {
+function decide(
+  log: LogVotes,
+  reader: VoteReader<unknown>,
+  quorums: QuorumSystem,
+  slot: number,
+  bit: number,
+  by?: Takeover,
+): Decision[] {
   const own = log.slots.get(slot)?.find(({ holders }) => (holders & bit) !== 0);
   if (own === undefined || own.decided) return [];
   const { groups } = electorateAt(log, slot, bit);
   const { rank, voters } = by ?? own;
   if (!groups.every((group) => isQuorumMask(quorums, 2, group, voters))) return [];
-  const quorum = (groups.length === 1 ? groups[0]! : [...new Set(groups.flat())]).filter((node) => (voters & (1 << node)) !== 0).sort((a, b) => a - b);
+  const quorum = (groups.length === 1 ? groups[0]! : [...new Set(groups.flat())])
+    .filter((node) => (voters & (1 << node)) !== 0)
+    .sort((a, b) => a - b);
   const decisions: Decision[] = [];
   for (let at = slot; ; at--) {
     const entries = log.slots.get(at);
@@ -181,6 +204,7 @@ function forget({ slots }: LogVotes): void {
 /** Everybody who has accepted the value in the slot, as bits. */
 export function acceptedInLog({ slots }: LogVotes, reader: VoteReader<unknown>, slot: number, value: string): number {
   let nodes = 0;
-  for (const { command, holders, voters } of slots.get(slot) ?? []) if (reader.valueOf(command) === value) nodes |= holders | voters;
+  for (const { command, holders, voters } of slots.get(slot) ?? [])
+    if (reader.valueOf(command) === value) nodes |= holders | voters;
   return nodes;
 }

@@ -30,7 +30,13 @@ export type Saying =
   /** Its state machine took in these slots. */
   | { readonly type: 'applied'; readonly from: NodeId; readonly first: number; readonly last: number }
   /** When it came up, or since, this vote was on its disk. */
-  | { readonly type: 'found'; readonly from: NodeId; readonly slot: number; readonly rank: Rank; readonly value: string }
+  | {
+      readonly type: 'found';
+      readonly from: NodeId;
+      readonly slot: number;
+      readonly rank: Rank;
+      readonly value: string;
+    }
   /** It was asked for this value. */
   | { readonly type: 'asked'; readonly from: NodeId; readonly value: string };
 
@@ -44,7 +50,10 @@ export type Moment =
 export interface Ask {
   readonly value: string;
   readonly request: unknown;
-  /** Where servers are asked by clients: the request is a message of this one. @default it is asked for by the operator */
+  /**
+   * Where servers are asked by clients: the request is a message of this one.
+   * @default it is asked for by the operator
+   */
   readonly by?: AskedBy;
 }
 
@@ -77,14 +86,26 @@ export interface Sometimes {
 export interface Properties<Evidence> {
   readonly checks: readonly Check[];
   readonly sometimes: readonly Sometimes[];
-  /** What of all a node has said, and has on its disk, the properties are about; and a text by which equal ones are one. */
-  evidence(node: NodeId, said: readonly Saying[], disk: readonly Saved[]): { readonly evidence: Evidence; readonly key: string };
+  /**
+   * What of all a node has said, and has on its disk, the properties are about; and a text by which equal ones are one.
+   */
+  evidence(
+    node: NodeId,
+    said: readonly Saying[],
+    disk: readonly Saved[],
+  ): { readonly evidence: Evidence; readonly key: string };
   /**
    * What one step of a node contradicts of what this node said before.
    * @param disk before the step
    * @param crashed how often it has crashed before it
    */
-  step(node: NodeId, before: Evidence, disk: readonly Saved[], crashed: number, moments: readonly Moment[]): Broken | null;
+  step(
+    node: NodeId,
+    before: Evidence,
+    disk: readonly Saved[],
+    crashed: number,
+    moments: readonly Moment[],
+  ): Broken | null;
   /** What all nodes have told contradicts itself. */
   state(evidence: readonly Evidence[]): Broken | null;
   /** Bits, in the order of `sometimes`: what there is in this state. */
@@ -120,7 +141,10 @@ export interface Model {
   within(state: unknown): boolean;
   /** Has the state draw these random numbers from now on. */
   reseed(state: unknown, seed: number): void;
-  /** How nodes come to terms where they have connections: some of them do so in one step. @default message by message */
+  /**
+   * How nodes come to terms where they have connections: some of them do so in one step.
+   * @default message by message
+   */
   readonly agreement?: Agreement;
   /** Whether it can change nothing at any node within the scope. */
   inert(message: unknown): boolean;

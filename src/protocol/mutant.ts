@@ -27,8 +27,8 @@ export interface Tampering<State, Message, Config, Request> {
 }
 
 /**
- * The protocol with something done differently in each of its steps. All it remembers is in the protocol's own state, so
- * that forks of it are as independent as they were.
+ * The protocol with something done differently in each of its steps. All it remembers is in the protocol's own state,
+ * so that forks of it are as independent as they were.
  */
 export function tampered<State, Message, Config, Request>(
   protocol: Protocol<State, Message, Config, Request>,

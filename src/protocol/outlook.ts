@@ -1,6 +1,6 @@
 /**
- * How every future of one slot is searched, from a moment of a run: by the steps of the protocol itself, without those that
- * only spread the news of what was decided. explore/search/outlook.ts does it.
+ * How every future of one slot is searched, from a moment of a run: by the steps of the protocol itself, without those
+ * that only spread the news of what was decided. explore/search/outlook.ts does it.
  */
 import type { Ask, Model } from './model.ts';
 import type { NodeId, Saved } from './protocol.ts';

@@ -1,6 +1,6 @@
 /**
- * Reading for checkers. Fields of an event are compared with what they should be where they stand, so that nothing is allocated
- * for a fact that is as expected; and what has to be read is read once.
+ * Reading for checkers. Fields of an event are compared with what they should be where they stand, so that nothing is
+ * allocated for a fact that is as expected; and what has to be read is read once.
  */
 import type { Reader } from './codec.ts';
 
@@ -69,7 +69,8 @@ export function skipJsonString(reader: Reader, text: string): boolean {
   if (last >= reader.end || bytes[at] !== QUOTE || bytes[last] !== QUOTE) return false;
   for (let i = at + 1; i < last; i++) {
     const byte = bytes[i]!;
-    if (byte !== text.charCodeAt(i - at - 1) || byte < 0x20 || byte > 0x7f || byte === QUOTE || byte === BACKSLASH) return false;
+    if (byte !== text.charCodeAt(i - at - 1) || byte < 0x20 || byte > 0x7f || byte === QUOTE || byte === BACKSLASH)
+      return false;
   }
   reader.at = last + 1;
   return true;
@@ -126,11 +127,13 @@ export function textIn(reader: Reader): string {
 }
 
 /**
- * As `read`, which depends on its argument alone; what it gives is remembered with that. The monitor makes one object of the
- * same record, or save, of many servers. (A `WeakMap` would do, but takes longer than much of what is read, and the garbage
- * collector goes through it.)
+ * As `read`, which depends on its argument alone; what it gives is remembered with that. The monitor makes one object
+ * of the same record, or save, of many servers. (A `WeakMap` would do, but takes longer than much of what is read, and
+ * the garbage collector goes through it.)
  */
-export function readOnce<Given extends object, Read extends object>(read: (given: Given) => Read): (given: Given) => Read {
+export function readOnce<Given extends object, Read extends object>(
+  read: (given: Given) => Read,
+): (given: Given) => Read {
   const found = Symbol('read');
   return (given) => ((given as { [found]?: Read })[found] ??= read(given));
 }

@@ -10,7 +10,9 @@ export interface Missing {
   readonly missing: string;
 }
 
-/** A check, and whether it says what must hold of all that is said and done, or how each step follows the specification. */
+/**
+ * A check, and whether it says what must hold of all that is said and done, or how each step follows the specification.
+ */
 export interface GroupedCheck extends Check {
   readonly group: 'invariant' | 'conformance';
 }
@@ -57,7 +59,10 @@ export interface Searchable {
   readonly clients: boolean;
   /** The settings of a search, unless it is asked for others: nothing happens by itself, for time is not looked at. */
   config(nodes: readonly NodeId[], proposers: number, broken: boolean): object;
-  /** What the help of `synod explore` says of those settings, line by line, if this is the default protocol. @default nothing */
+  /**
+   * What the help of `synod explore` says of those settings, line by line, if this is the default protocol.
+   * @default nothing
+   */
   readonly configHelp?: readonly string[];
   model(scope: SearchScope): Model;
   /** What a search that continues a run takes from it; `null`: it can only begin where a run begins. */
@@ -73,7 +78,10 @@ export interface Proofs {
   readonly checkers: readonly AnyChecker[];
   /** @default every checker observes every fact */
   readonly shortcut?: AnyShortcut;
-  /** The check that fails when two different values are decided in one slot: what all others are there to prevent. @default `Agreement` */
+  /**
+   * The check that fails when two different values are decided in one slot: what all others are there to prevent.
+   * @default `Agreement`
+   */
   readonly disaster?: string;
   /** How every future of a slot is searched. @default it cannot be */
   readonly outlook?: Outlook;

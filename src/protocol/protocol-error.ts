@@ -18,7 +18,11 @@ export class ProtocolError extends Refusal {
 /** Of a record on a disk that the protocol did not write. */
 export function damagedRecord(key: string): ProtocolError {
   const ofEngine3 = 'is no record of this protocol; the disk is damaged or belongs to another';
-  return new ProtocolError(`stored.${key}`, 'is not a record of this protocol: the disk is damaged, or another protocol wrote it', ofEngine3);
+  return new ProtocolError(
+    `stored.${key}`,
+    'is not a record of this protocol: the disk is damaged, or another protocol wrote it',
+    ofEngine3,
+  );
 }
 
 /** What an event of a run says of an error. @param engine of the run */

@@ -15,7 +15,8 @@
  *    `setup.seed`, kept as a generator inside the state (see random.ts).
  *
  * `step` may change the state in place: a log of thousands of slots is not copied for every message. Whoever needs
- * the earlier state (search, checkpoints) takes a `fork` of it first; a state holds only data that `structuredClone` takes.
+ * the earlier state (search, checkpoints) takes a `fork` of it first; a state holds only data that `structuredClone`
+ * takes.
  */
 import type { NodeId } from './actors.ts';
 import type { Rank } from './rank.ts';
@@ -85,7 +86,6 @@ export type Effect<Message> =
   | Exclude<RecordedEffect, { type: 'chosen' }>
   | Omit<Extract<RecordedEffect, { type: 'chosen' }>, 'sort'>;
 
-
 /** How one kind of message is shown; its index in `Protocol.messages` is its number on the wire. */
 export interface MessageKind {
   readonly name: string;
@@ -107,7 +107,9 @@ export interface MessageKind {
 
 /** The kinds of message that only spread the news, or say that somebody is there: pictures leave them out at first. */
 export function gossipIn(messages: readonly MessageKind[]): Set<number> {
-  return new Set(messages.flatMap(({ family, routine }, kind) => (family === 'learn' || routine === true ? [kind] : [])));
+  return new Set(
+    messages.flatMap(({ family, routine }, kind) => (family === 'learn' || routine === true ? [kind] : [])),
+  );
 }
 
 /** What a person sees of one slot (instance, log position) at one node; protocols add what their faces read. */
@@ -200,7 +202,10 @@ export interface StoredVote {
   readonly counts?: boolean;
 }
 
-/** How the world view finds out what is chosen: from what nodes have saved. `slotOf` and `voteOf` are asked for every record. */
+/**
+ * How the world view finds out what is chosen: from what nodes have saved. `slotOf` and `voteOf` are asked for every
+ * record.
+ */
 export interface VoteReader<Config> {
   /** The slot that a record is about; 0: it is about none. */
   slotOf(record: Saved): number;
@@ -212,8 +217,8 @@ export interface VoteReader<Config> {
   voters(config: Config, nodes: readonly NodeId[]): readonly NodeId[];
   quorums(config: Config): QuorumSystem;
   /**
-   * The slots are a log: a vote in one is one for all below it in the voter's log. Without it, each slot is decided by itself,
-   * and who votes there is said by the effect `members`.
+   * The slots are a log: a vote in one is one for all below it in the voter's log. Without it, each slot is decided by
+   * itself, and who votes there is said by the effect `members`.
    */
   readonly log?: {
     /** Who votes from the slot of this command on: a quorum of each group. `null`: as before. */
@@ -221,8 +226,8 @@ export interface VoteReader<Config> {
     /** The same, once this command is decided: fewer may have to agree from then on. @default as before it */
     votersAfter?(command: Json): readonly (readonly NodeId[])[] | null;
     /**
-     * Of a record by which a server takes over the log with which a leader began, up to a slot: that is a vote for all of it.
-     * `null`: it is another record. @default there is none
+     * Of a record by which a server takes over the log with which a leader began, up to a slot: that is a vote for all
+     * of it. `null`: it is another record. @default there is none
      */
     historyOf?(record: Saved): { readonly rank: Rank; readonly slot: number } | null;
   };
@@ -240,11 +245,14 @@ export interface Protocol<State, Message, Config, Request> {
   readonly messages: readonly MessageKind[];
   /** How many clients a new run has, unless it says; 0: the protocol knows none, and servers are asked directly. */
   readonly clients: number;
-  /** Whether servers can be added and taken away while it runs. Then it accepts requests of type `change-members`, with `add` and `remove`. */
+  /**
+   * Whether servers can be added and taken away while it runs. Then it accepts requests of type `change-members`, with
+   * `add` and `remove`.
+   */
   readonly membership: boolean;
   /**
-   * What its servers send each other with: `ordered`: connections that deliver in order or break, as with TCP, and both ends
-   * hear of that. @default datagrams
+   * What its servers send each other with: `ordered`: connections that deliver in order or break, as with TCP, and both
+   * ends hear of that. @default datagrams
    */
   readonly channels?: 'ordered';
   /** Whether it says who leads (`lead`). Without it, who was last to begin phase 2 is taken for the leader. */
@@ -262,7 +270,10 @@ export interface Protocol<State, Message, Config, Request> {
    * @throws ProtocolError naming the field that is wrong.
    */
   config(given: unknown, nodes: readonly NodeId[]): Config;
-  /** What to say of a configuration that is allowed and serves badly: the field that is at fault, and the rest of the sentence. */
+  /**
+   * What to say of a configuration that is allowed and serves badly: the field that is at fault, and the rest of the
+   * sentence.
+   */
   caution?(config: Config): { readonly field: string; readonly text: string } | null;
   /** The nodes that a client may ask, ascending. */
   proposers(config: Config, nodes: readonly NodeId[]): readonly NodeId[];
@@ -292,7 +303,10 @@ export interface Protocol<State, Message, Config, Request> {
    * @throws ProtocolError naming the field that is wrong.
    */
   request(given: unknown, engine?: number): Request;
-  /** The request by which a server is asked to have `value` chosen in `slot`; `null`: servers take none but from clients. */
+  /**
+   * The request by which a server is asked to have `value` chosen in `slot`; `null`: servers take none but from
+   * clients.
+   */
   readonly propose: ((slot: number, value: string) => Request) | null;
   /** What a chosen value is; without it, every one is a command. */
   sortOf?(value: string): ValueSort;
@@ -310,7 +324,9 @@ export interface Protocol<State, Message, Config, Request> {
   describeRequest(request: Request): string;
   /** `promised 3.1, accepted 2.3 = "red" (instance 4)`: what a saved record says. */
   describeSaved(record: Saved): string;
-  /** Names of all timers that this actor can have. Some are numbered, by slot, session or round: from 1 to `highest`. */
+  /**
+   * Names of all timers that this actor can have. Some are numbered, by slot, session or round: from 1 to `highest`.
+   */
   timers(node: NodeId, highest: number): readonly string[];
   /** `retry of instance 4`: what a timer is for. */
   describeTimer(name: string): string;
@@ -318,4 +334,3 @@ export interface Protocol<State, Message, Config, Request> {
 
 /** A protocol whose types are nobody's business, as the registry and the hosts hold it. */
 export type AnyProtocol = Protocol<any, any, any, any>;
-

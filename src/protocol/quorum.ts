@@ -1,8 +1,8 @@
 /**
  * Quorum systems (Howard, Malkhi, Spiegelman, *Flexible Paxos: Quorum Intersection Revisited*, 2016). A phase-1 quorum
  * must meet every phase-2 quorum (section 3); quorums of the same phase need not meet each other. Majorities do all
- * that, for both phases alike. A choice whose quorums can miss each other is *unsafe*: it may be made on purpose, to see
- * two values chosen.
+ * that, for both phases alike. A choice whose quorums can miss each other is *unsafe*: it may be made on purpose, to
+ * see two values chosen.
  *
  * Everything here is pure. A set that contains a quorum is one. `voters` is ascending and has no node twice; a node
  * that is none of them counts for nothing.
@@ -35,7 +35,11 @@ export type QuorumSystem =
       readonly phase2: number;
     }
   /** Just these sets, and those that contain one. */
-  | { readonly type: 'sets'; readonly phase1: readonly (readonly NodeId[])[]; readonly phase2: readonly (readonly NodeId[])[] };
+  | {
+      readonly type: 'sets';
+      readonly phase1: readonly (readonly NodeId[])[];
+      readonly phase2: readonly (readonly NodeId[])[];
+    };
 
 /** The most that a voter may weigh. */
 export const WEIGHT_MAX = 99;
@@ -244,7 +248,12 @@ export function describeSet(nodes: readonly NodeId[]): string {
  * @param voter what the error calls one of them
  * @throws ProtocolError naming the field that is wrong.
  */
-export function checkQuorum(field: string, given: unknown, voters: readonly NodeId[] | null, voter = 'voter'): QuorumSystem {
+export function checkQuorum(
+  field: string,
+  given: unknown,
+  voters: readonly NodeId[] | null,
+  voter = 'voter',
+): QuorumSystem {
   if (given === undefined) return { type: 'majority' };
   const { type } = objectField(field, given, null);
   switch (type) {
@@ -253,7 +262,10 @@ export function checkQuorum(field: string, given: unknown, voters: readonly Node
       return { type };
     case 'counted': {
       const { phase1, phase2 } = objectField(field, given, ['type', 'phase1', 'phase2']);
-      return { type, ...checkThresholds(field, phase1, phase2, voters?.length ?? NODES_MAX, `the number of ${voter}s`) };
+      return {
+        type,
+        ...checkThresholds(field, phase1, phase2, voters?.length ?? NODES_MAX, `the number of ${voter}s`),
+      };
     }
     case 'grid':
       return checkGrid(field, given, voters, voter);
@@ -316,9 +328,16 @@ function checkWeighted(field: string, given: unknown, voters: readonly NodeId[] 
   return { type: 'weighted', weights, ...thresholds };
 }
 
-function checkSets(field: string, given: unknown, voters: readonly NodeId[] | null, voter: string): readonly (readonly NodeId[])[] {
+function checkSets(
+  field: string,
+  given: unknown,
+  voters: readonly NodeId[] | null,
+  voter: string,
+): readonly (readonly NodeId[])[] {
   return listField(field, given, SETS_MAX).map((set, i) => {
-    const nodes = listField(`${field}.${i}`, set, NODES_MAX).map((node, j) => checkNode(`${field}.${i}.${j}`, node, voters, voter));
+    const nodes = listField(`${field}.${i}`, set, NODES_MAX).map((node, j) =>
+      checkNode(`${field}.${i}.${j}`, node, voters, voter),
+    );
     return [...new Set(nodes)].sort((a, b) => a - b);
   });
 }
@@ -338,7 +357,11 @@ function hasLine(
   if (voters.length !== rows * columns) return false;
   const lines = phase === 1 ? rows : columns;
   for (let line = 0; line < lines; line++) {
-    if (voters.every((node, at) => (phase === 1 ? Math.floor(at / columns) : at % columns) !== line || isIn(node, present))) {
+    if (
+      voters.every(
+        (node, at) => (phase === 1 ? Math.floor(at / columns) : at % columns) !== line || isIn(node, present),
+      )
+    ) {
       return true;
     }
   }
@@ -367,7 +390,8 @@ function* subsetsOf(nodes: readonly NodeId[], size: number, from: number, mask: 
     yield mask;
     return;
   }
-  for (let at = from; at <= nodes.length - size; at++) yield* subsetsOf(nodes, size - 1, at + 1, mask | bit(nodes[at]!));
+  for (let at = from; at <= nodes.length - size; at++)
+    yield* subsetsOf(nodes, size - 1, at + 1, mask | bit(nodes[at]!));
 }
 
 function bit(node: NodeId): number {

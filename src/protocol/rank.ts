@@ -1,6 +1,6 @@
 /**
- * A rank says which of two attempts to lead wins: (round, node), ordered lexicographically. Every protocol that has votes has
- * ranks, and its face gives them the name that its paper uses, such as term or epoch.
+ * A rank says which of two attempts to lead wins: (round, node), ordered lexicographically. Every protocol that has
+ * votes has ranks, and its face gives them the name that its paper uses, such as term or epoch.
  */
 import type { NodeId } from './actors.ts';
 

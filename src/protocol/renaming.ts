@@ -34,7 +34,8 @@ export function canonical(data: unknown, words: Vocabulary, name = ''): string {
   const entries = data instanceof Map ? [...(data as Map<string | number, unknown>)] : Object.entries(data);
   const parts: string[] = [];
   for (const [key, value] of entries) {
-    if (data instanceof Map || !words.ignored.has(String(key))) parts.push(`${key}:${canonical(value, words, String(key))}`);
+    if (data instanceof Map || !words.ignored.has(String(key)))
+      parts.push(`${key}:${canonical(value, words, String(key))}`);
   }
   return `{${parts.sort().join(',')}}`;
 }
@@ -44,7 +45,8 @@ function listText(list: readonly unknown[], words: Vocabulary, name: string): st
   const sorted = words.unordered.has(name);
   // Lists with large gaps are common (paged.ts): only what is there is written.
   for (const [at, value] of list.entries()) {
-    if (value !== undefined) parts.push(sorted ? canonical(value, words, `${name}[]`) : `${at}=${canonical(value, words, `${name}[]`)}`);
+    if (value !== undefined)
+      parts.push(sorted ? canonical(value, words, `${name}[]`) : `${at}=${canonical(value, words, `${name}[]`)}`);
   }
   return `[${(sorted ? parts.sort() : parts).join(',')}]`;
 }
@@ -59,8 +61,10 @@ function copy(data: unknown, words: Vocabulary, renaming: Renaming, name: string
   if (typeof data === 'string') return words.values.has(name) ? (renaming.values.get(data) ?? data) : data;
   if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return data;
   // Elements of a list of nodes are nodes; lists in lists have a name of their own.
-  if (Array.isArray(data)) return data.map((value) => copy(value, words, renaming, Array.isArray(value) ? `${name}[]` : name));
-  if (data instanceof Map) return new Map([...data].map(([key, value]) => [key, copy(value, words, renaming, String(key))]));
+  if (Array.isArray(data))
+    return data.map((value) => copy(value, words, renaming, Array.isArray(value) ? `${name}[]` : name));
+  if (data instanceof Map)
+    return new Map([...data].map(([key, value]) => [key, copy(value, words, renaming, String(key))]));
   return Object.fromEntries(
     Object.entries(data).map(([key, value]) => [
       key,

@@ -2,8 +2,8 @@
 import type { Json } from './json.ts';
 
 /**
- * `refused`: nothing has happened, and the same request would be refused again. `retry`: nothing has happened, and it may
- * succeed later. `unknown`: whether it will happen cannot be told. In the order of their numbers on the wire.
+ * `refused`: nothing has happened, and the same request would be refused again. `retry`: nothing has happened, and it
+ * may succeed later. `unknown`: whether it will happen cannot be told. In the order of their numbers on the wire.
  */
 export const outcomes = ['refused', 'done', 'retry', 'unknown'] as const;
 export type Outcome = (typeof outcomes)[number];

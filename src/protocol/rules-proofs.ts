@@ -18,11 +18,20 @@ export function oneDecision(check: Check): Checker<Decisions, unknown, unknown, 
     fork: forkPaged,
     observe(facts, fact) {
       if (!('effect' in fact) || fact.effect.type !== 'decided') return null;
-      const { node, seq, effect: { slot, value } } = fact;
+      const {
+        node,
+        seq,
+        effect: { slot, value },
+      } = fact;
       const first = getPaged(facts, slot);
       if (first === undefined) setPaged(facts, slot, { node, value, seq });
       if (first === undefined || first.value === value) return null;
-      return violationOf(check.name, slot, `${nameOf(first.node)} knows "${first.value}", and ${nameOf(node)} "${value}"`, [first.seq, seq]);
+      return violationOf(
+        check.name,
+        slot,
+        `${nameOf(first.node)} knows "${first.value}", and ${nameOf(node)} "${value}"`,
+        [first.seq, seq],
+      );
     },
   };
 }
@@ -34,12 +43,20 @@ export function oneDecision(check: Check): Checker<Decisions, unknown, unknown, 
  */
 export function outlookOf<Slot, Message extends RulesMessage>(
   rules: Rules<Slot, Message>,
-  { news, unordered }: { readonly news: readonly Message['type'][]; readonly unordered: readonly (keyof Slot & string)[] },
+  {
+    news,
+    unordered,
+  }: { readonly news: readonly Message['type'][]; readonly unordered: readonly (keyof Slot & string)[] },
 ): Outlook {
   return {
     round: () => 0,
     model: ({ slot }) => ({
-      words: { nodes: new Set(), values: new Set(), unordered: new Set(unordered), ignored: new Set(['config', 'owner', 'count']) },
+      words: {
+        nodes: new Set(),
+        values: new Set(),
+        unordered: new Set(unordered),
+        ignored: new Set(['config', 'owner', 'count']),
+      },
       asks: () => [],
       within: () => true,
       fires: (timer) => timer === String(slot),

@@ -1,10 +1,21 @@
 /**
- * A protocol from its rules alone, for one whose servers are asked directly and have one record and one timer for each slot:
- * messages travel as JSON, and state, settings, requests, timers and restarts are looked after here.
+ * A protocol from its rules alone, for one whose servers are asked directly and have one record and one timer for each
+ * slot: messages travel as JSON, and state, settings, requests, timers and restarts are looked after here.
  */
 import { integerField, objectField, show } from './fields.ts';
 import { createPaged, forkPaged, getPaged, latestPaged, pagedEntries } from './paged.ts';
-import { ProtocolError, TEXT_LENGTH_MAX, nameOf, type Effect, type Json, type MessageKind, type NodeId, type Protocol, type Saved, type View } from './protocol.ts';
+import {
+  ProtocolError,
+  TEXT_LENGTH_MAX,
+  nameOf,
+  type Effect,
+  type Json,
+  type MessageKind,
+  type NodeId,
+  type Protocol,
+  type Saved,
+  type View,
+} from './protocol.ts';
 import { replyWith } from './reply.ts';
 import type { NumberRange } from './settings.ts';
 import { Turn, type RulesState } from './turn.ts';
@@ -52,20 +63,26 @@ export interface Rules<Slot, Message extends RulesMessage> {
   describe(message: Message): string;
 }
 
-export function protocolOf<Slot, Message extends RulesMessage>(rules: Rules<Slot, Message>): Protocol<RulesState<Slot>, Message, RulesConfig, RulesRequest> {
+export function protocolOf<Slot, Message extends RulesMessage>(
+  rules: Rules<Slot, Message>,
+): Protocol<RulesState<Slot>, Message, RulesConfig, RulesRequest> {
   const { name, title, meaning, slotName, messages, settings } = rules;
 
   function config(given: unknown): RulesConfig {
     const fields = objectField('config', given ?? {}, Object.keys(settings));
     return Object.fromEntries(
-      Object.entries(settings).map(([field, { first, min, max }]) => [field, integerField(`config.${field}`, fields[field] ?? first, min, max, '')]),
+      Object.entries(settings).map(([field, { first, min, max }]) => [
+        field,
+        integerField(`config.${field}`, fields[field] ?? first, min, max, ''),
+      ]),
     );
   }
 
   function request(given: unknown): RulesRequest {
     const { type, slot, value, config: next } = objectField('request', given, ['type', 'slot', 'value', 'config']);
     if (type === 'configure') return { type, config: config(next) };
-    if (type !== 'propose') throw new ProtocolError('request.type', `must be "propose" or "configure", not ${show(type)}`);
+    if (type !== 'propose')
+      throw new ProtocolError('request.type', `must be "propose" or "configure", not ${show(type)}`);
     if (typeof value !== 'string' || value === '' || value.length > TEXT_LENGTH_MAX) {
       throw new ProtocolError('request.value', `must be text with 1 to ${TEXT_LENGTH_MAX} characters`);
     }
@@ -83,11 +100,13 @@ export function protocolOf<Slot, Message extends RulesMessage>(rules: Rules<Slot
   }
 
   function view({ node, nodes, slots: records }: RulesState<Slot>): View {
-    const slots = latestPaged(records, SHOWN_MAX).reverse().map((slot) => {
-      const known = getPaged(records, slot)!;
-      const value = rules.decided(known);
-      return { slot, ...known, chosen: value === null ? null : { value } };
-    });
+    const slots = latestPaged(records, SHOWN_MAX)
+      .reverse()
+      .map((slot) => {
+        const known = getPaged(records, slot)!;
+        const value = rules.decided(known);
+        return { slot, ...known, chosen: value === null ? null : { value } };
+      });
     const status = slots.map((slot) => rules.waitText(slot, nodes)).find((text) => text !== '') ?? 'idle';
     return { roles: rules.roles(nodes.indexOf(node)), leading: false, status, slots };
   }
@@ -102,7 +121,12 @@ export function protocolOf<Slot, Message extends RulesMessage>(rules: Rules<Slot
     membership: false,
     leaders: false,
     settings: [{ title: '', fields: settings }],
-    fields: Object.fromEntries(Object.entries(settings).map(([field, { meaning: what }]) => [field, what.charAt(0).toLowerCase() + what.slice(1).replace(/\.$/, '')])),
+    fields: Object.fromEntries(
+      Object.entries(settings).map(([field, { meaning: what }]) => [
+        field,
+        what.charAt(0).toLowerCase() + what.slice(1).replace(/\.$/, ''),
+      ]),
+    ),
     config,
     proposers: (_, nodes) => rules.proposers(nodes),
     init: ({ node, nodes, config: first }) => ({ node, nodes, config: first, slots: createPaged() }),
@@ -112,12 +136,16 @@ export function protocolOf<Slot, Message extends RulesMessage>(rules: Rules<Slot
       const turnAt = (slot: number): Turn<Slot, Message> => new Turn(state, slot, rules.patience(state.config), out);
       if (input.type === 'start') start(input.stored, turnAt);
       else if (input.type === 'message') rules.onMessage(turnAt(input.message.slot), input.from, input.message);
-      else if (input.type === 'timer') rules.onTimer(turnAt(Number(input.name)), getPaged(state.slots, Number(input.name))!);
+      else if (input.type === 'timer')
+        rules.onTimer(turnAt(Number(input.name)), getPaged(state.slots, Number(input.name))!);
       else if (input.type === 'broken') return out;
       else if (input.request.type === 'propose') {
         const { slot, value } = input.request;
         const refusal = rules.propose(turnAt(slot), value);
-        const reply = refusal === '' ? replyWith('done', `has begun ${slotName} ${slot}`, { slot, value }) : replyWith('refused', refusal);
+        const reply =
+          refusal === ''
+            ? replyWith('done', `has begun ${slotName} ${slot}`, { slot, value })
+            : replyWith('refused', refusal);
         out.push({ type: 'reply', id: input.id, reply });
       } else {
         state.config = input.request.config;
@@ -126,7 +154,8 @@ export function protocolOf<Slot, Message extends RulesMessage>(rules: Rules<Slot
       return out;
     },
     view,
-    memory: ({ slots }) => Object.fromEntries([...pagedEntries(slots)].map(([slot, known]) => [slot, { ...known } as Json])),
+    memory: ({ slots }) =>
+      Object.fromEntries([...pagedEntries(slots)].map(([slot, known]) => [slot, { ...known } as Json])),
     disk: (stored) => Object.fromEntries(stored.map(({ key, value }) => [key, value])),
     kindOf: ({ type }) => messages.findIndex((kind) => kind.name === type),
     encode: (message, writer) => writer.text(JSON.stringify(message)),
@@ -135,7 +164,8 @@ export function protocolOf<Slot, Message extends RulesMessage>(rules: Rules<Slot
     propose: (slot, value) => ({ type: 'propose', slot, value }),
     configure: (next) => ({ type: 'configure', config: next }),
     describe: rules.describe,
-    describeRequest: (asked) => (asked.type === 'propose' ? `propose "${asked.value}" in ${slotName} ${asked.slot}` : 'change the configuration'),
+    describeRequest: (asked) =>
+      asked.type === 'propose' ? `propose "${asked.value}" in ${slotName} ${asked.slot}` : 'change the configuration',
     describeSaved: ({ key, value }) => `${slotName} ${key}: ${JSON.stringify(value)}`,
     timers: (_, highest) => Array.from({ length: highest }, (_, i) => String(i + 1)),
     describeTimer: (timer) => `waiting for answers in ${slotName} ${timer}`,

@@ -1,6 +1,8 @@
 /** How the configuration of a protocol is shown: a description per field, kept beside the protocol. */
 
-/** Units in which values are kept: times in µs, shares from 0 to 1, `×` for factors, sizes in bytes, counts, per cent. */
+/**
+ * Units in which values are kept: times in µs, shares from 0 to 1, `×` for factors, sizes in bytes, counts, per cent.
+ */
 export type Unit = 'share' | 'µs' | '×' | 'bytes/s' | 'packets' | 'count' | 'percent' | '';
 
 /** When a field is shown: while the choice field of this name has one of these values. */

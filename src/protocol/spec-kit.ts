@@ -40,7 +40,12 @@ export interface SpecMutant<Rules> {
 export interface SpecKit<Rules = unknown> {
   /** What errors call a voter. */
   readonly voter: string;
-  readonly sizes: { readonly voters: SizeOption; readonly values: SizeOption; readonly rankMax: SizeOption; readonly slots?: SizeOption };
+  readonly sizes: {
+    readonly voters: SizeOption;
+    readonly values: SizeOption;
+    readonly rankMax: SizeOption;
+    readonly slots?: SizeOption;
+  };
   /** What is said of an option of another specification, after its own name. @default whose option it is */
   refusal?(option: string): string;
   /** It has `renamings`. @default false */

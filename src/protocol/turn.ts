@@ -20,7 +20,12 @@ export class Turn<Slot, Message> {
   private readonly out: Effect<Message>[];
 
   /** @param patience µs */
-  constructor({ node, nodes, config, slots }: RulesState<Slot>, slot: number, patience: number, out: Effect<Message>[]) {
+  constructor(
+    { node, nodes, config, slots }: RulesState<Slot>,
+    slot: number,
+    patience: number,
+    out: Effect<Message>[],
+  ) {
     this.node = node;
     this.nodes = nodes;
     this.config = config;

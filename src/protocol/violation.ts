@@ -8,7 +8,13 @@ export const NO_EVENT = -1;
  * @param events that tell of the facts, in any order, some of them twice or `NO_EVENT`; the latest is the one now
  * @param ofEngine3 what runs up to engine 3 say instead, if the sentence has changed since (engine.ts)
  */
-export function violationOf(check: string, slot: number, text: string, events: readonly number[], ofEngine3?: string): Violation {
+export function violationOf(
+  check: string,
+  slot: number,
+  text: string,
+  events: readonly number[],
+  ofEngine3?: string,
+): Violation {
   const known = new Set(events.filter((seq) => seq !== NO_EVENT));
   const found = { check, slot, text, events: [...known].sort((a, b) => a - b) };
   return ofEngine3 === undefined ? found : { ...found, ofEngine3 };

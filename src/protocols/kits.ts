@@ -13,13 +13,7 @@ import { raftKit } from './raft/kit.ts';
 import { twophaseKit } from './twophase/kit.ts';
 import { zabKit } from './zab/kit.ts';
 
-export const kits: readonly Kit[] = [
-  paxosKit,
-  multipaxosKit,
-  raftKit,
-  zabKit,
-  twophaseKit,
-];
+export const kits: readonly Kit[] = [paxosKit, multipaxosKit, raftKit, zabKit, twophaseKit];
 
 export const protocols: readonly AnyProtocol[] = kits.map(({ machine }) => machine);
 
@@ -45,8 +39,8 @@ export function faceOf({ name }: { readonly name: string }): Face {
 }
 
 /**
- * Protocols broken on purpose, to see that the checks notice: for tests, lessons and the fuzzer, and never for a run that
- * is meant to be right. A mutant changes a protocol from outside, by what a step is given and what it does; the
+ * Protocols broken on purpose, to see that the checks notice: for tests, lessons and the fuzzer, and never for a run
+ * that is meant to be right. A mutant changes a protocol from outside, by what a step is given and what it does; the
  * protocols themselves know nothing of it. (See the table in docs/mutants.md.)
  */
 export const mutants: readonly Mutant[] = kits.flatMap((kit) => kit.mutants);
@@ -65,7 +59,10 @@ export function mutantNamed(protocol: string, name: string): Mutant {
   const own = mutantsOf(protocol);
   const found = own.find((mutant) => mutant.name === name);
   if (found) return found;
-  const names = listed(own.map((mutant) => mutant.name), name);
+  const names = listed(
+    own.map((mutant) => mutant.name),
+    name,
+  );
   throw new ProtocolError('mutant', `${protocol} has none called ${JSON.stringify(name)}; there are: ${names}`);
 }
 

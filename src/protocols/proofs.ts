@@ -1,4 +1,7 @@
-/** The one list of what proves each protocol: live checks for the router and the window, models for jobs and the command line. */
+/**
+ * The one list of what proves each protocol: live checks for the router and the window, models for jobs and the command
+ * line.
+ */
 import type { AnyChecker, AnyShortcut, Check } from '../protocol/checker.ts';
 import type { AnyFuzzPlan } from '../protocol/fuzz.ts';
 import type { Outlook } from '../protocol/outlook.ts';
@@ -21,7 +24,9 @@ const proofs: { readonly [protocol: string]: Proofs } = {
 
 /** The protocols that can be searched, by the names that files use; and those that can be from any moment of a run. */
 export const explorable: readonly string[] = having(({ search }) => !('missing' in search));
-export const explorableHere: readonly string[] = having(({ search }) => !('missing' in search) && search.onward !== null);
+export const explorableHere: readonly string[] = having(
+  ({ search }) => !('missing' in search) && search.onward !== null,
+);
 /** Those that can be fuzzed. */
 export const fuzzable: readonly string[] = having(({ fuzz }) => !('missing' in fuzz));
 
@@ -49,7 +54,12 @@ export function checksOf(protocol: string): readonly GroupedCheck[] {
 }
 
 export function provenOf(protocol: string): Proven {
-  return { checks: checksOf(protocol), disaster: disasterOf(protocol), explorableHere: explorableHere.includes(protocol), foreseeable: proofs[protocol]?.outlook !== undefined };
+  return {
+    checks: checksOf(protocol),
+    disaster: disasterOf(protocol),
+    explorableHere: explorableHere.includes(protocol),
+    foreseeable: proofs[protocol]?.outlook !== undefined,
+  };
 }
 
 /** The checkers of a protocol, by its name; of one that nobody knows, none. */
@@ -90,7 +100,11 @@ export function fuzzPlanOf(protocol: string): AnyFuzzPlan {
   return proofOf(protocol, 'fuzz', 'fuzzed');
 }
 
-function proofOf<Kind extends 'search' | 'fuzz'>(protocol: string, kind: Kind, done: string): Exclude<Proofs[Kind], Missing> {
+function proofOf<Kind extends 'search' | 'fuzz'>(
+  protocol: string,
+  kind: Kind,
+  done: string,
+): Exclude<Proofs[Kind], Missing> {
   const found: Proofs[Kind] | undefined = proofs[protocol]?.[kind];
   if (found !== undefined && !('missing' in found)) return found as Exclude<Proofs[Kind], Missing>;
   const can = kind === 'search' ? explorable : fuzzable;

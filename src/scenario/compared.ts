@@ -18,6 +18,9 @@ const comparedSchema = z.strictObject({
 });
 
 /** A name alone stands for the protocol as it is. */
-const entrySchema = z.union([protocolSchema.transform((protocol): z.output<typeof comparedSchema> => ({ protocol })), comparedSchema]);
+const entrySchema = z.union([
+  protocolSchema.transform((protocol): z.output<typeof comparedSchema> => ({ protocol })),
+  comparedSchema,
+]);
 
 export const comparedListSchema = z.array(entrySchema).min(COMPARED_MIN).max(COMPARED_MAX);

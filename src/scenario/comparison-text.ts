@@ -1,4 +1,7 @@
-/** Writes a comparison as a scenario file: what was done to all of its clusters at the same time, and what each has for itself. */
+/**
+ * Writes a comparison as a scenario file: what was done to all of its clusters at the same time, and what each has for
+ * itself.
+ */
 import { isMap, isSeq, parseDocument } from 'yaml';
 import type { JournalEntry } from '../cluster/commands.ts';
 import type { Run } from '../cluster/run.ts';
@@ -16,8 +19,12 @@ export function comparisonText(title: string, compared: readonly ComparedRun[], 
   // What is proposed to a server directly is understood by every protocol.
   const reference = compared.find(({ run }) => protocolNamed(run.header.protocol).propose !== null) ?? compared[0]!;
   const others = compared.filter((one) => one !== reference).map(({ run }) => run.journal);
-  const journal = reference.run.journal.filter((entry) => others.every((other) => other.some((one) => isSame(entry, one))));
-  const texts = compared.map(({ run }) => parseDocument(toScenario({ ...run, journal: [] }, { title })).toJS() as Plain);
+  const journal = reference.run.journal.filter((entry) =>
+    others.every((other) => other.some((one) => isSame(entry, one))),
+  );
+  const texts = compared.map(
+    ({ run }) => parseDocument(toScenario({ ...run, journal: [] }, { title })).toJS() as Plain,
+  );
   const document = parseDocument(toScenario({ ...reference.run, journal }, { title, until: Math.max(1, until) }));
   const { contents } = document;
   if (!isMap(contents)) throw new Error('a scenario is written as a map');
@@ -34,7 +41,9 @@ export function comparisonText(title: string, compared: readonly ComparedRun[], 
 function ownOf({ title }: ComparedRun, { protocol, mutant, config }: Plain): Plain {
   const given = { protocol, title, mutant, config };
   const usual = protocolNamed(String(protocol)).title;
-  return Object.fromEntries(Object.entries(given).filter(([field, value]) => value !== undefined && !(field === 'title' && value === usual)));
+  return Object.fromEntries(
+    Object.entries(given).filter(([field, value]) => value !== undefined && !(field === 'title' && value === usual)),
+  );
 }
 
 /** Whether it is the same deed: a proposal to one is a client's request to another. */

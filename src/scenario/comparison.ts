@@ -1,12 +1,20 @@
 /**
- * Comparisons: files in which `compare` stands for the protocol. Each of its entries gives a scenario of its own; seed, network,
- * commands and whatever else the file says are the same for all.
+ * Comparisons: files in which `compare` stands for the protocol. Each of its entries gives a scenario of its own; seed,
+ * network, commands and whatever else the file says are the same for all.
  */
 import { fieldText, schemaProblems } from '../cluster/schema-problems.ts';
 import { PROBLEMS_MAX, type FileProblem } from '../cluster/run-file/error.ts';
 import { protocolNamed } from '../protocols/kits.ts';
 import { comparedListSchema } from './compared.ts';
-import { isComparison, lineOf, readWritten, ScenarioError, scenarioIn, type ReadScenario, type Written } from './parse.ts';
+import {
+  isComparison,
+  lineOf,
+  readWritten,
+  ScenarioError,
+  scenarioIn,
+  type ReadScenario,
+  type Written,
+} from './parse.ts';
 import { givenTo } from './translate.ts';
 import type { Plain } from './units.ts';
 
@@ -28,7 +36,8 @@ const OWN_FIELDS: readonly PropertyKey[] = ['protocol', 'mutant', 'config'];
 /**
  * Reads a comparison.
  * @param name the file's name, for messages
- * @throws ScenarioError naming every problem found, at most ten, and the protocols that have it when it is not all of them.
+ * @throws ScenarioError naming every problem found, at most ten, and the protocols that have it when it is not all of
+ *   them.
  */
 export function parseComparison(text: string, name: string): ReadComparison {
   return readWritten(text, name, comparisonIn);
@@ -44,17 +53,21 @@ function comparisonIn(written: Written): ReadComparison {
   const refuse = (path: readonly PropertyKey[], message: string): never => {
     throw new ScenarioError(name, [{ line: lineOf(document, path, null, lines), field: fieldText(path), message }]);
   };
-  if (!isComparison(given)) refuse([], 'there is nothing to compare: write "compare" with a list of protocols, or run it with synod run');
+  if (!isComparison(given))
+    refuse([], 'there is nothing to compare: write "compare" with a list of protocols, or run it with synod run');
   const { compare, ...shared } = given as Plain;
   for (const field of OWN_FIELDS) {
     if (Object.hasOwn(shared, field)) refuse([field], 'belongs to each entry of "compare"');
   }
   const list = comparedListSchema.safeParse(compare);
   if (!list.success) {
-    throw new ScenarioError(name, schemaProblems(comparedListSchema, compare, list.error).map(({ path, message }) => {
-      const place = ['compare', ...path];
-      return { line: lineOf(document, place, null, lines), field: fieldText(place), message };
-    }));
+    throw new ScenarioError(
+      name,
+      schemaProblems(comparedListSchema, compare, list.error).map(({ path, message }) => {
+        const place = ['compare', ...path];
+        return { line: lineOf(document, place, null, lines), field: fieldText(place), message };
+      }),
+    );
   }
   const titles = titlesOf(list.data);
   const problems: { readonly title: string; readonly found: readonly FileProblem[] }[] = [];
@@ -77,13 +90,25 @@ function scenarioFor(written: Written, shared: Plain, own: { readonly protocol: 
   const { name, document, lines } = written;
   const { given, problems } = givenTo(protocolNamed(own.protocol), shared);
   if (problems.length > 0) {
-    throw new ScenarioError(name, problems.map(({ path, message }) => ({ line: lineOf(document, path, null, lines), field: fieldText(path), message })));
+    throw new ScenarioError(
+      name,
+      problems.map(({ path, message }) => ({
+        line: lineOf(document, path, null, lines),
+        field: fieldText(path),
+        message,
+      })),
+    );
   }
-  return scenarioIn(written, { ...given, ...own }, (path) => (OWN_FIELDS.includes(path[0]!) ? ['compare', index, ...path] : path));
+  return scenarioIn(written, { ...given, ...own }, (path) =>
+    OWN_FIELDS.includes(path[0]!) ? ['compare', index, ...path] : path,
+  );
 }
 
 /** What is wrong for all of them is said once; of anything else, for which. */
-function merged(problems: readonly { readonly title: string; readonly found: readonly FileProblem[] }[], count: number): FileProblem[] {
+function merged(
+  problems: readonly { readonly title: string; readonly found: readonly FileProblem[] }[],
+  count: number,
+): FileProblem[] {
   const all = new Map<string, { readonly problem: FileProblem; readonly titles: string[] }>();
   for (const { title, found } of problems) {
     for (const problem of found) {
@@ -100,7 +125,9 @@ function merged(problems: readonly { readonly title: string; readonly found: rea
 }
 
 /** Their own titles; of two that are called the same, the later has a number. */
-export function titlesOf(list: readonly { readonly protocol: string; readonly title?: string; readonly mutant?: string }[]): string[] {
+export function titlesOf(
+  list: readonly { readonly protocol: string; readonly title?: string; readonly mutant?: string }[],
+): string[] {
   const titles: string[] = [];
   for (const { protocol, title = protocolNamed(protocol).title, mutant } of list) {
     const name = mutant === undefined || title !== protocolNamed(protocol).title ? title : `${title}, ${mutant}`;

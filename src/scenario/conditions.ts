@@ -93,10 +93,13 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
     ([count]) => ({ pattern: { type: 'chosen', slot: null, value: null }, count: countOf(count) }),
   ],
   [/^two values(?: (?:are )?CHOSEN)?$/, () => ({ type: 'conflict' })],
-  [/^(?:(?:a|any) check|([A-Z][A-Za-z0-9]*)) (?:is )?violated$/, ([check], vocabulary) => ({
-    type: 'violated',
-    check: check === undefined ? null : checkNamed(check, vocabulary),
-  })],
+  [
+    /^(?:(?:a|any) check|([A-Z][A-Za-z0-9]*)) (?:is )?violated$/,
+    ([check], vocabulary) => ({
+      type: 'violated',
+      check: check === undefined ? null : checkNamed(check, vocabulary),
+    }),
+  ],
   [
     RegExp(`^SLOT (\\d+) chooses ${VALUE}$`),
     ([slot, quoted, word]) => ({ type: 'chosen', slot: slotOf(slot), value: quoted ?? word ?? null }),
@@ -120,28 +123,43 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
   ],
   [/^(?:the )?leader changes$/, () => ({ type: 'leader-changes' })],
   [/^NODE leads$/, ([node], vocabulary) => ({ type: 'leads', node: nodeOf(node, vocabulary) })],
-  [/^NODE applies SLOT (\d+)$/, ([node, slot], vocabulary) => ({
-    type: 'applies',
-    node: nodeOf(node, vocabulary),
-    slot: slotOf(slot),
-  })],
-  [RegExp(`^(c\\d+|a client) (?:is )?answered(?: (?:"([^"]+)"|(.+)))?$`), ([node, quoted, words], vocabulary) => ({
-    type: 'answered',
-    node: nodeOf(node, vocabulary),
-    result: quoted ?? words ?? null,
-  })],
-  [RegExp(`^(\\d+) answers? to (c\\d+|a client)(?: (?:"([^"]+)"|(.+)))?$`), ([count, node, quoted, words], vocabulary) => ({
-    pattern: { type: 'answered', node: nodeOf(node, vocabulary), result: quoted ?? words ?? null },
-    count: countOf(count),
-  })],
-  [/^(n\d+) (joins|leaves)$/, ([node, verb], vocabulary) => ({
-    type: verb as 'joins' | 'leaves',
-    node: nodeOf(node, vocabulary)!,
-  })],
-  [/^NODE (crashes|restarts|saves)$/, ([node, verb], vocabulary) => ({
-    type: verb as 'crashes' | 'restarts' | 'saves',
-    node: nodeOf(node, vocabulary),
-  })],
+  [
+    /^NODE applies SLOT (\d+)$/,
+    ([node, slot], vocabulary) => ({
+      type: 'applies',
+      node: nodeOf(node, vocabulary),
+      slot: slotOf(slot),
+    }),
+  ],
+  [
+    RegExp(`^(c\\d+|a client) (?:is )?answered(?: (?:"([^"]+)"|(.+)))?$`),
+    ([node, quoted, words], vocabulary) => ({
+      type: 'answered',
+      node: nodeOf(node, vocabulary),
+      result: quoted ?? words ?? null,
+    }),
+  ],
+  [
+    RegExp(`^(\\d+) answers? to (c\\d+|a client)(?: (?:"([^"]+)"|(.+)))?$`),
+    ([count, node, quoted, words], vocabulary) => ({
+      pattern: { type: 'answered', node: nodeOf(node, vocabulary), result: quoted ?? words ?? null },
+      count: countOf(count),
+    }),
+  ],
+  [
+    /^(n\d+) (joins|leaves)$/,
+    ([node, verb], vocabulary) => ({
+      type: verb as 'joins' | 'leaves',
+      node: nodeOf(node, vocabulary)!,
+    }),
+  ],
+  [
+    /^NODE (crashes|restarts|saves)$/,
+    ([node, verb], vocabulary) => ({
+      type: verb as 'crashes' | 'restarts' | 'saves',
+      node: nodeOf(node, vocabulary),
+    }),
+  ],
   [/^NODE (?:is )?refused$/, ([node], vocabulary) => ({ type: 'refused', node: nodeOf(node, vocabulary) })],
   [/^(?:the network is )?part(?:ition)?ed$/, () => ({ type: 'parted' })],
   [/^(?:heal|(?:the network is )?healed)$/, () => ({ type: 'healed' })],
@@ -162,8 +180,12 @@ export function readCondition(given: string, vocabulary: Vocabulary): Occurrence
   const message = readMessages(text, vocabulary);
   if (message !== null) return message;
   const [, unknown] = /^\d+ ([a-z-]+)(?: (?:from|to|sent|delivered|lost)\b.*)?$/.exec(text) ?? [];
-  if (unknown !== undefined) throw new ConditionError(`there is no message "${unknown}" in ${messagesOf(vocabulary, unknown)}`);
-  throw new ConditionError(`${JSON.stringify(given)} is not a condition. ${quotesText(text)}Write, for example, ${formsLike(text, conditionForms)}`, true);
+  if (unknown !== undefined)
+    throw new ConditionError(`there is no message "${unknown}" in ${messagesOf(vocabulary, unknown)}`);
+  throw new ConditionError(
+    `${JSON.stringify(given)} is not a condition. ${quotesText(text)}Write, for example, ${formsLike(text, conditionForms)}`,
+    true,
+  );
 }
 
 /** A reminder, where somebody may have left out the quotation marks of a value. */
@@ -174,7 +196,10 @@ export function quotesText(text: string): string {
 }
 
 function messagesOf({ protocol: { title, messages } }: Vocabulary, unknown: string): string {
-  return `${title}; there is ${listed(messages.map(({ name }) => name), unknown)}`;
+  return `${title}; there is ${listed(
+    messages.map(({ name }) => name),
+    unknown,
+  )}`;
 }
 
 /** Some of the forms, those that have most words of the text first. */
@@ -182,7 +207,10 @@ export function formsLike(text: string, forms: readonly string[], most = FORMS_S
   const words = new Set(text.toLowerCase().match(/[a-z]{3,}/g));
   const shared = (form: string): number => (form.match(/[a-z]{3,}/g) ?? []).filter((word) => words.has(word)).length;
   const ranked = forms.map((form) => ({ form, shared: shared(form) })).sort((a, b) => b.shared - a.shared);
-  return ranked.slice(0, most).map(({ form }) => form).join(' · ');
+  return ranked
+    .slice(0, most)
+    .map(({ form }) => form)
+    .join(' · ');
 }
 
 /** @throws ConditionError when nothing of this name is checked in a run of the protocol. */

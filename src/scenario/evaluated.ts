@@ -5,9 +5,19 @@ import type { AnyProtocol } from '../protocol/protocol.ts';
 import { checkNames } from '../protocols/proofs.ts';
 import type { Expectation } from './expectations.ts';
 
-/** Why nothing can be said of the expectation, one sentence; `null`: it is judged. @param clients how many the run has */
-export function whyNotEvaluated({ subject, after }: Expectation, protocol: AnyProtocol, clients: number): string | null {
-  const patterns = [...(subject.type === 'occurs' ? [subject.pattern] : []), ...(after === null ? [] : [after.pattern])];
+/**
+ * Why nothing can be said of the expectation, one sentence; `null`: it is judged.
+ * @param clients how many the run has
+ */
+export function whyNotEvaluated(
+  { subject, after }: Expectation,
+  protocol: AnyProtocol,
+  clients: number,
+): string | null {
+  const patterns = [
+    ...(subject.type === 'occurs' ? [subject.pattern] : []),
+    ...(after === null ? [] : [after.pattern]),
+  ];
   for (const pattern of patterns) {
     const why = whyNever(pattern, protocol, clients);
     if (why !== null) return why;
@@ -20,7 +30,9 @@ function whyNever(pattern: Pattern, protocol: AnyProtocol, clients: number): str
   switch (pattern.type) {
     case 'violated': {
       const names = [...checkNames(name), ...(protocol.clients > 0 ? [LINEARIZABILITY] : [])];
-      return pattern.check === null || names.includes(pattern.check) ? null : `there is no check "${pattern.check}" in ${title}`;
+      return pattern.check === null || names.includes(pattern.check)
+        ? null
+        : `there is no check "${pattern.check}" in ${title}`;
     }
     case 'joins':
     case 'leaves':

@@ -20,7 +20,11 @@ export interface Expected {
 }
 
 /** What is expected of a run. */
-export function expectedOf(list: readonly Expectation[], until: number, { script: _script, ...run }: RunHeader): Expected {
+export function expectedOf(
+  list: readonly Expectation[],
+  until: number,
+  { script: _script, ...run }: RunHeader,
+): Expected {
   return { list, until, run };
 }
 
@@ -67,16 +71,18 @@ export class ExpectationJudge {
     this.observer = new Observer(protocol, run, from?.observer);
     for (const [node, slots] of from?.known ?? []) this.known.set(node, new Map(slots));
     for (const slot of from?.chosen ?? []) this.chosen.add(slot);
-    this.cases = from?.cases.map((one) => ({ ...one })) ?? list.map((expectation) => ({
-      expectation,
-      state: 'open',
-      why: '',
-      since: 0,
-      anchors: 0,
-      deadline: expectation.after === null ? this.deadlineFrom(0, expectation) : null,
-      occurred: 0,
-      lastAt: 0,
-    }));
+    this.cases =
+      from?.cases.map((one) => ({ ...one })) ??
+      list.map((expectation) => ({
+        expectation,
+        state: 'open',
+        why: '',
+        since: 0,
+        anchors: 0,
+        deadline: expectation.after === null ? this.deadlineFrom(0, expectation) : null,
+        occurred: 0,
+        lastAt: 0,
+      }));
     const isWhole = list.some(isAboutWhole);
     this.recorder = isWhole ? (from?.recorder?.fork() ?? new HistoryRecorder()) : null;
     for (const one of this.cases) {
@@ -91,7 +97,13 @@ export class ExpectationJudge {
   save(): JudgeState {
     const known = new Map([...this.known].map(([node, slots]) => [node, new Map(slots)]));
     const cases = this.cases.map((one) => ({ ...one }));
-    return { observer: this.observer.save(), cases, known, chosen: new Set(this.chosen), recorder: this.recorder?.fork() ?? null };
+    return {
+      observer: this.observer.save(),
+      cases,
+      known,
+      chosen: new Set(this.chosen),
+      recorder: this.recorder?.fork() ?? null,
+    };
   }
 
   /** Takes in the next event; every event of the run has to be given, from the first, in order. */
@@ -139,7 +151,8 @@ export class ExpectationJudge {
       return;
     }
     const times = subject.type === 'occurs' ? this.observer.countIn(subject.pattern, event) : 0;
-    const allKnow = subject.type === 'all-know' && (event.type === 'chosen' || event.type === 'decided') && this.allKnow(subject);
+    const allKnow =
+      subject.type === 'all-know' && (event.type === 'chosen' || event.type === 'decided') && this.allKnow(subject);
     if (times === 0 && !allKnow) return;
     one.occurred += Math.max(1, times);
     one.lastAt = event.at;
@@ -162,7 +175,11 @@ export class ExpectationJudge {
       const seen = after!.count > 1 ? ` (${one.anchors} of ${after!.count} times)` : '';
       this.decide(one, 'broken', `the condition after "after" had not come true by ${end}${seen}`);
     } else if (one.occurred >= min) {
-      this.decide(one, 'met', one.occurred === 0 ? `it did not happen${within === null ? '' : ` by ${end}`}` : happened(one));
+      this.decide(
+        one,
+        'met',
+        one.occurred === 0 ? `it did not happen${within === null ? '' : ` by ${end}`}` : happened(one),
+      );
     } else {
       const times = min > 1 ? `it had happened only ${one.occurred} of ${min} times` : 'it had not happened';
       this.decide(one, 'broken', `${times} by ${end}`);
@@ -172,16 +189,25 @@ export class ExpectationJudge {
   /** The scenario is over: is what clients saw linearizable? */
   private judgeHistory(one: Case): void {
     const { subject, after, within } = one.expectation;
-    if (after !== null || within !== null) return this.decide(one, 'not-evaluated', `${LINEARIZABILITY} is judged when the run is over`);
+    if (after !== null || within !== null)
+      return this.decide(one, 'not-evaluated', `${LINEARIZABILITY} is judged when the run is over`);
     const history = this.recorder!.history();
     if (history.calls.length === 0) return this.decide(one, 'not-evaluated', 'no client asked for anything');
     const verdict = (this.verdict ??= checkHistory(history));
     if (verdict.type === 'unknown') {
-      return this.decide(one, 'not-evaluated', `the search gave up after ${verdict.states.toLocaleString('en')} states; synod check can search longer`);
+      return this.decide(
+        one,
+        'not-evaluated',
+        `the search gave up after ${verdict.states.toLocaleString('en')} states; synod check can search longer`,
+      );
     }
     const isViolated = verdict.type === 'violation';
     const isExpected = boundsOf(subject).max !== 0;
-    this.decide(one, isViolated === isExpected ? 'met' : 'broken', `what clients saw is ${isViolated ? 'not ' : ''}linearizable`);
+    this.decide(
+      one,
+      isViolated === isExpected ? 'met' : 'broken',
+      `what clients saw is ${isViolated ? 'not ' : ''}linearizable`,
+    );
   }
 
   private decide(one: Case, state: 'met' | 'broken' | 'not-evaluated', why: string): void {

@@ -56,7 +56,9 @@ export function readExpectation(given: string, vocabulary: Vocabulary): Expectat
   const { rest, after, within } = readBounds(text, vocabulary);
   const expectation = { text, subject: readSubject(rest, text, { ...vocabulary, whole: true }), after, within };
   if (isAboutWhole(expectation) && (after !== null || within !== null) && vocabulary.saved !== true) {
-    throw new ConditionError(`${LINEARIZABILITY} is judged when the run is over: leave out "within", "before" and "after"`);
+    throw new ConditionError(
+      `${LINEARIZABILITY} is judged when the run is over: leave out "within", "before" and "after"`,
+    );
   }
   return expectation;
 }
@@ -133,7 +135,10 @@ function readInner(inner: string, text: string, vocabulary: Vocabulary): Occurre
 
 function unreadable(text: string): ConditionError {
   const [, word, time] = / (within|before) (\d[^"]*?)(?: after .*)?$/.exec(text) ?? [];
-  if (time !== undefined) return new ConditionError(`after "${word}" comes a time with its unit, such as "5 s" or "500 ms", not ${JSON.stringify(time)}`);
+  if (time !== undefined)
+    return new ConditionError(
+      `after "${word}" comes a time with its unit, such as "5 s" or "500 ms", not ${JSON.stringify(time)}`,
+    );
   return new ConditionError(
     `${JSON.stringify(text)} is not an expectation. ${quotesText(text)}Write, for example, ${formsLike(text, [...expectationForms, ...conditionForms])}; ` +
       'or one of them with "within 5 s", "before 5 s" or "after CONDITION" at its end',

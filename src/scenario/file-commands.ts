@@ -1,6 +1,15 @@
 /** Commands as scenario files have them: each at a time or at a condition, nodes as `n1`, settings with units. */
 import * as z from 'zod';
-import { isClient, ACTORS_MAX, actorNamed, CLIENTS_MAX, NODES_MAX, ProtocolError, type AnyProtocol, type NodeId } from '../protocol/protocol.ts';
+import {
+  isClient,
+  ACTORS_MAX,
+  actorNamed,
+  CLIENTS_MAX,
+  NODES_MAX,
+  ProtocolError,
+  type AnyProtocol,
+  type NodeId,
+} from '../protocol/protocol.ts';
 import { completeFault, nodeFaultNamed } from '../network/faults/conditions.ts';
 import { cutFaults, linkFaults, nodeFaults } from '../network/faults/registry.ts';
 import { completeNetwork, presets, SettingsError, type NetworkSettings } from '../network/settings.ts';
@@ -56,7 +65,10 @@ function clientSettingsWith<T extends typeof nodesSchema | typeof actorsSchema>(
 }
 
 const directionSchema = z.strictObject({ from: actorSchema, to: actorSchema });
-const directionsSchema = z.array(directionSchema).min(1).max(ACTORS_MAX * ACTORS_MAX);
+const directionsSchema = z
+  .array(directionSchema)
+  .min(1)
+  .max(ACTORS_MAX * ACTORS_MAX);
 
 /** Settings of one direction of a link, from the beginning of a scenario. */
 export const linkSettingsSchema = z.strictObject({ from: nodeSchema, to: nodeSchema, settings: networkChangeSchema });
@@ -129,10 +141,22 @@ export function checkCommand(
       checkNodes(context, [...path, 'groups'], command.groups.flat(), scope);
       // Who is there by then cannot be told where servers come and go.
       if (protocol.membership) return;
-      return void guarded(context, '', () => checkGroups(command.groups.map((group) => group.filter((node) => node !== LEADER && !isClient(node))), nodes), [...path, 'groups']);
+      return void guarded(
+        context,
+        '',
+        () =>
+          checkGroups(
+            command.groups.map((group) => group.filter((node) => node !== LEADER && !isClient(node))),
+            nodes,
+          ),
+        [...path, 'groups'],
+      );
     case 'request':
       checkNodes(context, [...path, 'node'], command.node, scope);
-      return void guarded(context, 'request', () => protocol.request(withLeader(command.request, nodes[0]!)), [...path, 'request']);
+      return void guarded(context, 'request', () => protocol.request(withLeader(command.request, nodes[0]!)), [
+        ...path,
+        'request',
+      ]);
     case 'configure':
       if (typeof config !== 'object') return;
       return void guarded(context, '', () => protocol.config({ ...config, ...command.config }, nodes), path);

@@ -29,7 +29,11 @@ const reference = (name: string): JsonSchema => ({ $ref: `#/$defs/${name}` });
 
 /** The schema of a whole scenario file, as plain data. */
 export function scenarioJsonSchema(): JsonSchema {
-  const shape = z.toJSONSchema(scenarioSchema, { io: 'input', unrepresentable: 'any', target: 'draft-7' }) as JsonSchema;
+  const shape = z.toJSONSchema(scenarioSchema, {
+    io: 'input',
+    unrepresentable: 'any',
+    target: 'draft-7',
+  }) as JsonSchema;
   const properties = shape.properties as { [field: string]: JsonSchema };
   const commands = properties.commands!;
   const options = (commands.items as { oneOf: JsonSchema[] }).oneOf;
@@ -38,26 +42,70 @@ export function scenarioJsonSchema(): JsonSchema {
     title: 'Synod scenario',
     type: 'object',
     properties: {
-      ...Object.fromEntries(Object.keys(fieldMeanings).map((field) => [field, { ...shared(properties[field]!), description: fieldMeanings[field] }])),
-      compare: { ...shared(properties.compare!), items: { ...(properties.compare!.items as JsonSchema), allOf: ofProtocols() }, description: fieldMeanings.compare },
+      ...Object.fromEntries(
+        Object.keys(fieldMeanings).map((field) => [
+          field,
+          { ...shared(properties[field]!), description: fieldMeanings[field] },
+        ]),
+      ),
+      compare: {
+        ...shared(properties.compare!),
+        items: { ...(properties.compare!.items as JsonSchema), allOf: ofProtocols() },
+        description: fieldMeanings.compare,
+      },
       network: { ...reference('network'), description: fieldMeanings.network },
       commands: { ...commands, items: { oneOf: options.map(commandSchemaOf) }, description: fieldMeanings.commands },
-      expect: { ...properties.expect, items: { ...reference('text'), examples: expectationForms }, description: fieldMeanings.expect },
+      expect: {
+        ...properties.expect,
+        items: { ...reference('text'), examples: expectationForms },
+        description: fieldMeanings.expect,
+      },
     },
     required: (shape.required as readonly string[]).filter((field) => field !== 'protocol'),
     oneOf: [{ required: ['protocol'] }, { required: ['compare'] }],
     additionalProperties: false,
     allOf: ofProtocols(),
     $defs: {
-      node: { anyOf: [{ type: 'integer', minimum: 1 }, { type: 'string', pattern: '^[nc][1-9][0-9]?$' }], description: 'A server (`n3` or `3`) or a client (`c1`).' },
-      actor: {
-        anyOf: [{ type: 'integer', minimum: 1 }, { type: 'string', pattern: '^([nc][1-9][0-9]?|leader|the leader)$' }],
-        description: 'A server (`n3` or `3`), a client (`c1`), or `leader`: the server that leads when the command runs.',
+      node: {
+        anyOf: [
+          { type: 'integer', minimum: 1 },
+          { type: 'string', pattern: '^[nc][1-9][0-9]?$' },
+        ],
+        description: 'A server (`n3` or `3`) or a client (`c1`).',
       },
-      time: { anyOf: [{ type: 'integer', minimum: 0 }, { type: 'string', pattern: quantity('µs|us|ms|s|min|h') }], description: 'A time: `500 ms`, `2 s`, or a number of µs.' },
-      share: { anyOf: [{ type: 'number', minimum: 0 }, { type: 'string', pattern: quantity('%') }], description: 'A share: `30 %`, or a number from 0 to 1.' },
-      rate: { anyOf: [{ type: 'number', minimum: 0 }, { type: 'string', pattern: quantity('[kMG]?B/s') }], description: 'Bytes a second: `64 kB/s`, or a number.' },
-      number: { anyOf: [{ type: 'number' }, { type: 'string', pattern: quantity('µs|us|ms|s|min|h|%') }], description: 'A number, or a time or percentage with its unit.' },
+      actor: {
+        anyOf: [
+          { type: 'integer', minimum: 1 },
+          { type: 'string', pattern: '^([nc][1-9][0-9]?|leader|the leader)$' },
+        ],
+        description:
+          'A server (`n3` or `3`), a client (`c1`), or `leader`: the server that leads when the command runs.',
+      },
+      time: {
+        anyOf: [
+          { type: 'integer', minimum: 0 },
+          { type: 'string', pattern: quantity('µs|us|ms|s|min|h') },
+        ],
+        description: 'A time: `500 ms`, `2 s`, or a number of µs.',
+      },
+      share: {
+        anyOf: [
+          { type: 'number', minimum: 0 },
+          { type: 'string', pattern: quantity('%') },
+        ],
+        description: 'A share: `30 %`, or a number from 0 to 1.',
+      },
+      rate: {
+        anyOf: [
+          { type: 'number', minimum: 0 },
+          { type: 'string', pattern: quantity('[kMG]?B/s') },
+        ],
+        description: 'Bytes a second: `64 kB/s`, or a number.',
+      },
+      number: {
+        anyOf: [{ type: 'number' }, { type: 'string', pattern: quantity('µs|us|ms|s|min|h|%') }],
+        description: 'A number, or a time or percentage with its unit.',
+      },
       text: { type: 'string', minLength: 1, maxLength: 200 },
       condition: { ...reference('text'), examples: conditionForms },
       ...Object.fromEntries(protocols.map((protocol) => [`config-${protocol.name}`, configOf(protocol)])),
@@ -70,11 +118,16 @@ export function scenarioJsonSchema(): JsonSchema {
 function ofProtocols(): JsonSchema[] {
   return protocols.map((protocol) => {
     const mutants = mutantsOf(protocol.name).map(({ name }) => name);
-    return where('protocol', protocol.name, { mutant: { enum: mutants }, config: reference(`config-${protocol.name}`) });
+    return where('protocol', protocol.name, {
+      mutant: { enum: mutants },
+      config: reference(`config-${protocol.name}`),
+    });
   });
 }
 
-/** What `properties` must be where `field` has this value. (`else`, because an object with `then` looks like a promise.) */
+/**
+ * What `properties` must be where `field` has this value. (`else`, because an object with `then` looks like a promise.)
+ */
 function where(field: string, value: string, properties: JsonSchema): JsonSchema {
   return { if: { not: { properties: { [field]: { const: value } }, required: [field] } }, else: { properties } };
 }
@@ -126,14 +179,25 @@ function networkSettings(): JsonSchema {
   const properties = linkFaults.map((fault) => {
     const { short, fields, meaning } = fault;
     const settings = settingsOf(fault);
-    return [fault.name, short === undefined ? settings : { anyOf: [settings, valueOf(fields[short.field]!)], description: meaning }];
+    return [
+      fault.name,
+      short === undefined ? settings : { anyOf: [settings, valueOf(fields[short.field]!)], description: meaning },
+    ];
   });
   return { type: 'object', properties: Object.fromEntries(properties), additionalProperties: false };
 }
 
 function settingsOf({ fields, meaning }: Fault): JsonSchema {
-  const properties = Object.entries(fields).map(([name, field]) => [name, { ...valueOf(field), description: field.meaning }]);
-  return { type: 'object', properties: Object.fromEntries(properties), additionalProperties: false, description: meaning };
+  const properties = Object.entries(fields).map(([name, field]) => [
+    name,
+    { ...valueOf(field), description: field.meaning },
+  ]);
+  return {
+    type: 'object',
+    properties: Object.fromEntries(properties),
+    additionalProperties: false,
+    description: meaning,
+  };
 }
 
 function valueOf(field: Field): JsonSchema {
@@ -146,14 +210,23 @@ function valueOf(field: Field): JsonSchema {
 
 /** Types of the fields of a configuration are those of its defaults. */
 function configOf(protocol: AnyProtocol): JsonSchema {
-  const defaults = protocol.config(youngNow(protocol.youngSettings), nodesOf(3)) as { readonly [field: string]: unknown };
+  const defaults = protocol.config(youngNow(protocol.youngSettings), nodesOf(3)) as {
+    readonly [field: string]: unknown;
+  };
   return objectLike(defaults, protocol.fields ?? {}, '');
 }
 
-function objectLike(defaults: { readonly [field: string]: unknown }, meanings: { readonly [field: string]: string }, prefix: string): JsonSchema {
+function objectLike(
+  defaults: { readonly [field: string]: unknown },
+  meanings: { readonly [field: string]: string },
+  prefix: string,
+): JsonSchema {
   const properties = Object.entries(defaults).map(([field, value]) => {
     const description = meanings[prefix + field];
-    return [field, { ...typeLike(value, meanings, `${prefix}${field}.`), ...(description !== undefined && { description }) }];
+    return [
+      field,
+      { ...typeLike(value, meanings, `${prefix}${field}.`), ...(description !== undefined && { description }) },
+    ];
   });
   return { type: 'object', properties: Object.fromEntries(properties), additionalProperties: false };
 }

@@ -10,7 +10,8 @@ export const fieldMeanings: { readonly [field: string]: string } = {
   title: 'Shown in the bar of the window, 1 to 120 characters.',
   about: 'What to watch for, up to 4,000 characters.',
   protocol: 'What the nodes run.',
-  compare: 'Instead of `protocol`, `mutant` and `config`: 2 to 4 clusters to [compare](compare.md), as a list of `{ protocol, title, config, mutant }`.',
+  compare:
+    'Instead of `protocol`, `mutant` and `config`: 2 to 4 clusters to [compare](compare.md), as a list of `{ protocol, title, config, mutant }`.',
   mutant: 'Runs a deliberately broken variant of the protocol, by its name.',
   nodes: 'Number of servers, 1 to 15, called n1, n2, n3, …',
   clients: 'Number of clients, 0 to 8, called c1, c2, …; only for protocols that have clients.',
@@ -18,8 +19,10 @@ export const fieldMeanings: { readonly [field: string]: string } = {
   config: 'Settings of the protocol, by name. Those left out keep their defaults.',
   network: 'The name of a preset, or settings by fault. Those left out keep their defaults.',
   links: 'Directions of links that differ from the network, as a list of `{ from, to, settings }`.',
-  client: 'Only for protocols without clients: the built-in client that keeps proposing. Without this field there is none.',
-  notes: 'What is written on the timeline, as a list of `{ at, text }`. With 2 to 4 `answers` it is a question, and playing pauses there.',
+  client:
+    'Only for protocols without clients: the built-in client that keeps proposing. Without this field there is none.',
+  notes:
+    'What is written on the timeline, as a list of `{ at, text }`. With 2 to 4 `answers` it is a question, and playing pauses there.',
   commands: 'What happens to the cluster, up to 10,000 commands.',
   until: 'Virtual time at which the scenario ends, up to 24 h. Required with `expect`.',
   expect: 'What must be true of the run by `until`, up to 100 sentences.',
@@ -60,7 +63,8 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died'>]:
   },
   remove: { meaning: 'Removes a server at once, with its disk. Only for protocols that can change their members.' },
   retire: {
-    meaning: 'Removes a server through the log: the leader changes the members, and when the change holds the server is removed.',
+    meaning:
+      'Removes a server through the log: the leader changes the members, and when the change holds the server is removed.',
     fields: {
       replace: 'With `true`, a new server joins first.',
       cancel: 'With `true`, the server stays, unless the log has already decided.',
@@ -69,7 +73,8 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died'>]:
   crash: {
     meaning: 'Ends the thread of a node.',
     fields: {
-      point: '`now`, or in the next step of the node: `before-step`, `after-save` (before the sends that follow) or `after-step`.',
+      point:
+        '`now`, or in the next step of the node: `before-step`, `after-save` (before the sends that follow) or `after-step`.',
     },
   },
   restart: {
@@ -80,7 +85,10 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died'>]:
   },
   partition: {
     meaning: 'Splits the network into islands. One island heals it.',
-    fields: { groups: 'Lists of nodes, each node in exactly one: `[[n1, n2, n3], [n4, n5]]`. Clients that are not named join the largest.' },
+    fields: {
+      groups:
+        'Lists of nodes, each node in exactly one: `[[n1, n2, n3], [n4, n5]]`. Clients that are not named join the largest.',
+    },
   },
   network: { meaning: 'Changes the network.', fields: { settings: 'A preset, or settings by fault; the rest stays.' } },
   link: {
@@ -100,7 +108,10 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died'>]:
     meaning: 'Sets a fault of a node.',
     fields: { fault: 'Name of the fault.', settings: 'Those left out stay as they are.' },
   },
-  hold: { meaning: 'While `on` is true, every packet is held: it stops where it is until it is released or delivered. Time runs on.' },
+  hold: {
+    meaning:
+      'While `on` is true, every packet is held: it stops where it is until it is released or delivered. Time runs on.',
+  },
   packet: {
     meaning: 'Acts on one packet in flight.',
     fields: {
@@ -109,23 +120,36 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died'>]:
       by: 'With `delay`: how much later it arrives.',
     },
   },
-  fire: { meaning: 'Fires a timer of a node now.', fields: { timer: 'Its name; the page of the protocol lists them.' } },
-  client: { meaning: 'Changes the built-in client of a protocol without clients of its own.', fields: { settings: 'As in the field `client`; the rest stays.' } },
-  configure: { meaning: 'Changes the protocol’s settings in all nodes.', fields: { config: 'As in the field `config`; the rest stays.' } },
+  fire: {
+    meaning: 'Fires a timer of a node now.',
+    fields: { timer: 'Its name; the page of the protocol lists them.' },
+  },
+  client: {
+    meaning: 'Changes the built-in client of a protocol without clients of its own.',
+    fields: { settings: 'As in the field `client`; the rest stays.' },
+  },
+  configure: {
+    meaning: 'Changes the protocol’s settings in all nodes.',
+    fields: { config: 'As in the field `config`; the rest stays.' },
+  },
 };
 
 /** Conditions by their form (conditions.ts): when each comes true. */
 export const conditionMeanings: { readonly [form: string]: string } = {
-  chosen: 'A value is chosen: a phase-2 quorum has saved its votes for the same proposal of it, whether or not anybody knows.',
-  'VALUE chosen [in instance N]': 'The same, for this value: `red chosen`. Put several words in quotation marks, and in YAML the whole condition in apostrophes: `\'"two words" chosen\'`.',
+  chosen:
+    'A value is chosen: a phase-2 quorum has saved its votes for the same proposal of it, whether or not anybody knows.',
+  'VALUE chosen [in instance N]':
+    'The same, for this value: `red chosen`. Put several words in quotation marks, and in YAML the whole condition in apostrophes: `\'"two words" chosen\'`.',
   'instance N chosen': 'The same, for this instance.',
   'instance N chooses VALUE': 'The same, for this instance and value.',
   'N instances chosen': 'Values are chosen in N instances.',
   'two values chosen': 'Two values are chosen in one instance: the check *Agreement* is violated.',
-  'CHECK violated': 'The check of this name fails: `Agreement violated`. Expectations can also name `Linearizability`, which is checked when the run is over.',
+  'CHECK violated':
+    'The check of this name fails: `Agreement violated`. Expectations can also name `Linearizability`, which is checked when the run is over.',
   'a check violated': 'Any check fails.',
   'n1 learns [VALUE] [in instance N]': 'n1 learns what is chosen, first or not.',
-  'n1 leads': 'n1 becomes leader and was not the previous one. In a protocol without leaders: n1 begins phase 2, as with its first `accept`.',
+  'n1 leads':
+    'n1 becomes leader and was not the previous one. In a protocol without leaders: n1 begins phase 2, as with its first `accept`.',
   'a node leads': 'The same, for any node.',
   'leader changes': 'A node becomes leader after another.',
   'n1 crashes': 'n1 crashes.',
@@ -139,5 +163,6 @@ export const conditionMeanings: { readonly [form: string]: string } = {
   'n1 leaves': 'A membership change that removes n1 is known to be chosen.',
   partitioned: 'The network, whole until then, is partitioned or cut.',
   healed: 'No island and no cut is left.',
-  'N MESSAGES [sent, delivered or lost] [from n1] [to n2]': 'The Nth such message is delivered, sent or lost: `3 promises`, `2 accepts to n4`, `1 prepare from n1 sent`.',
+  'N MESSAGES [sent, delivered or lost] [from n1] [to n2]':
+    'The Nth such message is delivered, sent or lost: `3 promises`, `2 accepts to n4`, `1 prepare from n1 sent`.',
 };

@@ -1,5 +1,16 @@
 /** Reads scenario files, YAML or JSON; whatever is wrong is named with its line and field. */
-import { isMap, isPair, isScalar, LineCounter, parseDocument, visit, type Document, type Node, type Scalar, type YAMLMap } from 'yaml';
+import {
+  isMap,
+  isPair,
+  isScalar,
+  LineCounter,
+  parseDocument,
+  visit,
+  type Document,
+  type Node,
+  type Scalar,
+  type YAMLMap,
+} from 'yaml';
 import { schemaProblems, fieldText } from '../cluster/schema-problems.ts';
 import { placedText, problemsText, PROBLEMS_MAX, RunFileError, type FileProblem } from '../cluster/run-file/error.ts';
 import { readJson } from '../cluster/run-file/json.ts';
@@ -55,7 +66,11 @@ export interface Written {
 export function parseScenario(text: string, name: string): ReadScenario {
   return readWritten(text, name, (written) => {
     if (!isComparison(written.given)) return scenarioIn(written);
-    throw failure(name, lineOf(written.document, ['compare'], null, written.lines), `the file compares several protocols: synod compare ${name}`);
+    throw failure(
+      name,
+      lineOf(written.document, ['compare'], null, written.lines),
+      `the file compares several protocols: synod compare ${name}`,
+    );
   });
 }
 
@@ -93,9 +108,11 @@ function writtenIn(text: string, name: string): Written {
   dropEmptyGroups(document);
   const given: unknown = document.toJS({ maxAliasCount: 0 });
   if (given === null) throw failure(name, null, 'the file is empty');
-  if (typeof given !== 'object') throw failure(name, 1, 'a scenario has fields, each with a colon and a space after its name, as in "nodes: 3"');
+  if (typeof given !== 'object')
+    throw failure(name, 1, 'a scenario has fields, each with a colon and a space after its name, as in "nodes: 3"');
   const { synod } = given as { readonly synod?: unknown };
-  if (typeof synod === 'number' && synod > SCENARIO_FORMAT.version) throw failure(name, lineOf(document, ['synod'], null, lines), newerText(synod, null, SCENARIO_FORMAT));
+  if (typeof synod === 'number' && synod > SCENARIO_FORMAT.version)
+    throw failure(name, lineOf(document, ['synod'], null, lines), newerText(synod, null, SCENARIO_FORMAT));
   return { name, text, given, document, lines };
 }
 
@@ -105,7 +122,11 @@ function writtenIn(text: string, name: string): Written {
  * @param placeOf where in the file a value of `given` stands. @default at the same place
  * @throws ScenarioError naming every problem found, at most ten.
  */
-export function scenarioIn(written: Written, given = written.given, placeOf = (path: readonly PropertyKey[]) => path): ReadScenario {
+export function scenarioIn(
+  written: Written,
+  given = written.given,
+  placeOf = (path: readonly PropertyKey[]) => path,
+): ReadScenario {
   const { name, text, document, lines } = written;
   const result = scenarioSchema.safeParse(given);
   if (result.success) {
@@ -130,7 +151,13 @@ function readDocument(text: string, name: string, lines: LineCounter): Document.
   let document: Document.Parsed;
   try {
     // Its own search for keys that are there twice compares each with each: half a megabyte of them took it 26 s.
-    document = parseDocument(text, { lineCounter: lines, prettyErrors: false, schema: 'core', merge: false, uniqueKeys: false });
+    document = parseDocument(text, {
+      lineCounter: lines,
+      prettyErrors: false,
+      schema: 'core',
+      merge: false,
+      uniqueKeys: false,
+    });
   } catch (error) {
     // The parser walks nested values by recursion and ends its stack on thousands of open brackets.
     if (error instanceof RangeError) throw tooDeep(name, null);
@@ -144,14 +171,20 @@ function readDocument(text: string, name: string, lines: LineCounter): Document.
   throw new ScenarioError(
     name,
     // One mistake often leads to several errors in its line.
-    wrong.filter(({ pos }, index) => index === 0 || lineAt(pos[0]) !== lineAt(wrong[index - 1]!.pos[0])).slice(0, PROBLEMS_MAX).map((error) => {
-      const { offset, message } = yamlProblem(error, document, text);
-      return { line: lineAt(offset), field: '', message };
-    }),
+    wrong
+      .filter(({ pos }, index) => index === 0 || lineAt(pos[0]) !== lineAt(wrong[index - 1]!.pos[0]))
+      .slice(0, PROBLEMS_MAX)
+      .map((error) => {
+        const { offset, message } = yamlProblem(error, document, text);
+        return { line: lineAt(offset), field: '', message };
+      }),
   );
 }
 
-/** Refuses fields that are there twice, and what no scenario needs and programs have been tricked with: deep nesting, aliases, keys of prototypes. */
+/**
+ * Refuses fields that are there twice, and what no scenario needs and programs have been tricked with: deep nesting,
+ * aliases, keys of prototypes.
+ */
 function checkShape(document: Document.Parsed, name: string, lines: LineCounter, text: string): void {
   const refuse = (node: Node, message: string): never => {
     throw failure(name, lines.linePos(node.range?.[0] ?? 0).line, message);

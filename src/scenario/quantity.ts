@@ -51,7 +51,9 @@ const unitsBits: { readonly [unit: string]: number } = { bit: 1 / 8, kbit: 125, 
 export function rate(given: number | string): number | null {
   if (typeof given === 'number') return given;
   const match = /^(\d{1,12}(?:\.\d{1,9})?)\s*([kMG]?(?:B|bit))\/s$/.exec(given.trim());
-  return match === null ? null : Number((Number(match[1]) * (unitsBytes[match[2]!] ?? unitsBits[match[2]!]!)).toFixed(6));
+  return match === null
+    ? null
+    : Number((Number(match[1]) * (unitsBytes[match[2]!] ?? unitsBits[match[2]!]!)).toFixed(6));
 }
 
 /**

@@ -27,7 +27,11 @@ export function openRunFile(text: string, name: string): OpenedRun {
  * @param name of its journal, for messages
  * @throws RunFileError when it cannot be read.
  */
-export function expectedOfSession(expect: WrittenExpectations | undefined, header: RunHeader, name: string): Expected | null {
+export function expectedOfSession(
+  expect: WrittenExpectations | undefined,
+  header: RunHeader,
+  name: string,
+): Expected | null {
   if (expect === undefined) return null;
   const wrong = expect.list.map((text) => expectation(text, header)).find((message) => message !== '');
   if (wrong !== undefined) throw refusal(name, 1, wrong);
@@ -41,7 +45,11 @@ export function writtenExpectations(expected: Expected | null): WrittenExpectati
 
 function writtenFor({ until, list }: WrittenExpectations, header: RunHeader): Expected {
   const vocabulary = vocabularyOf(header);
-  return expectedOf(list.map((one) => readExpectation(one, vocabulary)), until, header);
+  return expectedOf(
+    list.map((one) => readExpectation(one, vocabulary)),
+    until,
+    header,
+  );
 }
 
 function expectation(text: string, header: RunHeader): string {

@@ -64,7 +64,10 @@ export const scenarioSchema = z
       .transform((given) => ({ ...clientDefaults, ...given }))
       .default({ ...clientDefaults, enabled: false }),
     /** What is written on the timeline; with answers it is a question. */
-    notes: z.array(z.strictObject({ at: timeSchema(0, TIME_MAX_US, 'from 0 s to 24 h'), ...noteTexts })).max(RUN_NOTES_MAX).default([]),
+    notes: z
+      .array(z.strictObject({ at: timeSchema(0, TIME_MAX_US, 'from 0 s to 24 h'), ...noteTexts }))
+      .max(RUN_NOTES_MAX)
+      .default([]),
     commands: z.array(fileCommandSchema).max(SCENARIO_COMMANDS_MAX).default([]),
     /** When the scenario is over, and what is expected is judged. */
     until: timeSchema(1, TIME_MAX_US, 'from 1 µs to 24 h').optional(),

@@ -32,7 +32,10 @@ export function scenarioRun(scenario: Scenario & { readonly remarks?: readonly s
     network,
     client,
     ...(mutant !== undefined && { mutant }),
-    script: [...scenario.links.map((link) => ({ at: 0, command: { type: 'link' as const, ...link } })), ...scenario.commands],
+    script: [
+      ...scenario.links.map((link) => ({ at: 0, command: { type: 'link' as const, ...link } })),
+      ...scenario.commands,
+    ],
   });
   return {
     title: scenario.title,

@@ -38,7 +38,10 @@ type Plain = { readonly [key: string]: unknown };
  * that ended by itself becomes a crash. What the script has not done yet, and what was refused, is not in it.
  * @throws Refusal when the run has more commands than a scenario can have.
  */
-export function toScenario({ header, journal: all }: Run, { title, about = '', until, expect = [], notes = [] }: ScenarioNotes): string {
+export function toScenario(
+  { header, journal: all }: Run,
+  { title, about = '', until, expect = [], notes = [] }: ScenarioNotes,
+): string {
   const journal = all.filter(({ refused }) => refused === undefined);
   if (journal.length > SCENARIO_COMMANDS_MAX) {
     const [most, given] = [SCENARIO_COMMANDS_MAX, journal.length].map((count) => count.toLocaleString('en'));
@@ -51,7 +54,10 @@ export function toScenario({ header, journal: all }: Run, { title, about = '', u
       title,
       about: about === '' ? undefined : about,
       ...headOf(header),
-      notes: notes.length === 0 ? undefined : notes.map(({ at, text, answers }) => withoutUndefined({ at: timeText(at), text, answers })),
+      notes:
+        notes.length === 0
+          ? undefined
+          : notes.map(({ at, text, answers }) => withoutUndefined({ at: timeText(at), text, answers })),
       until: until === undefined ? undefined : timeText(until),
       commands: commands.length === 0 ? undefined : commands,
       expect: expect.length === 0 ? undefined : expect,
@@ -97,7 +103,10 @@ function headOf(header: RunHeader): Plain {
   };
 }
 
-/** What a scenario must say of the configuration: also of a young setting that the run lacks, for a new run would have it. */
+/**
+ * What a scenario must say of the configuration: also of a young setting that the run lacks, for a new run would have
+ * it.
+ */
 function configOf({ youngSettings, config }: AnyProtocol, own: Plain, nodes: readonly NodeId[]): Plain | undefined {
   const usual = config(youngNow(youngSettings), nodes) as Plain;
   return orNothing(differing({ ...youngThen(youngSettings), ...own }, usual));
@@ -217,5 +226,8 @@ function withoutUndefined(fields: Plain): Record<string, unknown> {
 
 /** Comments begin after `#`, in every line. */
 function commented(text: string): string {
-  return text.split('\n').map((line) => ` ${line}`).join('\n');
+  return text
+    .split('\n')
+    .map((line) => ` ${line}`)
+    .join('\n');
 }

@@ -1,6 +1,6 @@
 /**
- * One script for several protocols. Faults are the same in all of them. What is asked for is translated where that is plain: a
- * value that is to be chosen goes to a log as what a client writes. Pure, over what stands in a file.
+ * One script for several protocols. Faults are the same in all of them. What is asked for is translated where that is
+ * plain: a value that is to be chosen goes to a log as what a client writes. Pure, over what stands in a file.
  */
 import { actorNamed, CLIENT_FIRST, isClient, type AnyProtocol } from '../protocol/protocol.ts';
 import { isPlain, type Plain } from './units.ts';

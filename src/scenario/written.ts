@@ -1,4 +1,6 @@
-/** What a file says where the parser has made something else of it: numbers that are meant as text, values in errors. */
+/**
+ * What a file says where the parser has made something else of it: numbers that are meant as text, values in errors.
+ */
 import { isCollection, isMap, isScalar, visit, type Document, type Pair } from 'yaml';
 import { timeText } from './quantity.ts';
 
@@ -13,7 +15,8 @@ export function keepTexts(document: Document.Parsed): void {
   visit(document, {
     Pair: (_index, { key, value }) => {
       if (!isScalar(key) || !TEXT_FIELDS.includes(String(key.value)) || !isScalar(value)) return;
-      if (['number', 'bigint', 'boolean'].includes(typeof value.value) && value.source !== undefined) value.value = value.source;
+      if (['number', 'bigint', 'boolean'].includes(typeof value.value) && value.source !== undefined)
+        value.value = value.source;
     },
   });
 }
@@ -27,9 +30,12 @@ export function quoting(given: string, document: Document.Parsed, path: readonly
   const node = document.getIn(path, true);
   if (message.startsWith('must be') && message.endsWith(', not null') && isScalar(node)) {
     if (isEmpty(node)) return `is empty: ${message.slice(0, -', not null'.length)}`;
-    return message.startsWith('must be text') ? `${message}, which stands for no value: for the word, put it in quotation marks` : message;
+    return message.startsWith('must be text')
+      ? `${message}, which stands for no value: for the word, put it in quotation marks`
+      : message;
   }
-  if (/^must be text .* not an object$/.test(message)) return `${message}: text with a colon and a space in it needs quotation marks around it`;
+  if (/^must be text .* not an object$/.test(message))
+    return `${message}: text with a colon and a space in it needs quotation marks around it`;
   const found = / (not|unlike) ("(?:[^"\\]|\\.)*"?…?|[\w.+-]+)$/.exec(message);
   const written = found === null ? null : writtenAt(document, path, text);
   if (found === null || written === null || isPartOf(found[2]!, written)) return message;
@@ -43,14 +49,19 @@ function isPartOf(quoted: string, written: string): boolean {
 
 /** Who writes 10 for a share means 10 %. */
 function percentHint(message: string, written: string): string {
-  return message.includes(' a share from ') && Number(written) > 1 && Number(written) <= 100 ? `: write ${written} % if you mean that` : '';
+  return message.includes(' a share from ') && Number(written) > 1 && Number(written) <= 100
+    ? `: write ${written} % if you mean that`
+    : '';
 }
 
 /** Times in µs as a file has them: `from 1 ms to 1 h`, `5 s`. */
 function withUnits(message: string): string {
   const time = (digits: string): string => timeText(Number(digits));
   return message
-    .replace(/\ba whole number from (\d+) to (\d+) µs/, (_all, from: string, to: string) => `a time from ${time(from)} to ${time(to)}`)
+    .replace(
+      /\ba whole number from (\d+) to (\d+) µs/,
+      (_all, from: string, to: string) => `a time from ${time(from)} to ${time(to)}`,
+    )
     .replace(/\b(\d{4,}) µs/g, (_all, digits: string) => time(digits));
 }
 
@@ -65,7 +76,9 @@ const GROUPS: readonly string[] = ['config', 'network', 'links', 'notes', 'comma
 /** Removes the groups of fields and lists that are empty. */
 export function dropEmptyGroups({ contents }: Document.Parsed): void {
   if (!isMap(contents)) return;
-  contents.items = contents.items.filter(({ key, value }) => !(isScalar(key) && GROUPS.includes(String(key.value)) && isEmpty(value)));
+  contents.items = contents.items.filter(
+    ({ key, value }) => !(isScalar(key) && GROUPS.includes(String(key.value)) && isEmpty(value)),
+  );
 }
 
 /** The value at `path`, or of the single value that stands for it, as the file has it; null for a list or an object. */
@@ -87,7 +100,8 @@ function writtenAt(document: Document.Parsed, path: readonly PropertyKey[], text
  * @param pair a field of the text
  */
 export function decimalComma(text: string, { key, value }: Pair): string | null {
-  if (!isScalar(key) || key.range == null || (isScalar(value) && value.value !== null) || isCollection(value)) return null;
+  if (!isScalar(key) || key.range == null || (isScalar(value) && value.value !== null) || isCollection(value))
+    return null;
   const before = /\d+,$/.exec(text.slice(Math.max(0, key.range[0] - 20), key.range[0]));
   const after = text.slice(key.range[0], key.range[1]);
   return before !== null && /^\d+\s*[%a-zA-Zµ/]*$/.test(after) ? before[0] + after : null;

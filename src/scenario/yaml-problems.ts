@@ -1,4 +1,7 @@
-/** What is wrong with the YAML of a file, for people who never read its grammar: the parser speaks of implicit keys and flow maps. */
+/**
+ * What is wrong with the YAML of a file, for people who never read its grammar: the parser speaks of implicit keys and
+ * flow maps.
+ */
 import { isCollection, isScalar, visit, type Document, type YAMLError } from 'yaml';
 
 /** Where the text is wrong, and one sentence. */
@@ -21,10 +24,16 @@ const meanings: readonly (readonly [RegExp, string])[] = [
   [/^Missing ,/, COMMA],
   [/^Block collections are not allowed within flow/, `${COMMA}, or text with a colon in it needs quotation marks`],
   [/^Unexpected (?:,|empty item) in/, 'there is nothing before this comma'],
-  [/^Unexpected \S+ at node end/, `there is more after the closing quotation mark: put apostrophes around all of it, as in '"two words" chosen'`],
+  [
+    /^Unexpected \S+ at node end/,
+    `there is more after the closing quotation mark: put apostrophes around all of it, as in '"two words" chosen'`,
+  ],
   [/^Plain value cannot start with .*?(\S)$/, 'text that begins with $1 needs quotation marks around it'],
   [/^Unresolved tag: (.*)$/, 'text that begins with ! needs quotation marks around it: $1'],
-  [/^Invalid escape sequence (.*)$/, '$1 is not an escape sequence: for a backslash write two, or put apostrophes around the text'],
+  [
+    /^Invalid escape sequence (.*)$/,
+    '$1 is not an escape sequence: for a backslash write two, or put apostrophes around the text',
+  ],
   [/^Comments must be separated/, 'a comment needs a space before its #'],
   [/^Source contains multiple documents/, '"---" begins a second document: a file holds one scenario'],
 ];
@@ -36,7 +45,11 @@ const unclosed: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** @param document with the error in it */
-export function yamlProblem({ message, pos: [offset] }: YAMLError, document: Document.Parsed, text: string): YamlProblem {
+export function yamlProblem(
+  { message, pos: [offset] }: YAMLError,
+  document: Document.Parsed,
+  text: string,
+): YamlProblem {
   const line = text.lastIndexOf('\n', offset - 1) + 1;
   const [indentation] = /^[ \t]*/.exec(text.slice(line, line + 1000))!;
   if (indentation.includes('\t')) return { offset, message: 'a tab indents this line: use spaces' };
@@ -59,7 +72,8 @@ function openedBefore(document: Document.Parsed, offset: number): number {
   visit(document, {
     Node: (_key, node) => {
       const opens = isCollection(node) ? node.flow === true : isScalar(node) && node.type?.startsWith('QUOTE') === true;
-      if (opens && node.range != null && node.range[0] < offset && node.range[2] >= offset) last = Math.max(last, node.range[0]);
+      if (opens && node.range != null && node.range[0] < offset && node.range[2] >= offset)
+        last = Math.max(last, node.range[0]);
     },
   });
   return last === 0 ? offset : last;

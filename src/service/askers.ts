@@ -41,7 +41,8 @@ export function tell(relay: Relay, { server, id }: Asker, { outcome, text, holds
   const ok = outcome === 'done';
   const said = { type: 'answer', id, ok, text } as const;
   // Up to engine 3 an answer says no more than yes or no.
-  const answer: Answer = relay.engine < 4 ? { ...said, outcome: ok ? 'done' : 'refused' } : { ...said, outcome, ...(holds && { holds }) };
+  const answer: Answer =
+    relay.engine < 4 ? { ...said, outcome: ok ? 'done' : 'refused' } : { ...said, outcome, ...(holds && { holds }) };
   if (server === relay.node) onAnswer(relay, answer, out);
   else out.push({ type: 'send', to: server, message: answer });
 }

@@ -48,7 +48,12 @@ export function checkOperation(given: unknown, field = 'operation', reading: Rea
       return { type };
     case 'write': {
       const { transaction, key, value } = objectField(field, given, ['type', 'transaction', 'key', 'value']);
-      return { type, transaction: checkId(field, transaction), key: reading.key(`${field}.key`, key), value: reading.value(`${field}.value`, value) };
+      return {
+        type,
+        transaction: checkId(field, transaction),
+        key: reading.key(`${field}.key`, key),
+        value: reading.value(`${field}.value`, value),
+      };
     }
     case 'commit':
     case 'abort': {
@@ -97,7 +102,11 @@ export function checkResult(given: unknown, field = 'result', reading: Reading =
     }
     case 'swapped': {
       const { swapped, value } = objectField(field, given, ['type', 'swapped', 'value']);
-      return { type, swapped: flagField(`${field}.swapped`, swapped), value: value === null ? null : reading.value(`${field}.value`, value) };
+      return {
+        type,
+        swapped: flagField(`${field}.swapped`, swapped),
+        value: value === null ? null : reading.value(`${field}.value`, value),
+      };
     }
     case 'refused': {
       const { why } = objectField(field, given, ['type', 'why']);

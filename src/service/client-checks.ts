@@ -57,13 +57,22 @@ type Of<Type extends Effect<unknown>['type']> = Extract<Effect<unknown>, { type:
 const ASKED_MAX = 8;
 
 export const clientChecks: readonly Check[] = [
-  { name: 'OnceInEffect', meaning: 'A client is answered what its operation came to when it took effect, once, in the order of the log.' },
+  {
+    name: 'OnceInEffect',
+    meaning: 'A client is answered what its operation came to when it took effect, once, in the order of the log.',
+  },
   { name: 'IdsUnique', meaning: 'No two transactions share an ID.' },
   { name: 'IdsNeverFall', meaning: 'A client that has been given an ID is given a higher one when it asks again.' },
 ];
 
 export function noClientFacts(): ClientFacts {
-  return { sessions: createBounded(), ids: createBounded(), highestId: new Map(), snapshots: [], reference: { database: createDatabase() } };
+  return {
+    sessions: createBounded(),
+    ids: createBounded(),
+    highestId: new Map(),
+    snapshots: [],
+    reference: { database: createDatabase() },
+  };
 }
 
 /** An independent copy. */
@@ -88,8 +97,10 @@ export function wasAsked({ sessions }: Pick<ClientFacts, 'sessions'>, command: L
   if (known === undefined) return sessions.first > 0;
   const { asked } = known;
   if (sequence < asked[0]!.sequence) return true;
-  if (text !== undefined) return asked.some((one) => textOf({ ...command, sequence: one.sequence, operation: one.operation }) === text);
-  for (let i = asked.length - 1; i >= 0; i--) if (asked[i]!.sequence === sequence && isSameOperation(asked[i]!.operation, command.operation)) return true;
+  if (text !== undefined)
+    return asked.some((one) => textOf({ ...command, sequence: one.sequence, operation: one.operation }) === text);
+  for (let i = asked.length - 1; i >= 0; i--)
+    if (asked[i]!.sequence === sequence && isSameOperation(asked[i]!.operation, command.operation)) return true;
   return false;
 }
 
@@ -112,8 +123,18 @@ export function isSameOperation(one: Fields, other: Fields): boolean {
   );
 }
 
-export function onInvoke(facts: ClientFacts, seq: number, node: NodeId, { session, sequence, operation }: Of<'invoke'>): null {
-  const waiting = { sequence, operation: JSON.parse(operation) as Operation, highestId: facts.highestId.get(node)?.id ?? 0, seq };
+export function onInvoke(
+  facts: ClientFacts,
+  seq: number,
+  node: NodeId,
+  { session, sequence, operation }: Of<'invoke'>,
+): null {
+  const waiting = {
+    sequence,
+    operation: JSON.parse(operation) as Operation,
+    highestId: facts.highestId.get(node)?.id ?? 0,
+    seq,
+  };
   const key = sessionKey(node, session);
   const asked = getBounded(facts.sessions, key)?.asked.slice(1 - ASKED_MAX) ?? [];
   asked.push(waiting);
@@ -128,28 +149,46 @@ export function onReturn(facts: ClientFacts, seq: number, node: NodeId, effect: 
   const known = getBounded(facts.sessions, key);
   const waiting = known?.waiting ?? null;
   const expected = resultOf(facts.reference.database, node, session, sequence);
-  if (known !== undefined && waiting?.sequence === sequence && expected !== null && expected.type !== 'begun' && jsonOf(expected) === effect.result) {
+  if (
+    known !== undefined &&
+    waiting?.sequence === sequence &&
+    expected !== null &&
+    expected.type !== 'begun' &&
+    jsonOf(expected) === effect.result
+  ) {
     setBounded(facts.sessions, key, { asked: known.asked, waiting: null }, NAMES_MAX);
     return null;
   }
   const result = JSON.parse(effect.result) as OperationResult;
   const name = `${nameOf(node)}.${session}#${sequence}`;
-  const wrong = (text: string, ofEngine3: string): Violation => violationOf('OnceInEffect', 0, text, [waiting?.seq ?? NO_EVENT, seq], ofEngine3);
+  const wrong = (text: string, ofEngine3: string): Violation =>
+    violationOf('OnceInEffect', 0, text, [waiting?.seq ?? NO_EVENT, seq], ofEngine3);
   // Asked for so long ago that it was forgotten.
   if (known === undefined && facts.sessions.first > 0) return null;
   if (known === undefined || waiting?.sequence !== sequence) {
     const answer = describeResult(result);
-    return wrong(`${nameOf(node)} was not waiting for the response to ${name}: ${answer}`, `${name} was answered ${answer}, but was not waited for`);
+    return wrong(
+      `${nameOf(node)} was not waiting for the response to ${name}: ${answer}`,
+      `${name} was answered ${answer}, but was not waited for`,
+    );
   }
   setBounded(facts.sessions, key, { asked: known.asked, waiting: null }, NAMES_MAX);
   const { operation } = waiting;
-  const violation = result.type === 'begun' ? checkId(facts, seq, node, name, result.transaction, waiting.highestId) : null;
+  const violation =
+    result.type === 'begun' ? checkId(facts, seq, node, name, result.transaction, waiting.highestId) : null;
   if (violation !== null || operation.type === 'get') return violation;
   if (expected !== null && describeResult(expected) === describeResult(result)) return null;
   const asked = `${name} ${describeOperation(operation)}`;
-  const [got, before] = [`the response to ${asked} was ${describeResult(result)}`, `${asked} was answered ${describeResult(result)}`];
-  if (expected === null) return wrong(`${got}, but the operation had not taken effect`, `${before}, but had not been chosen`);
-  return wrong(`${got}, but its result is ${describeResult(expected)}`, `${before}, but came to ${describeResult(expected)}`);
+  const [got, before] = [
+    `the response to ${asked} was ${describeResult(result)}`,
+    `${asked} was answered ${describeResult(result)}`,
+  ];
+  if (expected === null)
+    return wrong(`${got}, but the operation had not taken effect`, `${before}, but had not been chosen`);
+  return wrong(
+    `${got}, but its result is ${describeResult(expected)}`,
+    `${before}, but came to ${describeResult(expected)}`,
+  );
 }
 
 /** Most operations are just done. */
@@ -157,11 +196,24 @@ function jsonOf(result: OperationResult): string {
   return result.type === 'done' ? '{"type":"done"}' : JSON.stringify(result);
 }
 
-function checkId(facts: ClientFacts, seq: number, node: NodeId, name: string, id: number, before: number): Violation | null {
+function checkId(
+  facts: ClientFacts,
+  seq: number,
+  node: NodeId,
+  name: string,
+  id: number,
+  before: number,
+): Violation | null {
   const earlier = getBounded(facts.ids, id);
   if (earlier !== undefined) {
     const given = `${name} was given transaction #${id}, which`;
-    return violationOf('IdsUnique', 0, `${given} ${earlier.name} already had`, [earlier.seq, seq], `${given} ${earlier.name} had been given`);
+    return violationOf(
+      'IdsUnique',
+      0,
+      `${given} ${earlier.name} already had`,
+      [earlier.seq, seq],
+      `${given} ${earlier.name} had been given`,
+    );
   }
   setBounded(facts.ids, id, { name, seq }, NAMES_MAX);
   const highest = facts.highestId.get(node);
@@ -169,11 +221,22 @@ function checkId(facts: ClientFacts, seq: number, node: NodeId, name: string, id
   if (id > before) return null;
   const given = `${name} was given transaction #${id}, but ${nameOf(node)}`;
   const events = [getBounded(facts.ids, before)?.seq ?? NO_EVENT, seq];
-  return violationOf('IdsNeverFall', 0, `${given} already had #${before} when it asked`, events, `${given} had been given #${before} before it asked`);
+  return violationOf(
+    'IdsNeverFall',
+    0,
+    `${given} already had #${before} when it asked`,
+    events,
+    `${given} had been given #${before} before it asked`,
+  );
 }
 
 /** SameState: a snapshot holds the same as the first one of the same slots. */
-export function checkSnapshot(facts: ClientFacts, seq: number, node: NodeId, { upTo, database }: { readonly upTo: number; readonly database: Json }): Violation | null {
+export function checkSnapshot(
+  facts: ClientFacts,
+  seq: number,
+  node: NodeId,
+  { upTo, database }: { readonly upTo: number; readonly database: Json },
+): Violation | null {
   const first = facts.snapshots.find((snapshot) => snapshot.upTo === upTo);
   if (first === undefined) {
     facts.snapshots = [...facts.snapshots, { upTo, node, database, seq }].slice(-SNAPSHOTS_MAX);
@@ -185,5 +248,11 @@ export function checkSnapshot(facts: ClientFacts, seq: number, node: NodeId, { u
   if (own === other) return null;
   const saved = `saved ${own}, but ${nameOf(first.node)} saved ${other}`;
   const text = `with the log applied up to ${upTo}, ${nameOf(node)} ${saved}`;
-  return violationOf('SameState', upTo, text, [first.seq, seq], `${nameOf(node)} has applied the slots up to ${upTo} and ${saved}`);
+  return violationOf(
+    'SameState',
+    upTo,
+    text,
+    [first.seq, seq],
+    `${nameOf(node)} has applied the slots up to ${upTo} and ${saved}`,
+  );
 }

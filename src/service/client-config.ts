@@ -22,9 +22,15 @@ export interface LoadConfig {
 
 /** Of a protocol's configuration what clients need. */
 export interface ClientConfig {
-  /** How a get is answered. `lease` needs clocks that keep to `clockDrift`; `local` is not linearizable. @default log */
+  /**
+   * How a get is answered. `lease` needs clocks that keep to `clockDrift`; `local` is not linearizable.
+   * @default log
+   */
   readonly reads: ReadMode;
-  /** How long a client waits for an answer before it asks another server, with the same sequence number, µs. @default 6 s */
+  /**
+   * How long a client waits for an answer before it asks another server, with the same sequence number, µs.
+   * @default 6 s
+   */
   readonly clientTimeout: number;
   readonly load: LoadConfig;
 }
@@ -74,7 +80,10 @@ export function checkLoad(given: unknown): LoadConfig {
     hot: number('hot', 0, 100, ' %'),
   };
   if (load.reads + load.swaps > 100) {
-    throw new ProtocolError('config.load.swaps', `with ${load.reads} % reads there can be at most ${100 - load.reads} %`);
+    throw new ProtocolError(
+      'config.load.swaps',
+      `with ${load.reads} % reads there can be at most ${100 - load.reads} %`,
+    );
   }
   return load;
 }

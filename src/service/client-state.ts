@@ -1,4 +1,6 @@
-/** The state of a client: plain data. Nothing of it is durable: a client that crashed has forgotten what it asked for. */
+/**
+ * The state of a client: plain data. Nothing of it is durable: a client that crashed has forgotten what it asked for.
+ */
 import { nameOf } from '../protocol/protocol.ts';
 import type { Effect, NodeId, NodeSetup } from '../protocol/protocol.ts';
 import { PERSON_FIRST, SESSIONS_PER_LIFE } from './operation.ts';

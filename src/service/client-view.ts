@@ -25,18 +25,20 @@ export function viewClient(state: ClientState): View {
 
 /** Its memory as a tree; it has nothing on disk to lay beside it. */
 export function memoryOfClient(state: ClientState): Json {
-  const sessions = [...state.sessions].sort(([a], [b]) => a - b).map(([n, { sequence, pending, plan }]) => [
-    numberOf(state, n),
-    {
-      operations: sequence,
-      waiting: pending && {
-        operation: describeOperation(pending.operation),
-        server: pending.server,
-        attempts: pending.attempts,
+  const sessions = [...state.sessions]
+    .sort(([a], [b]) => a - b)
+    .map(([n, { sequence, pending, plan }]) => [
+      numberOf(state, n),
+      {
+        operations: sequence,
+        waiting: pending && {
+          operation: describeOperation(pending.operation),
+          server: pending.server,
+          attempts: pending.attempts,
+        },
+        transaction: plan && { number: plan.transaction, writes: plan.writes },
       },
-      transaction: plan && { number: plan.transaction, writes: plan.writes },
-    },
-  ]);
+    ]);
   return {
     life: state.incarnation,
     servers: state.servers,

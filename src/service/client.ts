@@ -1,7 +1,8 @@
 /**
  * A client: asks the service for operations of its load and of the person's, each until it has the answer, and notes
- * for its history when it asked and was answered. (*Paxos Made Moderately Complex*, section 2.1, there by broadcast to all
- * replicas; here one server is asked at a time, and another when no answer comes, always under the same sequence number.)
+ * for its history when it asked and was answered. (*Paxos Made Moderately Complex*, section 2.1, there by broadcast to
+ * all replicas; here one server is asked at a time, and another when no answer comes, always under the same sequence
+ * number.)
  */
 import { describeOperation, describeResult, isPersons } from './operation.ts';
 import type { Operation, OperationResult, ReadMode } from './operation.ts';
@@ -28,7 +29,10 @@ interface Operate {
 }
 
 /** What a client can be asked for; whatever else there is, only servers can do. */
-type ClientAsk = Operate | { readonly type: 'configure'; readonly config: ClientConfig } | { readonly type: 'campaign' };
+type ClientAsk =
+  | Operate
+  | { readonly type: 'configure'; readonly config: ClientConfig }
+  | { readonly type: 'campaign' };
 
 export type ClientInput = Input<ClientMessage, ClientAsk>;
 
@@ -87,7 +91,11 @@ function onRequest(state: ClientState, id: number, request: ClientAsk, out: Out)
       out.push({ type: 'reply', id, reply: replyWith('done', `${nameOf(state.node)} uses the new configuration`) });
       return;
     default:
-      out.push({ type: 'reply', id, reply: replyWith('refused', `${nameOf(state.node)} is a client; only servers can do that`) });
+      out.push({
+        type: 'reply',
+        id,
+        reply: replyWith('refused', `${nameOf(state.node)} is a client; only servers can do that`),
+      });
   }
 }
 
@@ -126,9 +134,18 @@ function begin(
 ): void {
   const { sequence, plan } = sessionOf(state, n);
   const server = named ?? state.leader;
-  state.sessions.set(n, { sequence: sequence + 1, plan, pending: { reads, request, named, pinned, operation, server, attempts: 0, redirects: 0 } });
+  state.sessions.set(n, {
+    sequence: sequence + 1,
+    plan,
+    pending: { reads, request, named, pinned, operation, server, attempts: 0, redirects: 0 },
+  });
   state.waiting = [...state.waiting, n];
-  out.push({ type: 'invoke', session: numberOf(state, n), sequence: sequence + 1, operation: JSON.stringify(operation) });
+  out.push({
+    type: 'invoke',
+    session: numberOf(state, n),
+    sequence: sequence + 1,
+    operation: JSON.stringify(operation),
+  });
   ask(state, n, server, 0, out);
 }
 
@@ -139,7 +156,15 @@ function ask(state: ClientState, n: number, server: NodeId, redirects: number, o
   const { operation, reads } = pending;
   const { node: client } = state;
   state.sessions.set(n, { sequence, plan, pending: { ...pending, server, redirects, attempts: pending.attempts + 1 } });
-  const message = { type: 'request', client, session: numberOf(state, n), sequence, operation, reads, hops: 0 } as const;
+  const message = {
+    type: 'request',
+    client,
+    session: numberOf(state, n),
+    sequence,
+    operation,
+    reads,
+    hops: 0,
+  } as const;
   out.push({ type: 'send', to: server, message });
   out.push({ type: 'setTimer', name: RETRY + n, after: state.config.clientTimeout });
 }

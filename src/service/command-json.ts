@@ -1,4 +1,7 @@
-/** How commands of a log stand on a disk. What reads them throws a ProtocolError that names the record when no server wrote it. */
+/**
+ * How commands of a log stand on a disk. What reads them throws a ProtocolError that names the record when no server
+ * wrote it.
+ */
 import { damagedRecord, type Json } from '../protocol/protocol.ts';
 import { NO_OP, type LogCommand, type Member } from './command.ts';
 import { checkOperation } from './database.ts';
@@ -8,7 +11,9 @@ export function commandJson(command: LogCommand): Json {
     case 'no-op':
       return null;
     case 'members':
-      return command.old === undefined ? membersJson(command.members) : { members: membersJson(command.members), old: membersJson(command.old) };
+      return command.old === undefined
+        ? membersJson(command.members)
+        : { members: membersJson(command.members), old: membersJson(command.old) };
     case 'operation': {
       const { client, session, sequence, operation } = command;
       return { client, session, sequence, operation: { ...operation } };

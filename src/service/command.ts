@@ -4,8 +4,8 @@ import type { NodeId, ValueSort } from '../protocol/protocol.ts';
 import type { Operation } from './operation.ts';
 
 /**
- * A server that votes, and its *epoch*: the incarnation in which it came up with the disk it has. A server whose disk was
- * lost is another member than the one it was: what it had promised and voted for is gone with it.
+ * A server that votes, and its *epoch*: the incarnation in which it came up with the disk it has. A server whose disk
+ * was lost is another member than the one it was: what it had promised and voted for is gone with it.
  */
 export interface Member {
   readonly node: NodeId;
@@ -24,8 +24,8 @@ export type LogCommand =
       readonly operation: Operation;
     }
   /**
-   * From here on, or from where the protocol says, these servers decide; ascending by node. `old`: and these as well, each
-   * group by itself (joint consensus).
+   * From here on, or from where the protocol says, these servers decide; ascending by node. `old`: and these as well,
+   * each group by itself (joint consensus).
    */
   | { readonly type: 'members'; readonly members: readonly Member[]; readonly old?: readonly Member[] };
 

@@ -1,4 +1,6 @@
-/** Fields that the settings of every log have: each function returns one checked, or throws a ProtocolError naming it. */
+/**
+ * Fields that the settings of every log have: each function returns one checked, or throws a ProtocolError naming it.
+ */
 import { integerField, show } from '../protocol/fields.ts';
 import { ProtocolError } from '../protocol/protocol.ts';
 
@@ -27,8 +29,17 @@ export function oneOfField<T extends string>(field: string, given: unknown, thos
   throw new ProtocolError(field, `must be ${names.slice(0, last).join(', ')} or ${names[last]}, not ${show(given)}`);
 }
 
-/** What there is to say of a leader that is heard of too seldom; `null`: nothing. @param limit how long others wait for it, and its name */
-export function heartbeatCaution(heartbeat: number, limit: { readonly time: number; readonly name: string }): { readonly field: string; readonly text: string } | null {
+/**
+ * What there is to say of a leader that is heard of too seldom; `null`: nothing.
+ * @param limit how long others wait for it, and its name
+ */
+export function heartbeatCaution(
+  heartbeat: number,
+  limit: { readonly time: number; readonly name: string },
+): { readonly field: string; readonly text: string } | null {
   if (heartbeat < limit.time) return null;
-  return { field: 'heartbeat', text: `is not below the ${limit.name}: followers start elections although their leader is up` };
+  return {
+    field: 'heartbeat',
+    text: `is not below the ${limit.name}: followers start elections although their leader is up`,
+  };
 }

@@ -10,7 +10,14 @@ import { KEYS_MAX, entryOf, hasRoom, latestEntries, writeEntry } from './registe
 import type { Register } from './register.ts';
 import { sessionOf, useSession } from './sessions.ts';
 import type { Database } from './tables.ts';
-import { WRITES_MAX, addWrite, beginTransaction, closeTransaction, latestOpen, openTransaction } from './transactions.ts';
+import {
+  WRITES_MAX,
+  addWrite,
+  beginTransaction,
+  closeTransaction,
+  latestOpen,
+  openTransaction,
+} from './transactions.ts';
 import type { Transactions } from './transactions.ts';
 
 export { checkOperation, checkResult, readingOf } from './check.ts';
@@ -100,7 +107,8 @@ function write(transactions: Transactions, client: NodeId, operation: Operation 
   const { transaction, key, value } = operation;
   const open = openTransaction(transactions, client, transaction);
   if (typeof open === 'string') return refused(open);
-  if (open.writes.length === WRITES_MAX) return refused(`transaction #${transaction} has ${WRITES_MAX} writes, and can have no more`);
+  if (open.writes.length === WRITES_MAX)
+    return refused(`transaction #${transaction} has ${WRITES_MAX} writes, and can have no more`);
   addWrite(transactions, transaction, { key, value });
   return { type: 'done' };
 }
@@ -108,7 +116,13 @@ function write(transactions: Transactions, client: NodeId, operation: Operation 
 function commit({ transactions, register }: Database, client: NodeId, transaction: number): OperationResult {
   const open = openTransaction(transactions, client, transaction);
   if (typeof open === 'string') return refused(open);
-  if (!hasRoom(register, open.writes.map(({ key }) => key))) return refused(full());
+  if (
+    !hasRoom(
+      register,
+      open.writes.map(({ key }) => key),
+    )
+  )
+    return refused(full());
   for (const { key, value } of open.writes) writeEntry(register, key, value, transaction);
   closeTransaction(transactions, transaction);
   transactions.committed++;

@@ -41,5 +41,11 @@ export const askingKinds: readonly MessageKind[] = [
     family: 'other',
     meaning: 'The operator’s membership change, on its way to the leader.',
   },
-  { name: 'answer', letter: 'm', shape: 'diamond', family: 'other', meaning: 'The leader’s answer to a membership change.' },
+  {
+    name: 'answer',
+    letter: 'm',
+    shape: 'diamond',
+    family: 'other',
+    meaning: 'The leader’s answer to a membership change.',
+  },
 ];

@@ -11,7 +11,10 @@ export function commandOfClient(value: string): string {
 }
 
 /** How far one server has got with its log: `3`, or `3 of 5` while it has heard of more. */
-export function progressFact(what: string, { applied, highest }: { readonly applied: number; readonly highest: number }): Fact {
+export function progressFact(
+  what: string,
+  { applied, highest }: { readonly applied: number; readonly highest: number },
+): Fact {
   return { what, rank: null, text: highest > applied ? `${applied} of ${highest}` : String(applied), progress: true };
 }
 
@@ -22,12 +25,16 @@ export function replicating(have: number, goal: number, answers: string): Attemp
 }
 
 /**
- * `3 entries are committed. One more is on the way.` Counts what is so, not what the leader knows: a new leader may know of
- * fewer than the one before it.
+ * `3 entries are committed. One more is on the way.` Counts what is so, not what the leader knows: a new leader may
+ * know of fewer than the one before it.
  */
 export function progressText({ chosenCount }: Cluster, open: number, slot: string, chosen: string): string {
-  const done = chosenCount > 1 ? `${chosenCount} ${pluralOf(slot)} are` : `${chosenCount === 0 ? 'No' : 'One'} ${slot} is`;
-  const flight = open <= 0 ? '' : ` ${open === 1 ? 'One' : open}${chosenCount === 0 ? '' : ' more'} ${open === 1 ? 'is' : 'are'} on the way.`;
+  const done =
+    chosenCount > 1 ? `${chosenCount} ${pluralOf(slot)} are` : `${chosenCount === 0 ? 'No' : 'One'} ${slot} is`;
+  const flight =
+    open <= 0
+      ? ''
+      : ` ${open === 1 ? 'One' : open}${chosenCount === 0 ? '' : ' more'} ${open === 1 ? 'is' : 'are'} on the way.`;
   return `${done} ${chosen}.${flight}`;
 }
 
@@ -38,7 +45,11 @@ export function progressText({ chosenCount }: Cluster, open: number, slot: strin
 function majorityIsland({ voters, reaches }: Cluster, present: readonly Server[], voter: string): IslandStatus {
   const goal = majorityOf(voters.length);
   const isLinked = (lossless: boolean): boolean =>
-    present.some((from) => present.filter(({ node }) => reaches(from.node, node, lossless) && reaches(node, from.node, lossless)).length >= goal);
+    present.some(
+      (from) =>
+        present.filter(({ node }) => reaches(from.node, node, lossless) && reaches(node, from.node, lossless)).length >=
+        goal,
+    );
   const missing = Math.max(0, goal - present.length);
   const able = isLinked(false);
   return {
@@ -49,13 +60,28 @@ function majorityIsland({ voters, reaches }: Cluster, present: readonly Server[]
     count: `${present.length} of ${voters.length} ${voters.length === 1 ? voter : pluralOf(voter)}`,
     countShort: `${present.length}/${voters.length}, needs ${goal}`,
     share: `${present.length} of ${voters.length}`,
-    verdict: able ? 'can commit' : missing > 0 ? 'cannot commit' : `cannot commit: ${isLinked(true) ? '100 % loss' : 'cuts leave no majority'}`,
+    verdict: able
+      ? 'can commit'
+      : missing > 0
+        ? 'cannot commit'
+        : `cannot commit: ${isLinked(true) ? '100 % loss' : 'cuts leave no majority'}`,
   };
 }
 
 /** The same where one or two groups decide, the old members first. @param servers those on the island that answer */
-export function groupsIsland(cluster: Cluster, servers: readonly Server[], groups: readonly (readonly NodeId[])[], voter: string): IslandStatus {
-  const [first, second] = groups.map((voters) => majorityIsland({ ...cluster, voters }, servers.filter(({ node }) => voters.includes(node)), voter));
+export function groupsIsland(
+  cluster: Cluster,
+  servers: readonly Server[],
+  groups: readonly (readonly NodeId[])[],
+  voter: string,
+): IslandStatus {
+  const [first, second] = groups.map((voters) =>
+    majorityIsland(
+      { ...cluster, voters },
+      servers.filter(({ node }) => voters.includes(node)),
+      voter,
+    ),
+  );
   return second === undefined ? first! : jointIsland(first!, second);
 }
 

@@ -20,7 +20,12 @@ export type LogRequest<Config> =
  * @param others types that the protocol knows besides, for the sentence of an error
  * @throws ProtocolError naming the field that is wrong.
  */
-export function checkLogRequest<Config>(given: unknown, engine: number, config: (given: unknown) => Config, others: readonly string[] = []): LogRequest<Config> {
+export function checkLogRequest<Config>(
+  given: unknown,
+  engine: number,
+  config: (given: unknown) => Config,
+  others: readonly string[] = [],
+): LogRequest<Config> {
   const { type } = objectField('request', given, null);
   switch (type) {
     case 'operate': {

@@ -1,6 +1,24 @@
 /** The actors of a protocol that keeps a log: its own servers, and the clients that all such protocols share. */
-import { isClient, type Effect, type Input, type Json, type NodeId, type NodeSetup, type Protocol, type View } from '../protocol/protocol.ts';
-import { clientTimers, forkClient, initClient, memoryOfClient, stepClient, viewClient, type ClientInput, type ClientState } from './client.ts';
+import {
+  isClient,
+  type Effect,
+  type Input,
+  type Json,
+  type NodeId,
+  type NodeSetup,
+  type Protocol,
+  type View,
+} from '../protocol/protocol.ts';
+import {
+  clientTimers,
+  forkClient,
+  initClient,
+  memoryOfClient,
+  stepClient,
+  viewClient,
+  type ClientInput,
+  type ClientState,
+} from './client.ts';
 import type { ClientConfig } from './client-config.ts';
 import { sortOf } from './command.ts';
 
@@ -16,7 +34,18 @@ interface Servers<State, Message, Config, Request> {
   timers(highest: number): readonly string[];
 }
 
-type Shared = 'clients' | 'leaders' | 'proposers' | 'init' | 'fork' | 'step' | 'view' | 'memory' | 'timers' | 'propose' | 'sortOf';
+type Shared =
+  | 'clients'
+  | 'leaders'
+  | 'proposers'
+  | 'init'
+  | 'fork'
+  | 'step'
+  | 'view'
+  | 'memory'
+  | 'timers'
+  | 'propose'
+  | 'sortOf';
 
 /** How many clients a new run has. */
 const CLIENTS = 2;

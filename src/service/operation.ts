@@ -24,15 +24,23 @@ export type Operation =
   /** Puts `value` if the key has the value `expected` (`null`: if it has none). */
   | { readonly type: 'cas'; readonly key: string; readonly expected: string | null; readonly value: string };
 
-export const operationTypes = ['begin', 'write', 'commit', 'abort', 'get', 'put', 'cas'] as const satisfies readonly Operation['type'][];
+export const operationTypes = [
+  'begin',
+  'write',
+  'commit',
+  'abort',
+  'get',
+  'put',
+  'cas',
+] as const satisfies readonly Operation['type'][];
 
 /** How a `get` is answered; see config.ts of the protocol. All other operations go through the log. */
 export const readModes = ['log', 'quorum', 'lease', 'local'] as const;
 export type ReadMode = (typeof readModes)[number];
 
 /**
- * Sessions are numbered over all lives of a client: those of its n-th life from 1000 n on. What became of the operations
- * of an earlier life nobody knows, and nobody asks again.
+ * Sessions are numbered over all lives of a client: those of its n-th life from 1000 n on. What became of the
+ * operations of an earlier life nobody knows, and nobody asks again.
  */
 export const SESSIONS_PER_LIFE = 1_000;
 /** Of a life's sessions those from here on are the person's, those before the load's. */
@@ -56,10 +64,13 @@ export type OperationResult =
   | { readonly type: 'refused'; readonly why: string };
 
 /**
- * What a history knows of an answer. Histories of other services can say that an operation definitely did not take effect,
- * and of a swap that failed need not know which value was there.
+ * What a history knows of an answer. Histories of other services can say that an operation definitely did not take
+ * effect, and of a swap that failed need not know which value was there.
  */
-export type Answer = OperationResult | { readonly type: 'not-swapped' } | { readonly type: 'did-not-happen'; readonly why: string };
+export type Answer =
+  | OperationResult
+  | { readonly type: 'not-swapped' }
+  | { readonly type: 'did-not-happen'; readonly why: string };
 
 /** A value that can stand in a sentence as it is, and is not taken for the absence of one. */
 const PLAIN = /^(?!nothing$)[\p{L}\p{N}._-]+$/u;

@@ -1,6 +1,7 @@
 /**
  * State machine 2: a register by key (get, put, compare and swap). Keys are never taken away, so that their number is
- * all that has to be bounded. Plain data; what is kept of a key is replaced, never changed (paged.ts), so that forks share it.
+ * all that has to be bounded. Plain data; what is kept of a key is replaced, never changed (paged.ts), so that forks
+ * share it.
  */
 import { createPaged, forkPaged, getPaged, pagedEntries, setPaged } from '../protocol/paged.ts';
 import type { Paged } from '../protocol/paged.ts';

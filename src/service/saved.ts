@@ -1,4 +1,7 @@
-/** A database as a snapshot holds it. Its order stands for when something was written or used, so that equal histories give equal data. */
+/**
+ * A database as a snapshot holds it. Its order stands for when something was written or used, so that equal histories
+ * give equal data.
+ */
 import { getPaged, pagedEntries, setPaged } from '../protocol/paged.ts';
 import { ProtocolError } from '../protocol/protocol.ts';
 import type { Json } from '../protocol/protocol.ts';
@@ -37,7 +40,8 @@ export function saveDatabase({ transactions, register, sessions }: Database): Js
  * @throws ProtocolError naming the part that is no part of a saved database.
  */
 export function loadDatabase(json: Json): Database {
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw broken('', 'is not a saved database', 'is no saved database');
+  if (typeof json !== 'object' || json === null || Array.isArray(json))
+    throw broken('', 'is not a saved database', 'is no saved database');
   const saved = json as { readonly [key: string]: Json };
   const db = createDatabase();
   db.transactions.next = count('next', saved.next, 1);
@@ -52,11 +56,20 @@ function loadOpen({ transactions }: Database, open: readonly Row[]): void {
   for (const [i, [id, client, writes]] of open.entries()) {
     const at = `open.${i}`;
     const transaction = count(at, id, 1);
-    if (transaction >= transactions.next) throw broken(at, `transaction #${transaction} has not begun`, `is transaction #${transaction}, which has not begun`);
-    if (getPaged(transactions.open, transaction)) throw broken(at, `transaction #${transaction} appears twice`, `is transaction #${transaction} a second time`);
+    if (transaction >= transactions.next)
+      throw broken(
+        at,
+        `transaction #${transaction} has not begun`,
+        `is transaction #${transaction}, which has not begun`,
+      );
+    if (getPaged(transactions.open, transaction))
+      throw broken(at, `transaction #${transaction} appears twice`, `is transaction #${transaction} a second time`);
     setPaged(transactions.open, transaction, {
       client: count(at, client, 1),
-      writes: rows(`${at}.writes`, writes, 2, WRITES_MAX).map(([key, value]) => ({ key: text(at, key), value: text(at, value) })),
+      writes: rows(`${at}.writes`, writes, 2, WRITES_MAX).map(([key, value]) => ({
+        key: text(at, key),
+        value: text(at, value),
+      })),
     });
     transactions.openCount++;
   }
@@ -76,7 +89,8 @@ function loadSessions({ sessions }: Database, saved: readonly Row[]): void {
     const at = `sessions.${i}`;
     const number = count(at, session, 0, SESSION_NUMBER_MAX);
     const owner = count(at, client, 1);
-    if (sessionOf(sessions, owner, number)) throw broken(at, `session ${number} appears twice`, `is session ${number} a second time`);
+    if (sessionOf(sessions, owner, number))
+      throw broken(at, `session ${number} appears twice`, `is session ${number} a second time`);
     useSession(sessions, {
       client: owner,
       session: number,

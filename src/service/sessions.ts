@@ -1,7 +1,8 @@
 /**
  * Who has been answered what: each operation takes effect once, though its client asks again when an answer is late and
  * it can be chosen in two slots. (*Paxos Made Moderately Complex*, section 2.1: a replica performs a command once.) A
- * session has one operation under way at a time, and its sequence numbers go up, so that the last one is all that needs keeping.
+ * session has one operation under way at a time, and its sequence numbers go up, so that the last one is all that needs
+ * keeping.
  */
 import { createPaged, deletePaged, forkPaged, getPaged, PAGE_SIZE, pagedEntries, setPaged } from '../protocol/paged.ts';
 import type { Paged } from '../protocol/paged.ts';
@@ -84,7 +85,10 @@ function letOldestGo(sessions: Sessions): void {
   sessions.count--;
 }
 
-/** One number for a session of a client. It is small for the usual ones, and the sessions of a client share pages (paged.ts). */
+/**
+ * One number for a session of a client. It is small for the usual ones, and the sessions of a client share pages
+ * (paged.ts).
+ */
 export function sessionKey(client: NodeId, session: number): number {
   return (Math.floor(session / PAGE_SIZE) * NODE_IDS + client) * PAGE_SIZE + (session % PAGE_SIZE);
 }

@@ -24,7 +24,10 @@ export const followers: Choice = {
   meaning: 'What a follower does with a client’s request.',
 };
 
-export const clientTimeout = time('Client timeout', 'How long a client waits for a reply before it asks another server, with the same sequence number.');
+export const clientTimeout = time(
+  'Client timeout',
+  'How long a client waits for a reply before it asks another server, with the same sequence number.',
+);
 
 export const clockDrift: NumberRange = {
   type: 'number',

@@ -9,8 +9,8 @@ type Forms = readonly (readonly [RegExp, (groups: readonly string[]) => Written]
 /** How the text of an operation is read. */
 export interface Style {
   /**
-   * Whether a value can be in quotation marks, as in answers, and white space is of any kind and length. Engines before 4
-   * took the marks for a part of the value.
+   * Whether a value can be in quotation marks, as in answers, and white space is of any kind and length. Engines before
+   * 4 took the marks for a part of the value.
    */
   readonly quotes: boolean;
   /** What `nothing` is where a value is written: the word, or no value, which nobody can write. */
@@ -23,10 +23,21 @@ const ID = String.raw`#?(\d+)`;
 const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
 
 /** How operations are written, for messages. */
-export const operationForms = 'begin · write KEY = VALUE in #ID · commit #ID · abort #ID · get KEY · put KEY = VALUE · cas KEY: OLD -> NEW';
+export const operationForms =
+  'begin · write KEY = VALUE in #ID · commit #ID · abort #ID · get KEY · put KEY = VALUE · cas KEY: OLD -> NEW';
 
-const plainForms = formsOf({ space: ' ', gap: ' ?', value: '(.*?)', read: (text) => (text === 'nothing' ? null : text) });
-const quotedForms = formsOf({ space: String.raw`\s+`, gap: String.raw`\s*`, value: `(${QUOTED}|.*?)`, read: valueNamed });
+const plainForms = formsOf({
+  space: ' ',
+  gap: ' ?',
+  value: '(.*?)',
+  read: (text) => (text === 'nothing' ? null : text),
+});
+const quotedForms = formsOf({
+  space: String.raw`\s+`,
+  gap: String.raw`\s*`,
+  value: `(${QUOTED}|.*?)`,
+  read: valueNamed,
+});
 
 /** The operation that a text stands for, not checked yet; `null` when it is none. */
 export function operationNamed(text: string, { quotes, nothing }: Style): object | null {
@@ -52,7 +63,17 @@ export function valueNamed(text: string): Value {
   }
 }
 
-function formsOf({ space, gap, value, read }: { space: string; gap: string; value: string; read: (text: string) => Value }): Forms {
+function formsOf({
+  space,
+  gap,
+  value,
+  read,
+}: {
+  space: string;
+  gap: string;
+  value: string;
+  read: (text: string) => Value;
+}): Forms {
   const put = `${KEY}${gap}=${gap}${value}`;
   return [
     [/^begin$/, () => ({ type: 'begin' })],

@@ -4,7 +4,13 @@ import type { Reader, Writer } from '../protocol/codec.ts';
 import { operationTypes } from './operation.ts';
 import type { Operation, OperationResult } from './operation.ts';
 
-const resultTypes = ['begun', 'done', 'value', 'swapped', 'refused'] as const satisfies readonly OperationResult['type'][];
+const resultTypes = [
+  'begun',
+  'done',
+  'value',
+  'swapped',
+  'refused',
+] as const satisfies readonly OperationResult['type'][];
 
 export function writeOperation(writer: Writer, operation: Operation): void {
   writer.byte(operationTypes.indexOf(operation.type));

@@ -1,4 +1,7 @@
-/** How long a person waits in a real window: for the answer to "Why?", and for a handout to open. Beside them, a bare page. */
+/**
+ * How long a person waits in a real window: for the answer to "Why?", and for a handout to open. Beside them, a bare
+ * page.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +14,10 @@ const ROUNDS = 3;
 /** In the page: from a click on the question to the frame after the one that has the answer, ms. */
 async function askWhy(): Promise<number> {
   const frame = () => new Promise(requestAnimationFrame);
-  const question = () => [...document.querySelectorAll<HTMLElement>('.questions button')].find(({ textContent }) => /^Why \w/.test(textContent!.trim()));
+  const question = () =>
+    [...document.querySelectorAll<HTMLElement>('.questions button')].find(({ textContent }) =>
+      /^Why \w/.test(textContent!.trim()),
+    );
   while (document.querySelector('#lower') === null || question() === undefined) await frame();
   const begun = performance.now();
   question()!.click();
@@ -25,14 +31,16 @@ async function opened(): Promise<number> {
   for (;;) {
     const [painted] = performance.getEntriesByName('first-contentful-paint');
     const [loaded] = performance.getEntriesByType('navigation');
-    if (painted !== undefined && loaded !== undefined && loaded.duration > 0) return Math.max(painted.startTime, loaded.duration);
+    if (painted !== undefined && loaded !== undefined && loaded.duration > 0)
+      return Math.max(painted.startTime, loaded.duration);
     await new Promise(requestAnimationFrame);
   }
 }
 
 async function timeOf(program: string, args: readonly string[], inPage: () => Promise<number>): Promise<number> {
   const times: number[] = [];
-  while (times.length < ROUNDS) times.push(await inApp(program, (electron) => electron.evaluate(inPage, undefined), args));
+  while (times.length < ROUNDS)
+    times.push(await inApp(program, (electron) => electron.evaluate(inPage, undefined), args));
   return median(times);
 }
 
@@ -42,8 +50,19 @@ export async function measureWaits(handout: string): Promise<Row[]> {
   try {
     writeFileSync(file, handout);
     return [
-      { bench: 'diagram', metric: 'opening it', value: await timeOf(BARE, [file], opened), unit: 'ms', reference: await timeOf(BARE, [], opened) },
-      { bench: 'diagram', metric: 'why, from the first click to the answer on the screen', value: await timeOf(SYNOD, ['--seed', '1'], askWhy), unit: 'ms' },
+      {
+        bench: 'diagram',
+        metric: 'opening it',
+        value: await timeOf(BARE, [file], opened),
+        unit: 'ms',
+        reference: await timeOf(BARE, [], opened),
+      },
+      {
+        bench: 'diagram',
+        metric: 'why, from the first click to the answer on the screen',
+        value: await timeOf(SYNOD, ['--seed', '1'], askWhy),
+        unit: 'ms',
+      },
     ];
   } finally {
     rmSync(folder, { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * The atlas: runs a second on one core, and how long the whole poster takes on two, with the run that each cell opens. Its processor
- * time tells more on a machine that does other work as well.
+ * The atlas: runs a second on one core, and how long the whole poster takes on two, with the run that each cell opens.
+ * Its processor time tells more on a machine that does other work as well.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -18,10 +18,16 @@ import type { Row } from './row.ts';
 const EVERY = 13;
 
 function runsPerSecond(): number {
-  const question: Question = { rows: allRows.map(({ name }) => name), graphs: allGraphs.map(({ name }) => name), seed: 1, seeds: 3 };
+  const question: Question = {
+    rows: allRows.map(({ name }) => name),
+    graphs: allGraphs.map(({ name }) => name),
+    seed: 1,
+    seeds: 3,
+  };
   const places = placesOf(question, { index: 1, of: EVERY });
   const begin = process.cpuUsage();
-  for (const place of places) finish(atlasJob({ type: 'atlas', ...place, seed: question.seed, seeds: question.seeds }, startInline));
+  for (const place of places)
+    finish(atlasJob({ type: 'atlas', ...place, seed: question.seed, seeds: question.seeds }, startInline));
   const { user, system } = process.cpuUsage(begin);
   return (places.length * question.seeds * 1_000_000) / (user + system);
 }
@@ -34,7 +40,11 @@ function poster(): { readonly seconds: number; readonly processor: number; reado
     const { status, stderr } = spawnSync('bash', ['-c', command, process.execPath, out], { encoding: 'utf8' });
     if (status !== 0) throw new Error(`synod atlas ended with code ${status}: ${stderr}`);
     const [user, system] = stderr.trim().split('\n').at(-1)!.split(' ').map(Number) as [number, number];
-    return { seconds: (performance.now() - begin) / 1000, processor: user + system, runs: readdirSync(join(out, 'runs')).length };
+    return {
+      seconds: (performance.now() - begin) / 1000,
+      processor: user + system,
+      runs: readdirSync(join(out, 'runs')).length,
+    };
   } finally {
     rmSync(out, { recursive: true, force: true });
   }
@@ -46,7 +56,13 @@ async function run(): Promise<Row[]> {
   const load = `(load ${loadavg()[0]!.toFixed(1)})`;
   return [
     { bench: 'atlas', metric: 'runs on one core', value: rate, unit: 'runs/s' },
-    { bench: 'atlas', metric: `the whole poster on 2 cores, with ${runs} runs to open ${load}`, value: seconds, unit: 's', aim: '<= 300' },
+    {
+      bench: 'atlas',
+      metric: `the whole poster on 2 cores, with ${runs} runs to open ${load}`,
+      value: seconds,
+      unit: 's',
+      aim: '<= 300',
+    },
     { bench: 'atlas', metric: 'its processor time', value: processor, unit: 's' },
   ];
 }

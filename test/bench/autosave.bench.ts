@@ -24,12 +24,25 @@ const LIVE_MS = 4000;
 const PAUSE_MS = 100;
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 5, seed: 1, client: { interval: 100_000 } });
-const entryAt = (seq: number): JournalEntry => ({ at: seq, seq, command: { type: 'propose', node: 1, value: 'heron' } });
+const entryAt = (seq: number): JournalEntry => ({
+  at: seq,
+  seq,
+  command: { type: 'propose', node: 1, value: 'heron' },
+});
 const digest = '0123456789abcdef';
 
 function journalIn(folder: string, files?: JournalFiles): SessionJournal {
   const end = { at: 0, seq: 0 };
-  const branch = { id: 1, name: 'Branch 1', parent: null, forkedAt: null, chosen: 0, run: { header, journal: [] }, end, digest: null };
+  const branch = {
+    id: 1,
+    name: 'Branch 1',
+    parent: null,
+    forkedAt: null,
+    chosen: 0,
+    run: { header, journal: [] },
+    end,
+    digest: null,
+  };
   return new SessionJournal({
     folder,
     session: { title: 'Bench', app: '0.0.0', branches: [branch], live: 1 },

@@ -28,7 +28,13 @@ function paxos(network: object): RunHeader {
 /** Four clients with eight operations each under way, without a pause. */
 function multipaxos(network: object): RunHeader {
   const config = { window: 64, load: { sessions: 8, pause: 0 } };
-  return createHeader(protocolNamed('multipaxos'), { nodes: 5, clients: 4, seed: 1, network: completeNetwork(network), config });
+  return createHeader(protocolNamed('multipaxos'), {
+    nodes: 5,
+    clients: 4,
+    seed: 1,
+    network: completeNetwork(network),
+    config,
+  });
 }
 
 /** Steps a second of processor time, so that other work on the machine does not count. */
@@ -50,7 +56,7 @@ async function run(): Promise<Row[]> {
   const rows: Row[] = [];
   const bad = { loss: { probability: 0.1 }, duplication: { probability: 0.1 } };
   const loads = {
-    'Paxos': paxos({}),
+    Paxos: paxos({}),
     'Paxos, 10 % loss and duplication': paxos(bad),
     'Multi-Paxos': multipaxos({}),
     'Multi-Paxos, 10 % loss and duplication': multipaxos(bad),
@@ -58,11 +64,22 @@ async function run(): Promise<Row[]> {
   for (const [name, header] of Object.entries(loads)) {
     const seconds = header.protocol === 'paxos' ? SECONDS : SECONDS_OF_LOG;
     measure(header, seconds, true);
-    const rounds = Array.from({ length: ROUNDS }, () => ({ bare: measure(header, seconds, false), checked: measure(header, seconds, true) }));
+    const rounds = Array.from({ length: ROUNDS }, () => ({
+      bare: measure(header, seconds, false),
+      checked: measure(header, seconds, true),
+    }));
     const value = median(rounds.map(({ checked }) => checked));
     const reference = median(rounds.map(({ bare }) => bare));
     const ratio = median(rounds.map(({ bare, checked }) => checked / bare));
-    rows.push({ bench: 'checks', metric: `steps checked, ${name}`, value, unit: 'steps/s', reference, ratio, aim: '>= 0.85' });
+    rows.push({
+      bench: 'checks',
+      metric: `steps checked, ${name}`,
+      value,
+      unit: 'steps/s',
+      reference,
+      ratio,
+      aim: '>= 0.85',
+    });
   }
   return rows;
 }

@@ -1,6 +1,7 @@
 /**
- * Four clusters of five side by side at 4×: frames a second, and memory of all processes. Beside them one such cluster, and a page with
- * next to nothing in it, in the same run: where Chromium draws in software, an empty page misses frames too.
+ * Four clusters of five side by side at 4×: frames a second, and memory of all processes. Beside them one such cluster,
+ * and a page with next to nothing in it, in the same run: where Chromium draws in software, an empty page misses frames
+ * too.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
@@ -34,10 +35,16 @@ async function watch(program: string, args: readonly string[], channel: string, 
   const electron = await Electron.launch(program, userData, args);
   try {
     if (channel !== '') {
-      await electron.evaluate(async ({ name, speed, count }) => {
-        while (document.querySelectorAll('[data-node]').length < count) await new Promise((done) => requestAnimationFrame(done));
-        await (window as unknown as { synod: { request(channel: string, argument: unknown): Promise<unknown> } }).synod.request(name, { playing: true, speed });
-      }, { name: channel, speed: SPEED, count: nodes });
+      await electron.evaluate(
+        async ({ name, speed, count }) => {
+          while (document.querySelectorAll('[data-node]').length < count)
+            await new Promise((done) => requestAnimationFrame(done));
+          await (
+            window as unknown as { synod: { request(channel: string, argument: unknown): Promise<unknown> } }
+          ).synod.request(name, { playing: true, speed });
+        },
+        { name: channel, speed: SPEED, count: nodes },
+      );
     }
     await new Promise((resume) => setTimeout(resume, SETTLED_MS));
     const { perSecond } = await watchFrames(electron);
@@ -65,10 +72,34 @@ async function run(): Promise<Row[]> {
   const of = (what: keyof typeof seen, which: keyof Seen): number => median(seen[what].map((one) => one[which]));
   const load = `(load ${loadavg()[0]!.toFixed(1)})`;
   return [
-    { bench: 'compare', metric: `four clusters of 5 at 4× ${load}`, value: of('four', 'frames'), unit: 'frames/s', reference: of('empty', 'frames') },
-    { bench: 'compare', metric: 'one cluster of 5 at 4×', value: of('one', 'frames'), unit: 'frames/s', reference: of('empty', 'frames') },
-    { bench: 'compare', metric: 'memory with four clusters', value: of('four', 'memory'), unit: 'MB', reference: of('one', 'memory') },
-    { bench: 'compare', metric: 'memory with one cluster', value: of('one', 'memory'), unit: 'MB', reference: of('empty', 'memory') },
+    {
+      bench: 'compare',
+      metric: `four clusters of 5 at 4× ${load}`,
+      value: of('four', 'frames'),
+      unit: 'frames/s',
+      reference: of('empty', 'frames'),
+    },
+    {
+      bench: 'compare',
+      metric: 'one cluster of 5 at 4×',
+      value: of('one', 'frames'),
+      unit: 'frames/s',
+      reference: of('empty', 'frames'),
+    },
+    {
+      bench: 'compare',
+      metric: 'memory with four clusters',
+      value: of('four', 'memory'),
+      unit: 'MB',
+      reference: of('one', 'memory'),
+    },
+    {
+      bench: 'compare',
+      metric: 'memory with one cluster',
+      value: of('one', 'memory'),
+      unit: 'MB',
+      reference: of('empty', 'memory'),
+    },
   ];
 }
 

@@ -4,13 +4,22 @@ import type { Row } from './row.ts';
 
 async function run(): Promise<Row[]> {
   const row = (metric: string, value: number, unit: string): Row => ({ bench: 'costs', metric, value, unit });
-  return Object.entries(PROTOCOLS).flatMap(([protocol, title]) => SERVERS.flatMap((servers) => {
-    const { messages, delays } = decisionCost(protocol, servers);
-    const own = [row(`${title}, ${servers} servers: a decision`, messages, 'messages'), row(`${title}, ${servers} servers: a decision`, delays, 'delays')];
-    if (!(LED as readonly string[]).includes(protocol)) return own;
-    const election = electionCost(protocol, servers);
-    return [...own, row(`${title}, ${servers} servers: a first leader`, election.messages, 'messages'), row(`${title}, ${servers} servers: a first leader`, election.delays, 'delays')];
-  }));
+  return Object.entries(PROTOCOLS).flatMap(([protocol, title]) =>
+    SERVERS.flatMap((servers) => {
+      const { messages, delays } = decisionCost(protocol, servers);
+      const own = [
+        row(`${title}, ${servers} servers: a decision`, messages, 'messages'),
+        row(`${title}, ${servers} servers: a decision`, delays, 'delays'),
+      ];
+      if (!(LED as readonly string[]).includes(protocol)) return own;
+      const election = electionCost(protocol, servers);
+      return [
+        ...own,
+        row(`${title}, ${servers} servers: a first leader`, election.messages, 'messages'),
+        row(`${title}, ${servers} servers: a first leader`, election.delays, 'delays'),
+      ];
+    }),
+  );
 }
 
 export default { name: 'costs', run };

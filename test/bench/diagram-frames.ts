@@ -1,6 +1,6 @@
 /**
- * The diagram in the real window, at full height: frames while a hand goes through time and zooms, with all events of a run in
- * sight and with a few. Beside them, the frames of a page with next to nothing in it.
+ * The diagram in the real window, at full height: frames while a hand goes through time and zooms, with all events of a
+ * run in sight and with a few. Beside them, the frames of a page with next to nothing in it.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,9 +23,14 @@ interface Moved {
   readonly p95: number;
 }
 
-type Bridge = { request(channel: string, argument: unknown): Promise<{ readonly ok: boolean; readonly value?: unknown }> };
+type Bridge = {
+  request(channel: string, argument: unknown): Promise<{ readonly ok: boolean; readonly value?: unknown }>;
+};
 
-/** In the page: has the diagram moved in every frame for some seconds, as by a wheel. @returns the length of each frame, ms */
+/**
+ * In the page: has the diagram moved in every frame for some seconds, as by a wheel.
+ * @returns the length of each frame, ms
+ */
 function move({ ctrl, ms }: { readonly ctrl: boolean; readonly ms: number }): Promise<number[]> {
   const field = document.querySelector('.field-of-packets')!;
   const { left, top, width, height } = field.getBoundingClientRect();
@@ -40,7 +45,16 @@ function move({ ctrl, ms }: { readonly ctrl: boolean; readonly ms: number }): Pr
       if (now - begun > ms) return done(lengths);
       // There and back again.
       const deltaY = (ctrl ? 40 : 60) * Math.sign(Math.cos((now - begun) / 400));
-      field.dispatchEvent(new WheelEvent('wheel', { deltaY, ctrlKey: ctrl, clientX: left + width / 2, clientY: top + height / 2, bubbles: true, cancelable: true }));
+      field.dispatchEvent(
+        new WheelEvent('wheel', {
+          deltaY,
+          ctrlKey: ctrl,
+          clientX: left + width / 2,
+          clientY: top + height / 2,
+          bubbles: true,
+          cancelable: true,
+        }),
+      );
       requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
@@ -50,7 +64,9 @@ function move({ ctrl, ms }: { readonly ctrl: boolean; readonly ms: number }): Pr
 async function press(electron: Electron, name: string): Promise<void> {
   await electron.evaluate(async (called) => {
     for (;;) {
-      const found = [...document.querySelectorAll<HTMLElement>('[role="tab"], button')].find((each) => each.textContent?.trim() === called || each.getAttribute('aria-label') === called);
+      const found = [...document.querySelectorAll<HTMLElement>('[role="tab"], button')].find(
+        (each) => each.textContent?.trim() === called || each.getAttribute('aria-label') === called,
+      );
       if (found !== undefined) {
         found.dispatchEvent(new MouseEvent('mousedown', { bubbles: true, button: 0 }));
         return found.click();
@@ -62,10 +78,17 @@ async function press(electron: Electron, name: string): Promise<void> {
 
 function framesOf(lengths: readonly number[]): Moved {
   const sorted = [...lengths].sort((a, b) => a - b);
-  return { late: lengths.filter((length) => length > FRAME_MS * 1.1).length / lengths.length, p95: sorted[Math.floor(sorted.length * 0.95)]! };
+  return {
+    late: lengths.filter((length) => length > FRAME_MS * 1.1).length / lengths.length,
+    p95: sorted[Math.floor(sorted.length * 0.95)]!,
+  };
 }
 
-export async function inApp<T>(folder: string, work: (electron: Electron) => Promise<T>, args: readonly string[] = []): Promise<T> {
+export async function inApp<T>(
+  folder: string,
+  work: (electron: Electron) => Promise<T>,
+  args: readonly string[] = [],
+): Promise<T> {
   const userData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
   const electron = await Electron.launch(folder, userData, args);
   try {
@@ -81,9 +104,15 @@ async function begin(electron: Electron, { nodes, clients }: (typeof CLUSTERS)[n
   await electron.evaluate(
     async (wanted) => {
       const bridge = (window as unknown as { synod: Bridge }).synod;
-      await bridge.request('session:new', { protocol: 'multipaxos', nodes: wanted.nodes, clients: wanted.clients, seed: 1 });
+      await bridge.request('session:new', {
+        protocol: 'multipaxos',
+        nodes: wanted.nodes,
+        clients: wanted.clients,
+        seed: 1,
+      });
       await bridge.request('transport:set', { playing: true, speed: 'max' });
-      const count = (): number => Number(/[\d,]+ events/.exec(document.querySelector('.where')?.textContent ?? '')?.[0].replace(/\D/g, '') ?? 0);
+      const count = (): number =>
+        Number(/[\d,]+ events/.exec(document.querySelector('.where')?.textContent ?? '')?.[0].replace(/\D/g, '') ?? 0);
       while (count() < wanted.events) await new Promise((done) => setTimeout(done, 20));
       await bridge.request('transport:set', { playing: false });
     },
@@ -113,7 +142,19 @@ export async function measureFrames(): Promise<Row[]> {
   }
   const of = (moved: readonly Moved[], what: keyof Moved): number => median(moved.map((one) => one[what]));
   return [...found].flatMap(([name, moved]): Row[] => [
-    { bench: 'diagram', metric: `${name}, late frames`, value: 100 * of(moved, 'late'), unit: '%', reference: 100 * of(bare, 'late') },
-    { bench: 'diagram', metric: `${name}, 95 % of frames take at most`, value: of(moved, 'p95'), unit: 'ms', reference: of(bare, 'p95') },
+    {
+      bench: 'diagram',
+      metric: `${name}, late frames`,
+      value: 100 * of(moved, 'late'),
+      unit: '%',
+      reference: 100 * of(bare, 'late'),
+    },
+    {
+      bench: 'diagram',
+      metric: `${name}, 95 % of frames take at most`,
+      value: of(moved, 'p95'),
+      unit: 'ms',
+      reference: of(bare, 'p95'),
+    },
   ]);
 }

@@ -1,7 +1,7 @@
 /**
- * What happened, why, and what could still happen: time to the first picture of a diagram and to the next ones, at 10⁴, 10⁵
- * and 10⁶ events with 9 and 64 lanes; from a question to its answer; how fast futures are looked at; a handout. Beside the
- * pictures, the same packets drawn one by one, without levels of detail.
+ * What happened, why, and what could still happen: time to the first picture of a diagram and to the next ones, at 10⁴,
+ * 10⁵ and 10⁶ events with 9 and 64 lanes; from a question to its answer; how fast futures are looked at; a handout.
+ * Beside the pictures, the same packets drawn one by one, without levels of detail.
  */
 import { faceOf, protocolNamed, protocolOf } from '../../src/protocols/kits.ts';
 import { whyChosen } from '../../renderer/model/why/choice.ts';
@@ -32,7 +32,8 @@ const WIDTH = 1400;
 const KEPT = 50_000;
 
 const rows: Row[] = [];
-const add = (metric: string, value: number, unit: string, more: Partial<Row> = {}) => rows.push({ bench: 'diagram', metric, value, unit, ...more });
+const add = (metric: string, value: number, unit: string, more: Partial<Row> = {}) =>
+  rows.push({ bench: 'diagram', metric, value, unit, ...more });
 
 function timed(work: () => unknown): number {
   const begun = performance.now();
@@ -40,7 +41,10 @@ function timed(work: () => unknown): number {
   return performance.now() - begun;
 }
 
-/** A log that fills, with nine servers, and a diagram of its latest events; with more lanes, nodes beyond the last are others again. */
+/**
+ * A log that fills, with nine servers, and a diagram of its latest events; with more lanes, nodes beyond the last are
+ * others again.
+ */
 function measure(events: number): void {
   const header = createHeader(protocolNamed('multipaxos'), { nodes: 9, seed: 1 });
   const cluster = new InlineCluster(header, { checks: false });
@@ -55,22 +59,47 @@ function measure(events: number): void {
   for (const count of LANES) {
     const lanes = Array.from({ length: count }, (_, i) => (i % 9) + 1);
     const drawn = (from: number): DiagramDrawn => ({
-      view: { from, scale: (WIDTH - NAMES) / Math.max(1, kept.until - from), width: WIDTH, height: 900, scroll: 0, laneHeight: Math.max(14, 870 / count), lanes },
-      ...{ trace: kept.trace, messages: protocol.messages, hidden: new Set<number>(), chosen: [], chosenWord: 'chosen', lit: null, numbers: [], node: null },
+      view: {
+        from,
+        scale: (WIDTH - NAMES) / Math.max(1, kept.until - from),
+        width: WIDTH,
+        height: 900,
+        scroll: 0,
+        laneHeight: Math.max(14, 870 / count),
+        lanes,
+      },
+      ...{
+        trace: kept.trace,
+        messages: protocol.messages,
+        hidden: new Set<number>(),
+        chosen: [],
+        chosenWord: 'chosen',
+        lit: null,
+        numbers: [],
+        node: null,
+      },
       ...{ now: kept.until, moment: null, pointed: null, timeText: String, overview },
     });
     const name = `${events.toLocaleString('en')} events, ${count} lanes`;
     const first = timed(() => drawDiagram(drawn(0)));
     const next = median(Array.from({ length: TURNS }, () => timed(() => drawDiagram(drawn(0)))));
-    const plain = median(Array.from({ length: 5 }, () => timed(() => flightsIn(drawn(0)).map((flight) => arrowOf(drawn(0).view, flight, kept.until)))));
+    const plain = median(
+      Array.from({ length: 5 }, () =>
+        timed(() => flightsIn(drawn(0)).map((flight) => arrowOf(drawn(0).view, flight, kept.until))),
+      ),
+    );
     add(`first picture, ${name}`, first, 'ms', { aim: '<= 50' });
     add(`picture, ${name}`, next, 'ms', { reference: plain, aim: '<= 16' });
   }
-  const window = median(Array.from({ length: TURNS }, (_, i) => timed(() => {
-    const seq = Math.floor((end.seq * (i + 1)) / (TURNS + 1));
-    const found = history.seek(seq, 1000, 1000);
-    return read(protocol.name, found);
-  })));
+  const window = median(
+    Array.from({ length: TURNS }, (_, i) =>
+      timed(() => {
+        const seq = Math.floor((end.seq * (i + 1)) / (TURNS + 1));
+        const found = history.seek(seq, 1000, 1000);
+        return read(protocol.name, found);
+      }),
+    ),
+  );
   add(`a stretch of 2,000 events, of ${events.toLocaleString('en')}`, window, 'ms', { aim: '<= 50' });
   if (moment.events.count === 0) throw new Error('nothing happened');
 }
@@ -100,13 +129,20 @@ function tracedOf(header: RunHeader, events: number): { readonly trace: Trace; r
     applyEvent(world, event);
     return row;
   });
-  add(`reading ${events.toLocaleString('en')} events`, timed(() => all.forEach(({ event, packet }) => trace.take(event, packet))), 'ms');
+  add(
+    `reading ${events.toLocaleString('en')} events`,
+    timed(() => all.forEach(({ event, packet }) => trace.take(event, packet))),
+    'ms',
+  );
   return { trace, until: trace.until };
 }
 
 /** Two want something, and nobody has voted. */
 function duel(nodes: number): InlineCluster {
-  const cluster = new InlineCluster(createHeader(protocolNamed('paxos'), { nodes, seed: 3, client: { enabled: false } }), { observe: true });
+  const cluster = new InlineCluster(
+    createHeader(protocolNamed('paxos'), { nodes, seed: 3, client: { enabled: false } }),
+    { observe: true },
+  );
   cluster.runUntil(100_000);
   cluster.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
   cluster.command({ type: 'propose', node: 3, value: 'blue', slot: 1 });
@@ -126,7 +162,9 @@ function measureFutures(): void {
     const from: BegunRun = { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
     const search = ended(jobOf({ type: 'outlook', protocol: 'paxos', from, slot: 1, statesMax: 400_000 }));
     add(`what can still be chosen, ${nodes} nodes`, search, 'ms');
-    const sample = ended(jobOf({ type: 'futures', protocol: 'paxos', from, slot: 1, futures: 120, seed: 1, first: false }));
+    const sample = ended(
+      jobOf({ type: 'futures', protocol: 'paxos', from, slot: 1, futures: 120, seed: 1, first: false }),
+    );
     add(`futures played, ${nodes} nodes`, 120 / (sample / 1000), 'a second and core');
   }
 }
@@ -142,7 +180,11 @@ async function measureAnswers(): Promise<void> {
   const moment = history.seek(end.seq, end.seq, 0);
   const trace = read('paxos', moment);
   const chosen = moment.world.chosen.get(1)!;
-  const answer = median(Array.from({ length: TURNS }, () => timed(() => whyChosen({ trace, world: moment.world, protocol: protocolOf(header), chosen }))));
+  const answer = median(
+    Array.from({ length: TURNS }, () =>
+      timed(() => whyChosen({ trace, world: moment.world, protocol: protocolOf(header), chosen })),
+    ),
+  );
   add('why, from the question to the answer', answer, 'ms');
   const begun = performance.now();
   const page = await handoutText({ title: 'Duel', notes: [] }, loneBranch(run, end, null));

@@ -74,7 +74,10 @@ export class Electron {
   static async launch(folder: string, userData: string, args: readonly string[] = []): Promise<Electron> {
     const electron = new Electron(folder, userData, args);
     const late = new Promise<never>((_done, fail) => {
-      setTimeout(() => fail(new Error(`no window after ${START_MS_MAX} ms\n${electron.#output}`)), START_MS_MAX).unref();
+      setTimeout(
+        () => fail(new Error(`no window after ${START_MS_MAX} ms\n${electron.#output}`)),
+        START_MS_MAX,
+      ).unref();
     });
     const found = new Promise<void>((done) => {
       electron.#listeners.set('Target.attachedToTarget', (parameters) => {
@@ -84,7 +87,11 @@ export class Electron {
         done();
       });
     });
-    const asked = electron.#ask('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false, flatten: true });
+    const asked = electron.#ask('Target.setAutoAttach', {
+      autoAttach: true,
+      waitForDebuggerOnStart: false,
+      flatten: true,
+    });
     await Promise.race([Promise.all([asked, found]), late]);
     return electron;
   }
@@ -116,11 +123,17 @@ export class Electron {
           awaitPromise: true,
           returnByValue: true,
         })) as { result: { value: Awaited<R> }; exceptionDetails?: { exception?: { description?: string } } };
-        if (exceptionDetails !== undefined) throw new Error(exceptionDetails.exception?.description ?? 'it threw in the page');
+        if (exceptionDetails !== undefined)
+          throw new Error(exceptionDetails.exception?.description ?? 'it threw in the page');
         return result.value;
       } catch (error) {
         // The empty page that a window begins with made way for its own.
-        if (!/context was destroyed|Inspected target navigated|Cannot find (default execution )?context/.test(String(error))) throw error;
+        if (
+          !/context was destroyed|Inspected target navigated|Cannot find (default execution )?context/.test(
+            String(error),
+          )
+        )
+          throw error;
       }
     }
   }

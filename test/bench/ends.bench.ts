@@ -1,7 +1,7 @@
 /**
- * What is lost however a session ends: 200 sessions of the app's own service, with real threads and disks, in which somebody
- * gives commands, forks and names branches, end in random ways at random moments. Then it is counted what is missing of
- * all that had been answered.
+ * What is lost however a session ends: 200 sessions of the app's own service, with real threads and disks, in which
+ * somebody gives commands, forks and names branches, end in random ways at random moments. Then it is counted what is
+ * missing of all that had been answered.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -37,7 +37,12 @@ if (process.argv[2] === AS_SESSION) void live(process.argv[3]!, Number(process.a
 async function live(folder: string, seed: number, way: Way): Promise<void> {
   const random = createRandom(seed);
   const report = (error: unknown): void => void process.stderr.write(`${String(error)}\n`);
-  const engine = realEngine(join(outDir, 'main'), { journals: join(folder, 'sessions'), version: '0.0.0', settled: Promise.resolve(), report });
+  const engine = realEngine(join(outDir, 'main'), {
+    journals: join(folder, 'sessions'),
+    version: '0.0.0',
+    settled: Promise.resolve(),
+    report,
+  });
   let router: { terminate(): Promise<number> } | null = null;
   const service = new ClusterService({
     engine: {
@@ -84,7 +89,12 @@ async function workOn(service: ClusterService, random: Random): Promise<void> {
   const kind = nextInteger(random, 0, 9);
   if (kind === 0 && end.seq > 0) await service.fork({ run, seq: nextInteger(random, 1, end.seq) }).catch(() => {});
   else if (kind === 1) await service.rename(tree.front, `Name ${nextInteger(random, 1, 999)}`);
-  else await service.command({ type: 'propose', node: nextInteger(random, 1, 3), value: `v${nextInteger(random, 1, 999)}` });
+  else
+    await service.command({
+      type: 'propose',
+      node: nextInteger(random, 1, 3),
+      value: `v${nextInteger(random, 1, 999)}`,
+    });
 }
 
 interface Loss {
@@ -95,7 +105,9 @@ interface Loss {
 }
 
 async function endOne(folder: string, seed: number, way: Way): Promise<Loss> {
-  const child = spawn(process.execPath, [__filename, AS_SESSION, folder, String(seed), way], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [__filename, AS_SESSION, folder, String(seed), way], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   let last: Tree = [];
   const lines = createInterface({ input: child.stdout });
   lines.on('line', (line) => {
@@ -132,7 +144,13 @@ async function run(): Promise<Row[]> {
   const sum = (pick: (loss: Loss) => number): number => losses.reduce((all, loss) => all + pick(loss), 0);
   const bench = 'ends';
   return [
-    { bench, metric: `sessions of ${SESSIONS} that lost something`, value: sum(({ missing, branches }) => (missing + branches > 0 ? 1 : 0)), unit: 'sessions', aim: '<= 0' },
+    {
+      bench,
+      metric: `sessions of ${SESSIONS} that lost something`,
+      value: sum(({ missing, branches }) => (missing + branches > 0 ? 1 : 0)),
+      unit: 'sessions',
+      aim: '<= 0',
+    },
     { bench, metric: 'commands lost', value: sum(({ missing }) => missing), unit: 'commands', aim: '<= 0' },
     { bench, metric: 'branches lost', value: sum(({ branches }) => branches), unit: 'branches', aim: '<= 0' },
     { bench, metric: 'commands that were at stake', value: sum(({ commands }) => commands), unit: 'commands' },

@@ -1,7 +1,7 @@
 /**
- * The exhaustive search of Paxos: distinct states a second of one core (processor time), bytes of memory a state, and what
- * each thing that makes it smaller is good for. Beside it, in the same run, a search that clones the nodes and keeps its
- * states as JSON in a set.
+ * The exhaustive search of Paxos: distinct states a second of one core (processor time), bytes of memory a state, and
+ * what each thing that makes it smaller is good for. Beside it, in the same run, a search that clones the nodes and
+ * keeps its states as JSON in a set.
  */
 import { loadavg } from 'node:os';
 import type { ExploreRequest } from '../../src/explore/job.ts';
@@ -53,7 +53,14 @@ function naive(): number {
   const { nodes, values, config } = scopeOf(request).model;
   let distinct = 0;
   const seconds = timed(() => {
-    distinct = exploreNaively({ nodes, values, config: config as PaxosConfig, proposers: [1], rounds: 2, crashes: 0 }).distinct;
+    distinct = exploreNaively({
+      nodes,
+      values,
+      config: config as PaxosConfig,
+      proposers: [1],
+      rounds: 2,
+      crashes: 0,
+    }).distinct;
   });
   return distinct / seconds;
 }
@@ -65,8 +72,19 @@ function run(): Promise<Row[]> {
   const large = measure({ crashes: 1 });
   const what = `paxos, ${scope}, 1 crash, the first 2,000,000 (load ${loadavg()[0]!.toFixed(1)})`;
   rows.push({ bench, metric: what, value: large.rate, unit: 'states/s', reference, ratio: large.rate / reference });
-  rows.push({ bench, metric: 'the same: visited set, queue, tables', value: large.bytes / large.distinct, unit: 'bytes/state', aim: '< 100' });
-  for (const [symmetry, reduction] of [[true, true], [true, false], [false, true], [false, false]] as const) {
+  rows.push({
+    bench,
+    metric: 'the same: visited set, queue, tables',
+    value: large.bytes / large.distinct,
+    unit: 'bytes/state',
+    aim: '< 100',
+  });
+  for (const [symmetry, reduction] of [
+    [true, true],
+    [true, false],
+    [false, true],
+    [false, false],
+  ] as const) {
     const { distinct, generated, rate } = measure({ symmetry, reduction });
     const how = `no crash, symmetry ${symmetry ? 'on' : 'off'}, reduction ${reduction ? 'on' : 'off'}`;
     rows.push({ bench, metric: `${how}: distinct`, value: distinct, unit: 'states' });

@@ -22,7 +22,9 @@ interface Seen {
   readonly delays: number[];
 }
 
-/** Milliseconds from a move of the pointer to the frame in which what it drags has moved, for each move that was seen. */
+/**
+ * Milliseconds from a move of the pointer to the frame in which what it drags has moved, for each move that was seen.
+ */
 async function drag(electron: Electron, selector: string): Promise<number[]> {
   const from = await electron.evaluate((what) => {
     const box = document.querySelector(what)!.getBoundingClientRect();
@@ -50,7 +52,10 @@ async function drag(electron: Electron, selector: string): Promise<number[]> {
     await mouse('mouseMoved', from.x + 80 * Math.sin(turn), from.y + 60 * (1 - Math.cos(turn)));
     await new Promise((resume) => setTimeout(resume, MOVE_MS));
   }
-  const delays = await electron.evaluate(() => (window as unknown as { dragged: { delays: number[] } }).dragged.delays, null);
+  const delays = await electron.evaluate(
+    () => (window as unknown as { dragged: { delays: number[] } }).dragged.delays,
+    null,
+  );
   await mouse('mouseReleased', from.x, from.y);
   return delays;
 }
@@ -59,9 +64,11 @@ async function synod(userData: string): Promise<Seen> {
   const electron = await Electron.launch(SYNOD, userData, ['--nodes', '9', '--seed', '1']);
   try {
     await electron.evaluate(async () => {
-      const bridge = (window as unknown as { synod: { request(channel: string, argument: unknown): Promise<unknown> } }).synod;
+      const bridge = (window as unknown as { synod: { request(channel: string, argument: unknown): Promise<unknown> } })
+        .synod;
       await bridge.request('transport:set', { playing: true, speed: 16 });
-      while (document.querySelectorAll('[data-node]').length < 9) await new Promise((done) => requestAnimationFrame(done));
+      while (document.querySelectorAll('[data-node]').length < 9)
+        await new Promise((done) => requestAnimationFrame(done));
     }, null);
     const frames = await watchFrames(electron);
     return { frames, later: await watchFrames(electron), delays: await drag(electron, '[data-node="5"] .disc') };
@@ -102,12 +109,42 @@ async function run(): Promise<Row[]> {
     rmSync(bareData, { recursive: true, force: true });
   }
   const load = `(load ${loadavg()[0]!.toFixed(1)})`;
-  const row = (metric: string, value: number, reference: number, unit: string, aim?: string): Row => ({ bench: 'frames', metric, value, unit, reference, ...(aim !== undefined && { aim }) });
+  const row = (metric: string, value: number, reference: number, unit: string, aim?: string): Row => ({
+    bench: 'frames',
+    metric,
+    value,
+    unit,
+    reference,
+    ...(aim !== undefined && { aim }),
+  });
   return [
-    row(`9 nodes at 16×: frames over 16.7 ms ${load}`, 100 * median(ours.map((o) => o.frames.late)), 100 * median(theirs.map((t) => t.frames.late)), '%'),
-    row('95 % of frames take at most, from the start on', median(ours.map((o) => o.frames.p95)), median(theirs.map((t) => t.frames.p95)), 'ms', '<= 20'),
-    row('the same, in the next five seconds', median(ours.map((o) => o.later.p95)), median(theirs.map((t) => t.later.p95)), 'ms', '<= 20'),
-    row('drag: pointer to moved node, median', median(ours.flatMap((o) => o.delays)), median(theirs.flatMap((t) => t.delays)), 'ms', '<= 16'),
+    row(
+      `9 nodes at 16×: frames over 16.7 ms ${load}`,
+      100 * median(ours.map((o) => o.frames.late)),
+      100 * median(theirs.map((t) => t.frames.late)),
+      '%',
+    ),
+    row(
+      '95 % of frames take at most, from the start on',
+      median(ours.map((o) => o.frames.p95)),
+      median(theirs.map((t) => t.frames.p95)),
+      'ms',
+      '<= 20',
+    ),
+    row(
+      'the same, in the next five seconds',
+      median(ours.map((o) => o.later.p95)),
+      median(theirs.map((t) => t.later.p95)),
+      'ms',
+      '<= 20',
+    ),
+    row(
+      'drag: pointer to moved node, median',
+      median(ours.flatMap((o) => o.delays)),
+      median(theirs.flatMap((t) => t.delays)),
+      'ms',
+      '<= 16',
+    ),
   ];
 }
 

@@ -1,4 +1,7 @@
-/** The fuzzer on one core: whole runs, and steps of nodes in them, a second; beside them the same runs with nothing but the engine. */
+/**
+ * The fuzzer on one core: whole runs, and steps of nodes in them, a second; beside them the same runs with nothing but
+ * the engine.
+ */
 import { readEvents } from '../../src/cluster/event-log.ts';
 import { isStep } from '../../src/cluster/events.ts';
 import { executing } from '../../src/explore/fuzz/execute.ts';
@@ -34,12 +37,34 @@ function measure(protocol: string): Row[] {
     unchecked: secondsOf(() => runs.forEach((run) => finish(executing(run, { checks: false })))),
     bare: secondsOf(() => runs.forEach((run, i) => had(run, ends[i]!))),
   }));
-  const [drawn, checked, bare] = (['drawn', 'checked', 'bare'] as const).map((part) => median(rounds.map((round) => round[part]))) as [number, number, number];
+  const [drawn, checked, bare] = (['drawn', 'checked', 'bare'] as const).map((part) =>
+    median(rounds.map((round) => round[part])),
+  ) as [number, number, number];
   const ratio = median(rounds.map((round) => round.bare / (round.drawn + round.checked)));
   return [
-    { bench, metric: `runs, ${protocol}`, value: RUNS / (drawn + checked), unit: 'runs/s', reference: RUNS / bare, ratio, aim: '>= 0.85' },
-    { bench, metric: `steps, ${protocol}`, value: steps / (drawn + checked), unit: 'steps/s', reference: steps / bare, ratio },
-    { bench, metric: `ratio if live checks cost nothing, ${protocol}`, value: median(rounds.map((round) => round.bare / (round.drawn + round.unchecked))), unit: '' },
+    {
+      bench,
+      metric: `runs, ${protocol}`,
+      value: RUNS / (drawn + checked),
+      unit: 'runs/s',
+      reference: RUNS / bare,
+      ratio,
+      aim: '>= 0.85',
+    },
+    {
+      bench,
+      metric: `steps, ${protocol}`,
+      value: steps / (drawn + checked),
+      unit: 'steps/s',
+      reference: steps / bare,
+      ratio,
+    },
+    {
+      bench,
+      metric: `ratio if live checks cost nothing, ${protocol}`,
+      value: median(rounds.map((round) => round.bare / (round.drawn + round.unchecked))),
+      unit: '',
+    },
     { bench, metric: `share of drawing them, ${protocol}`, value: drawn / (drawn + checked), unit: '' },
   ];
 }

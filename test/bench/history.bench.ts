@@ -93,7 +93,14 @@ async function run(): Promise<Row[]> {
   }
   const reference = median(live);
   const beside = (metric: string, values: readonly number[], aim?: string): Row => ({
-    ...{ bench: 'history', metric, value: median(values), unit: 'events/s', reference, ratio: median(values) / reference },
+    ...{
+      bench: 'history',
+      metric,
+      value: median(values),
+      unit: 'events/s',
+      reference,
+      ratio: median(values) / reference,
+    },
     ...(aim && { aim }),
   });
   const perEvent = 1e9 / median(inline);

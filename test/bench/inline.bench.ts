@@ -43,11 +43,25 @@ function measure(network: object): Rates {
 
 async function run(): Promise<Row[]> {
   const rows: Row[] = [];
-  const networks = { 'classroom latency': {}, 'with 10 % loss and duplication': { loss: { probability: 0.1 }, duplication: { probability: 0.1 } } };
+  const networks = {
+    'classroom latency': {},
+    'with 10 % loss and duplication': { loss: { probability: 0.1 }, duplication: { probability: 0.1 } },
+  };
   for (const [name, network] of Object.entries(networks)) {
     const rounds = Array.from({ length: ROUNDS }, () => measure(network));
-    rows.push({ bench: 'inline', metric: `steps, ${name}`, value: median(rounds.map((r) => r.steps)), unit: 'steps/s', aim: '>= 500000' });
-    rows.push({ bench: 'inline', metric: `events, ${name}`, value: median(rounds.map((r) => r.events)), unit: 'events/s' });
+    rows.push({
+      bench: 'inline',
+      metric: `steps, ${name}`,
+      value: median(rounds.map((r) => r.steps)),
+      unit: 'steps/s',
+      aim: '>= 500000',
+    });
+    rows.push({
+      bench: 'inline',
+      metric: `events, ${name}`,
+      value: median(rounds.map((r) => r.events)),
+      unit: 'events/s',
+    });
   }
   return rows;
 }

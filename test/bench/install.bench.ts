@@ -22,10 +22,15 @@ async function timed(work: () => Promise<string>): Promise<Took> {
   const started = performance.now();
   const out = await work();
   const seconds = (performance.now() - started) / 1000;
-  const [user, system] = out.trim().split('\n').at(-1)!.split(' ').map((text) => {
-    const [minutes, rest] = text.split('m');
-    return Number(minutes) * 60 + Number.parseFloat(rest!);
-  });
+  const [user, system] = out
+    .trim()
+    .split('\n')
+    .at(-1)!
+    .split(' ')
+    .map((text) => {
+      const [minutes, rest] = text.split('m');
+      return Number(minutes) * 60 + Number.parseFloat(rest!);
+    });
   return { seconds, processor: user! + system! };
 }
 
@@ -33,9 +38,14 @@ function npmInstall(address: string, folder: string): Promise<Took> {
   const cwd = mkdtempSync(join(folder, 'empty-'));
   const env = { ...process.env, npm_config_cache: join(cwd, 'cache') };
   const work = `npm install --loglevel=error '${address}' && npx --no ${RUN}`;
-  return timed(() => new Promise((done, fail) => {
-    execFile('sh', ['-c', TIMED, 'sh', work], { cwd, env }, (error, out) => (error === null ? done(out) : fail(error)));
-  }));
+  return timed(
+    () =>
+      new Promise((done, fail) => {
+        execFile('sh', ['-c', TIMED, 'sh', work], { cwd, env }, (error, out) =>
+          error === null ? done(out) : fail(error),
+        );
+      }),
+  );
 }
 
 async function debInstall(file: string): Promise<Took> {
@@ -44,7 +54,13 @@ async function debInstall(file: string): Promise<Took> {
   try {
     const deb = await debian.take(file, 'synod.deb');
     return await timed(async () => {
-      const { code, out, error } = await debian.root(['sh', '-c', TIMED, 'sh', `apt-get install --yes ${deb} && ${RUN}`]);
+      const { code, out, error } = await debian.root([
+        'sh',
+        '-c',
+        TIMED,
+        'sh',
+        `apt-get install --yes ${deb} && ${RUN}`,
+      ]);
       if (code !== 0) throw new Error(error);
       return out;
     });
@@ -59,12 +75,24 @@ async function run(): Promise<Row[]> {
   try {
     execFileSync('npm', ['pack', '--silent', '--pack-destination', folder], { stdio: ['ignore', 'ignore', 'inherit'] });
     const file = join(folder, readdirSync(folder)[0]!);
-    const { distribution } = JSON.parse(readFileSync(join(root, 'dist', 'result.json'), 'utf8')) as { distribution: { deb: string } };
+    const { distribution } = JSON.parse(readFileSync(join(root, 'dist', 'result.json'), 'utf8')) as {
+      distribution: { deb: string };
+    };
     const rows = (metric: string, { seconds, processor }: Took): Row[] => [
-      { bench: 'install', metric: `${metric}, to a chosen value (load ${loadavg()[0]!.toFixed(0)})`, value: seconds, unit: 's' },
+      {
+        bench: 'install',
+        metric: `${metric}, to a chosen value (load ${loadavg()[0]!.toFixed(0)})`,
+        value: seconds,
+        unit: 's',
+      },
       { bench: 'install', metric: `${metric}, processor time`, value: processor, unit: 's' },
     ];
-    const size = (metric: string, path: string): Row => ({ bench: 'install', metric, value: statSync(path).size / 1e6, unit: 'MB' });
+    const size = (metric: string, path: string): Row => ({
+      bench: 'install',
+      metric,
+      value: statSync(path).size / 1e6,
+      unit: 'MB',
+    });
     return [
       size('npm package', file),
       size('.deb', distribution.deb),

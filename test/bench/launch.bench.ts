@@ -25,7 +25,10 @@ async function launch(folder: string, userData: string, element: string): Promis
           const look = (): void => {
             if (performance.now() > 60_000) fail(new Error(`${selector} did not appear`));
             else if (document.querySelector(selector) === null) requestAnimationFrame(look);
-            else requestAnimationFrame(() => requestAnimationFrame(() => done(performance.timeOrigin + performance.now())));
+            else
+              requestAnimationFrame(() =>
+                requestAnimationFrame(() => done(performance.timeOrigin + performance.now())),
+              );
           };
           look();
         }),

@@ -24,7 +24,14 @@ function measure(clients: number, transactions: number): Row[] {
   const what = `${OPERATIONS} operations, ${clients} at once, ${transactions === 0 ? 'no' : `${100 * transactions} %`} transactions: ${verdict.type}`;
   return [
     { bench, metric: what, value: median(times), unit: 'ms' },
-    { bench, metric: `states, ${what}`, value: verdict.states, unit: 'states', reference: OPERATIONS, ratio: verdict.states / OPERATIONS },
+    {
+      bench,
+      metric: `states, ${what}`,
+      value: verdict.states,
+      unit: 'states',
+      reference: OPERATIONS,
+      ratio: verdict.states / OPERATIONS,
+    },
   ];
 }
 

@@ -18,7 +18,8 @@ const PACKETS = 10_000_000;
 const NODES = [1, 2, 3, 4, 5];
 const MB = 1024 * 1024;
 
-const protocolOf = ({ protocol }: Pick<RunHeader, 'protocol'>) => (protocol === 'flood' ? flood : protocolNamed(protocol));
+const protocolOf = ({ protocol }: Pick<RunHeader, 'protocol'>) =>
+  protocol === 'flood' ? flood : protocolNamed(protocol);
 
 // This file is its own worker: the router, or a node.
 if (!isMainThread) {
@@ -28,10 +29,20 @@ if (!isMainThread) {
 
 const resident = (): number => process.memoryUsage.rss() / MB;
 
-async function during(header: RunHeader, work: (cluster: ThreadCluster) => AsyncGenerator<void>): Promise<readonly [number, number]> {
+async function during(
+  header: RunHeader,
+  work: (cluster: ThreadCluster) => AsyncGenerator<void>,
+): Promise<readonly [number, number]> {
   const directory = mkdtempSync(join(tmpdir(), 'synod-bench-'));
   const workers = { router: __filename, node: __filename };
-  const cluster = await ThreadCluster.start({ header, run: 1, directory, workers, transport: { playing: false, speed: 'max' }, observe: false });
+  const cluster = await ThreadCluster.start({
+    header,
+    run: 1,
+    directory,
+    workers,
+    transport: { playing: false, speed: 'max' },
+    observe: false,
+  });
   const measured: number[] = [];
   try {
     for await (const _ of work(cluster)) measured.push(resident());
@@ -63,8 +74,14 @@ async function* packets(cluster: ThreadCluster): AsyncGenerator<void> {
 async function run(): Promise<Row[]> {
   const paxos = createHeader(protocolNamed('paxos'), { nodes: NODES.length, seed: 1, client: { interval: 1_000_000 } });
   const busy: RunHeader = {
-    engine: ENGINE_VERSION, protocol: 'flood', config: { packets: 400 }, seed: 1, nodes: NODES, clients: 0,
-    network: completeNetwork({}), client: { ...clientDefaults, enabled: false },
+    engine: ENGINE_VERSION,
+    protocol: 'flood',
+    config: { packets: 400 },
+    seed: 1,
+    nodes: NODES,
+    clients: 0,
+    network: completeNetwork({}),
+    client: { ...clientDefaults, enabled: false },
   };
   const rows: Row[] = [];
   for (const [metric, header, work] of [

@@ -1,7 +1,7 @@
 /**
- * Multi-Paxos and Raft on threads: commands chosen a second and what one takes, at 1, 16 and 64 requests in flight, without
- * latency, storage in memory and synced. Beside it, in the same run and at the same payload: the raw limits of threads
- * and disks, and consensus libraries for JavaScript in one process. And what a command costs in messages.
+ * Multi-Paxos and Raft on threads: commands chosen a second and what one takes, at 1, 16 and 64 requests in flight,
+ * without latency, storage in memory and synced. Beside it, in the same run and at the same payload: the raw limits of
+ * threads and disks, and consensus libraries for JavaScript in one process. And what a command costs in messages.
  */
 import { loadavg } from 'node:os';
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
@@ -86,7 +86,12 @@ async function peers(servers: number, inFlight: number): Promise<Peers> {
   const paxos = await rounds(() => paxosPackage(servers, inFlight, PEER_COMMANDS_SLOW));
   const packaged = await rounds(() => liferaft(servers, inFlight, PEER_COMMANDS_SLOW, true));
   const bare = await rounds(() => liferaft(servers, inFlight, PEER_COMMANDS, false));
-  const row = (metric: string, value: number): Row => ({ bench, metric: `${metric}, ${where}`, value, unit: 'commands/s' });
+  const row = (metric: string, value: number): Row => ({
+    bench,
+    metric: `${metric}, ${where}`,
+    value,
+    unit: 'commands/s',
+  });
   return {
     fastest: Math.max(paxos, packaged),
     rows: [
@@ -109,12 +114,17 @@ async function threads(load: Load, storage: 'memory' | 'synced', raw: Raw, faste
   const row = (metric: string, value: number, unit: string, rest: Partial<Row> = {}): void => {
     rows.push({ bench, metric: `${metric}, ${where}`, value, unit, ...rest });
   };
-  const against = (reference: number, aim?: string): Partial<Row> => ({ reference, ratio: rate / reference, ...(aim && { aim }) });
+  const against = (reference: number, aim?: string): Partial<Row> => ({
+    reference,
+    ratio: rate / reference,
+    ...(aim && { aim }),
+  });
   if (storage === 'synced') row('chosen', rate, 'commands/s', against(inFlight === 1 ? raw.writes : raw.groupedWrites));
   else row('chosen', rate, 'commands/s', against(fastest, inFlight === 64 ? '>= 1' : undefined));
   const twice = 2 * raw.roundTrip;
   const latency = quantile(0.5);
-  const near = storage === 'memory' && inFlight === 1 ? { reference: twice, ratio: latency / twice, aim: '<= 1.5' } : {};
+  const near =
+    storage === 'memory' && inFlight === 1 ? { reference: twice, ratio: latency / twice, aim: '<= 1.5' } : {};
   row('invoke to return, p50', latency, 'µs', near);
   row('invoke to return, p99', quantile(0.99), 'µs');
   if (storage === 'synced') {
@@ -124,12 +134,17 @@ async function threads(load: Load, storage: 'memory' | 'synced', raw: Raw, faste
   return rows;
 }
 
-const nameOf = ({ protocol, tellAtOnce }: Load): string => (protocol === 'raft' ? 'Raft' : `Multi-Paxos${tellAtOnce ? '' : ', told later'}`);
+const nameOf = ({ protocol, tellAtOnce }: Load): string =>
+  protocol === 'raft' ? 'Raft' : `Multi-Paxos${tellAtOnce ? '' : ', told later'}`;
 
 /** The ways to run a log of a size. */
 function loads(servers: number, inFlight: number): readonly Load[] {
   const multipaxos = { protocol: 'multipaxos', servers, inFlight } as const;
-  return [{ ...multipaxos, tellAtOnce: true }, { ...multipaxos, tellAtOnce: false }, { protocol: 'raft', servers, inFlight }];
+  return [
+    { ...multipaxos, tellAtOnce: true },
+    { ...multipaxos, tellAtOnce: false },
+    { protocol: 'raft', servers, inFlight },
+  ];
 }
 
 function messages(): Row[] {

@@ -8,7 +8,8 @@ function run(): Promise<Row[]> {
   const rows = [...measureMutants()].map(({ mutant, checks, runs, explored }): Row => {
     const { protocol, name, control } = mutant;
     const caught = checks.map(([check]) => check).join(', ') || 'nothing';
-    const states = explored === null ? '' : `; ${explored.check ?? 'nothing'} in ${explored.states} states, depth ${explored.depth}`;
+    const states =
+      explored === null ? '' : `; ${explored.check ?? 'nothing'} in ${explored.states} states, depth ${explored.depth}`;
     const metric = `${protocol} ${name}: ${caught}${states}`;
     return { bench, metric, value: runs.median, unit: control === true ? 'runs without' : 'runs' };
   });

@@ -6,7 +6,9 @@ const TICKS_PER_SECOND = 100;
 
 /** Their memory, MB; what they share counts once. */
 export function memoryOf(program: number): number {
-  const kilobytes = family(program).map((pid) => Number(/^Pss:\s*(\d+)/m.exec(textOf(`/proc/${pid}/smaps_rollup`))?.[1] ?? 0));
+  const kilobytes = family(program).map((pid) =>
+    Number(/^Pss:\s*(\d+)/m.exec(textOf(`/proc/${pid}/smaps_rollup`))?.[1] ?? 0),
+  );
   return kilobytes.reduce((sum, one) => sum + one, 0) / 1024;
 }
 

@@ -1,6 +1,6 @@
 /**
- * How long it takes to see any moment of a run, asked of the history's thread and back: at 10⁴, 10⁵ and 10⁶ events, on a
- * quiet network and with every kind of fault on; the same of a log that fills as fast as it can; and what the history
+ * How long it takes to see any moment of a run, asked of the history's thread and back: at 10⁴, 10⁵ and 10⁶ events, on
+ * a quiet network and with every kind of fault on; the same of a log that fills as fast as it can; and what the history
  * keeps for it.
  */
 import { setFlagsFromString } from 'node:v8';
@@ -55,7 +55,9 @@ function runOf(events: number, faulty: boolean): { readonly run: Run; readonly e
 /** Five servers whose log four clients fill, each with 16 operations under way. */
 function logOf(events: number): { readonly run: Run; readonly end: Place } {
   const config = { load: { sessions: 16, pause: 0 }, window: 64 };
-  const cluster = new InlineCluster(createHeader(protocolNamed('multipaxos'), { nodes: 5, clients: 4, seed: 1, config }));
+  const cluster = new InlineCluster(
+    createHeader(protocolNamed('multipaxos'), { nodes: 5, clients: 4, seed: 1, config }),
+  );
   cluster.runEvents(events);
   return { run: cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
 }
@@ -103,7 +105,12 @@ async function run(): Promise<Row[]> {
       rows.push({ bench: 'scrub', metric: `seek p99, ${name}`, value: at(0.99), unit: 'ms', aim: '<= 50' });
       rows.push({ bench: 'scrub', metric: `seek max, ${name}`, value: at(1), unit: 'ms' });
       if (size === SIZES.at(-1)) {
-        rows.push({ bench: 'scrub', metric: `memory kept, ${name}`, value: bytesKept(held, end) / end.seq, unit: 'bytes/event' });
+        rows.push({
+          bench: 'scrub',
+          metric: `memory kept, ${name}`,
+          value: bytesKept(held, end) / end.seq,
+          unit: 'bytes/event',
+        });
       }
     }
   }

@@ -1,7 +1,7 @@
 /**
- * The specifications, searched exhaustively: distinct states a second of one core (processor time, so that what else runs
- * on the machine counts little), and bytes of memory a state. Beside it, in the same run, a search that keeps its states
- * as JSON in a set.
+ * The specifications, searched exhaustively: distinct states a second of one core (processor time, so that what else
+ * runs on the machine counts little), and bytes of memory a state. Beside it, in the same run, a search that keeps its
+ * states as JSON in a set.
  */
 import { loadavg } from 'node:os';
 import { specOf, type SpecName } from '../../src/protocols/specifications.ts';
@@ -44,7 +44,15 @@ function measure(name: SpecName, scope: SpecScope, options: SearchOptions) {
 
 function naive(scope: SpecScope): number {
   let distinct = 0;
-  const seconds = timed(() => (distinct = searchNaively({ ...scope, acceptors: scope.voters, maxBallot: scope.rankMax, quorums: scope.quorums.phase1.map(bitsOf) }).distinct));
+  const seconds = timed(
+    () =>
+      (distinct = searchNaively({
+        ...scope,
+        acceptors: scope.voters,
+        maxBallot: scope.rankMax,
+        quorums: scope.quorums.phase1.map(bitsOf),
+      }).distinct),
+  );
   return distinct / seconds;
 }
 
@@ -52,15 +60,30 @@ function run(): Promise<Row[]> {
   const [small, log] = [scopeOf(2), scopeOf(1, 2)];
   const reference = naive(scopeOf(1));
   const rows: Row[] = [];
-  const row = (what: string, { rate, bytes }: { readonly rate: number; readonly bytes: number }, aims = false): void => {
+  const row = (
+    what: string,
+    { rate, bytes }: { readonly rate: number; readonly bytes: number },
+    aims = false,
+  ): void => {
     rows.push({ bench, metric: what, value: rate, unit: 'states/s', ...(aims && { aim: '>= 100000' }) });
-    rows.push({ bench, metric: `${what}: visited set`, value: bytes, unit: 'bytes/state', ...(aims && { aim: '< 100' }) });
+    rows.push({
+      bench,
+      metric: `${what}: visited set`,
+      value: bytes,
+      unit: 'bytes/state',
+      ...(aims && { aim: '< 100' }),
+    });
   };
   const where = '3 acceptors, 2 values';
   row(`paxos, ${where}, ballots 0 to 2 (load ${loadavg()[0]!.toFixed(1)})`, measure('paxos', small, {}), true);
   row(`the same, Agreement only`, measure('paxos', small, { properties: ['Agreement'] }));
   row(`multipaxos, ${where}, ballots 0 to 1, 2 slots`, measure('multipaxos', log, {}));
-  rows.push({ bench, metric: `states as JSON in a set: paxos, ${where}, ballots 0 to 1`, value: reference, unit: 'states/s' });
+  rows.push({
+    bench,
+    metric: `states as JSON in a set: paxos, ${where}, ballots 0 to 1`,
+    value: reference,
+    unit: 'states/s',
+  });
   return Promise.resolve(rows);
 }
 

@@ -20,7 +20,8 @@ const BATCH = 64;
 const IN_FLIGHT = 2000;
 const ROUNDS = 5;
 
-const protocolOf = ({ protocol }: Pick<RunHeader, 'protocol'>) => (protocol === 'flood' ? flood : protocolNamed(protocol));
+const protocolOf = ({ protocol }: Pick<RunHeader, 'protocol'>) =>
+  protocol === 'flood' ? flood : protocolNamed(protocol);
 
 // This file is its own worker: a sink for the reference, the router, or a node.
 if (!isMainThread) {
@@ -123,8 +124,22 @@ async function run(): Promise<Row[]> {
       ratio: median(threads) / base,
       aim: '>= 0.6',
     },
-    { bench, metric: 'Paxos packets routed, synced disks', value: median(paxos), unit: 'packets/s', reference: base, ratio: median(paxos) / base },
-    { bench, metric: 'raw messages of 64 payloads each', value: median(grouped), unit: 'payloads/s', reference: base, ratio: median(grouped) / base },
+    {
+      bench,
+      metric: 'Paxos packets routed, synced disks',
+      value: median(paxos),
+      unit: 'packets/s',
+      reference: base,
+      ratio: median(paxos) / base,
+    },
+    {
+      bench,
+      metric: 'raw messages of 64 payloads each',
+      value: median(grouped),
+      unit: 'payloads/s',
+      reference: base,
+      ratio: median(grouped) / base,
+    },
   ];
 }
 

@@ -1,7 +1,7 @@
 /**
- * A window with five nodes at 1×, as somebody has it open in a lecture: how much of a processor it takes, with its frames
- * beside it, while the run goes on and while it is paused, and whether its memory grows. Beside it a page with next to
- * nothing in it.
+ * A window with five nodes at 1×, as somebody has it open in a lecture: how much of a processor it takes, with its
+ * frames beside it, while the run goes on and while it is paused, and whether its memory grows. Beside it a page with
+ * next to nothing in it.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
@@ -54,7 +54,9 @@ async function watch(program: string, args: readonly string[]): Promise<Seen> {
   const electron = await Electron.launch(program, userData, args);
   const play = (playing: boolean): Promise<unknown> =>
     electron.evaluate(async (on) => {
-      const { synod } = window as unknown as { synod?: { request(channel: string, argument: unknown): Promise<unknown> } };
+      const { synod } = window as unknown as {
+        synod?: { request(channel: string, argument: unknown): Promise<unknown> };
+      };
       await synod?.request('transport:set', { playing: on });
     }, playing);
   try {
@@ -102,10 +104,18 @@ async function run(): Promise<Row[]> {
     row(`5 nodes at 1×: processor ${load}`, ours.playing, 'cores', bare.playing, '<= 0.3'),
     row('the same, frames', ours.frames, 'a second', bare.frames, '>= 59'),
     row('the same, paused: processor', ours.paused, 'cores', bare.paused, '<= 0.01'),
-    ...[...logs].map(([title, cores]) => row(`${title}, 5 nodes at 1×: processor`, cores, 'cores', bare.playing, '<= 0.3')),
+    ...[...logs].map(([title, cores]) =>
+      row(`${title}, 5 nodes at 1×: processor`, cores, 'cores', bare.playing, '<= 0.3'),
+    ),
     row('memory of all processes, after half a minute', ours.memory[0], 'MB', bare.memory[0]),
     row('memory of all processes, three minutes later', ours.memory[1], 'MB', bare.memory[1]),
-    { bench: 'window', metric: 'the same, as a share of what it was', value: ours.memory[1] / ours.memory[0], unit: '×', aim: '<= 1.05' },
+    {
+      bench: 'window',
+      metric: 'the same, as a share of what it was',
+      value: ours.memory[1] / ours.memory[0],
+      unit: '×',
+      aim: '<= 1.05',
+    },
   ];
 }
 

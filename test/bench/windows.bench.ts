@@ -1,6 +1,6 @@
 /**
- * What conservative windows are worth: how much a node gets at once, and how much faster a run is on threads than in one
- * thread when a step takes long. The step is made heavy by counting; everything else is the flood of flood.ts.
+ * What conservative windows are worth: how much a node gets at once, and how much faster a run is on threads than in
+ * one thread when a step takes long. The step is made heavy by counting; everything else is the flood of flood.ts.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +32,8 @@ const heavy: typeof flood = {
   },
 };
 
-const protocolOf = ({ protocol }: Pick<RunHeader, 'protocol'>) => (protocol === 'heavy' ? heavy : protocolNamed(protocol));
+const protocolOf = ({ protocol }: Pick<RunHeader, 'protocol'>) =>
+  protocol === 'heavy' ? heavy : protocolNamed(protocol);
 
 // This file is its own worker.
 if (!isMainThread) {
@@ -108,14 +109,35 @@ async function run(): Promise<Row[]> {
   const quiet = createHeader(protocolNamed('paxos'), { nodes: 5, seed: 1 });
   const busy = createHeader(protocolNamed('paxos'), { nodes: 5, seed: 1, client: { interval: 10_000 } });
   const rows: Row[] = [
-    { bench, metric: 'inputs a batch, Paxos, default client', value: batchSize(new InlineCluster(quiet), 600), unit: 'inputs' },
-    { bench, metric: 'inputs a batch, Paxos, 100 proposals a second', value: batchSize(new InlineCluster(busy), 60), unit: 'inputs' },
-    { bench, metric: 'inputs a batch, 2000 packets in flight', value: batchSize(new InlineCluster(header(5, 2000), { protocol: flood }), 20), unit: 'inputs' },
+    {
+      bench,
+      metric: 'inputs a batch, Paxos, default client',
+      value: batchSize(new InlineCluster(quiet), 600),
+      unit: 'inputs',
+    },
+    {
+      bench,
+      metric: 'inputs a batch, Paxos, 100 proposals a second',
+      value: batchSize(new InlineCluster(busy), 60),
+      unit: 'inputs',
+    },
+    {
+      bench,
+      metric: 'inputs a batch, 2000 packets in flight',
+      value: batchSize(new InlineCluster(header(5, 2000), { protocol: flood }), 20),
+      unit: 'inputs',
+    },
   ];
   for (const nodes of [2, 5]) {
     const rounds: number[] = [];
     for (let round = 0; round < ROUNDS; round++) rounds.push(await speedUp(nodes));
-    rows.push({ bench, metric: `speed-up on threads, ${nodes} nodes, heavy step`, value: median(rounds), unit: '×', aim: '>= 1.5' });
+    rows.push({
+      bench,
+      metric: `speed-up on threads, ${nodes} nodes, heavy step`,
+      value: median(rounds),
+      unit: '×',
+      aim: '>= 1.5',
+    });
   }
   return rows;
 }

@@ -11,7 +11,14 @@ import { clear, one, press, scene, settled, show, type Scene } from './mounting.
 const Window = defineComponent({
   setup() {
     useKeyboard();
-    return () => h('div', [h('input', { id: 'field' }), h('button', { id: 'button' }), h('div', { id: 'list', role: 'list', tabindex: 0 }), h('div', { role: 'menu' }, [h('button', { id: 'item' })]), h(ToastList)]);
+    return () =>
+      h('div', [
+        h('input', { id: 'field' }),
+        h('button', { id: 'button' }),
+        h('div', { id: 'list', role: 'list', tabindex: 0 }),
+        h('div', { role: 'menu' }, [h('button', { id: 'item' })]),
+        h(ToastList),
+      ]);
   },
 });
 
@@ -41,7 +48,12 @@ describe('registry of actions', () => {
   it('gives a node its menu, and says what cannot be done and why', async () => {
     const { forNode } = useActions();
     const blocked = () => Object.fromEntries(forNode(2).map(({ action, blocked: why }) => [action.id, why]));
-    expect(blocked()).toMatchObject({ crash: null, restart: 'n2 is running.', isolate: null, join: 'All nodes are on one island.' });
+    expect(blocked()).toMatchObject({
+      crash: null,
+      restart: 'n2 is running.',
+      isolate: null,
+      join: 'All nodes are on one island.',
+    });
     await on.run.command({ type: 'crash', node: 2 });
     await settled();
     expect(blocked()).toMatchObject({ crash: 'n2 has crashed.', restart: null, propose: 'n2 has crashed.' });
@@ -134,7 +146,9 @@ describe('keyboard', () => {
   it('follows main again after a frame has come before the answer, and none after it', async () => {
     const { bridge } = on;
     let answer = (): void => {};
-    const ask = vi.spyOn(bridge, 'request').mockReturnValue(new Promise((resolve) => (answer = () => resolve({ ok: true, value: null as never }))));
+    const ask = vi
+      .spyOn(bridge, 'request')
+      .mockReturnValue(new Promise((resolve) => (answer = () => resolve({ ok: true, value: null as never }))));
     const asked = on.run.setTransport({ playing: false });
     ask.mockRestore();
     await bridge.request('transport:set', { playing: false });
@@ -190,7 +204,10 @@ describe('keyboard', () => {
     press('1');
     press('j');
     await settled();
-    expect(on.run.world!.groups).toEqual([[1, 2, 3], [4, 5]]);
+    expect(on.run.world!.groups).toEqual([
+      [1, 2, 3],
+      [4, 5],
+    ]);
     press('J', { shiftKey: true });
     await settled();
     expect(on.run.world!.groups).toHaveLength(1);

@@ -32,7 +32,9 @@ export class BranchTree {
   /** Keeps the branch that goes on as it is now. */
   park(live: InlineCluster): void {
     const { seq, at } = live.scheduler.log;
-    this.branches = this.branches.map((branch) => (branch.id === this.current ? { ...branch, seq, at, run: live.run() } : branch));
+    this.branches = this.branches.map((branch) =>
+      branch.id === this.current ? { ...branch, seq, at, run: live.run() } : branch,
+    );
   }
 
   /** The cluster of a branch as it was left. @throws Error when there is none of this number. */

@@ -67,7 +67,9 @@ describe('panel of checks', () => {
   it('says since when a check is violated, first and counted', async () => {
     const { on, violation } = await violated();
     expect(stateOf('Agreement')).toBe('violated');
-    expect(row('Agreement').querySelector('.since')!.textContent).toContain(`since ${(violation.at / SECOND).toFixed(3)} s`);
+    expect(row('Agreement').querySelector('.since')!.textContent).toContain(
+      `since ${(violation.at / SECOND).toFixed(3)} s`,
+    );
     expect(one('section.group:first-of-type h3').textContent).toContain('Violated in this run');
     const failed = new Set(on.run.world!.violations.map(({ check }) => check));
     expect(one('.badge').textContent).toBe(String(failed.size));
@@ -126,7 +128,8 @@ describe('panel of checks', () => {
     expect(events().map(({ textContent }) => textContent)).toEqual(violation.events.map((seq) => `event ${seq + 1}`));
     await on.run.setTransport({ playing: false });
     await settled();
-    for (const event of events()) expect(event.querySelector('.sentence')!.textContent).toMatch(/^n\d saved promised .*accepted/);
+    for (const event of events())
+      expect(event.querySelector('.sentence')!.textContent).toMatch(/^n\d saved promised .*accepted/);
     expect(on.run.past).toBeNull();
     events()[0]!.dispatchEvent(new FocusEvent('focus'));
     expect(on.selection.hoveredNode).not.toBeNull();
@@ -158,7 +161,6 @@ describe('panel of checks', () => {
     await settled();
     expect(checks.marked).toEqual([]);
   });
-
 });
 
 it('the panel of checks is reached by its action', async () => {
@@ -212,7 +214,11 @@ describe('card of a violation', () => {
     on.history.goLive();
     await settled();
     expect(card()).toBeNull();
-    for (const [node, value] of [[1, 'left'], [3, 'right']] as const) await on.run.command({ type: 'propose', node, value, slot: 2 });
+    for (const [node, value] of [
+      [1, 'left'],
+      [3, 'right'],
+    ] as const)
+      await on.run.command({ type: 'propose', node, value, slot: 2 });
     await play(on, 6 * SECOND);
     expect(card()!.textContent).toContain('instance 2');
     one<HTMLButtonElement>('[role="alert"] button[aria-label="Close"]').click();
@@ -264,7 +270,9 @@ describe('elsewhere', () => {
     const { on, violation } = await violated();
     on.bridge.tellTimeline();
     await settled();
-    const alarms = on.history.marks().filter(({ kind, at }) => (kind === 'violation' || kind === 'conflict') && at === violation.at);
+    const alarms = on.history
+      .marks()
+      .filter(({ kind, at }) => (kind === 'violation' || kind === 'conflict') && at === violation.at);
     expect(alarms.every(({ kind }) => kind === 'violation')).toBe(true);
     // However far apart its events are drawn: one step is one alarm.
     const clusters = clusterMarks(on.history.marks(), on.history.total, 20_000);

@@ -37,7 +37,8 @@ describe('load', () => {
         const mix = mixOf(bounds, { transactions: 40, reads: 40, swaps: 10 });
         expect(mix.reads + mix.swaps).toBeLessThanOrEqual(100);
         expect(sharesOf(mix).reduce((sum, share) => sum + share, 0)).toBe(100);
-        if (bounds[0] < 100) boundsOf(mix).forEach((place, i) => expect(Math.abs(place - bounds[i]!)).toBeLessThanOrEqual(1));
+        if (bounds[0] < 100)
+          boundsOf(mix).forEach((place, i) => expect(Math.abs(place - bounds[i]!)).toBeLessThanOrEqual(1));
       }),
     );
   });
@@ -50,7 +51,13 @@ describe('settings of the protocol', () => {
     await settled();
     const protocol = one('section[aria-label="Protocol"]');
     const titles = [...protocol.querySelectorAll<HTMLButtonElement>('button.more')];
-    expect(titles.map((title) => title.firstChild?.nextSibling?.textContent?.trim())).toEqual(['Reads', 'Leader', 'Log', 'Requests', 'Snapshots']);
+    expect(titles.map((title) => title.firstChild?.nextSibling?.textContent?.trim())).toEqual([
+      'Reads',
+      'Leader',
+      'Log',
+      'Requests',
+      'Snapshots',
+    ]);
     titles[0]!.click();
     await settled();
     one('[role="radio"], .segment', 'Local').click();
@@ -79,7 +86,9 @@ describe('what stays for a whole run', () => {
     await settled();
     expect(window().value).toBe('3');
     expect(window().readOnly).toBe(true);
-    expect(document.getElementById(window().getAttribute('aria-describedby')!)!.textContent).toContain('Choose it when you start one.');
+    expect(document.getElementById(window().getAttribute('aria-describedby')!)!.textContent).toContain(
+      'Choose it when you start one.',
+    );
     expect(one('[role="slider"][aria-label="Window"]').getAttribute('tabindex')).toBeNull();
   });
 
@@ -113,7 +122,12 @@ describe('new run', () => {
     await settled();
     one<HTMLFormElement>('#new-run').requestSubmit();
     await settled();
-    expect(on.bridge.requests.at(-1)!.argument).toMatchObject({ protocol: 'multipaxos', nodes: 5, clients: 3, config: { load: { sessions: 0 } } });
+    expect(on.bridge.requests.at(-1)!.argument).toMatchObject({
+      protocol: 'multipaxos',
+      nodes: 5,
+      clients: 3,
+      config: { load: { sessions: 0 } },
+    });
     expect(on.run.protocol.name).toBe('multipaxos');
   });
 

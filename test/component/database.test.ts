@@ -79,7 +79,11 @@ describe('database panel', () => {
     expect(cells(5)['Next ID']!.textContent).toBe('#2');
     expect(on.bridge.commands).toEqual([
       { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'begin' } } },
-      { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'write', transaction: 1, key: 'colour', value: 'deep blue' } } },
+      {
+        type: 'request',
+        node: 16,
+        request: { type: 'operate', operation: { type: 'write', transaction: 1, key: 'colour', value: 'deep blue' } },
+      },
       { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'commit', transaction: 1 } } },
     ]);
   });
@@ -141,7 +145,13 @@ describe('database panel', () => {
 
   it('waits in a minority, says why, and is answered after healing; another can begin meanwhile', async () => {
     const on = await quiet();
-    await on.run.command({ type: 'partition', groups: [[1, 2, 3, 16], [4, 5, 17]] });
+    await on.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2, 3, 16],
+        [4, 5, 17],
+      ],
+    });
     const database = useDatabase();
     database.client = 17;
     database.form = 'put';
@@ -169,7 +179,13 @@ describe('database panel', () => {
     const leader = leaderOf(on.run.world!)!.node;
     const far = [1, 2, 3, 4, 5].filter((node) => node !== leader).slice(0, 2);
     const near = [1, 2, 3, 4, 5].filter((node) => !far.includes(node));
-    await on.run.command({ type: 'partition', groups: [[...near, 16], [...far, 17]] });
+    await on.run.command({
+      type: 'partition',
+      groups: [
+        [...near, 16],
+        [...far, 17],
+      ],
+    });
     await ask({ type: 'put', key: 'x', value: 'after' });
     database.server = far[0]!;
     database.reads = 'local';
@@ -220,7 +236,12 @@ describe('database panel', () => {
   });
 
   it('lists the operations of everybody, newest first, with their bars', async () => {
-    const on = await scene({ protocol: 'multipaxos', seed: 3, config: { load: { sessions: 2, pause: SECOND } }, us: 40 * SECOND });
+    const on = await scene({
+      protocol: 'multipaxos',
+      seed: 3,
+      config: { load: { sessions: 2, pause: SECOND } },
+      us: 40 * SECOND,
+    });
     useDatabase().view = 'all';
     show(DatabasePanel);
     await settled();
@@ -255,7 +276,12 @@ describe('keys and actions', () => {
 
 describe('open transactions', () => {
   it('are the person’s, however much the load does beside and since', async () => {
-    const on = await scene({ protocol: 'multipaxos', seed: 3, config: { load: { sessions: 4, pause: 100_000, transactions: 90 } }, us: 20 * SECOND });
+    const on = await scene({
+      protocol: 'multipaxos',
+      seed: 3,
+      config: { load: { sessions: 4, pause: 100_000, transactions: 90 } },
+      us: 20 * SECOND,
+    });
     await useDatabase().operate({ type: 'begin' });
     const seen = new Set<number>();
     for (let i = 0; i < 60; i++) {
@@ -276,7 +302,10 @@ describe('why an operation waits', () => {
     await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5, 17], [16]] });
     await useDatabase().operate({ type: 'begin' });
     await play(on, MOMENT);
-    expect(waitOfLatest(on)).toMatchObject({ stuck: true, why: 'c1 cannot reach a running server. It keeps retrying.' });
+    expect(waitOfLatest(on)).toMatchObject({
+      stuck: true,
+      why: 'c1 cannot reach a running server. It keeps retrying.',
+    });
   });
 
   it('no leader yet', async () => {
@@ -295,7 +324,10 @@ describe('why an operation waits', () => {
     await useDatabase().operate({ type: 'get', key: 'x' });
     await play(on, MOMENT);
     const only = `n${asked} was selected, so c1 asks no other server.`;
-    expect(waitOfLatest(on)).toMatchObject({ stuck: true, why: `${only} n${asked} has crashed: restart it, or ask the leader instead.` });
+    expect(waitOfLatest(on)).toMatchObject({
+      stuck: true,
+      why: `${only} n${asked} has crashed: restart it, or ask the leader instead.`,
+    });
     await on.run.command({ type: 'remove', node: asked! });
     await play(on, MOMENT);
     expect(waitOfLatest(on)).toMatchObject({ why: `${only} n${asked} was removed: ask the leader instead.` });
@@ -317,6 +349,8 @@ describe('tables', () => {
     const { servers, keys, counters } = tablesOf(on.run.world!);
     expect(servers.map(({ lag }) => lag)).toEqual([0, 0, 0, 0, 0]);
     expect(servers.filter(({ leads }) => leads)).toHaveLength(1);
-    expect([...keys, ...counters].flatMap(({ cells: all }) => all.map(({ state }) => state))).toEqual(Array.from({ length: 20 }, () => 'same'));
+    expect([...keys, ...counters].flatMap(({ cells: all }) => all.map(({ state }) => state))).toEqual(
+      Array.from({ length: 20 }, () => 'same'),
+    );
   });
 });

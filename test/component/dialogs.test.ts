@@ -116,7 +116,9 @@ describe('shortcuts', () => {
     await scene();
     show(ShortcutsDialog);
     await settled();
-    const keys = [...document.querySelectorAll('[role="dialog"] dd')].map((each) => each.textContent.replace(/\s/g, ''));
+    const keys = [...document.querySelectorAll('[role="dialog"] dd')].map((each) =>
+      each.textContent.replace(/\s/g, ''),
+    );
     expect(keys.length).toBeGreaterThanOrEqual(actions.filter(({ chords }) => chords !== undefined).length);
     expect(keys).toContain('CtrlShiftL');
     expect(keys).toContain('1–9');

@@ -34,11 +34,22 @@ describe('faults of the network', () => {
       label: 'Fog',
       meaning: 'Packets lose their way.',
       fields: {
-        density: { type: 'number', label: 'Density', unit: 'share', min: 0, max: 1, default: 0, meaning: 'How thick it is.' },
+        density: {
+          type: 'number',
+          label: 'Density',
+          unit: 'share',
+          min: 0,
+          max: 1,
+          default: 0,
+          meaning: 'How thick it is.',
+        },
         kind: {
           type: 'choice',
           label: 'Kind of fog',
-          choices: [{ value: 'sea', label: 'Sea fog' }, { value: 'valley', label: 'Valley fog' }],
+          choices: [
+            { value: 'sea', label: 'Sea fog' },
+            { value: 'valley', label: 'Valley fog' },
+          ],
           default: 'sea',
           meaning: 'Where it comes from.',
         },
@@ -62,8 +73,10 @@ describe('settings of a run to which nothing can be done', () => {
   it('can be read, and say why they cannot be changed', async () => {
     const on = await scene();
     show(SettingsColumn);
-    const locked = () => [...document.querySelectorAll<HTMLFieldSetElement>('fieldset')].map(({ disabled }) => disabled);
-    const thumbs = () => [...document.querySelectorAll('[role="slider"]')].map((thumb) => thumb.getAttribute('tabindex') === null);
+    const locked = () =>
+      [...document.querySelectorAll<HTMLFieldSetElement>('fieldset')].map(({ disabled }) => disabled);
+    const thumbs = () =>
+      [...document.querySelectorAll('[role="slider"]')].map((thumb) => thumb.getAttribute('tabindex') === null);
     expect(new Set([...locked(), ...thumbs()])).toEqual(new Set([false]));
     on.run.session = { ...on.run.session!, readOnly: 'it was written by a newer Synod' };
     await settled();
@@ -101,7 +114,8 @@ describe('the matrix of links', () => {
 
   it('is gone through with arrow keys, over the diagonal', async () => {
     await matrix();
-    const chosen = () => document.querySelector('[role="gridcell"][tabindex="0"]')!.getAttribute('aria-label')!.slice(0, 8);
+    const chosen = () =>
+      document.querySelector('[role="gridcell"][tabindex="0"]')!.getAttribute('aria-label')!.slice(0, 8);
     cell(1, 2).focus();
     expect(chosen()).toBe('n1 to n2');
     press('ArrowDown');

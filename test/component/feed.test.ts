@@ -92,7 +92,10 @@ describe('feed', () => {
     ['events that are no bytes', { change: (frame) => ({ ...frame, events: { ...frame.events, bytes: 'x' } }) }],
     ['a speed out of range', { change: (frame) => ({ ...frame, transport: { playing: true, speed: 1000 } }) }],
     ['time that is no number', { change: (frame) => ({ ...frame, now: Number.NaN }) }],
-    ['bytes that are no events', { change: (frame) => ({ ...frame, events: { ...frame.events, bytes: new Uint8Array(40).fill(250) } }) }],
+    [
+      'bytes that are no events',
+      { change: (frame) => ({ ...frame, events: { ...frame.events, bytes: new Uint8Array(40).fill(250) } }) },
+    ],
   ];
   it.each(bad)('refuses %s, and recovers', async (_name, options) => {
     const { feed, bridge, commit, played, badFrame, problems } = await feedScene();
@@ -155,7 +158,11 @@ describe('feed', () => {
     const { seq } = bridge.cluster.scheduler.log;
     // The window begins in the middle: a world, and no events.
     const frame = bridge.frame();
-    sent({ ...frame, world: bridge.worldNow, events: { ...frame.events, firstSeq: seq, count: 0, bytes: new Uint8Array() } });
+    sent({
+      ...frame,
+      world: bridge.worldNow,
+      events: { ...frame.events, firstSeq: seq, count: 0, bytes: new Uint8Array() },
+    });
     commit();
     played(SECOND);
     commit();

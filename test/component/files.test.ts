@@ -71,7 +71,9 @@ describe('files', () => {
     expect(on.ui.toasts).toEqual([expect.objectContaining({ tone: 'done' })]);
     const text = on.bridge.saved.get('mine.yaml')!;
     expect(text).toContain('title: Single-decree Paxos, 5 nodes');
-    expect(parseScenario(text, 'mine.yaml').expect.map((one) => one.text)).toEqual([expect.stringMatching(/ chosen in instance \d+$/)]);
+    expect(parseScenario(text, 'mine.yaml').expect.map((one) => one.text)).toEqual([
+      expect.stringMatching(/ chosen in instance \d+$/),
+    ]);
     expect(on.ui.toasts.at(-1)!.title).toBe('Saved as a scenario');
   });
 });
@@ -82,7 +84,9 @@ describe('library', () => {
   it('offers every scenario, and finds by words', async () => {
     show(LibraryDialog);
     await settled();
-    expect(cards().map((card) => card.querySelector('.title')!.textContent)).toEqual(library().map(({ title }) => title));
+    expect(cards().map((card) => card.querySelector('.title')!.textContent)).toEqual(
+      library().map(({ title }) => title),
+    );
     const field = one<HTMLInputElement>('.search input');
     field.value = 'DUELLING proposers';
     field.dispatchEvent(new Event('input'));
@@ -126,7 +130,14 @@ describe('recovery', () => {
     const run = on.bridge.cluster.run();
     const about = { saved: '2026-01-02T03:04:05Z', commands: 0, at: 10 * SECOND, branches: 2, run };
     on.bridge.recent = [
-      { id: 'a', title: '', name: 'Paxos, 5 nodes', closed: false, lost: '“Branch 2” has lost its last command.', ...about },
+      {
+        id: 'a',
+        title: '',
+        name: 'Paxos, 5 nodes',
+        closed: false,
+        lost: '“Branch 2” has lost its last command.',
+        ...about,
+      },
       { id: 'b', title: '', name: 'Closed', closed: true, lost: '', ...about },
     ];
     await on.files.lookForRuns();
@@ -134,7 +145,9 @@ describe('recovery', () => {
   });
 
   it('says what was found, and restores it', async () => {
-    expect(one('[aria-label="Recovery"]').textContent).toMatch(/0 commands, 2 branches, 10 s.*“Branch 2” has lost its last command\./);
+    expect(one('[aria-label="Recovery"]').textContent).toMatch(
+      /0 commands, 2 branches, 10 s.*“Branch 2” has lost its last command\./,
+    );
     one('[aria-label="Restore Paxos, 5 nodes"]').click();
     await settled();
     expect(on.run.session!.run).toBe(2);
@@ -156,12 +169,15 @@ describe('recovery', () => {
   it('leaves closed runs to the menu, where they open with a click', async () => {
     expect(one('[aria-label="Recovery"]').textContent).not.toContain('Closed');
     show(RunMenu);
-    const enter = (element: HTMLElement) => element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    const enter = (element: HTMLElement) =>
+      element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     enter(one('button.title'));
     await settled();
     enter(one('[role="menuitem"]', 'Recent runs'));
     await settled();
-    [...document.querySelectorAll<HTMLElement>('[role="menuitem"]')].find(({ textContent }) => textContent.includes('Closed'))!.click();
+    [...document.querySelectorAll<HTMLElement>('[role="menuitem"]')]
+      .find(({ textContent }) => textContent.includes('Closed'))!
+      .click();
     await settled();
     expect(on.run.session!.run).toBe(2);
     expect(on.files.recent.map(({ id }) => id)).toEqual(['a']);
@@ -180,14 +196,26 @@ describe('exactness', () => {
   it('says where the run went another way, both sentences side by side', async () => {
     const { seq, at } = on.bridge.cluster.scheduler.log;
     const divergence = { seq: 7, happened: 'n1 saved promised 1.1', replayed: 'n1 saved promised 2.1' };
-    on.bridge.emit('timeline', { run: 1, seq, at, chosen: 0, marks: [], reset: false, expectations: [], conditioned: [], exactness: { state: 'diverged', checked: 7, divergence } });
+    on.bridge.emit('timeline', {
+      run: 1,
+      seq,
+      at,
+      chosen: 0,
+      marks: [],
+      reset: false,
+      expectations: [],
+      conditioned: [],
+      exactness: { state: 'diverged', checked: 7, divergence },
+    });
     show(ExactTick);
     show(ExactnessDialog);
     await settled();
     expect(one('.tick').textContent).toContain('not exact');
     expect(on.ui.toasts.at(-1)!.tone).toBe('problem');
     expect(one('.sides').textContent).toMatch(/n1 saved promised 1\.1.*n1 saved promised 2\.1/s);
-    [...document.querySelectorAll<HTMLElement>('button')].find((button) => button.textContent === 'Show the moment before')!.click();
+    [...document.querySelectorAll<HTMLElement>('button')]
+      .find((button) => button.textContent === 'Show the moment before')!
+      .click();
     await settled();
     expect(on.run.past!.seq).toBe(7);
   });

@@ -21,7 +21,9 @@ async function type(text: string): Promise<void> {
 }
 
 async function enter(): Promise<void> {
-  one('[aria-label="Find or do"][role="combobox"]').dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+  one('[aria-label="Find or do"][role="combobox"]').dispatchEvent(
+    new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
+  );
   await settled();
 }
 
@@ -39,9 +41,20 @@ it('does an action to a node that was typed, and finds views', async () => {
   expect(one('[role="option"][aria-selected="true"]').textContent).toContain('Crash n3');
   await enter();
   expect(on.run.world!.nodes.get(3)!.up).toBe(false);
-  for (const [typed, title] of [['diagram', 'Diagram'], ['show everything', 'Log'], ['ballots', 'Ballots'], ['zoom in', 'Zoom in'], ['raft', 'New run of Raft…'], ['partition', 'Heal the network'], ['legend', 'Show packets: query']]) {
+  for (const [typed, title] of [
+    ['diagram', 'Diagram'],
+    ['show everything', 'Log'],
+    ['ballots', 'Ballots'],
+    ['zoom in', 'Zoom in'],
+    ['raft', 'New run of Raft…'],
+    ['partition', 'Heal the network'],
+    ['legend', 'Show packets: query'],
+  ]) {
     await type(typed!);
-    expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent), typed).toContain(title);
+    expect(
+      [...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent),
+      typed,
+    ).toContain(title);
   }
   for (const typed of ['freeze n2', 'n2 slow disk', 'n2 clock', 'n2 fire timer', 'n2 cut deaf']) {
     await type(typed);
@@ -66,7 +79,9 @@ it.each([
   show(FindDialog);
   await settled();
   await type(typed);
-  expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent)).toContain(title);
+  expect([...document.querySelectorAll('[role="option"] .truncate')].map(({ textContent }) => textContent)).toContain(
+    title,
+  );
 });
 
 it('sets a preset of the network, and goes to one field of a fault', async () => {
@@ -76,7 +91,9 @@ it('sets a preset of the network, and goes to one field of a fault', async () =>
   await settled();
   await type('lan preset');
   await enter();
-  await eventually(() => expect(on.run.world!.network).toMatchObject(presets.find(({ label }) => label === 'LAN')!.network));
+  await eventually(() =>
+    expect(on.run.world!.network).toMatchObject(presets.find(({ label }) => label === 'LAN')!.network),
+  );
   await type('classroom');
   await enter();
   await type('longest');
@@ -101,7 +118,12 @@ it('goes to a sentence of the story, and to a time', async () => {
     expect(first()).toBe('Go to 3.000 s');
   }
   await enter();
-  await eventually(() => expect([-1, 0].map((by) => on.run.liveRows().at(on.run.past!.seq + by)!.event.at <= 3 * SECOND)).toEqual([true, false]));
+  await eventually(() =>
+    expect([-1, 0].map((by) => on.run.liveRows().at(on.run.past!.seq + by)!.event.at <= 3 * SECOND)).toEqual([
+      true,
+      false,
+    ]),
+  );
   await type('1:30');
   expect(one('[role="option"]').title).toBe('The run has not got so far.');
 });
@@ -109,7 +131,9 @@ it('goes to a sentence of the story, and to a time', async () => {
 it('goes to a time before the rows that are kept', async () => {
   const on = await scene({ seed: 3, us: 90 * SECOND });
   const rows = on.run.liveRows();
-  const events = Array.from({ length: rows.length }, (_, i) => rows.at(i)!.event).filter(({ at }) => at <= 60 * SECOND).length;
+  const events = Array.from({ length: rows.length }, (_, i) => rows.at(i)!.event).filter(
+    ({ at }) => at <= 60 * SECOND,
+  ).length;
   expect(events).toBeGreaterThan(1000);
   rows.clear();
   await on.history.seekTime(60 * SECOND);
@@ -122,7 +146,13 @@ it('finds decisions and headings of the story, and prefers words that stand toge
   await play(on, 12 * SECOND);
   show(FindDialog);
   await settled();
-  const expected = { 'put x7': /put x7/, 'entry 2': /entry 2/i, 'n3 asks for votes': /^n3 asks for votes in term 1$/, 'show everything': /^Log$/, 'gossip': /^Show packets/ };
+  const expected = {
+    'put x7': /put x7/,
+    'entry 2': /entry 2/i,
+    'n3 asks for votes': /^n3 asks for votes in term 1$/,
+    'show everything': /^Log$/,
+    gossip: /^Show packets/,
+  };
   for (const [typed, title] of Object.entries(expected)) {
     await type(typed);
     expect(first()).toMatch(title);

@@ -34,7 +34,16 @@ import { scenarioRun } from '../../src/scenario/start.ts';
 import { InlineHome, isOfComparison, isOfHome } from './inline-home.ts';
 import { BranchTree } from './branch-tree.ts';
 import { InlineLab, isOfLab } from './inline-lab.ts';
-import { clusterAt, comparisonOf, exactnessOf, linearizationOf, marksOf, momentOf, overviewOf, scenarioNews } from './past.ts';
+import {
+  clusterAt,
+  comparisonOf,
+  exactnessOf,
+  linearizationOf,
+  marksOf,
+  momentOf,
+  overviewOf,
+  scenarioNews,
+} from './past.ts';
 
 type Listener = (message: never) => void;
 
@@ -91,7 +100,18 @@ export class InlineBridge implements SynodBridge {
     const { run, title, transport, file, readOnly, stage } = this;
     const branch = this.branches.current;
     const { header } = this.cluster.scheduler;
-    return { run, header, proven: provenOf(header.protocol), title, transport, branch, file, readOnly, stage, notes: this.home.notes };
+    return {
+      run,
+      header,
+      proven: provenOf(header.protocol),
+      title,
+      transport,
+      branch,
+      file,
+      readOnly,
+      stage,
+      notes: this.home.notes,
+    };
   }
 
   on<C extends MainChannel>(channel: C, listener: (message: MainMessage<C>) => void): () => void {
@@ -100,13 +120,19 @@ export class InlineBridge implements SynodBridge {
     return () => set.delete(listener as Listener);
   }
 
-  /** The commands among the requests, as they were given. The inspector asks whenever it likes, and is not among them. */
+  /**
+   * The commands among the requests, as they were given. The inspector asks whenever it likes, and is not among them.
+   */
   get commands(): unknown[] {
     return this.requests.filter(({ channel }) => channel === 'session:command').map(({ argument }) => argument);
   }
 
   /** @param options `silent`: whatever main would send by the way is not sent */
-  async request<C extends WindowChannel>(channel: C, argument: WindowArgument<C>, { silent = false } = {}): Promise<Answer<WindowResults[C]>> {
+  async request<C extends WindowChannel>(
+    channel: C,
+    argument: WindowArgument<C>,
+    { silent = false } = {},
+  ): Promise<Answer<WindowResults[C]>> {
     this.silent = silent;
     // What cannot be cloned cannot cross to main either.
     const given: unknown = structuredClone(argument);
@@ -150,14 +176,24 @@ export class InlineBridge implements SynodBridge {
     for (const event of readEvents(events)) applyEvent(this.world, event);
     const views = [...this.cluster.views].map(([node, view]) => ({ node, view: structuredClone(view) }));
     for (const { node, view } of views) applyView(this.world, node, view);
-    return { run: this.run, frame: ++this.frames, events, views, now: this.cluster.now, transport: this.transport, world };
+    return {
+      run: this.run,
+      frame: ++this.frames,
+      events,
+      views,
+      now: this.cluster.now,
+      transport: this.transport,
+      world,
+    };
   }
 
   /** Tells of the past, as the history thread does a few times a second. */
   tellTimeline(): void {
     const { seq, at } = this.cluster.scheduler.log;
     this.emit('timeline', {
-      run: this.run, seq, at,
+      run: this.run,
+      seq,
+      at,
       chosen: this.world.chosenCount,
       marks: marksOf(this.cluster),
       reset: true,
@@ -285,7 +321,9 @@ export class InlineBridge implements SynodBridge {
         return this.session;
       case 'session:new': {
         const { protocol, nodes, seed, config, network, client } = windowRequests[channel].parse(argument);
-        this.begin(createHeader(protocolNamed(protocol), { nodes, seed, config, network: completeNetwork(network), client }));
+        this.begin(
+          createHeader(protocolNamed(protocol), { nodes, seed, config, network: completeNetwork(network), client }),
+        );
         this.emit('session', this.session);
         return this.session;
       }
@@ -357,7 +395,10 @@ export class InlineBridge implements SynodBridge {
       case 'branch:compare': {
         this.branches.park(this.cluster);
         const { a, b } = windowRequests[channel].parse(argument);
-        return comparisonOf({ id: a, cluster: this.branches.clusterOf(a) }, { id: b, cluster: this.branches.clusterOf(b) });
+        return comparisonOf(
+          { id: a, cluster: this.branches.clusterOf(a) },
+          { id: b, cluster: this.branches.clusterOf(b) },
+        );
       }
       case 'session:undo': {
         const deed = this.deeds.pop();

@@ -11,7 +11,9 @@ import { clear, one, play, press, scene, settled, show, waited, type Scene } fro
 const SECOND = 1_000_000;
 
 // Nothing is laid out here, but a picture has a width.
-beforeAll(() => void Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 900 }));
+beforeAll(
+  () => void Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 900 }),
+);
 afterAll(() => void Reflect.deleteProperty(HTMLElement.prototype, 'clientWidth'));
 afterEach(clear);
 
@@ -51,7 +53,12 @@ describe('panel of the history', () => {
   });
 
   it('shows an order that explains every answer, and knows the operations that the world has forgotten', async () => {
-    const on = await scene({ protocol: 'multipaxos', seed: 3, config: { load: { sessions: 4, pause: 0 } }, us: 80 * SECOND });
+    const on = await scene({
+      protocol: 'multipaxos',
+      seed: 3,
+      config: { load: { sessions: 4, pause: 0 } },
+      us: 80 * SECOND,
+    });
     show(HistoryPanel);
     const { picture, calls } = await judged(on);
     await settled();
@@ -84,7 +91,9 @@ describe('panel of the history', () => {
     const { judged: found, calls } = await judged(on);
     await settled();
     expect(verdict()).toBe('Not linearizable');
-    expect(one('.verdict .why').textContent).toContain('c1 get x → old fits nowhere: after numbers 1 to 2 it would be answered new');
+    expect(one('.verdict .why').textContent).toContain(
+      'c1 get x → old fits nowhere: after numbers 1 to 2 it would be answered new',
+    );
     if (found!.verdict.type !== 'violation') throw new Error('it is one');
     const blocked = calls()[found!.verdict.failure.longest[0]!.blocked]!;
     field().focus();
@@ -128,7 +137,9 @@ describe('panel of the history', () => {
     show(HistoryPanel);
     await judged(on);
     await settled();
-    expect(one('p.sr-only').textContent).toMatch(/^Not linearizable\. 4 operations of 2 clients, 0 without an answer\. c1 get x → old fits nowhere/);
+    expect(one('p.sr-only').textContent).toMatch(
+      /^Not linearizable\. 4 operations of 2 clients, 0 without an answer\. c1 get x → old fits nowhere/,
+    );
   });
 
   it('saves the picture as it is shown, and the history', async () => {
@@ -136,9 +147,14 @@ describe('panel of the history', () => {
     show(HistoryPanel);
     await judged(on);
     await settled();
-    for (const [name, item] of [['a.svg', 'Picture as shown (SVG)…'], ['a.json', 'History (JSON)…']] as const) {
+    for (const [name, item] of [
+      ['a.svg', 'Picture as shown (SVG)…'],
+      ['a.json', 'History (JSON)…'],
+    ] as const) {
       on.bridge.picked = name;
-      one('button[aria-label="Save the history"]').dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+      one('button[aria-label="Save the history"]').dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
+      );
       await settled();
       one('[role="menuitem"]', item).click();
       await settled();
@@ -171,7 +187,9 @@ describe('tab of the history', () => {
     expect(one('[role="tab"] .badge').parentElement!.textContent).toContain('History');
     expect(on.ui.toasts.map(({ title }) => title)).toEqual(['What clients saw is not linearizable']);
     // Nothing but the verdict is asked for while nobody looks.
-    expect(on.bridge.requests.filter(({ channel }) => channel === 'history:linearize').map(({ argument }) => argument)).toMatchObject([{ since: null }]);
+    expect(
+      on.bridge.requests.filter(({ channel }) => channel === 'history:linearize').map(({ argument }) => argument),
+    ).toMatchObject([{ since: null }]);
     on.ui.toasts[0]!.action!.perform();
     await settled();
     expect(one('[role="tab"][aria-selected="true"]').textContent).toContain('History');

@@ -24,7 +24,9 @@ it('writes the first at once, then once in a period, and always the last', () =>
 
 it('writes what is due together with the next that comes, and not a second time', () => {
   const written: string[] = [];
-  const [clock, story] = ['clock', 'story'].map((name) => inStep<null>(200, () => written.push(`${name} ${performance.now()}`)));
+  const [clock, story] = ['clock', 'story'].map((name) =>
+    inStep<null>(200, () => written.push(`${name} ${performance.now()}`)),
+  );
   clock!(null);
   vi.advanceTimersByTime(30);
   story!(null);
@@ -53,12 +55,15 @@ it.each([
   { playing: true, speed: 1, hidden: true, atOnce: false },
   { playing: true, speed: 2, hidden: false, atOnce: false },
   { playing: false, speed: 1, hidden: false, atOnce: false },
-] as const)('takes in news without a frame only in a slow run that is seen: %o', async ({ playing, speed, hidden, atOnce }) => {
-  vi.spyOn(document, 'hidden', 'get').mockReturnValue(hidden);
-  const commit = vi.fn<() => void>();
-  beforeShown({ playing, speed }, commit);
-  await Promise.resolve();
-  expect(commit).toHaveBeenCalledTimes(atOnce ? 1 : 0);
-  vi.advanceTimersToNextFrame();
-  expect(commit).toHaveBeenCalledOnce();
-});
+] as const)(
+  'takes in news without a frame only in a slow run that is seen: %o',
+  async ({ playing, speed, hidden, atOnce }) => {
+    vi.spyOn(document, 'hidden', 'get').mockReturnValue(hidden);
+    const commit = vi.fn<() => void>();
+    beforeShown({ playing, speed }, commit);
+    await Promise.resolve();
+    expect(commit).toHaveBeenCalledTimes(atOnce ? 1 : 0);
+    vi.advanceTimersToNextFrame();
+    expect(commit).toHaveBeenCalledOnce();
+  },
+);

@@ -1,5 +1,13 @@
 /** What a person writes on the timeline, asks of the future and takes home, for the bridge of component tests. */
-import type { CompareResults, Decision, FutureAnswer, RunNote, SessionInfo, WindowArgument, WindowChannel } from '../../src/contract/index.ts';
+import type {
+  CompareResults,
+  Decision,
+  FutureAnswer,
+  RunNote,
+  SessionInfo,
+  WindowArgument,
+  WindowChannel,
+} from '../../src/contract/index.ts';
 import { windowRequests } from '../../src/contract/index.ts';
 import { toScenario } from '../../src/scenario/to-scenario.ts';
 import type { InlineCluster } from '../../src/host/inline.ts';
@@ -12,7 +20,20 @@ interface Parts {
   readonly session: SessionInfo;
 }
 
-const channels = ['notes:set', 'copy', 'run:export', 'run:command', 'run:save-scenario', 'picture:save', 'future:ask', 'future:cancel', 'future:open', 'future:decision', 'future:disaster', 'future:adversary'] as const;
+const channels = [
+  'notes:set',
+  'copy',
+  'run:export',
+  'run:command',
+  'run:save-scenario',
+  'picture:save',
+  'future:ask',
+  'future:cancel',
+  'future:open',
+  'future:decision',
+  'future:disaster',
+  'future:adversary',
+] as const;
 type HomeChannel = (typeof channels)[number];
 
 export function isOfHome(channel: WindowChannel): channel is HomeChannel {
@@ -28,7 +49,12 @@ export class InlineHome {
   notes: readonly RunNote[] = [];
   /** What stands on the clipboard. */
   copied: WindowArgument<'copy'> | null = null;
-  answer: FutureAnswer = { basis: 'all', why: '', looked: 12, outcomes: [{ value: 'red', free: false, steps: 4, share: 0 }] };
+  answer: FutureAnswer = {
+    basis: 'all',
+    why: '',
+    looked: 12,
+    outcomes: [{ value: 'red', free: false, steps: 4, share: 0 }],
+  };
   decision: Omit<Decision, 'slot'> = { seq: 40, at: 900_000, exact: true, otherwise: 'blue', free: false };
 
   executeCommand(channel: HomeChannel, argument: unknown, bridge: Parts): unknown {
@@ -50,7 +76,17 @@ export class InlineHome {
         return picked;
       case 'run:save-scenario': {
         const { title = bridge.title, about, expect } = windowRequests[channel].parse(argument) ?? {};
-        if (picked !== null) saved.set(picked, toScenario(cluster.run(), { title, until: cluster.now, notes: this.notes, ...(about !== undefined && { about }), ...(expect !== undefined && { expect }) }));
+        if (picked !== null)
+          saved.set(
+            picked,
+            toScenario(cluster.run(), {
+              title,
+              until: cluster.now,
+              notes: this.notes,
+              ...(about !== undefined && { about }),
+              ...(expect !== undefined && { expect }),
+            }),
+          );
         return picked;
       }
       case 'future:ask':

@@ -1,5 +1,11 @@
 /** The lab on real jobs in this thread: they go on as far as a test lets them. */
-import { labRequests, type LabKind, type LabNews, type LabRequest, type WindowChannel } from '../../src/contract/index.ts';
+import {
+  labRequests,
+  type LabKind,
+  type LabNews,
+  type LabRequest,
+  type WindowChannel,
+} from '../../src/contract/index.ts';
 import type { Run } from '../../src/cluster/run.ts';
 import type { Finding, Job, JobNews, JobRequest } from '../../src/explore/job.ts';
 import { jobOf } from '../../src/explore/plan.ts';
@@ -51,7 +57,8 @@ export class InlineLab {
       case 'lab:save':
       case 'lab:save-scenario': {
         const { run, scenario } = this.#finding(labRequests[channel].parse(argument).finding);
-        if (bridge.picked !== null) bridge.saved.set(bridge.picked, channel === 'lab:save' ? JSON.stringify(run) : scenario!);
+        if (bridge.picked !== null)
+          bridge.saved.set(bridge.picked, channel === 'lab:save' ? JSON.stringify(run) : scenario!);
         return bridge.picked;
       }
     }

@@ -33,7 +33,9 @@ async function type(label: string, text: string): Promise<void> {
 }
 
 async function press(name: string): Promise<void> {
-  [...document.querySelectorAll<HTMLElement>('button')].find((button) => (button.getAttribute('aria-label') ?? button.textContent.trim()).startsWith(name))!.click();
+  [...document.querySelectorAll<HTMLElement>('button')]
+    .find((button) => (button.getAttribute('aria-label') ?? button.textContent.trim()).startsWith(name))!
+    .click();
   await settled();
 }
 
@@ -49,9 +51,13 @@ async function work(pieces?: number): Promise<void> {
   await settled();
 }
 
-const asked = (channel: string) => on.bridge.requests.filter((request) => request.channel === channel).map(({ argument }) => argument);
+const asked = (channel: string) =>
+  on.bridge.requests.filter((request) => request.channel === channel).map(({ argument }) => argument);
 const verdict = () => one('.verdict').textContent;
-const count = (name: string) => [...document.querySelectorAll('dl.counts > div')].find((each) => each.querySelector('dt')!.textContent === name)!.querySelector('dd')!.textContent;
+const count = (name: string) =>
+  [...document.querySelectorAll('dl.counts > div')]
+    .find((each) => each.querySelector('dt')!.textContent === name)!
+    .querySelector('dd')!.textContent;
 
 describe('the fuzzer', () => {
   it('says what will be there, and begins with what is filled in', async () => {
@@ -65,7 +71,9 @@ describe('the fuzzer', () => {
     await work();
     expect(verdict()).toMatch(/^No violation3 runs, [\d,]+ events: no violation\. That is no proof: other seeds/);
     expect(count('Runs')).toBe('3');
-    expect([...document.querySelectorAll('.sometimes li')].map(({ textContent }) => textContent)).toContain('Chosenseen');
+    expect([...document.querySelectorAll('.sometimes li')].map(({ textContent }) => textContent)).toContain(
+      'Chosenseen',
+    );
   });
 
   it('refuses nonsense in the form, and remembers sense', async () => {
@@ -138,7 +146,9 @@ describe('the search', () => {
     await type('Proposers', '1');
     await type('Values', '1');
     await start();
-    expect(asked('lab:explore')).toMatchObject([{ nodes: 2, proposers: 1, values: 1, rounds: 1, crashes: 0, here: false, symmetry: true, reduction: true }]);
+    expect(asked('lab:explore')).toMatchObject([
+      { nodes: 2, proposers: 1, values: 1, rounds: 1, crashes: 0, here: false, symmetry: true, reduction: true },
+    ]);
     await work();
     expect(verdict()).toMatch(/^No violationAll [\d,]+ states within this scope were searched: no violation\./);
     expect(Number(count('Distinct states').replaceAll(',', ''))).toBeGreaterThan(5);
@@ -232,7 +242,16 @@ it('every mutant of the protocol can be chosen, with what it does; the harmless 
   }
 });
 
-it.each([['12', 12], ['1,000', 1000], ['1 000', 1000], ['', null], ['1.5', null], ['-1', null], ['1,00', null], ['1001', null]])('%j is read as %j', (text, value) => {
+it.each([
+  ['12', 12],
+  ['1,000', 1000],
+  ['1 000', 1000],
+  ['', null],
+  ['1.5', null],
+  ['-1', null],
+  ['1,00', null],
+  ['1001', null],
+])('%j is read as %j', (text, value) => {
   expect(wholeFrom(text, { min: 0, max: 1000 })).toBe(value);
 });
 

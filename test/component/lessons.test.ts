@@ -29,7 +29,12 @@ it('a forced wish still names the vote after that has been replaced', async () =
   const reasons = new Set<string>();
   for (let step = 0; step < 30; step++) {
     await play(on, 0.1 * SECOND);
-    const { instead, wishText } = cardOf(on.run.world!, on.run.world!.nodes.get(5)!, { slot: 1, picked: false, now: 0, leaving: new Map() });
+    const { instead, wishText } = cardOf(on.run.world!, on.run.world!.nodes.get(5)!, {
+      slot: 1,
+      picked: false,
+      now: 0,
+      leaving: new Map(),
+    });
     if (instead !== '') reasons.add(wishText.replace(/n\d/, 'n'));
   }
   expect([...reasons]).toEqual(['because n voted red at 1.1', 'because red had a vote at 1.1']);
@@ -38,7 +43,11 @@ it('a forced wish still names the vote after that has been replaced', async () =
 describe('the sentence', () => {
   it.each([
     ['bridge', 10, 'Blue is chosen in instance 2. Everybody knows it.'],
-    ['leader-without-votes', 9, 'n2 leads, but no island can choose. 2 of 5 acceptors, 2 needed to promise, 4 to vote: 2 more would do.'],
+    [
+      'leader-without-votes',
+      9,
+      'n2 leads, but no island can choose. 2 of 5 acceptors, 2 needed to promise, 4 to vote: 2 more would do.',
+    ],
     ['figure-8', 14.5, 'n5 leads in term 2, but in vain. It has not heard that n1 has led since, in term 3.'],
     ['figure-8', 13, '3 of 5 have entry 2, and it is not committed. It is of term 1.'],
     ['one-said-no', 4, 'Red is aborted. Everybody knows it. n3 said no.'],
@@ -49,11 +58,16 @@ describe('the sentence', () => {
 
   it('blames nobody for a vote that did not come in time', async () => {
     const on = await scene();
-    await on.run.enter('New', on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }));
+    await on.run.enter(
+      'New',
+      on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }),
+    );
     await on.run.command({ type: 'partition', groups: [[1, 2], [3]] });
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 4 * SECOND);
-    expect(sentenceOf(on)).toBe('Red is aborted. n1 and n2 know it. The coordinator gave up: a yes came too late or never, or a crash made it forget.');
+    expect(sentenceOf(on)).toBe(
+      'Red is aborted. n1 and n2 know it. The coordinator gave up: a yes came too late or never, or a crash made it forget.',
+    );
   });
 
   it('tells of no election before one has begun', async () => {
@@ -67,7 +81,9 @@ describe('the sentence', () => {
 
   it('tells two long values apart that differ in the middle', async () => {
     const { run } = await playedTo('majority', 6);
-    const [value, other] = ['Bob', 'Alice'].map((name) => `transfer one hundred coins to ${name} before the end of the month`);
+    const [value, other] = ['Bob', 'Alice'].map(
+      (name) => `transfer one hundred coins to ${name} before the end of the month`,
+    );
     const chosen = new Map([[1, { ...run.world!.chosen.get(1)!, value, conflict: { value: other } } as never]]);
     expect(headlineOf({ ...run.world!, chosen }, 1, false).why).toMatch(/^"…Alice .*" and "…Bob /);
     chosen.set(1, { ...run.world!.chosen.get(1)!, value } as never);
@@ -120,10 +136,17 @@ it('the story tells of packets that are dropped by hand, together', async () => 
   const on = await scene({ seed: 3 });
   await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
   await play(on, 0.1 * SECOND);
-  for (const { packet } of [...on.run.world!.packets.values()].filter(({ kind }) => kind === 0).slice(0, 2)) await on.run.command({ type: 'packet', packet, action: 'drop' });
+  for (const { packet } of [...on.run.world!.packets.values()].filter(({ kind }) => kind === 0).slice(0, 2))
+    await on.run.command({ type: 'packet', packet, action: 'drop' });
   await play(on, 1000);
   show(StoryPanel);
-  await eventually(() => expect(one('[aria-label="Story"]').textContent.match(/Dropped by hand|prepare/g)).toEqual(['Dropped by hand', 'prepare', 'prepare']));
+  await eventually(() =>
+    expect(one('[aria-label="Story"]').textContent.match(/Dropped by hand|prepare/g)).toEqual([
+      'Dropped by hand',
+      'prepare',
+      'prepare',
+    ]),
+  );
 });
 
 describe('an island', () => {
@@ -144,15 +167,39 @@ describe('an island', () => {
 
   it('has words on the smallest caption too', async () => {
     const { run } = await playedTo('majority-and-minority', 7);
-    expect(run.world!.groups.map((nodes) => briefText(islandStatus(run.world!, nodes)))).toEqual(['can choose', 'needs 1 more']);
+    expect(run.world!.groups.map((nodes) => briefText(islandStatus(run.world!, nodes)))).toEqual([
+      'can choose',
+      'needs 1 more',
+    ]);
   });
 });
 
 it.each([
   [[[1, 2, 3]], [1, 4], { have: 1, goal: 2 }],
-  [[[1, 2, 3], [1, 4, 5]], [1], { have: 1, goal: 3 }],
-  [[[1, 2, 3], [1, 4, 5]], [1, 4, 5], { have: 3, goal: 4 }],
-  [[[1, 2, 3], [1, 2, 4]], [1], { have: 1, goal: 2 }],
+  [
+    [
+      [1, 2, 3],
+      [1, 4, 5],
+    ],
+    [1],
+    { have: 1, goal: 3 },
+  ],
+  [
+    [
+      [1, 2, 3],
+      [1, 4, 5],
+    ],
+    [1, 4, 5],
+    { have: 3, goal: 4 },
+  ],
+  [
+    [
+      [1, 2, 3],
+      [1, 2, 4],
+    ],
+    [1],
+    { have: 1, goal: 2 },
+  ],
 ])('a tally of Raft among %j, with %j', (groups, given, tally) => {
   expect(tallyIn(groups, given)).toEqual(tally);
 });
@@ -161,14 +208,24 @@ it('a change of settings names none where earlier changes are not known', async 
   const { run } = await playedTo('majority', 0.1);
   const { header } = run.session!;
   const changes = new Changes(run.protocol, header);
-  const lose = (probability: number) => changes.take({ type: 'network', seq: 0, at: 0, settings: { ...header.network, loss: { ...header.network.loss, probability } } }, run.nodes);
+  const lose = (probability: number) =>
+    changes.take(
+      {
+        type: 'network',
+        seq: 0,
+        at: 0,
+        settings: { ...header.network, loss: { ...header.network.loss, probability } },
+      },
+      run.nodes,
+    );
   changes.forget();
   expect([lose(0.2), lose(0)]).toEqual([[], ['Loss: 0 %']]);
 });
 
 it('in the past, expectations stand as they stood then', async () => {
   const on = await playedTo('zab-minority', 19);
-  const states = () => on.history.expectations.filter(({ text }) => /^(n4 leads|c1 answered)/.test(text)).map(({ state }) => state);
+  const states = () =>
+    on.history.expectations.filter(({ text }) => /^(n4 leads|c1 answered)/.test(text)).map(({ state }) => state);
   on.bridge.tellTimeline();
   expect(states()).toEqual(['met', 'met']);
   on.history.seek(20);
@@ -208,12 +265,15 @@ it('a screen reader does not keep what was said of another run', async () => {
   expect(one('[role="status"]').textContent).not.toContain('red');
 });
 
-it.each(['multipaxos', 'raft', 'zab'])('the table of a slot of %s marks the chosen command, as a person reads it', async (protocol) => {
-  const on = await scene();
-  await on.run.enter('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7 }));
-  await play(on, 12 * SECOND);
-  useSelection().selectSlot([...on.run.world!.chosen.values()].find(({ value }) => /^c\d/.test(value))!.slot);
-  show(SlotPanel);
-  await settled();
-  expect(document.querySelector('.value.chosen')?.textContent).toMatch(/\bc\d: /);
-});
+it.each(['multipaxos', 'raft', 'zab'])(
+  'the table of a slot of %s marks the chosen command, as a person reads it',
+  async (protocol) => {
+    const on = await scene();
+    await on.run.enter('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7 }));
+    await play(on, 12 * SECOND);
+    useSelection().selectSlot([...on.run.world!.chosen.values()].find(({ value }) => /^c\d/.test(value))!.slot);
+    show(SlotPanel);
+    await settled();
+    expect(document.querySelector('.value.chosen')?.textContent).toMatch(/\bc\d: /);
+  },
+);

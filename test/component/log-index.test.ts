@@ -55,7 +55,6 @@ describe('log filter', () => {
     expect(quiet).toEqual(loud.filter((text) => !/heartbeat:|alive:/.test(text)));
   });
 
-
   it('leaves out timers and disk at first', () => {
     const groups = new Set(rows.filter((row) => passes(firstFilter, row)).map(({ group }) => group));
     expect(groups.has('timers') || groups.has('disk')).toBe(false);
@@ -167,7 +166,8 @@ describe('log index', () => {
           if ('push' in step) for (let i = 0; i < step.push; i++) push(kept, rows[pushed++ % rows.length]!);
           else if ('budget' in step) index.advance(step.budget, () => wall++);
           else {
-            filter = 'nodes' in step ? { ...filter, nodes: new Set(step.nodes) } : { ...filter, groups: new Set(step.groups) };
+            filter =
+              'nodes' in step ? { ...filter, nodes: new Set(step.nodes) } : { ...filter, groups: new Set(step.groups) };
             index.setFilter(filter, null);
           }
         }
@@ -208,12 +208,20 @@ describe('sentences', () => {
 
   it('are taken apart without losing anything', () => {
     for (const row of rows.slice(0, 2000)) {
-      expect(stretches(face, sentenceOf(row)).map(({ text }) => text).join('')).toBe(sentenceOf(row));
+      expect(
+        stretches(face, sentenceOf(row))
+          .map(({ text }) => text)
+          .join(''),
+      ).toBe(sentenceOf(row));
     }
   });
 
   it('name their nodes and values', () => {
-    expect(stretches(face, 'n2 promised 3.1 to n11; it had accepted 2.3 = "red"').filter(({ node, value }) => node !== null || value)).toEqual([
+    expect(
+      stretches(face, 'n2 promised 3.1 to n11; it had accepted 2.3 = "red"').filter(
+        ({ node, value }) => node !== null || value,
+      ),
+    ).toEqual([
       { text: 'n2', node: 2, value: false },
       { text: 'n11', node: 11, value: false },
       { text: '"red"', node: null, value: true },

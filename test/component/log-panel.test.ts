@@ -107,7 +107,9 @@ describe('log', () => {
     await eventually(() => one('button[aria-label="Copy the selected event"]'));
     on.run.liveRows().clear();
     await on.run.command({ type: 'crash', node: 2 });
-    await eventually(() => expect(one('.nothing').textContent).toMatch(/^None of the \d+ latest events matches this filter/));
+    await eventually(() =>
+      expect(one('.nothing').textContent).toMatch(/^None of the \d+ latest events matches this filter/),
+    );
     one('button[aria-label^="Copy the events that are listed"]').click();
     await settled();
     expect(on.bridge.home.copied).toBeNull();
@@ -119,7 +121,10 @@ describe('log', () => {
     await onlyDecisions();
     await scrolledTo(0);
     const shown = texts();
-    const click = (row: number): boolean => document.querySelectorAll('.place .row')[row]!.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
+    const click = (row: number): boolean =>
+      document
+        .querySelectorAll('.place .row')
+        [row]!.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
     const copied = async (label: string): Promise<(string | undefined)[]> => {
       one<HTMLButtonElement>(`button[aria-label^="${label}"]`).click();
       await settled();

@@ -11,7 +11,8 @@ async function runOf(protocol: string): Promise<[LogRow, EventRecord][]> {
   const bridge = new InlineBridge({ nodes: 5, protocol });
   const { cluster } = bridge;
   const beginning = cluster.scheduler.log.mark();
-  const command = async (given: object) => expect(await bridge.request('session:command', given as never)).toMatchObject({ ok: true });
+  const command = async (given: object) =>
+    expect(await bridge.request('session:command', given as never)).toMatchObject({ ok: true });
   await command({ type: 'network', settings: { loss: { probability: 0.1 }, duplication: { probability: 0.2 } } });
   cluster.runUntil(20_000_000);
   await command({ type: 'hold', on: true });
@@ -20,7 +21,9 @@ async function runOf(protocol: string): Promise<[LogRow, EventRecord][]> {
   await command({ type: 'crash', node: 2 });
   cluster.runUntil(120_000_000);
   const all: [LogRow, EventRecord][] = [];
-  foldRows(createWorld(cluster.scheduler.header), cluster.scheduler.log.since(beginning)!, (row, record) => all.push([row, record]));
+  foldRows(createWorld(cluster.scheduler.header), cluster.scheduler.log.since(beginning)!, (row, record) =>
+    all.push([row, record]),
+  );
   return all;
 }
 

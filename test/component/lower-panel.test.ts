@@ -31,7 +31,13 @@ describe('lower panel', () => {
     show(ViewSwitch);
     await settled();
     const list = one('[role="tablist"]');
-    for (const [key, name] of [['ArrowRight', 'Diagram'], ['ArrowRight', 'Log'], ['ArrowRight', 'Instances'], ['End', 'History'], ['ArrowRight', 'Stage']] as const) {
+    for (const [key, name] of [
+      ['ArrowRight', 'Diagram'],
+      ['ArrowRight', 'Log'],
+      ['ArrowRight', 'Instances'],
+      ['End', 'History'],
+      ['ArrowRight', 'Stage'],
+    ] as const) {
       list.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
       await settled();
       expect(one('[role="tab"][aria-selected="true"]').textContent).toContain(name);

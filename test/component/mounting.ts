@@ -102,12 +102,17 @@ export function clear(): void {
 }
 
 export function press(key: string, modifiers: KeyboardEventInit = {}): void {
-  (document.activeElement ?? window).dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...modifiers }));
+  (document.activeElement ?? window).dispatchEvent(
+    new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...modifiers }),
+  );
 }
 
 /** The only element in the document that this matches. @throws Error when there is none, or more. */
 export function one<T extends HTMLElement>(selector: string, text?: string): T {
-  const found = [...document.querySelectorAll<T>(selector)].filter((element) => text === undefined || element.textContent.trim() === text);
-  if (found.length !== 1) throw new Error(`${found.length} elements match ${selector}${text === undefined ? '' : ` with "${text}"`}`);
+  const found = [...document.querySelectorAll<T>(selector)].filter(
+    (element) => text === undefined || element.textContent.trim() === text,
+  );
+  if (found.length !== 1)
+    throw new Error(`${found.length} elements match ${selector}${text === undefined ? '' : ` with "${text}"`}`);
   return found[0]!;
 }

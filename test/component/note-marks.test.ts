@@ -16,5 +16,10 @@ it('shares a track evenly among more notes than it has room for', () => {
 
 it('moves a note off a mark of its lane, and not for one below the line', () => {
   const mark = { kind: 'chosen', count: 1, from: 0, to: 1 } as const;
-  expect(placesOfNotes([100, 200], 476, 500, [{ ...mark, x: 118, lane: 'above' }, { ...mark, x: 212, lane: 'below' }])).toEqual([106, 212]);
+  expect(
+    placesOfNotes([100, 200], 476, 500, [
+      { ...mark, x: 118, lane: 'above' },
+      { ...mark, x: 212, lane: 'below' },
+    ]),
+  ).toEqual([106, 212]);
 });

@@ -21,5 +21,10 @@ it('says so when a part cannot be loaded, and leaves the window uncovered', asyn
   show(onDemand(() => Promise.reject(new Error('The file is gone.'))));
   await settled();
   expect(ui.covered).toBe(false);
-  expect(ui.toasts).toMatchObject([{ title: 'A part of the window could not be loaded', detail: expect.stringContaining('restart Synod. The file is gone.') }]);
+  expect(ui.toasts).toMatchObject([
+    {
+      title: 'A part of the window could not be loaded',
+      detail: expect.stringContaining('restart Synod. The file is gone.'),
+    },
+  ]);
 });

@@ -1,4 +1,7 @@
-/** A protocol speaks for itself: whatever the window can show of a run, tooltips and spoken names included, has its words. */
+/**
+ * A protocol speaks for itself: whatever the window can show of a run, tooltips and spoken names included, has its
+ * words.
+ */
 import { config } from '@vue/test-utils';
 import { defineComponent, h } from 'vue';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -24,7 +27,13 @@ const foreign: { readonly [protocol: string]: RegExp } = {
 };
 
 /** Tooltips that open at a control only are put beside it. */
-const tip = defineComponent({ props: { text: { type: String, default: '' } }, setup: (props, { slots }) => () => h('span', { 'data-tip': props.text }, slots.default?.()) });
+const tip = defineComponent({
+  props: { text: { type: String, default: '' } },
+  setup:
+    (props, { slots }) =>
+    () =>
+      h('span', { 'data-tip': props.text }, slots.default?.()),
+});
 
 beforeEach(() => {
   layStage();
@@ -48,7 +57,13 @@ async function eventful(protocol: string): Promise<Scene> {
   const on = await scene({ protocol, seed: 3, config: { load: { sessions: 2, pause: 300_000 } }, us: 10 * SECOND });
   show(App);
   const old = leaderOf(on.run.world!)!.node;
-  await on.run.command({ type: 'partition', groups: [[old, 16], [...SERVERS.filter((node) => node !== old), 17]] });
+  await on.run.command({
+    type: 'partition',
+    groups: [
+      [old, 16],
+      [...SERVERS.filter((node) => node !== old), 17],
+    ],
+  });
   await play(on, 20 * SECOND);
   return on;
 }
@@ -95,7 +110,10 @@ describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
     }
     expect(Object.fromEntries(found)).toEqual({});
     // What was looked through is the window, with its tooltips.
-    const told = { chosen: 'Explains why it is committed.', messages: `Each: for one ${on.run.face.words.slot![0]} that was committed. Messages that a node sends to itself are included.` };
+    const told = {
+      chosen: 'Explains why it is committed.',
+      messages: `Each: for one ${on.run.face.words.slot![0]} that was committed. Messages that a node sends to itself are included.`,
+    };
     for (const [tab, text] of Object.entries(told)) {
       on.ui.tab = tab as (typeof SIDE)[number];
       await eventually(async () => {
@@ -118,7 +136,12 @@ describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
 });
 
 it('shows epoch and zxid of a ZAB server that is down, and no vote, which is on no disk', async () => {
-  const on = await scene({ protocol: 'zab', seed: 3, config: { load: { sessions: 2, pause: 300_000 } }, us: 20 * SECOND });
+  const on = await scene({
+    protocol: 'zab',
+    seed: 3,
+    config: { load: { sessions: 2, pause: 300_000 } },
+    us: 20 * SECOND,
+  });
   show(App);
   await on.run.command({ type: 'crash', node: 2 });
   await play(on, SECOND);
@@ -126,7 +149,9 @@ it('shows epoch and zxid of a ZAB server that is down, and no vote, which is on 
   on.ui.tab = 'node';
   await eventually(async () => {
     await settled();
-    expect(document.querySelector('button[data-node="2"]')?.getAttribute('aria-label')).toMatch(/crashed.*epoch 1, last zxid \(1, \d+\)/);
+    expect(document.querySelector('button[data-node="2"]')?.getAttribute('aria-label')).toMatch(
+      /crashed.*epoch 1, last zxid \(1, \d+\)/,
+    );
     expect(said()).toContain('current epoch');
   });
   expect(said()).not.toContain('votes for');

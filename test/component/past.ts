@@ -1,10 +1,19 @@
 /**
- * The past of a run by executing it again from its header and journal, as simply as can be: what the history thread does
- * with checkpoints, for runs that are short enough to do without.
+ * The past of a run by executing it again from its header and journal, as simply as can be: what the history thread
+ * does with checkpoints, for runs that are short enough to do without.
  */
 import { OverviewMaker, type Overview } from '../../src/cluster/overview.ts';
 import { conditionedIn } from '../../src/cluster/scripted.ts';
-import { applyEvent, createWorld, type Comparison, type DatedExpectation, type Exactness, type Linearization, type Mark, type Moment } from '../../src/contract/index.ts';
+import {
+  applyEvent,
+  createWorld,
+  type Comparison,
+  type DatedExpectation,
+  type Exactness,
+  type Linearization,
+  type Mark,
+  type Moment,
+} from '../../src/contract/index.ts';
 import { differencesOf } from '../../src/cluster/world-differences.ts';
 import { readEvents, splitEvents, type PackedEvents } from '../../src/cluster/event-log.ts';
 import type { Run } from '../../src/cluster/run.ts';
@@ -45,12 +54,22 @@ export function overviewOf(live: InlineCluster): Overview {
   return maker.overview;
 }
 
-export function momentOf(number: number, past: RunPast, live: InlineCluster, seq: number, before: number, after: number): Moment {
+export function momentOf(
+  number: number,
+  past: RunPast,
+  live: InlineCluster,
+  seq: number,
+  before: number,
+  after: number,
+): Moment {
   const all = eventsOf(live);
   if (seq > all.count) throw new Error(`event ${seq} has not happened yet`);
   const world = createWorld(past.run.header);
   const from = Math.max(0, seq - before);
-  const [events, rest] = parted(splitEvents(all, from, (event) => applyEvent(world, event)), seq - from);
+  const [events, rest] = parted(
+    splitEvents(all, from, (event) => applyEvent(world, event)),
+    seq - from,
+  );
   const [ahead] = parted(rest, after);
   const views = [...clusterAt(past, seq).views].map(([node, view]) => ({ node, view }));
   return { run: number, seq, at: rest.baseAt, world, events, ahead, views };
@@ -144,10 +163,20 @@ function told(cluster: InlineCluster, until: number) {
 
 function parted(packed: PackedEvents, count: number): readonly [PackedEvents, PackedEvents] {
   const rest = splitEvents(packed, Math.min(count, packed.count), () => {});
-  return [{ ...packed, count: packed.count - rest.count, bytes: packed.bytes.slice(0, packed.bytes.length - rest.bytes.length) }, rest];
+  return [
+    {
+      ...packed,
+      count: packed.count - rest.count,
+      bytes: packed.bytes.slice(0, packed.bytes.length - rest.bytes.length),
+    },
+    rest,
+  ];
 }
 
 /** How far a scenario has got. */
 export function scenarioNews(expected: Expected | null, live: InlineCluster) {
-  return { expectations: expectationsOf(expected, live), conditioned: conditionedIn(live.scheduler.journal, live.scheduler.header.script) };
+  return {
+    expectations: expectationsOf(expected, live),
+    conditioned: conditionedIn(live.scheduler.journal, live.scheduler.header.script),
+  };
 }

@@ -27,14 +27,18 @@ const counted = (phase1: number, phase2: number): QuorumSystem => ({ type: 'coun
 describe('a quorum system', () => {
   it('becomes one of any kind, which the engine takes', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 9 }), fc.array(fc.constantFrom(...quorumKinds), { maxLength: 6 }), (count, kinds) => {
-        let system: QuorumSystem = { type: 'majority' };
-        for (const { value } of kinds) {
-          system = asKind(system, value, first(count));
-          expect(system.type).toBe(value);
-          expect(checkQuorum('quorum', system, first(count))).toEqual(system);
-        }
-      }),
+      fc.property(
+        fc.integer({ min: 1, max: 9 }),
+        fc.array(fc.constantFrom(...quorumKinds), { maxLength: 6 }),
+        (count, kinds) => {
+          let system: QuorumSystem = { type: 'majority' };
+          for (const { value } of kinds) {
+            system = asKind(system, value, first(count));
+            expect(system.type).toBe(value);
+            expect(checkQuorum('quorum', system, first(count))).toEqual(system);
+          }
+        },
+      ),
     );
   });
 
@@ -44,8 +48,14 @@ describe('a quorum system', () => {
     expect(asKind({ type: 'majority' }, 'counted', acceptors)).toEqual(counted(3, 3));
     expect(asKind({ type: 'grid', rows: 2, columns: 2 }, 'sets', first(4))).toEqual({
       type: 'sets',
-      phase1: [[1, 2], [3, 4]],
-      phase2: [[1, 3], [2, 4]],
+      phase1: [
+        [1, 2],
+        [3, 4],
+      ],
+      phase2: [
+        [1, 3],
+        [2, 4],
+      ],
     });
   });
 
@@ -57,7 +67,12 @@ describe('a quorum system', () => {
   });
 
   it('has grids for every number of acceptors, the squarest first', () => {
-    expect(gridsOf(6).map(({ rows, columns }) => [rows, columns])).toEqual([[2, 3], [3, 2], [1, 6], [6, 1]]);
+    expect(gridsOf(6).map(({ rows, columns }) => [rows, columns])).toEqual([
+      [2, 3],
+      [3, 2],
+      [1, 6],
+      [6, 1],
+    ]);
     expect(gridsOf(5)).toHaveLength(2);
   });
 
@@ -84,7 +99,10 @@ describe('a quorum system', () => {
     expect(without(sets, 1, 0)).toBe(sets);
     expect(without(sets, 2, 0).phase2).toEqual([[3]]);
     let many = withOneMore(sets, 1, [1, 2, 3]);
-    expect(many.phase1).toEqual([[1, 2], [1, 2, 3]]);
+    expect(many.phase1).toEqual([
+      [1, 2],
+      [1, 2, 3],
+    ]);
     for (let i = 0; i < SETS_MAX; i++) many = withOneMore(many, 1, [1, 2, 3]);
     expect(many.phase1).toHaveLength(SETS_MAX);
   });
@@ -99,7 +117,9 @@ describe('a quorum system', () => {
     expect(meaningOf(counted(2, 2), first(4)).verdict).toBe(
       'Phase 1 {n1, n2} and phase 2 {n3, n4} do not meet: two values can be chosen.',
     );
-    expect(meaningOf({ type: 'grid', rows: 2, columns: 3 }, first(5)).phases[0]!.survives).toBe('impossible with these nodes');
+    expect(meaningOf({ type: 'grid', rows: 2, columns: 3 }, first(5)).phases[0]!.survives).toBe(
+      'impossible with these nodes',
+    );
   });
 });
 
@@ -155,7 +175,14 @@ describe('the setting of quorums', () => {
     await settled();
     one<HTMLButtonElement>('section[aria-label="Quorums of phase 2"] .add').click();
     await waited(150);
-    expect(quorumIn(made)).toEqual({ type: 'sets', phase1: [[1, 2, 3]], phase2: [[2, 3], [1, 2, 3]] });
+    expect(quorumIn(made)).toEqual({
+      type: 'sets',
+      phase1: [[1, 2, 3]],
+      phase2: [
+        [2, 3],
+        [1, 2, 3],
+      ],
+    });
     expect(document.querySelectorAll('[aria-label="Remove quorum 1 of phase 1"]')).toHaveLength(0);
   });
 

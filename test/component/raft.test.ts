@@ -1,4 +1,6 @@
-/** A log whose entries can be overwritten, and elections, on every part of the window: the real engine, in Raft's words. */
+/**
+ * A log whose entries can be overwritten, and elections, on every part of the window: the real engine, in Raft's words.
+ */
 import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '../../renderer/model/headline.ts';
 import { carrierOf, chosenEntry, entryAt, replacedAt } from '../../renderer/model/entries.ts';
@@ -29,7 +31,9 @@ function cluster(us: number, config: object = BUSY): Promise<Scene> {
 
 function cards(on: Scene): NodeCard[] {
   const world = on.run.world!;
-  return ALL.map((node) => cardOf(world, world.nodes.get(node)!, { slot: 0, picked: false, now: on.run.frameNow, leaving: new Map() }));
+  return ALL.map((node) =>
+    cardOf(world, world.nodes.get(node)!, { slot: 0, picked: false, now: on.run.frameNow, leaving: new Map() }),
+  );
 }
 
 const rowOf = (world: World, node: number): ServerRow => serverRows(world).find((row) => row.node === node)!;
@@ -43,10 +47,19 @@ async function until(on: Scene, what: string, wanted: (world: World) => boolean,
   throw new Error(`it never came about that ${what}`);
 }
 
-/** Cuts the leader off with a client that goes on asking it, until somebody else has committed an entry. @returns its number */
+/**
+ * Cuts the leader off with a client that goes on asking it, until somebody else has committed an entry.
+ * @returns its number
+ */
 async function depose(on: Scene): Promise<number> {
   const old = leaderOf(on.run.world!)!.node;
-  await on.run.command({ type: 'partition', groups: [[old, 16], [...ALL.filter((node) => node !== old), 17]] });
+  await on.run.command({
+    type: 'partition',
+    groups: [
+      [old, 16],
+      [...ALL.filter((node) => node !== old), 17],
+    ],
+  });
   await until(on, 'another leads', (world) => (leaderOf(world)?.node ?? old) !== old);
   const { applied } = reach(serverRows(on.run.world!));
   await until(on, 'it commits something', (world) => reach(serverRows(world)).applied > applied + 2);
@@ -60,8 +73,15 @@ describe('an election', () => {
     const candidate = cards(on).find(({ goal, trial }) => goal > 0 && !trial)!;
     expect(candidate).toMatchObject({ have: 1, goal: 3, votedFor: 0 });
     await until(on, 'somebody has voted', () => cards(on).some(({ votedFor }) => votedFor !== 0));
-    for (const thread of threadsOf(cards(on))) expect(thread).toEqual({ from: expect.any(Number), to: candidate.node, of: candidate.node, straight: true });
-    await until(on, 'all follow', () => cards(on).filter(({ value2 }) => value2 !== '').length === 5 && cards(on).every(({ votedFor }) => votedFor === 0));
+    for (const thread of threadsOf(cards(on)))
+      expect(thread).toEqual({ from: expect.any(Number), to: candidate.node, of: candidate.node, straight: true });
+    await until(
+      on,
+      'all follow',
+      () =>
+        cards(on).filter(({ value2 }) => value2 !== '').length === 5 &&
+        cards(on).every(({ votedFor }) => votedFor === 0),
+    );
     expect(cards(on).every(({ goal }) => goal === 0)).toBe(true);
     expect(leaderOf(on.run.world!)!.node).toBe(candidate.node);
   });
@@ -98,11 +118,15 @@ describe('entries', () => {
   it('are overwritten by those of a later leader, and what stood there before stays in sight', async () => {
     const on = await cluster(10 * SECOND);
     const old = await depose(on);
-    const first = [...Array(200).keys()].find((slot) => slot > 0 && stateOf(on.run.world!, rowOf(on.run.world!, old), slot) === 'held')!;
+    const first = [...Array(200).keys()].find(
+      (slot) => slot > 0 && stateOf(on.run.world!, rowOf(on.run.world!, old), slot) === 'held',
+    )!;
     const before = entryAt(on.run.world!, rowOf(on.run.world!, old), first)!;
     expect(before).toEqual({ round: 1, node: old });
     expect(chosenEntry(on.run.world!, first)!.round).toBe(2);
-    expect(entryFacts(on.run.world!, rowOf(on.run.world!, old), first)).toMatchObject([{ label: 'another entry', rank: { name: 'term 1' } }]);
+    expect(entryFacts(on.run.world!, rowOf(on.run.world!, old), first)).toMatchObject([
+      { label: 'another entry', rank: { name: 'term 1' } },
+    ]);
     expect(factsOf(on.run.world!, serverRows(on.run.world!), first).voters).not.toContain(old);
 
     show(StoryPanel);
@@ -112,9 +136,18 @@ describe('entries', () => {
     expect(replacedAt(world, rowOf(world, old), first)).toMatchObject({ rank: before });
     expect(replacedAt(world, rowOf(world, old === 1 ? 2 : 1), first)).toBeNull();
     const facts = factsOf(world, serverRows(world), first);
-    const text = factsText(on.run.face, facts, 'Entry', rowOf(world, old), 'applied', entryFacts(world, rowOf(world, old), first));
+    const text = factsText(
+      on.run.face,
+      facts,
+      'Entry',
+      rowOf(world, old),
+      'applied',
+      entryFacts(world, rowOf(world, old), first),
+    );
     expect(text).toContain(`n${old}: applied, overwritten: `);
-    expect(text).toMatch(/ in term 1\. no-op, appended in term 2, committed in term 2; appended by n1, n2, n3, n4 and n5; applied by /);
+    expect(text).toMatch(
+      / in term 1\. no-op, appended in term 2, committed in term 2; appended by n1, n2, n3, n4 and n5; applied by /,
+    );
     await until(on, 'it is told', () => document.body.textContent.includes(`n${old} overwrote entr`));
   });
 
@@ -132,13 +165,19 @@ describe('entries', () => {
     const world = on.run.world!;
     const later = carrierOf(world, world.chosen.get(slot)!)!;
     expect(chosenEntry(world, slot)!.round).toBeLessThan(chosenEntry(world, later)!.round);
-    expect(headlineOf(world, slot, true).why).toMatch(new RegExp(`appended entry ${later} in term \\d+, and all before it is committed with it: 3 of 5`));
+    expect(headlineOf(world, slot, true).why).toMatch(
+      new RegExp(`appended entry ${later} in term \\d+, and all before it is committed with it: 3 of 5`),
+    );
     show(WhyPanel);
     useWhy().ask({ type: 'slot', slot });
     // A long run is read over several frames.
     do await settled();
     while (one('.why .summary').textContent.startsWith('It was so long ago'));
-    expect(one('.why .summary').textContent).toMatch(new RegExp(`^Because three of five appended entry ${later} in term \\d+, and this one stands before it in the same log\\.$`));
+    expect(one('.why .summary').textContent).toMatch(
+      new RegExp(
+        `^Because three of five appended entry ${later} in term \\d+, and this one stands before it in the same log\\.$`,
+      ),
+    );
     expect(one('.reasons').textContent).toMatch(/leads in term \d+: n\d.* had voted for it/);
   });
 
@@ -148,22 +187,49 @@ describe('entries', () => {
     show(SlotPanel);
     on.selection.selectSlot(3);
     await settled();
-    expect(one('.outcome').textContent.replace(/\s+/g, ' ')).toContain('Appended in term 1, committed in term 1. Everybody knows it.');
+    expect(one('.outcome').textContent.replace(/\s+/g, ' ')).toContain(
+      'Appended in term 1, committed in term 1. Everybody knows it.',
+    );
     expect(one('table').getAttribute('aria-label')).toBe('Copies of entry 3');
     const labels = [...document.querySelectorAll('.legend li')].map((item) => item.textContent.trim());
-    expect(labels).toEqual(['appended', 'committed', 'applied', 'overwritten', 'term', 'snapshot only', 'no-op', 'members']);
-    const said = [...document.querySelectorAll('[aria-label], [title], [data-explain]')].flatMap((item) => ['aria-label', 'title', 'data-explain'].map((name) => item.getAttribute(name) ?? ''));
-    expect([document.body.textContent, ...said].join('\n')).not.toMatch(/ballot|acceptor|proposer|phase [12]|indexs|entrys/i);
+    expect(labels).toEqual([
+      'appended',
+      'committed',
+      'applied',
+      'overwritten',
+      'term',
+      'snapshot only',
+      'no-op',
+      'members',
+    ]);
+    const said = [...document.querySelectorAll('[aria-label], [title], [data-explain]')].flatMap((item) =>
+      ['aria-label', 'title', 'data-explain'].map((name) => item.getAttribute(name) ?? ''),
+    );
+    expect([document.body.textContent, ...said].join('\n')).not.toMatch(
+      /ballot|acceptor|proposer|phase [12]|indexs|entrys/i,
+    );
   });
 
   it('cost what is in sight to draw, with their numbers', async () => {
     const on = await cluster(30 * SECOND);
     const texts: string[] = [];
     const target: Record<string, unknown> = { globalAlpha: 1, fillText: (text: string) => texts.push(text) };
-    const context = new Proxy(target, { get: (of, name) => (name in of ? of[name as string] : () => {}), set: (of, name, value) => ((of[name as string] = value), true) });
+    const context = new Proxy(target, {
+      get: (of, name) => (name in of ? of[name as string] : () => {}),
+      set: (of, name, value) => ((of[name as string] = value), true),
+    });
     const world = on.run.world!;
     const rows = serverRows(world);
-    paintSlots(context as unknown as CanvasRenderingContext2D, { world, rows, view: { from: 1, scale: 14, width: 140 }, rowHeight: 28, window: null, selected: null, pointed: null, colour: () => '' });
+    paintSlots(context as unknown as CanvasRenderingContext2D, {
+      world,
+      rows,
+      view: { from: 1, scale: 14, width: 140 },
+      rowHeight: 28,
+      window: null,
+      selected: null,
+      pointed: null,
+      colour: () => '',
+    });
     expect(texts.filter((text) => text === '1').length).toBe(5 * 10);
   });
 });

@@ -5,7 +5,8 @@ import { scene, type Scene } from './mounting.ts';
 
 export async function opened(name: string): Promise<Scene> {
   const on = await scene();
-  if (!(await on.run.enter('Open', on.bridge.request('library:open', { name })))) throw new Error(`the library has no ${name}`);
+  if (!(await on.run.enter('Open', on.bridge.request('library:open', { name }))))
+    throw new Error(`the library has no ${name}`);
   return on;
 }
 

@@ -2,12 +2,23 @@ import * as fc from '../support/properties.ts';
 import { afterEach, describe, expect, it } from 'vitest';
 import { nextTick } from 'vue';
 import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
-import { fromText, listFromText, listText, patchOf, stopsOf, toSlider, toText, withUnit } from '../../renderer/panels/settings/fault-fields.ts';
+import {
+  fromText,
+  listFromText,
+  listText,
+  patchOf,
+  stopsOf,
+  toSlider,
+  toText,
+  withUnit,
+} from '../../renderer/panels/settings/fault-fields.ts';
 import { linkFaults, nodeFaults, presets, type ListField, type NumberField } from '../../src/contract/index.ts';
 import { clear, one, play, scene, settled, show, waited } from './mounting.ts';
 import { type } from './typing.ts';
 
-const numberFields = [...linkFaults, ...nodeFaults].flatMap((fault) => Object.values(fault.fields)).filter((field): field is NumberField => field.type === 'number');
+const numberFields = [...linkFaults, ...nodeFaults]
+  .flatMap((fault) => Object.values(fault.fields))
+  .filter((field): field is NumberField => field.type === 'number');
 
 afterEach(clear);
 
@@ -69,7 +80,9 @@ describe('numbers of a fault', () => {
     expect(patchOf(latency, settings, 'max', 50)).toEqual({ max: 50, min: 50 });
     expect(patchOf(latency, { ...settings, distribution: 'exponential' }, 'min', 300)).toEqual({ min: 300 });
     // The longest latency was out of sight meanwhile.
-    expect(patchOf(latency, { ...settings, distribution: 'exponential', min: 300 }, 'distribution', 'uniform')).toEqual({ distribution: 'uniform', max: 300 });
+    expect(patchOf(latency, { ...settings, distribution: 'exponential', min: 300 }, 'distribution', 'uniform')).toEqual(
+      { distribution: 'uniform', max: 300 },
+    );
   });
 });
 
@@ -121,7 +134,8 @@ describe('network panel', () => {
     show(SettingsColumn);
     one<HTMLButtonElement>('section[aria-label="Network"] .more').click();
     await settled();
-    for (const { name, connections } of linkFaults) expect(document.querySelector(`[data-fault="${name}"]`) !== null, name).toBe(connections !== true);
+    for (const { name, connections } of linkFaults)
+      expect(document.querySelector(`[data-fault="${name}"]`) !== null, name).toBe(connections !== true);
     expect(document.body.textContent).toContain('Longest');
     expect(document.body.textContent).not.toContain('Mean above shortest');
   });

@@ -31,8 +31,12 @@ describe('chosen panel', () => {
       expect(entry.textContent).toContain(formatRank(chosen[i]!.rank));
       expect(entry.getAttribute('aria-label')).toContain(`Instance ${chosen[i]!.slot}: ${chosen[i]!.value}`);
       expect(entry.querySelectorAll('.decided .dot')).toHaveLength(chosen[i]!.quorum.length);
-      expect(entry.querySelectorAll('.dots')[0]!.querySelectorAll('.dot')).toHaveLength(acceptedBy(on.run.world!.votes!, chosen[i]!.slot, chosen[i]!.value).length);
-      expect(entry.querySelectorAll('.dots')[1]!.querySelectorAll('.dot:not(.hollow)')).toHaveLength(chosen[i]!.knownTo.size);
+      expect(entry.querySelectorAll('.dots')[0]!.querySelectorAll('.dot')).toHaveLength(
+        acceptedBy(on.run.world!.votes!, chosen[i]!.slot, chosen[i]!.value).length,
+      );
+      expect(entry.querySelectorAll('.dots')[1]!.querySelectorAll('.dot:not(.hollow)')).toHaveLength(
+        chosen[i]!.knownTo.size,
+      );
     });
   });
 
@@ -52,7 +56,9 @@ describe('chosen panel', () => {
     const { chosen } = on.run.world!;
     chosen.set(1, { ...chosen.get(1)!, conflict: { value: 'other', nodes: [4] } });
     await play(on, 1000);
-    expect(one('[role="alert"]').textContent).toMatch(/Two values are chosen in instance 1.*"other".*Agreement is broken/s);
+    expect(one('[role="alert"]').textContent).toMatch(
+      /Two values are chosen in instance 1.*"other".*Agreement is broken/s,
+    );
   });
 
   it('puts the instance that is clicked into focus, and out of it again', async () => {
@@ -98,7 +104,11 @@ describe('ballots panel', () => {
   });
 
   it('says who is not an acceptor', async () => {
-    await scene({ nodes: 3, us: 9 * SECOND, config: { roles: [['proposer', 'learner'], ['acceptor'], ['acceptor', 'learner']] } });
+    await scene({
+      nodes: 3,
+      us: 9 * SECOND,
+      config: { roles: [['proposer', 'learner'], ['acceptor'], ['acceptor', 'learner']] },
+    });
     show(SlotPanel);
     expect(document.querySelectorAll('tbody tr')[0]!.textContent).toContain('not an acceptor');
   });
@@ -120,7 +130,9 @@ describe('inspector', () => {
     show(NodePanel);
     await settled();
     const inspection = on.bridge.cluster.inspect(2);
-    const rounds = [...document.querySelectorAll('.tree tbody tr')].find((row) => row.querySelector('th')!.textContent.trim() === 'round')!;
+    const rounds = [...document.querySelectorAll('.tree tbody tr')].find(
+      (row) => row.querySelector('th')!.textContent.trim() === 'round',
+    )!;
     const { round } = (inspection.disk as { proposer: { round: number } }).proposer;
     expect([...rounds.querySelectorAll('td')].map((cell) => cell.textContent)).toEqual([String(round), String(round)]);
   });
@@ -132,9 +144,13 @@ describe('inspector', () => {
     one<HTMLButtonElement>('[data-action="crash"]').click();
     await waited(300);
     expect(document.body.textContent).toContain('crashed');
-    expect([...document.querySelectorAll('.tree tbody td:nth-child(2)')].every((cell) => cell.textContent === '')).toBe(true);
+    expect([...document.querySelectorAll('.tree tbody td:nth-child(2)')].every((cell) => cell.textContent === '')).toBe(
+      true,
+    );
     expect(document.querySelectorAll('.tree tbody tr').length).toBeGreaterThan(3);
-    one('button[aria-label="Which disk to restart with"]').dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    one('button[aria-label="Which disk to restart with"]').dispatchEvent(
+      new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
+    );
     await settled();
     one('[role="menuitem"]', 'Restart with an erased disk (unsafe)').click();
     await settled();
@@ -152,7 +168,9 @@ describe('inspector', () => {
     show(NodePanel);
     await waited(300);
     expect([one('.state').textContent, on.bridge.cluster.inspect(2).up]).toEqual(['crashed', true]);
-    expect(new Set([...document.querySelectorAll('.tree tbody td:nth-child(2)')].map((cell) => cell.textContent))).toEqual(new Set(['']));
+    expect(
+      new Set([...document.querySelectorAll('.tree tbody td:nth-child(2)')].map((cell) => cell.textContent)),
+    ).toEqual(new Set(['']));
   });
 
   it('looks again when the node has taken a step, at most four times a second', async () => {
@@ -197,7 +215,10 @@ describe('trees', () => {
   const closed = () => false;
 
   it('stand side by side, newest instances first', () => {
-    const trees = { memory: { acceptor: { 2: { promised: '1.1' }, 10: { promised: '2.1' } } }, disk: { acceptor: { 2: { promised: '1.1' } } } };
+    const trees = {
+      memory: { acceptor: { 2: { promised: '1.1' }, 10: { promised: '2.1' } } },
+      disk: { acceptor: { 2: { promised: '1.1' } } },
+    };
     const rows = treeRows(trees, (path) => path === 'acceptor');
     expect(rows.map(({ path, memory, disk }) => [path, memory, disk])).toEqual([
       ['acceptor', '', ''],

@@ -100,7 +100,9 @@ describe('rows of servers', () => {
     for (const chosen of world.chosen.values()) {
       for (const row of rows) expect(stateOf(world, row, chosen.slot) === 'chosen').toBe(chosen.knownTo.has(row.node));
     }
-    expect(rows.flatMap((row) => [...openStretches(world, row, 1, row.highest)]).some(({ state }) => state === 'hole')).toBe(false);
+    expect(
+      rows.flatMap((row) => [...openStretches(world, row, 1, row.highest)]).some(({ state }) => state === 'hole'),
+    ).toBe(false);
   });
 });
 
@@ -130,7 +132,16 @@ function recorder(): { readonly context: CanvasRenderingContext2D; calls(): numb
 
 function drawn(world: World, view: Viewport): number {
   const { context, calls } = recorder();
-  paintSlots(context, { world, rows: serverRows(world), view, rowHeight: 20, window: null, selected: null, pointed: null, colour: () => '' });
+  paintSlots(context, {
+    world,
+    rows: serverRows(world),
+    view,
+    rowHeight: 20,
+    window: null,
+    selected: null,
+    pointed: null,
+    colour: () => '',
+  });
   return calls();
 }
 
@@ -141,8 +152,16 @@ describe('drawing', () => {
       const { highest } = reach(serverRows(on.run.world!));
       return { ...endOf(boundsOf({ latest: highest, ahead: 0 }, 800), scale(highest)), width: 800 };
     };
-    const near = (): number => drawn(on.run.world!, view(() => 14));
-    const all = (): number => drawn(on.run.world!, view((latest) => 800 / latest));
+    const near = (): number =>
+      drawn(
+        on.run.world!,
+        view(() => 14),
+      );
+    const all = (): number =>
+      drawn(
+        on.run.world!,
+        view((latest) => 800 / latest),
+      );
     const before = { chosen: on.run.world!.chosenCount, near: near(), all: all() };
     await play(on, 300 * SECOND);
     expect(on.run.world!.chosenCount).toBeGreaterThan(2.2 * before.chosen);
@@ -169,7 +188,9 @@ describe('panel of slots', () => {
     const { node, rank } = on.run.world!.terms.at(-1)!;
     const { skipped } = on.run.world!.nodes.get(node)!.view!.replica!;
     expect(skipped).toBeGreaterThan(100);
-    expect(document.body.textContent).toContain(`n${node} leads with ${rank.round}.${rank.node} · phase 1 once, for ${skipped} slots`);
+    expect(document.body.textContent).toContain(
+      `n${node} leads with ${rank.round}.${rank.node} · phase 1 once, for ${skipped} slots`,
+    );
   });
 
   it('has a sentence for each server, lagging ones too, and a document that does not grow with the log', async () => {
@@ -198,7 +219,11 @@ describe('panel of slots', () => {
     expect(spoken()).toMatch(new RegExp(`^Slot ${latest}, n${leaderIn(on.run.world!)}: `));
     for (let i = 0; i < 20; i++) press('ArrowLeft');
     await settled();
-    expect(spoken()).toMatch(new RegExp(`^Slot ${latest - 20}, n\\d: applied\\. c\\d\\.\\d+#\\d+ .*, chosen in ballot \\d+\\.\\d; accepted by .*; applied by `));
+    expect(spoken()).toMatch(
+      new RegExp(
+        `^Slot ${latest - 20}, n\\d: applied\\. c\\d\\.\\d+#\\d+ .*, chosen in ballot \\d+\\.\\d; accepted by .*; applied by `,
+      ),
+    );
     press('Enter');
     expect(on.selection.slot).toBe(latest - 20);
     press('Home');

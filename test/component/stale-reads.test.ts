@@ -7,8 +7,10 @@ describe('reads that missed something', () => {
   const asked = (operation: Operation, result: OperationResult | null, from: number, until: number | null): Asked => ({
     key: String(from), client: 16, session: 1500, sequence: from, mine: true, operation, result, from, until, lost: false,
   }); // prettier-ignore
-  const put = (value: string, from: number, until: number | null) => asked({ type: 'put', key: 'x', value }, until === null ? null : { type: 'done' }, from, until);
-  const get = (value: string | null, from: number) => asked({ type: 'get', key: 'x' }, { type: 'value', value }, from, from + 1);
+  const put = (value: string, from: number, until: number | null) =>
+    asked({ type: 'put', key: 'x', value }, until === null ? null : { type: 'done' }, from, until);
+  const get = (value: string | null, from: number) =>
+    asked({ type: 'get', key: 'x' }, { type: 'value', value }, from, from + 1);
 
   it('are those that no order explains', () => {
     expect(missedBy(get('a', 30), [put('b', 10, 20), put('a', 1, 2)])).toBe('b');

@@ -16,8 +16,12 @@ async function begun(protocol: string, nodes: number, more = {}): Promise<Scene>
   return on;
 }
 
-const texts = (selector: string): string[] => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
-const cardsOf = ({ run }: Scene, slot = 1) => run.nodes.map((node) => cardOf(run.world!, run.world!.nodes.get(node)!, { slot, picked: false, now: 0, leaving: new Map() }));
+const texts = (selector: string): string[] =>
+  [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+const cardsOf = ({ run }: Scene, slot = 1) =>
+  run.nodes.map((node) =>
+    cardOf(run.world!, run.world!.nodes.get(node)!, { slot, picked: false, now: 0, leaving: new Map() }),
+  );
 
 describe('the story', () => {
   it('keeps a crash in sight behind a hundred entries, says that some are left out, and leads to the crash', async () => {
@@ -28,18 +32,30 @@ describe('the story', () => {
     expect(on.run.world!.chosenCount).toBeGreaterThan(100);
     show(StoryPanel);
     await eventually(() => expect(texts('.story h3').slice(-2)).toEqual(['n1 crashed', 'Entries are committed']));
-    expect(texts('.story li:last-child .line').map((text) => Number(/\d+/.exec(text)![0]) - on.run.world!.chosenCount)).toEqual([-3, -2, -1, 0]);
+    expect(
+      texts('.story li:last-child .line').map((text) => Number(/\d+/.exec(text)![0]) - on.run.world!.chosenCount),
+    ).toEqual([-3, -2, -1, 0]);
     expect(texts('.story li:last-child .line.gap')).toEqual(texts('.story li:last-child .line').slice(0, 1));
     one('.story h3 button', 'n1 crashed').click();
-    await eventually(() => expect(on.run.liveRows().at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'crash', node: 1 }));
+    await eventually(() =>
+      expect(on.run.liveRows().at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'crash', node: 1 }),
+    );
   });
 
   it('tells the same fault of several nodes once', async () => {
     const on = await begun('paxos', 5, { client: { enabled: false } });
-    for (const node of [1, 2, 3, 4]) await on.run.command({ type: 'fault', node, fault: 'slow-disk', settings: { sync: node === 4 ? 2 * SECOND : SECOND } });
+    for (const node of [1, 2, 3, 4])
+      await on.run.command({
+        type: 'fault',
+        node,
+        fault: 'slow-disk',
+        settings: { sync: node === 4 ? 2 * SECOND : SECOND },
+      });
     await play(on, SECOND);
     show(StoryPanel);
-    await eventually(() => expect(texts('.story .fault h3')).toEqual([expect.stringMatching(/^n1 /), expect.stringMatching(/^n4 /)]));
+    await eventually(() =>
+      expect(texts('.story .fault h3')).toEqual([expect.stringMatching(/^n1 /), expect.stringMatching(/^n4 /)]),
+    );
     expect(texts('.story .fault .line')).toEqual([expect.stringContaining('The same for n2 and n3.')]);
   });
 
@@ -70,7 +86,12 @@ describe('the story', () => {
     show(StoryPanel);
     const next = () => texts('.lesson ul:first-of-type li');
     await play(on, 0.7 * SECOND);
-    await eventually(() => expect(next()).toEqual([expect.stringMatching(/^Crash of n1.*, after “2 yes sent”$/), expect.stringMatching(/^Restart of n1/)]));
+    await eventually(() =>
+      expect(next()).toEqual([
+        expect.stringMatching(/^Crash of n1.*, after “2 yes sent”$/),
+        expect.stringMatching(/^Restart of n1/),
+      ]),
+    );
     await play(on, 2 * SECOND);
     on.bridge.tellTimeline();
     await eventually(() => expect(next()).toEqual([expect.stringMatching(/^Restart of n1/)]));
@@ -86,13 +107,20 @@ describe('the order of the story', () => {
     for (const value of ['red', 'blue']) await on.run.command({ type: 'propose', node: 1, value, slot: 1 });
     await play(on, 5 * SECOND);
     show(StoryPanel);
-    await eventually(() => expect(texts('.story li').slice(-2)).toEqual([expect.stringMatching(/^n1 wants red.*at ballot 2\.1/), expect.stringMatching(/^n1 wants blue.*already proposing "red" in instance 1\.[\d.]+$/)]));
+    await eventually(() =>
+      expect(texts('.story li').slice(-2)).toEqual([
+        expect.stringMatching(/^n1 wants red.*at ballot 2\.1/),
+        expect.stringMatching(/^n1 wants blue.*already proposing "red" in instance 1\.[\d.]+$/),
+      ]),
+    );
   });
 
   it('does not date knowledge back to the decision', async () => {
     await play(await opened('crash-before-accepted'), 12 * SECOND);
     show(StoryPanel);
-    await eventually(() => expect(texts('.story .chosen .line')[0]).toMatch(/accepted it at 1\.1\. Later, n\d was the first to know/));
+    await eventually(() =>
+      expect(texts('.story .chosen .line')[0]).toMatch(/accepted it at 1\.1\. Later, n\d was the first to know/),
+    );
   });
 
   it('announces a healing behind its partition', async () => {
@@ -120,14 +148,24 @@ describe('the sentence', () => {
 
   it('tells of a proposer that comes after the decision', async () => {
     const on = await begun('paxos', 5, { client: { enabled: false } });
-    await on.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await on.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2, 3],
+        [4, 5],
+      ],
+    });
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 3 * SECOND);
     await on.run.command({ type: 'propose', node: 4, value: 'blue', slot: 1 });
     await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5]] });
     const told = new Set<string>();
     for (let step = 0; step < 40; step++) told.add((await play(on, 0.1 * SECOND), sentenceOf(on, 1)));
-    expect([...told]).toContainEqual(expect.stringMatching(/^Red is chosen\. n4 must ask for it too\. It wanted blue, and gives that up for the vote of n[1-3]\./));
+    expect([...told]).toContainEqual(
+      expect.stringMatching(
+        /^Red is chosen\. n4 must ask for it too\. It wanted blue, and gives that up for the vote of n[1-3]\./,
+      ),
+    );
     expect([...told].at(-1)).toContain('Everybody knows it.');
   });
 });
@@ -143,14 +181,24 @@ it('the table of two-phase commit says what each has said', async () => {
   const on = await opened('all-said-yes');
   await play(on, 5 * SECOND);
   const [said] = on.run.face.table.columns;
-  expect(on.run.nodes.slice(0, 2).map((node) => said!.cell(on.run.world!.nodes.get(node)!, 1))).toMatchObject([{ text: 'commit' }, { text: 'yes' }]);
+  expect(on.run.nodes.slice(0, 2).map((node) => said!.cell(on.run.world!.nodes.get(node)!, 1))).toMatchObject([
+    { text: 'commit' },
+    { text: 'yes' },
+  ]);
 });
 
 describe('nodes', () => {
   it('of two-phase commit wear the wish of the coordinator, its tally, the votes and the outcome', async () => {
     const on = await opened('all-said-yes');
     await play(on, 1.2 * SECOND);
-    expect(cardsOf(on).map(({ wish, wishText, vote }) => [wish, wishText, vote]).slice(0, 2)).toEqual([['red', expect.stringMatching(/^0 of \d votes$/), ''], ['', '', 'red']]);
+    expect(
+      cardsOf(on)
+        .map(({ wish, wishText, vote }) => [wish, wishText, vote])
+        .slice(0, 2),
+    ).toEqual([
+      ['red', expect.stringMatching(/^0 of \d votes$/), ''],
+      ['', '', 'red'],
+    ]);
     await play(on, 3 * SECOND);
     expect(cardsOf(on)[1]).toMatchObject({ chosen: 'commit red', chosenBrief: 'commit', vote: '' });
   });

@@ -31,7 +31,10 @@ async function quiet(): Promise<Scene> {
 
 async function twoPhase(): Promise<Scene> {
   const on = await scene();
-  await on.run.enter('New', on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }));
+  await on.run.enter(
+    'New',
+    on.bridge.request('session:new', { protocol: 'twophase', nodes: 3, seed: 7, client: { enabled: false } }),
+  );
   await play(on, SECOND);
   return on;
 }
@@ -51,14 +54,21 @@ describe('what happens now', () => {
       if (now !== told.at(-1)) told.push(now);
     }
     expect(told[0]).toMatch(/^n1 wants red\. It asks for promises at ballot 1\.1, and has [01] of 3 promises\.$/);
-    expect(told).toContainEqual(expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/));
-    expect(told.at(-1)).toMatch(/^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any two majorities share a node, so instance 1 gets no other value\.$/);
+    expect(told).toContainEqual(
+      expect.stringMatching(/^n1 needs (one|two|three) more votes?\. .* voted for red at 1\.1\. Of 5, 3 are enough\.$/),
+    );
+    expect(told.at(-1)).toMatch(
+      /^Red is chosen\. Everybody knows it\. .* accepted it at 1\.1: 3 of 5 are a majority\. Any two majorities share a node, so instance 1 gets no other value\.$/,
+    );
   });
 
   it('counts the votes that are cast, while the ring counts those that are heard', async () => {
     const on = await quiet();
     await ask(on, 1, 'red');
-    const cards = () => [...on.run.world!.nodes.values()].map((node) => cardOf(on.run.world!, node, { slot: 1, picked: false, now: 0, leaving: new Map() }));
+    const cards = () =>
+      [...on.run.world!.nodes.values()].map((node) =>
+        cardOf(on.run.world!, node, { slot: 1, picked: false, now: 0, leaving: new Map() }),
+      );
     await play(on, SECOND);
     for (let step = 0; step < 200 && cards().filter(({ vote }) => vote !== '').length < 2; step++) await play(on, 5000);
     expect(headline(on)).toMatch(/^n1 needs one more vote\. n1 and n\d have voted for red/);
@@ -128,7 +138,9 @@ describe('what happens now', () => {
     const on = await quiet();
     await on.run.command({ type: 'partition', groups: [[1, 2], [3, 4], [5]] });
     await settled();
-    expect(headline(on)).toBe('No island can choose. The largest island has 2 of 5 acceptors, 3 needed: one more would do.');
+    expect(headline(on)).toBe(
+      'No island can choose. The largest island has 2 of 5 acceptors, 3 needed: one more would do.',
+    );
   });
 
   it('is who leads, in a replicated log', async () => {
@@ -143,7 +155,9 @@ describe('what happens now', () => {
       expect(isStuck(on.run.world!)).toBe(false);
       await on.run.command({ type: 'cut-pattern', pattern: 'deaf', nodes: [node] });
       await settled();
-      expect(headline(on)).toMatch(/^n\d leads.* Too few answers reach it: it hears 1 of 5 \w+, counting itself; 3 needed\.$/);
+      expect(headline(on)).toMatch(
+        /^n\d leads.* Too few answers reach it: it hears 1 of 5 \w+, counting itself; 3 needed\.$/,
+      );
       expect(islandStatus(on.run.world!, on.run.actors).verdict).toBe(`n${node} leads, but hears too few`);
       expect(isStuck(on.run.world!)).toBe(true);
     });
@@ -174,7 +188,13 @@ describe('the story', () => {
   it.each(['red', 'a "b", not its own "c"'])('says why a proposer gives up its wish for %s', async (value) => {
     const on = await quiet();
     show(StoryPanel);
-    await on.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await on.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2, 3],
+        [4, 5],
+      ],
+    });
     await ask(on, 1, value);
     for (let step = 0; step < 200 && !headline(on).includes('Nobody knows'); step++) await play(on, 20_000);
     await on.run.command({ type: 'crash', node: 1, point: 'now' });
@@ -182,12 +202,16 @@ describe('the story', () => {
     await ask(on, 4, 'blue');
     await play(on, 2 * SECOND);
     await written();
-    expect(document.body.textContent).toContain(`It gives up blue: a promise reports a vote for ${value} at 1.1, so ${value} may be chosen already.`);
+    expect(document.body.textContent).toContain(
+      `It gives up blue: a promise reports a vote for ${value} at 1.1, so ${value} may be chosen already.`,
+    );
   });
 
   it.each([3, 4])('says so of the note of engine %i too', (engine) => {
     const note = sentencesOf(engine).mustPropose('1.1 = "red"', 'blue', 1);
-    expect(faceOf({ name: 'paxos' }).retold!(note)).toBe('gives up blue: a promise reports a vote for red at 1.1, so red may be chosen already');
+    expect(faceOf({ name: 'paxos' }).retold!(note)).toBe(
+      'gives up blue: a promise reports a vote for red at 1.1, so red may be chosen already',
+    );
   });
 
   it.each([
@@ -196,7 +220,10 @@ describe('the story', () => {
   ])('keeps two decisions of %s apart', async (_, begin, titles) => {
     const on = await begin();
     show(StoryPanel);
-    for (const [slot, value] of [[1, 'red'], [2, 'blue']] as const) {
+    for (const [slot, value] of [
+      [1, 'red'],
+      [2, 'blue'],
+    ] as const) {
       await on.run.command({ type: 'propose', node: 1, value, slot });
       await play(on, 5 * SECOND);
     }
@@ -230,14 +257,28 @@ describe('the story', () => {
     show(StoryPanel);
     await ask(on, 1, 'red');
     await play(on, 5 * SECOND);
-    await on.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await on.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2, 3],
+        [4, 5],
+      ],
+    });
     await on.run.command({ type: 'crash', node: 1, point: 'now' });
     await play(on, SECOND);
     await written();
     const titles = [...document.querySelectorAll('.story h3')].map(({ textContent }) => textContent);
     expect(titles).toEqual(['n1 wants red', 'Red is chosen', 'n4 and n5 are cut off', 'n1 crashed']);
-    const first = [...document.querySelector('.story li')!.querySelectorAll('.line')].map((line) => line.firstElementChild!.textContent);
-    expect(first).toEqual(expect.arrayContaining(['You ask it for red.', 'It asks for promises at ballot 1.1.', 'It asks for votes for red at 1.1.']));
+    const first = [...document.querySelector('.story li')!.querySelectorAll('.line')].map(
+      (line) => line.firstElementChild!.textContent,
+    );
+    expect(first).toEqual(
+      expect.arrayContaining([
+        'You ask it for red.',
+        'It asks for promises at ballot 1.1.',
+        'It asks for votes for red at 1.1.',
+      ]),
+    );
     document.querySelector<HTMLButtonElement>('.story li .line')!.click();
     await settled();
     expect(on.run.past).not.toBeNull();
@@ -312,7 +353,11 @@ describe('the text of a scenario', () => {
 });
 
 describe('the story of a log', () => {
-  const told = () => [...document.querySelectorAll('.story li')].map((group) => [group.querySelector('h3')!.textContent, ...[...group.querySelectorAll('.line')].map((line) => line.firstElementChild!.textContent)]);
+  const told = () =>
+    [...document.querySelectorAll('.story li')].map((group) => [
+      group.querySelector('h3')!.textContent,
+      ...[...group.querySelectorAll('.line')].map((line) => line.firstElementChild!.textContent),
+    ]);
   const about = (title: RegExp) => told().filter(([first]) => title.test(first!));
 
   it('says once how often a client has asked in vain, and that it was answered', async () => {
@@ -335,7 +380,11 @@ describe('the story of a log', () => {
   it('tells of a change of members once, and of who was taken away', async () => {
     const on = await scene({ protocol: 'raft', nodes: 3, seed: 9, config: { load: { sessions: 0 } }, us: 12 * SECOND });
     show(StoryPanel);
-    await on.run.command({ type: 'request', node: leaderOf(on.run.world!)!.node, request: { type: 'change-members', add: [], remove: [3] } });
+    await on.run.command({
+      type: 'request',
+      node: leaderOf(on.run.world!)!.node,
+      request: { type: 'change-members', add: [], remove: [3] },
+    });
     await play(on, 4 * SECOND);
     await on.run.command({ type: 'remove', node: 3 });
     await play(on, SECOND);

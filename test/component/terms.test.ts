@@ -15,16 +15,28 @@ afterEach(clear);
 
 /** A leader that is cut off leads on. */
 function busy(us: number): Promise<Scene> {
-  return scene({ protocol: 'multipaxos', seed: 3, config: { checkQuorum: false, load: { sessions: 2, pause: 0 } }, us });
+  return scene({
+    protocol: 'multipaxos',
+    seed: 3,
+    config: { checkQuorum: false, load: { sessions: 2, pause: 0 } },
+    us,
+  });
 }
 
 function sends(on: Scene, wanted: (event: RunEvent) => boolean = () => true): number[] {
   const counts = on.run.protocol.messages.map(() => 0);
-  for (const event of readEvents(eventsOf(on.bridge.cluster))) if (event.type === 'send' && wanted(event)) counts[event.kind]!++;
+  for (const event of readEvents(eventsOf(on.bridge.cluster)))
+    if (event.type === 'send' && wanted(event)) counts[event.kind]!++;
   return counts;
 }
 
-const term = (node: number, seq: number, from: number, until: number | null): Term => ({ node, rank: { round: seq, node }, seq, from, until });
+const term = (node: number, seq: number, from: number, until: number | null): Term => ({
+  node,
+  rank: { round: seq, node },
+  seq,
+  from,
+  until,
+});
 const leads = (node: number, seq: number, at: number): Mark => ({ seq, at, node, kind: 'leader', text: '' });
 
 describe('terms of office', () => {
@@ -72,7 +84,9 @@ describe('terms of office', () => {
     await settled();
     const told = () => one('.band .sr-only').textContent;
     const first = on.run.world!.terms.at(-1)!;
-    expect(told()).toMatch(new RegExp(`^Leaders: n${first.node} led with ${first.rank.round}\\.${first.node} from [\\d.]+ s on$`));
+    expect(told()).toMatch(
+      new RegExp(`^Leaders: n${first.node} led with ${first.rank.round}\\.${first.node} from [\\d.]+ s on$`),
+    );
     const rest = on.run.nodes.filter((node) => node !== first.node);
     await on.run.command({ type: 'partition', groups: [[first.node], [...rest, ...on.run.clients]] });
     await play(on, 20 * SECOND);
@@ -129,7 +143,8 @@ describe('messages', () => {
       expect([found.total, found.recent], kind.name).toEqual([all[index], recent[index]]);
     });
     expect(counters.purposes.map(({ purpose }) => purpose)).toEqual(['agreement', 'clients', 'rest']);
-    for (const { total, kinds } of counters.purposes) expect(total).toBe(kinds.reduce((sum, one) => sum + one.total, 0));
+    for (const { total, kinds } of counters.purposes)
+      expect(total).toBe(kinds.reduce((sum, one) => sum + one.total, 0));
     const clients = on.run.protocol.messages.filter((kind) => purposeOf(kind) === 'clients').map(({ name }) => name);
     expect(clients).toEqual(['request', 'response', 'redirect']);
   });
@@ -150,7 +165,9 @@ describe('messages', () => {
     const counters = countersOf(on.run.world!, on.run.protocol);
     const agreement = counters.purposes[0]!;
     expect(one('.big').textContent).toBe(`${eachText(agreement.each)} messages per slot`);
-    const row = [...document.querySelectorAll('tbody tr')].find((each) => each.querySelector('th')!.textContent === 'Aaccept')!;
+    const row = [...document.querySelectorAll('tbody tr')].find(
+      (each) => each.querySelector('th')!.textContent === 'Aaccept',
+    )!;
     const accept = agreement.kinds.find(({ kind }) => kind.name === 'accept')!;
     const cells = [...row.querySelectorAll('td')].map((cell) => cell.textContent);
     expect(cells).toEqual([packetsText(accept.total), packetsText(accept.recent), eachText(accept.each)]);

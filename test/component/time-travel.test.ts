@@ -22,7 +22,9 @@ function worldAt({ bridge }: Scene, seq: number): World {
 
 /** How often moments were asked for, and which. */
 function sought({ bridge }: Scene): number[] {
-  return bridge.requests.filter(({ channel }) => channel === 'history:seek').map(({ argument }) => (argument as { seq: number }).seq);
+  return bridge.requests
+    .filter(({ channel }) => channel === 'history:seek')
+    .map(({ argument }) => (argument as { seq: number }).seq);
 }
 
 beforeEach(async () => {
@@ -347,5 +349,14 @@ describe('log in the past', () => {
 
 function news({ bridge, history }: Scene) {
   const { seq, at } = bridge.cluster.scheduler.log;
-  return { run: bridge.run, seq, at, marks: [], reset: false, exactness: history.exactness, expectations: [], conditioned: [] };
+  return {
+    run: bridge.run,
+    seq,
+    at,
+    marks: [],
+    reset: false,
+    exactness: history.exactness,
+    expectations: [],
+    conditioned: [],
+  };
 }

@@ -24,7 +24,11 @@ describe('places on the track', () => {
 
 describe('marks on the track', () => {
   it('stand together where they are dense, as the most important of them', () => {
-    const clusters = clusterMarks([mark(10, 'heal'), mark(11, 'crash'), mark(12, 'command'), mark(900, 'cut')], 1000, 800);
+    const clusters = clusterMarks(
+      [mark(10, 'heal'), mark(11, 'crash'), mark(12, 'command'), mark(900, 'cut')],
+      1000,
+      800,
+    );
     expect(clusters.map(({ kind, count, lane }) => [kind, count, lane])).toEqual([
       ['crash', 3, 'below'],
       ['cut', 1, 'below'],
@@ -82,16 +86,26 @@ describe('words on the track', () => {
   function sides(seqs: number[], others: number[] = []) {
     const marks = seqs.map((seq) => ({ ...mark(seq, 'crash'), label: 'n1 down' }));
     const width = 500 + 2 * TRACK_PAD;
-    return labelsOf(marks, clusterMarks(marks, 500, width), { width, size: 12, others }).map(({ cluster, align }) => [seqs[cluster.from], align]);
+    return labelsOf(marks, clusterMarks(marks, 500, width), { width, size: 12, others }).map(({ cluster, align }) => [
+      seqs[cluster.from],
+      align,
+    ]);
   }
 
   it('stand after their mark, or before it where something follows or the track ends', () => {
-    expect(sides([100, 130, 495])).toEqual([[100, 'end'], [130, 'start'], [495, 'end']]);
+    expect(sides([100, 130, 495])).toEqual([
+      [100, 'end'],
+      [130, 'start'],
+      [495, 'end'],
+    ]);
     expect(sides([100], [150])).toEqual([[100, 'end']]);
   });
 
   it('are left out where they would cover a mark or other words, and for marks drawn as one', () => {
-    expect(sides([10, 40, 140, 170])).toEqual([[40, 'start'], [170, 'start']]);
+    expect(sides([10, 40, 140, 170])).toEqual([
+      [40, 'start'],
+      [170, 'start'],
+    ]);
     expect(sides([100, 102])).toEqual([]);
   });
 });

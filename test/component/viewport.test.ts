@@ -1,12 +1,32 @@
 import { describe, expect, it } from 'vitest';
 import * as chart from '../../renderer/chart/stretch.ts';
-import { boundsOf, ownScale, scaleMin, SCALE_FIRST, SCALE_MAX, slotAt, slotsIn, xOf, type Extent, type Viewport } from '../../renderer/panels/slots/viewport.ts';
+import {
+  boundsOf,
+  ownScale,
+  scaleMin,
+  SCALE_FIRST,
+  SCALE_MAX,
+  slotAt,
+  slotsIn,
+  xOf,
+  type Extent,
+  type Viewport,
+} from '../../renderer/panels/slots/viewport.ts';
 
 const WIDTH = 600;
-const followEnd = (log: Extent, scale: number): Viewport => ({ ...chart.endOf(boundsOf(log, WIDTH), scale), width: WIDTH });
-const lookAt = (place: number, log: Extent, scale: number): Viewport => ({ ...chart.from(boundsOf(log, WIDTH), place, scale), width: WIDTH });
+const followEnd = (log: Extent, scale: number): Viewport => ({
+  ...chart.endOf(boundsOf(log, WIDTH), scale),
+  width: WIDTH,
+});
+const lookAt = (place: number, log: Extent, scale: number): Viewport => ({
+  ...chart.from(boundsOf(log, WIDTH), place, scale),
+  width: WIDTH,
+});
 const isAtEnd = (view: Viewport, log: Extent): boolean => chart.isAtEnd(boundsOf(log, WIDTH), view, 0.5);
-const zoomed = (view: Viewport, log: Extent, scale: number, x: number): Viewport => ({ ...chart.zoomed(boundsOf(log, WIDTH), view, scale, x), width: WIDTH });
+const zoomed = (view: Viewport, log: Extent, scale: number, x: number): Viewport => ({
+  ...chart.zoomed(boundsOf(log, WIDTH), view, scale, x),
+  width: WIDTH,
+});
 
 const extent = { latest: 5000, ahead: 5008 };
 
@@ -53,7 +73,9 @@ describe('what is in sight of a log', () => {
     expect(scales[0]).toBe(WIDTH / 8);
     expect(scales.at(-1)).toBe(SCALE_FIRST);
     expect(new Set(scales).size).toBeLessThan(8);
-    scales.forEach((scale, i) => expect(followEnd({ latest: i + 1, ahead: 0 }, scale).from === 1 || scale === SCALE_FIRST).toBe(true));
+    scales.forEach((scale, i) =>
+      expect(followEnd({ latest: i + 1, ahead: 0 }, scale).from === 1 || scale === SCALE_FIRST).toBe(true),
+    );
     expect(ownScale({ latest: 4, ahead: 20 }, WIDTH)).toBe(WIDTH / 24);
   });
 
@@ -62,5 +84,7 @@ describe('what is in sight of a log', () => {
     [40, 2],
     [1, 100],
     [0.1, 1000],
-  ])('has numbers at %d pixels a slot every %d slots', (scale, every) => expect(chart.tickEvery(scale, 56)).toBe(every));
+  ])('has numbers at %d pixels a slot every %d slots', (scale, every) =>
+    expect(chart.tickEvery(scale, 56)).toBe(every),
+  );
 });

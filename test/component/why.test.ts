@@ -27,8 +27,10 @@ beforeEach(async () => {
 afterEach(clear);
 
 const text = (selector: string): string => one(selector).textContent!.replace(/\s+/g, ' ').trim();
-const buttonNamed = (name: string): HTMLButtonElement => [...document.querySelectorAll('button')].find((button) => button.textContent!.trim() === name)!;
-const press = (target: EventTarget, key: string) => target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+const buttonNamed = (name: string): HTMLButtonElement =>
+  [...document.querySelectorAll('button')].find((button) => button.textContent!.trim() === name)!;
+const press = (target: EventTarget, key: string) =>
+  target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
 
 describe('why', () => {
   it('is answered in sentences that lead to their moments', async () => {
@@ -67,7 +69,13 @@ describe('the decision', () => {
   const chosen = () => on.run.world!.chosen.get(1)!;
 
   it('is found when the run has come to rest, and marked on the timeline', async () => {
-    on.bridge.home.decision = { seq: chosen().seq - 10, at: chosen().at - 200_000, exact: true, otherwise: 'blue', free: false };
+    on.bridge.home.decision = {
+      seq: chosen().seq - 10,
+      at: chosen().at - 200_000,
+      exact: true,
+      otherwise: 'blue',
+      free: false,
+    };
     show(DecisionMarks, { total: on.history.total, width: 500 });
     show(WhyPanel);
     expect(document.querySelector('.decision')).toBeNull();
@@ -145,7 +153,9 @@ describe('notes', () => {
   it('stand on the timeline, are kept with the run, and count the answers of a room', async () => {
     await on.run.setTransport({ playing: false });
     await ask();
-    expect(on.bridge.home.notes).toEqual([{ at: expect.any(Number) as number, seq: on.history.total, text: 'Who wins?', answers: ['red', 'blue'] }]);
+    expect(on.bridge.home.notes).toEqual([
+      { at: expect.any(Number) as number, seq: on.history.total, text: 'Who wins?', answers: ['red', 'blue'] },
+    ]);
     show(NoteMarks, { total: on.history.total, places: [488] });
     show(NoteCard);
     await settled();
@@ -158,7 +168,9 @@ describe('notes', () => {
     expect(text('.text')).toBe('Who wins?');
     for (const key of ['1', '2', '2']) press(window, key);
     await settled();
-    expect([...document.querySelectorAll('.answers button')].map((button) => button.getAttribute('aria-label'))).toEqual(['red: 1', 'blue: 2']);
+    expect(
+      [...document.querySelectorAll('.answers button')].map((button) => button.getAttribute('aria-label')),
+    ).toEqual(['red: 1', 'blue: 2']);
     buttonNamed('Play on').click();
     await settled();
     expect(on.run.playing).toBe(true);
@@ -168,7 +180,10 @@ describe('notes', () => {
 
   it('are read at once where a run opens paused', async () => {
     const at = on.bridge.cluster.now;
-    on.bridge.home.notes = [{ at: at - 5 * SECOND, seq: 0, text: 'Before' }, { at, seq: 0, text: 'This explains it' }];
+    on.bridge.home.notes = [
+      { at: at - 5 * SECOND, seq: 0, text: 'Before' },
+      { at, seq: 0, text: 'This explains it' },
+    ];
     await on.run.setTransport({ playing: false });
     on.bridge.run++;
     await on.run.attach();
@@ -177,7 +192,10 @@ describe('notes', () => {
   });
 
   it('are read when a paused run is stepped past them', async () => {
-    on.bridge.home.notes = [{ at: SECOND, seq: 0, text: 'First' }, { at: 2.01 * SECOND, seq: 0, text: 'Second' }];
+    on.bridge.home.notes = [
+      { at: SECOND, seq: 0, text: 'First' },
+      { at: 2.01 * SECOND, seq: 0, text: 'Second' },
+    ];
     await on.run.newRun({ nodes: 3, seed: 1 });
     await on.run.setTransport({ playing: false });
     const notes = useNotes();

@@ -11,7 +11,9 @@ const THEMES = ['Light', 'Dark'] as const;
 
 for (const size of SIZES) {
   for (const theme of THEMES) {
-    test(`nothing to complain of in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({ person }) => {
+    test(`nothing to complain of in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+      person,
+    }) => {
       const { page } = person;
       await scene(person, size, theme);
 
@@ -39,7 +41,11 @@ for (const size of SIZES) {
       await cleanPopup(person, 'the list of speeds');
       await page.keyboard.press('Escape');
 
-      for (const [action, title] of [['new-run', 'New run'], ['show-shortcuts', 'Keyboard shortcuts'], ['about', 'Synod']] as const) {
+      for (const [action, title] of [
+        ['new-run', 'New run'],
+        ['show-shortcuts', 'Keyboard shortcuts'],
+        ['about', 'Synod'],
+      ] as const) {
         await person.menu(action);
         await expect(page.getByRole('dialog', { name: title })).toBeVisible();
         await expectAccessible(person, `the dialog ${title}`);
@@ -52,7 +58,9 @@ for (const size of SIZES) {
       await lab(person);
     });
 
-    test(`nothing to complain of among the faults in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({ person }) => {
+    test(`nothing to complain of among the faults in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+      person,
+    }) => {
       const { page } = person;
       await scene(person, size, theme);
       await faults(person);
@@ -94,7 +102,9 @@ for (const size of SIZES) {
       await page.keyboard.press('Escape');
     });
 
-    test(`nothing to complain of in a replicated log in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({ person }) => {
+    test(`nothing to complain of in a replicated log in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+      person,
+    }) => {
       const { page } = person;
       await person.begin({ protocol: 'multipaxos', seed: 41 });
       await dress(person, size, theme);
@@ -132,10 +142,17 @@ for (const theme of THEMES) {
     const alert = page.getByRole('alert', { name: 'Agreement is violated' });
     await alert.getByRole('button', { name: 'Open Checks' }).click();
     await person.filterLog('violated');
-    await expect(page.locator('[data-check="Agreement"]').getByRole('list', { name: 'Events that led to it' })).toBeVisible();
+    await expect(
+      page.locator('[data-check="Agreement"]').getByRole('list', { name: 'Events that led to it' }),
+    ).toBeVisible();
     await expectAccessible(person, 'the card of a violation, the check opened, the alarm in the log');
     await alert.getByRole('button', { name: 'Close' }).click();
-    await page.locator('[data-check="Agreement"]').getByRole('list', { name: 'Events that led to it' }).getByRole('button').first().click();
+    await page
+      .locator('[data-check="Agreement"]')
+      .getByRole('list', { name: 'Events that led to it' })
+      .getByRole('button')
+      .first()
+      .click();
     await expect(page.getByText('— the past')).toBeVisible();
     await expectAccessible(person, 'checks at a moment before the violation');
   });
@@ -175,7 +192,11 @@ async function lab(person: Person): Promise<void> {
 }
 
 /** Gives the window its size and its theme. */
-async function dress({ app, page }: Person, size: (typeof SIZES)[number], theme: (typeof THEMES)[number]): Promise<void> {
+async function dress(
+  { app, page }: Person,
+  size: (typeof SIZES)[number],
+  theme: (typeof THEMES)[number],
+): Promise<void> {
   await app.resize(size.width, size.height);
   await page.getByRole('button', { name: 'Theme' }).click();
   await page.getByRole('menuitemradio', { name: theme }).click();
@@ -184,7 +205,8 @@ async function dress({ app, page }: Person, size: (typeof SIZES)[number], theme:
 
 /** Something of every fault on the stage: the first three nodes are up and together. */
 async function faults({ app, page }: Person): Promise<void> {
-  const command = (argument: Parameters<typeof app.request<'session:command'>>[1]) => app.request('session:command', argument);
+  const command = (argument: Parameters<typeof app.request<'session:command'>>[1]) =>
+    app.request('session:command', argument);
   await command({ type: 'hold', on: true });
   await command({ type: 'link', from: 3, to: 1, settings: { loss: { probability: 0.5 }, flapping: { down: 0.5 } } });
   await command({ type: 'fault', node: 2, fault: 'freeze', settings: { duration: 60_000_000 } });

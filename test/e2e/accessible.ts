@@ -11,7 +11,9 @@ export async function expectAccessible({ page }: { page: Page }, what: string, p
   expect.soft(await violationsOn(page, parts), what).toEqual([]);
 }
 
-/** Axe takes many turns to read a page. If that changes meanwhile, it may hold a text of now against a ground of before. */
+/**
+ * Axe takes many turns to read a page. If that changes meanwhile, it may hold a text of now against a ground of before.
+ */
 export async function violationsOn(page: Page, parts?: string) {
   await loaded(page);
   // Once for a page: it is a megabyte of script.
@@ -39,6 +41,10 @@ async function look(selector: string | undefined) {
   const checker = (window as unknown as { axe: typeof axe }).axe;
   const { violations } = await checker.run(selector ?? document, { preload: false, resultTypes: ['violations'] });
   observer.disconnect();
-  const found = violations.map(({ id, help, nodes }) => ({ id, help, nodes: nodes.map(({ html, failureSummary }) => ({ html, failureSummary })) }));
+  const found = violations.map(({ id, help, nodes }) => ({
+    id,
+    help,
+    nodes: nodes.map(({ html, failureSummary }) => ({ html, failureSummary })),
+  }));
   return { found, changed };
 }

@@ -1,6 +1,6 @@
 /**
- * The app as end-to-end tests use it: the real program, a fresh folder for its data, a real pointer. Whatever goes wrong
- * in the window while a test runs, an error on the console or an exception nobody caught, fails that test.
+ * The app as end-to-end tests use it: the real program, a fresh folder for its data, a real pointer. Whatever goes
+ * wrong in the window while a test runs, an error on the console or an exception nobody caught, fails that test.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -119,9 +119,12 @@ export class SynodApp {
 
   /** Gives the window's page a size, px, and waits until it has it. */
   async resize(width: number, height: number): Promise<void> {
-    await this.inMain(({ BrowserWindow }, size) => {
-      BrowserWindow.getAllWindows()[0]!.setContentSize(size.width, size.height);
-    }, { width, height });
+    await this.inMain(
+      ({ BrowserWindow }, size) => {
+        BrowserWindow.getAllWindows()[0]!.setContentSize(size.width, size.height);
+      },
+      { width, height },
+    );
     await expect.poll(() => this.page.evaluate(() => [window.innerWidth, window.innerHeight])).toEqual([width, height]);
   }
 
@@ -223,7 +226,8 @@ export class SynodApp {
   /** Brings the chosen values to the front, if a window shows the story first. */
   async showChosen(): Promise<void> {
     await this.page.getByRole('tab', { selected: true }).first().waitFor();
-    if ((await this.page.getByRole('tab', { name: 'Story', selected: true }).count()) > 0) await this.page.getByRole('tab', { name: 'Chosen' }).click();
+    if ((await this.page.getByRole('tab', { name: 'Story', selected: true }).count()) > 0)
+      await this.page.getByRole('tab', { name: 'Chosen' }).click();
     await loaded(this.page);
   }
 
@@ -243,7 +247,9 @@ export class SynodApp {
     return found!;
   }
 
-  /** On a busy machine many more have followed. The list is read from its old end, which does not run away as it grows. */
+  /**
+   * On a busy machine many more have followed. The list is read from its old end, which does not run away as it grows.
+   */
   async #findChosen(slot: number): Promise<ChosenRow | undefined> {
     const among = (rows: ChosenRow[]) => rows.find((row) => row.slot === slot);
     const inSight = await this.chosen();
@@ -268,7 +274,8 @@ export class SynodApp {
   /** Waits until the log shows a sentence. */
   async waitForLog(sentence: RegExp): Promise<void> {
     await this.page.getByRole('tab', { selected: true }).first().waitFor();
-    if ((await this.page.getByRole('tab', { name: 'Stage', selected: true }).count()) > 0) await this.page.getByRole('tab', { name: 'Log' }).click();
+    if ((await this.page.getByRole('tab', { name: 'Stage', selected: true }).count()) > 0)
+      await this.page.getByRole('tab', { name: 'Log' }).click();
     await expect
       .poll(async () => (await this.log()).some((line) => sentence.test(line)), `the log says ${sentence}`)
       .toBe(true);
@@ -276,7 +283,11 @@ export class SynodApp {
 }
 
 /** Gives each test the apps it starts, and fails it on any error of their windows. */
-export const test = base.extend<{ folder: string; launch: (options?: LaunchOptions) => Promise<SynodApp>; synod: SynodApp }>({
+export const test = base.extend<{
+  folder: string;
+  launch: (options?: LaunchOptions) => Promise<SynodApp>;
+  synod: SynodApp;
+}>({
   folder: async ({}, use) => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
     await use(folder);
@@ -340,7 +351,10 @@ async function attached(options: Parameters<typeof _electron.launch>[0]): Promis
 
 /** From its spoken name: `Instance 2: red at 3.1 s, accepted by n1, n2 and n3; known to n1. Decided by n1 and n2`. */
 function chosenRow(name: string): ChosenRow {
-  const match = /^(?:Instance|Slot) (\d+): (.*) at [^,;]*(?:, accepted by [^;]*)?; known to ([^.]*)(?:\. Decided by (.*))?$/.exec(name);
+  const match =
+    /^(?:Instance|Slot) (\d+): (.*) at [^,;]*(?:, accepted by [^;]*)?; known to ([^.]*)(?:\. Decided by (.*))?$/.exec(
+      name,
+    );
   if (match === null) throw new Error(`a row of chosen values has a strange name: ${name}`);
   return { slot: Number(match[1]), value: match[2]!, quorum: nodesIn(match[4]), knownTo: nodesIn(match[3]) };
 }
@@ -354,5 +368,8 @@ async function scrollFromEnd(list: Element, pages: number): Promise<{ top: boole
   const place = Math.max(0, list.scrollHeight - pages * list.clientHeight);
   list.scrollTop = place;
   for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
-  return { top: place === 0, names: [...list.querySelectorAll('button, [role="button"]')].map((row) => row.getAttribute('aria-label') ?? '') };
+  return {
+    top: place === 0,
+    names: [...list.querySelectorAll('button, [role="button"]')].map((row) => row.getAttribute('aria-label') ?? ''),
+  };
 }

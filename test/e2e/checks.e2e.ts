@@ -1,4 +1,7 @@
-/** Checks in the running app: what breaks a promise pauses the run, and the window says which two facts contradict each other. */
+/**
+ * Checks in the running app: what breaks a promise pauses the run, and the window says which two facts contradict each
+ * other.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
@@ -6,7 +9,8 @@ import { expect, test as started } from './app.ts';
 import { expect as expected, test, type Person } from './person.ts';
 
 const alert = (page: Page): Locator => page.getByRole('alert', { name: 'Agreement is violated' });
-const moment = async (page: Page): Promise<number> => Number(await page.getByRole('slider', { name: 'Moment of the run' }).getAttribute('aria-valuenow'));
+const moment = async (page: Page): Promise<number> =>
+  Number(await page.getByRole('slider', { name: 'Moment of the run' }).getAttribute('aria-valuenow'));
 const agreement = (page: Page): Locator => page.locator('[data-check="Agreement"]');
 
 /** Quorums that miss each other: two values are chosen, and the run stands still. */
@@ -48,7 +52,9 @@ test('a violation pauses the run; its card covers no node, and leads to the even
   // The last of them is of the step that broke it: the violation is the next mark.
   await behind.last().click();
   await expected(behind.last()).toHaveAttribute('aria-current', 'true');
-  await expected(page.locator('.row.moment .sentence')).toHaveText((await behind.last().locator('.sentence').textContent())!);
+  await expected(page.locator('.row.moment .sentence')).toHaveText(
+    (await behind.last().locator('.sentence').textContent())!,
+  );
   const last = await moment(page);
   await page.keyboard.press('>');
   await expected.poll(() => moment(page)).toBeGreaterThan(last);
@@ -71,7 +77,9 @@ test('all checks hold in a run that does nothing wrong, and each says what it me
   await page.keyboard.press('v');
   const checks = page.getByRole('region', { name: 'Checks', exact: true });
   await expected(checks.getByRole('heading', { name: /^All \d+ checks hold$/ })).toBeVisible();
-  await expected(checks.locator('[data-check]', { hasText: 'At most one command is chosen in a slot.' })).toContainText('holds');
+  await expected(checks.locator('[data-check]', { hasText: 'At most one command is chosen in a slot.' })).toContainText(
+    'holds',
+  );
 });
 
 started('a protocol broken on purpose is called so, and is found out', async ({ launch, folder }) => {

@@ -1,7 +1,9 @@
 /** A value is chosen as soon as a quorum has saved its votes; who knows that is a second fact. */
 import { expect, test } from './person.ts';
 
-test('a value that three of five voted for is chosen, even if they are all parted before anybody knows', async ({ person }) => {
+test('a value that three of five voted for is chosen, even if they are all parted before anybody knows', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 1, speed: 1 / 8, network: { latency: { distribution: 'constant', min: 1_000_000 } } });
   await person.propose(1, 'raven');
@@ -14,7 +16,9 @@ test('a value that three of five voted for is chosen, even if they are all parte
   await app.expectIslands([[1, 2], [3], [4], [5]]);
   await app.request('transport:set', { playing: true, speed: 16 });
 
-  await expect(person.island(1, 2)).toHaveAccessibleName(/2 of 5 acceptors, 3 needed: one more would do, cannot choose/);
+  await expect(person.island(1, 2)).toHaveAccessibleName(
+    /2 of 5 acceptors, 3 needed: one more would do, cannot choose/,
+  );
   await expect.poll(() => person.highestRound(), 'n1 goes on trying').toBeGreaterThan(2);
   await expect(panel).toContainText('"raven" is chosen. Nobody knows it yet');
   await person.show('Chosen');

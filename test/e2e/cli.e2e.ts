@@ -138,7 +138,11 @@ test.describe('a run that is saved', () => {
       expect(code).toBe(4);
       expect(last(lines)).toMatchObject({
         exact: false,
-        divergence: { first: 0, last: expect.any(Number), text: expect.stringMatching(/^The first event that differs is /) },
+        divergence: {
+          first: 0,
+          last: expect.any(Number),
+          text: expect.stringMatching(/^The first event that differs is /),
+        },
       });
     });
   }

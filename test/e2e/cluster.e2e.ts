@@ -69,9 +69,16 @@ test('a node that is held shows what letting go would cut, and Escape lets go wi
 test('nodes chosen together are pulled away together, and an island put onto another heals', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 13 });
-  for (const node of [2, 3]) await app.node(node).locator('.disc').click({ modifiers: ['Shift'] });
+  for (const node of [2, 3])
+    await app
+      .node(node)
+      .locator('.disc')
+      .click({ modifiers: ['Shift'] });
   await person.pullAway(2, () => expect(person.preview).toContainText('6 links'));
-  await app.expectIslands([[1, 4, 5], [2, 3]]);
+  await app.expectIslands([
+    [1, 4, 5],
+    [2, 3],
+  ]);
 
   await person.stageIsStill();
   const caption = (await page.locator('button[data-island="2,3"]').boundingBox())!;
@@ -85,7 +92,9 @@ test('nodes chosen together are pulled away together, and an island put onto ano
   await app.expectIslands([[1, 2, 3, 4, 5]]);
 });
 
-test('a minority island cannot choose, the majority can, and healing tells the late nodes the same values', async ({ person }) => {
+test('a minority island cannot choose, the majority can, and healing tells the late nodes the same values', async ({
+  person,
+}) => {
   const { app } = person;
   await person.begin({ seed: 14 });
   await person.propose(1, 'together');
@@ -93,13 +102,18 @@ test('a minority island cannot choose, the majority can, and healing tells the l
   await person.pullAway(4);
   await app.expectIslands([[1, 2, 3, 5], [4]]);
   await person.putOnto(5, 4);
-  await app.expectIslands([[1, 2, 3], [4, 5]]);
+  await app.expectIslands([
+    [1, 2, 3],
+    [4, 5],
+  ]);
   await expect(person.island(4, 5)).toHaveAccessibleName(/cannot choose/);
   await expect(person.island(1, 2, 3)).toHaveAccessibleName(/can choose/);
 
   await person.propose(4, 'minority');
   await person.show('Ballots');
-  await expect.poll(async () => (await person.ballots())[3]!.promised, 'n4 tries again and again').toMatch(/^[3-9]\.4$/);
+  await expect
+    .poll(async () => (await person.ballots())[3]!.promised, 'n4 tries again and again')
+    .toMatch(/^[3-9]\.4$/);
   await person.show('Chosen');
   expect((await app.chosen()).map(({ value }) => value)).toEqual(['together']);
 
@@ -140,5 +154,7 @@ for (const nodes of [1, 9, 15]) {
 async function chosenInMemory({ app }: Person, node: number): Promise<Json[]> {
   const { memory } = await app.request('node:inspect', { node });
   const { learner } = memory as { learner: { chosen: { [instance: string]: { value: string } } } };
-  return Object.keys(learner.chosen).sort((a, b) => Number(a) - Number(b)).map((instance) => learner.chosen[instance]!.value);
+  return Object.keys(learner.chosen)
+    .sort((a, b) => Number(a) - Number(b))
+    .map((instance) => learner.chosen[instance]!.value);
 }

@@ -8,13 +8,17 @@ import { expect, test, type SynodApp } from './app.ts';
 const cluster = (app: SynodApp, title: string): Locator => app.page.getByRole('region', { name: title, exact: true });
 
 async function islandsOf(app: SynodApp, title: string): Promise<string[]> {
-  return cluster(app, title).locator('button[data-island]').evaluateAll((captions) => captions.map((one) => one.getAttribute('data-island')!).sort());
+  return cluster(app, title)
+    .locator('button[data-island]')
+    .evaluateAll((captions) => captions.map((one) => one.getAttribute('data-island')!).sort());
 }
 
 /** Drags a node out to sea, with the hand in one of the clusters. */
 async function dragOff(app: SynodApp, title: string, node: number): Promise<void> {
   const disc = await cluster(app, title).locator(`button[data-node="${node}"] .disc`).boundingBox();
-  const stage = await cluster(app, title).getByRole('region', { name: `Stage of ${title}` }).boundingBox();
+  const stage = await cluster(app, title)
+    .getByRole('region', { name: `Stage of ${title}` })
+    .boundingBox();
   const { mouse } = app.page;
   await mouse.move(disc!.x + disc!.width / 2, disc!.y + disc!.height / 2);
   await mouse.down();
@@ -44,7 +48,10 @@ test('a node that is dragged away in one cluster leaves in all, until only one i
   for (const title of compared) await expect.poll(() => islandsOf(app, title)).toHaveLength(2);
   await expect(page.getByText(/^n5 was cut off .* ago/)).toBeVisible();
 
-  await page.getByRole('radio', { name: 'On one' }).or(page.getByRole('button', { name: 'On one' })).click();
+  await page
+    .getByRole('radio', { name: 'On one' })
+    .or(page.getByRole('button', { name: 'On one' }))
+    .click();
   await dragOff(app, 'Multi-Paxos', 3);
   await expect.poll(() => islandsOf(app, 'Multi-Paxos')).toHaveLength(3);
   expect(await islandsOf(app, 'Raft')).toHaveLength(2);
@@ -56,12 +63,15 @@ test('a node that is dragged away in one cluster leaves in all, until only one i
   await expect(cluster(app, 'Multi-Paxos').locator('button[data-node="1"]')).toHaveAccessibleName(/\bup\b/);
 });
 
-test('a hand on the timeline shows all clusters as they were, and what is done there they go on from', async ({ launch }) => {
+test('a hand on the timeline shows all clusters as they were, and what is done there they go on from', async ({
+  launch,
+}) => {
   const app = await launch({ args: ['--seed', '1'] });
   const { page } = app;
   await app.resize(1440, 900);
   await begin(app, '11');
-  const islands = (): Promise<number[]> => Promise.all(compared.map(async (title) => (await islandsOf(app, title)).length));
+  const islands = (): Promise<number[]> =>
+    Promise.all(compared.map(async (title) => (await islandsOf(app, title)).length));
   await dragOff(app, 'Raft', 5);
   await expect.poll(islands).toEqual([2, 2]);
 
@@ -86,11 +96,13 @@ test('a hand on the timeline shows all clusters as they were, and what is done t
   const told = expect(page.getByText('All clusters continue from here')).toBeVisible();
   await page.keyboard.press('c');
   await told;
-  for (const title of compared) await expect(cluster(app, title).locator('button[data-node="1"]')).toHaveAccessibleName(/crashed/);
+  for (const title of compared)
+    await expect(cluster(app, title).locator('button[data-node="1"]')).toHaveAccessibleName(/crashed/);
   await expect(page.getByRole('button', { name: 'Go live' })).toBeHidden();
 
   await page.keyboard.press('Control+z');
-  for (const title of compared) await expect(cluster(app, title).locator('button[data-node="1"]')).toHaveAccessibleName(/\bup\b/);
+  for (const title of compared)
+    await expect(cluster(app, title).locator('button[data-node="1"]')).toHaveAccessibleName(/\bup\b/);
   await page.keyboard.press('End');
   await expect.poll(islands).toEqual([2, 2]);
 });
@@ -141,13 +153,16 @@ test('a check that fails in one cluster pauses all, and is what the comparison s
   await page.getByRole('option', { name: 'broken: committed-by-the-leader-alone' }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
-  await expect(comparison.getByRole('heading', { level: 1 })).toHaveText(/^ZAB, committed-by-the-leader-alone: \w+ is violated\.$/);
+  await expect(comparison.getByRole('heading', { level: 1 })).toHaveText(
+    /^ZAB, committed-by-the-leader-alone: \w+ is violated\.$/,
+  );
   await expect(comparison.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
 
 test('a file with several protocols opens as a comparison', async ({ launch }) => {
   const app = await launch({ args: [join(import.meta.dirname, '..', 'unit', 'compare', 'leader-cut-off.yaml')] });
-  for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease']) await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
+  for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
+    await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
   await expect(app.page.getByText('3 clusters, 5 nodes each, seed 11')).toBeVisible();
   await app.request('compare:transport', { speed: 16 });
   await expect(app.page.getByText(/cut off .* ago, in all three at once/)).toBeVisible();
@@ -163,7 +178,10 @@ test('comparisons and their dialog are accessible, in both themes', async ({ lau
   await expectAccessible(app, 'the dialog');
   await page.getByRole('button', { name: 'Start' }).click();
   for (const title of compared) await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
-  for (const [colorScheme, width, height] of [['light', 1440, 900], ['dark', 1024, 700]] as const) {
+  for (const [colorScheme, width, height] of [
+    ['light', 1440, 900],
+    ['dark', 1024, 700],
+  ] as const) {
     await app.resize(width, height);
     await page.emulateMedia({ colorScheme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
@@ -178,7 +196,11 @@ test('F5 presents all clusters, and no key gives one stage its tools', async ({ 
   await begin(app, '11');
   await cluster(app, 'Raft').locator('button[data-node="1"] .disc').click();
   const zoom = () => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.getZoomFactor());
-  for (const [key, isLarge] of [['Escape', false], ['F5', true], ['Escape', false]] as const) {
+  for (const [key, isLarge] of [
+    ['Escape', false],
+    ['F5', true],
+    ['Escape', false],
+  ] as const) {
     await page.keyboard.press(key);
     await expect.poll(async () => (await zoom()) > 1).toBe(isLarge);
     await expect(cluster(app, 'Raft').locator('.footer')).toHaveCount(0);

@@ -63,7 +63,8 @@ test('speed goes from a sixteenth to as fast as possible', async ({ person }) =>
 test('presets of the network act at once', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 34 });
-  const preset = (name: string) => person.settings.getByRole('group', { name: 'Presets' }).getByRole('button', { name });
+  const preset = (name: string) =>
+    person.settings.getByRole('group', { name: 'Presets' }).getByRole('button', { name });
   await expect(preset('Classroom')).toHaveAttribute('aria-pressed', 'true');
   expect(await decisionTime(person, 1, 'slow')).toBeGreaterThan(1600);
   await preset('LAN').click();
@@ -114,7 +115,8 @@ test('everything that is done to a node can be done from the keyboard', async ({
   const focused = () => page.evaluate(() => Number((document.activeElement as HTMLElement | null)?.dataset.node ?? 0));
   for (let press = 0; press < 60 && (await focused()) === 0; press++) await page.keyboard.press('Tab');
   expect(await focused()).toBe(1);
-  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowLeft', 'ArrowLeft']) if ((await focused()) !== 4) await page.keyboard.press(key);
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowLeft', 'ArrowLeft'])
+    if ((await focused()) !== 4) await page.keyboard.press(key);
   expect(await focused()).toBe(4);
 
   await page.keyboard.press('i');
@@ -150,7 +152,13 @@ test('the question mark lists the shortcuts', async ({ person }) => {
   await person.begin({ seed: 37 });
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
-  for (const [what, key] of [['Play or pause', 'Space'], ['One event', '.'], ['Isolate', 'I'], ['Crash', 'C'], ['New run…', 'N']]) {
+  for (const [what, key] of [
+    ['Play or pause', 'Space'],
+    ['One event', '.'],
+    ['Isolate', 'I'],
+    ['Crash', 'C'],
+    ['New run…', 'N'],
+  ]) {
     const term = dialog.getByRole('term').filter({ hasText: new RegExp(`^${what}$`) });
     await expect(term.locator('xpath=..').locator('kbd').last()).toHaveText(key!);
   }
@@ -180,7 +188,9 @@ test('the log is filtered by node, kind, words and expressions', async ({ person
   expect(await app.log()).not.toHaveLength(0);
   for (const sentence of await app.log()) expect(sentence).toContain('pear');
   await person.filterLog('/^n2 → n[45] prepare/');
-  await expect.poll(() => app.log()).toEqual([expect.stringMatching(/^n2 → n4 prepare/), expect.stringMatching(/^n2 → n5 prepare/)]);
+  await expect
+    .poll(() => app.log())
+    .toEqual([expect.stringMatching(/^n2 → n4 prepare/), expect.stringMatching(/^n2 → n5 prepare/)]);
   await person.filterLog('/n(2/');
   await expect(page.getByText(/^Not a regular expression/)).toBeVisible();
   await expect(page.getByRole('textbox', { name: 'Filter the log' })).toHaveAttribute('aria-invalid', 'true');
@@ -227,7 +237,7 @@ async function chooseByKey({ page }: Person, entry: string): Promise<void> {
 /** Waits until the log has come to rest where it was scrolled to. */
 async function scrollIsStill({ page }: Person): Promise<void> {
   await page.getByRole('list', { name: 'Events' }).evaluate(async (list) => {
-    for (let before = -1, still = 0; still < 10; ) {
+    for (let before = -1, still = 0; still < 10;) {
       await new Promise((done) => requestAnimationFrame(done));
       still = list.scrollTop === before ? still + 1 : 0;
       before = list.scrollTop;
@@ -238,7 +248,8 @@ async function scrollIsStill({ page }: Person): Promise<void> {
 /** Whether the packets on the stage stand in the same places before and after some frames. */
 function painted({ page }: Person, frames: number): Promise<boolean> {
   return page.evaluate(async (count) => {
-    const places = (): string => [...document.querySelectorAll('.air .packets canvas')].map((packet) => getComputedStyle(packet).transform).join();
+    const places = (): string =>
+      [...document.querySelectorAll('.air .packets canvas')].map((packet) => getComputedStyle(packet).transform).join();
     const before = places();
     for (let frame = 0; frame < count; frame++) await new Promise((done) => requestAnimationFrame(done));
     return places() === before;
@@ -267,5 +278,7 @@ async function decisionTime(person: Person, slot: number, value: string): Promis
 /** The rows of the log that are in sight, each with its time. */
 async function timedLog({ page }: Person): Promise<string[]> {
   const rows = await page.getByRole('list', { name: 'Events' }).getByRole('listitem').all();
-  return Promise.all(rows.map(async (row) => `${await row.locator('.time').innerText()} ${await row.locator('.sentence').innerText()}`));
+  return Promise.all(
+    rows.map(async (row) => `${await row.locator('.time').innerText()} ${await row.locator('.sentence').innerText()}`),
+  );
 }

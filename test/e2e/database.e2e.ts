@@ -20,13 +20,18 @@ async function begin(person: Person): Promise<void> {
 
 /** The cells of a server's row by column, with what marks them. */
 async function row(person: Person, server: number): Promise<Record<string, { text: string; differs: boolean }>> {
-  return panel(person).locator('table').evaluate((table, index) => {
-    const heads = [...table.querySelectorAll('thead th')].map((head) => head.textContent.trim());
-    const cells = [...table.querySelectorAll('tbody tr')[index]!.querySelectorAll('th, td')];
-    return Object.fromEntries(
-      cells.map((cell, i) => [heads[i]!, { text: cell.textContent.trim(), differs: cell.classList.contains('different') }]),
-    );
-  }, server - 1);
+  return panel(person)
+    .locator('table')
+    .evaluate((table, index) => {
+      const heads = [...table.querySelectorAll('thead th')].map((head) => head.textContent.trim());
+      const cells = [...table.querySelectorAll('tbody tr')[index]!.querySelectorAll('th, td')];
+      return Object.fromEntries(
+        cells.map((cell, i) => [
+          heads[i]!,
+          { text: cell.textContent.trim(), differs: cell.classList.contains('different') },
+        ]),
+      );
+    }, server - 1);
 }
 
 async function leader(person: Person): Promise<number> {
@@ -66,7 +71,9 @@ test('a transaction: it gets its ID, notes a write, and is seen everywhere once 
   await button(person, 'Commit').click();
   await expect(latest(person)).toContainText('done');
   for (const server of SERVERS) {
-    await expect.poll(() => row(person, server)).toMatchObject({ colour: { text: 'blue', differs: false }, 'Next ID': { text: '#2' } });
+    await expect
+      .poll(() => row(person, server))
+      .toMatchObject({ colour: { text: 'blue', differs: false }, 'Next ID': { text: '#2' } });
   }
 });
 
@@ -79,7 +86,13 @@ test('a server that was cut off answers a local read with what is old, and the p
   const led = await leader(person);
   const far = [a, b].includes(led) ? SERVERS.filter((server) => server !== led).slice(0, 2) : [a, b];
   const near = SERVERS.filter((server) => !far.includes(server));
-  await person.app.request('session:command', { type: 'partition', groups: [[...near, C1], [...far, C2]] });
+  await person.app.request('session:command', {
+    type: 'partition',
+    groups: [
+      [...near, C1],
+      [...far, C2],
+    ],
+  });
   await put(person, 'x', 'after');
   await expect(latest(person)).toContainText('done');
   await expect.poll(() => row(person, near[0]!)).toMatchObject({ x: { text: 'after', differs: false } });
@@ -96,12 +109,20 @@ test('a server that was cut off answers a local read with what is old, and the p
   await expect(latest(person)).toContainText('Stale: after had been written');
 });
 
-test('in a minority an operation waits and says why; another is asked meanwhile; healed, both are answered', async ({ person }) => {
+test('in a minority an operation waits and says why; another is asked meanwhile; healed, both are answered', async ({
+  person,
+}) => {
   await begin(person);
   const led = await leader(person);
   const far = SERVERS.filter((server) => server !== led).slice(0, 2);
   const near = SERVERS.filter((server) => !far.includes(server));
-  await person.app.request('session:command', { type: 'partition', groups: [[...near, C1], [...far, C2]] });
+  await person.app.request('session:command', {
+    type: 'partition',
+    groups: [
+      [...near, C1],
+      [...far, C2],
+    ],
+  });
   await as(person, 'c2');
   await put(person, 'x', 'patience');
   await expect(latest(person)).toContainText('waits');
@@ -114,7 +135,8 @@ test('in a minority an operation waits and says why; another is asked meanwhile;
   await person.app.request('session:command', { type: 'partition', groups: [[...SERVERS, C1, C2]] });
   await expect(mine.getByText('done', { exact: true })).toHaveCount(2);
   await person.page.getByText('Tables', { exact: true }).click();
-  for (const server of SERVERS) await expect.poll(() => row(person, server)).toMatchObject({ x: { text: 'patience' }, y: { text: 'more' } });
+  for (const server of SERVERS)
+    await expect.poll(() => row(person, server)).toMatchObject({ x: { text: 'patience' }, y: { text: 'more' } });
 });
 
 test('a run with a database is begun from the panel, and is driven from the keyboard', async ({ person }) => {
@@ -144,7 +166,9 @@ test('the load and the protocol are set while it runs', async ({ person }) => {
   await person.setNumber('Pause', '500');
   await expect(person.settings.getByText('in progress')).toBeVisible();
   await page.getByText('All', { exact: true }).last().click();
-  await expect(panel(person).getByRole('list', { name: 'All operations, newest first' }).getByText('done').first()).toBeVisible();
+  await expect(
+    panel(person).getByRole('list', { name: 'All operations, newest first' }).getByText('done').first(),
+  ).toBeVisible();
   await person.settings.getByRole('button', { name: /^Reads/ }).click();
   await person.settings.getByText('Lease', { exact: true }).click();
   await expect(person.settings.getByText('Correct only while clocks differ')).toBeVisible();
@@ -152,8 +176,14 @@ test('the load and the protocol are set while it runs', async ({ person }) => {
 });
 
 for (const theme of ['Light', 'Dark'] as const) {
-  for (const size of [{ width: 1024, height: 700 }, { width: 1440, height: 900 }, { width: 1920, height: 1080 }]) {
-    test(`nothing to complain of in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({ person }) => {
+  for (const size of [
+    { width: 1024, height: 700 },
+    { width: 1440, height: 900 },
+    { width: 1920, height: 1080 },
+  ]) {
+    test(`nothing to complain of in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+      person,
+    }) => {
       const { app, page } = person;
       await app.resize(size.width, size.height);
       await begin(person);
@@ -163,7 +193,13 @@ for (const theme of ['Light', 'Dark'] as const) {
       await expect(latest(person)).toContainText('done');
       const led = await leader(person);
       const [far = 0, down = 0, ...near] = SERVERS.filter((server) => server !== led);
-      await app.request('session:command', { type: 'partition', groups: [[led, down, ...near, C1], [far, C2]] });
+      await app.request('session:command', {
+        type: 'partition',
+        groups: [
+          [led, down, ...near, C1],
+          [far, C2],
+        ],
+      });
       await put(person, 'x', '2');
       await expect(latest(person)).toContainText('done');
       await app.request('session:command', { type: 'crash', node: down });
@@ -185,7 +221,11 @@ for (const theme of ['Light', 'Dark'] as const) {
       await clean(person, 'the form of a read, with its warning');
       await person.openSettings();
       await person.settings.getByRole('switch', { name: 'Clients send requests' }).first().click();
-      for (const group of ['Reads', 'Leader', 'Requests', 'Snapshots']) await page.getByRole('button', { name: new RegExp(`^${group}`) }).first().click();
+      for (const group of ['Reads', 'Leader', 'Requests', 'Snapshots'])
+        await page
+          .getByRole('button', { name: new RegExp(`^${group}`) })
+          .first()
+          .click();
       await clean(person, 'the load and the settings of the protocol');
     });
   }

@@ -4,16 +4,23 @@ import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type SynodApp } from './app.ts';
 
-const signal = (...signals: readonly NodeJS.Signals[]) => (app: SynodApp) => {
-  for (const name of signals) app.electron.process().kill(name);
-};
+const signal =
+  (...signals: readonly NodeJS.Signals[]) =>
+  (app: SynodApp) => {
+    for (const name of signals) app.electron.process().kill(name);
+  };
 
 /** To Chromium's other processes too. */
 const signalAll = (name: NodeJS.Signals) => (app: SynodApp) => process.kill(-app.electron.process().pid!, name);
 
 /** How the app ends, and whether it has time to close the run. The number of nodes tells the runs apart. */
 const ways: readonly [name: string, nodes: number, closed: boolean, end: (app: SynodApp) => unknown][] = [
-  ['closing the window', 2, true, (app) => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.close())],
+  [
+    'closing the window',
+    2,
+    true,
+    (app) => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.close()),
+  ],
   ['SIGTERM', 3, true, signal('SIGTERM')],
   ['SIGHUP', 4, true, signal('SIGHUP')],
   ['Ctrl+C, which npm hands on as well', 5, true, signal('SIGINT', 'SIGINT')],
@@ -38,7 +45,10 @@ test('a run survives every end of the app, and opens from the menu', async ({ la
   );
   await last.inMain(({ Menu }) => {
     const { items } = Menu.getApplicationMenu()!.items.find(({ label }) => label === '&File')!.submenu!;
-    items.find(({ label }) => label === 'Recent Runs')!.submenu!.items.at(-1)!.click();
+    items
+      .find(({ label }) => label === 'Recent Runs')!
+      .submenu!.items.at(-1)!
+      .click();
   });
   await expect.poll(async () => (await last.request('session:attach', undefined)).header.nodes).toEqual([1, 2]);
   expect((await last.request('node:inspect', { node: 2 })).up).toBe(false);

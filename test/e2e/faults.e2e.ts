@@ -56,14 +56,18 @@ test('a crash and a restart keep the promise: on disk before anybody heard of it
   expect(crashed.instances.get(1)).toMatchObject({ value: 'first' });
   expect(crashed.instances.get(2)).toEqual({ promised: '1.2', accepted: '', value: '' });
   await app.node(3).locator('.disc').click();
-  await expect.poll(async () => (await person.inspected()).get('acceptor.2.promised')).toEqual({ memory: '', disk: '1.2' });
+  await expect
+    .poll(async () => (await person.inspected()).get('acceptor.2.promised'))
+    .toEqual({ memory: '', disk: '1.2' });
   expect((await person.inspected()).get('acceptor.1.accepted.value')?.disk).toBe('first');
 
   // Alone, so that whatever it knows of instance 2 it has from its disk.
   await person.choose(3, 'Isolate');
   await person.restart(3);
   await person.expectUp(3, true);
-  await expect.poll(async () => (await person.inspected()).get('acceptor.2.promised')).toEqual({ memory: '1.2', disk: '1.2' });
+  await expect
+    .poll(async () => (await person.inspected()).get('acceptor.2.promised'))
+    .toEqual({ memory: '1.2', disk: '1.2' });
   await expect(app.node(3)).toHaveAccessibleName(/promised 1\.2/);
 
   await person.choose(3, /Move to the island/);
@@ -156,7 +160,9 @@ test('a node whose disk cannot be read shows as crashed with the error, and the 
   await app.waitForChosen(2, [1, 2, 3, 4, 5]);
 });
 
-test('the knife cuts the link it is drawn across, one way with Shift, and all cuts are mended at once', async ({ person }) => {
+test('the knife cuts the link it is drawn across, one way with Shift, and all cuts are mended at once', async ({
+  person,
+}) => {
   const { page } = person;
   await person.begin({ seed: 27 });
   await cutWithKnife(person, 1, 2, { before: () => expect(person.preview).toHaveText('cuts n1 ↔ n2') });
@@ -173,7 +179,9 @@ test('the knife cuts the link it is drawn across, one way with Shift, and all cu
   await expect(page.getByRole('button', { name: /^Mend/ })).toHaveCount(0);
 });
 
-test('a mute node hears all and is heard by nobody: what it proposes is chosen only once it is mended', async ({ person }) => {
+test('a mute node hears all and is heard by nobody: what it proposes is chosen only once it is mended', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 28 });
   await person.chooseWithin(1, 'Cut around n1', /^Mute/);
@@ -186,7 +194,9 @@ test('a mute node hears all and is heard by nobody: what it proposes is chosen o
   expect((await app.waitForChosen(2)).value).toBe('heard');
 });
 
-test('hold stops time: packets and timers wait in a list, and a click, a key or a menu has one thing happen', async ({ person }) => {
+test('hold stops time: packets and timers wait in a list, and a click, a key or a menu has one thing happen', async ({
+  person,
+}) => {
   const { app, page } = person;
   // The five learners ask once when they start, and then not again: what waits later is what was proposed.
   await person.begin({ seed: 29, speed: 4, config: { learnEvery: 3_600_000_000 } });
@@ -244,7 +254,10 @@ test('a link is clicked and spoiled in one direction; the table of links says so
   const at = await onLink(person, 1, 2);
   await page.mouse.click(at.x, at.y);
   const popover = page.getByRole('dialog', { name: /^Link n1/ });
-  await popover.getByRole('radio', { name: 'n1 → n2' }).or(popover.getByRole('button', { name: 'n1 → n2' })).click();
+  await popover
+    .getByRole('radio', { name: 'n1 → n2' })
+    .or(popover.getByRole('button', { name: 'n1 → n2' }))
+    .click();
   await popover.getByRole('textbox', { name: 'Loss' }).fill('100');
   await popover.getByRole('textbox', { name: 'Loss' }).press('Enter');
   await person.expectLogged('the link n1 → n2 was changed');

@@ -1,7 +1,12 @@
 /** Find or do takes the keyboard to each setting, wherever in the column that is. */
 import { expect, test } from './app.ts';
 
-for (const [name, title] of [['paxos', 'Single-decree Paxos'], ['multipaxos', 'Multi-Paxos'], ['raft', 'Raft'], ['zab', 'ZAB']] as const) {
+for (const [name, title] of [
+  ['paxos', 'Single-decree Paxos'],
+  ['multipaxos', 'Multi-Paxos'],
+  ['raft', 'Raft'],
+  ['zab', 'ZAB'],
+] as const) {
   test(`every setting of ${name} is reached, and the window stays where it is`, async ({ launch }) => {
     const app = await launch();
     const { page } = app;
@@ -28,7 +33,9 @@ for (const [name, title] of [['paxos', 'Single-decree Paxos'], ['multipaxos', 'M
       await settings.getByText(setting, { exact: true }).click();
       const focused = page.getByRole('complementary', { name: 'Settings' }).locator(':focus');
       await expect(focused, setting).toBeInViewport();
-      reached.add(await focused.evaluate((control) => `${control.id} ${control.parentElement!.ariaLabel} ${control.ariaLabel}`));
+      reached.add(
+        await focused.evaluate((control) => `${control.id} ${control.parentElement!.ariaLabel} ${control.ariaLabel}`),
+      );
       expect((await page.getByRole('banner').boundingBox())!.y, setting).toBe(0);
     }
     expect(reached.size).toBe(names.length);

@@ -13,7 +13,9 @@ test('a stale read is not linearizable: the window says so, names it, and goes t
   await page.getByRole('button', { name: 'Show the history' }).click();
   await expect(page.getByRole('tab', { name: /^History.*not linearizable/ })).toHaveAttribute('aria-selected', 'true');
   await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
-  await expect(panel(person)).toContainText('c1 get x → old fits nowhere: after numbers 1 to 2 it would be answered new');
+  await expect(panel(person)).toContainText(
+    'c1 get x → old fits nowhere: after numbers 1 to 2 it would be answered new',
+  );
   // The keyboard stands at it.
   await panel(person).getByRole('grid').focus();
   await expect(page.locator('#operation-in-focus')).toContainText('c1: get x, answered old, fits nowhere');

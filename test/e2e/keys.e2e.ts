@@ -1,4 +1,7 @@
-/** Every key that the window advertises, pressed after a click with the mouse: the control that was clicked has the focus. */
+/**
+ * Every key that the window advertises, pressed after a click with the mouse: the control that was clicked has the
+ * focus.
+ */
 import { loaded } from './loaded.ts';
 import { expect, test, type Person } from './person.ts';
 
@@ -14,9 +17,16 @@ const CONTROLS: readonly { readonly what: string; click(person: Person): Promise
     },
   },
   { what: 'a slider', click: (person) => person.slider('Duplication').click() },
-  { what: 'a group of choices', click: ({ settings }) => settings.getByRole('group', { name: 'Presets' }).getByRole('button', { name: 'Classroom' }).click() },
+  {
+    what: 'a group of choices',
+    click: ({ settings }) =>
+      settings.getByRole('group', { name: 'Presets' }).getByRole('button', { name: 'Classroom' }).click(),
+  },
   { what: 'a node', click: ({ app }) => app.node(2).locator('.disc').click() },
-  { what: 'the edge of a panel', click: ({ page }) => page.getByRole('separator', { name: 'Height of the lower panel' }).click() },
+  {
+    what: 'the edge of a panel',
+    click: ({ page }) => page.getByRole('separator', { name: 'Height of the lower panel' }).click(),
+  },
 ];
 
 test('Space pauses and End goes live, whatever was clicked', async ({ person }) => {
@@ -83,13 +93,22 @@ test('every key that the window lists does its work after a click', async ({ per
 
   await page.keyboard.press('?');
   await expect(dialog('Keyboard shortcuts')).toBeVisible();
-  const rows = await dialog('Keyboard shortcuts').locator('dl > div:has(kbd)').evaluateAll((all) =>
-    all.map((row) => ({ what: row.querySelector('dt')!.textContent, keys: [...row.querySelectorAll('kbd')].map((key) => key.textContent) })),
-  );
+  const rows = await dialog('Keyboard shortcuts')
+    .locator('dl > div:has(kbd)')
+    .evaluateAll((all) =>
+      all.map((row) => ({
+        what: row.querySelector('dt')!.textContent,
+        keys: [...row.querySelectorAll('kbd')].map((key) => key.textContent),
+      })),
+    );
   await page.keyboard.press('Escape');
   // Whether the window took a key, for those of which nothing is to be seen here.
   await page.evaluate(() => {
-    window.addEventListener('keydown', (event) => setTimeout(() => (document.body.dataset.taken = String(event.defaultPrevented))), true);
+    window.addEventListener(
+      'keydown',
+      (event) => setTimeout(() => (document.body.dataset.taken = String(event.defaultPrevented))),
+      true,
+    );
   });
   const order = Object.keys(seen);
   const place = ({ what }: { what: string }): number => (order.includes(what) ? order.indexOf(what) : order.length);

@@ -1,4 +1,7 @@
-/** Fuzzer and exhaustive search in the window: what is found opens at the violation, and what takes too long is cancelled. */
+/**
+ * Fuzzer and exhaustive search in the window: what is found opens at the violation, and what takes too long is
+ * cancelled.
+ */
 import { expect, test, type Person } from './person.ts';
 
 test('a broken protocol is caught, and the run that shows it stands at the violation', async ({ person }) => {

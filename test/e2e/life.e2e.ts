@@ -15,7 +15,9 @@ test('it opens on a cluster of five that agrees on something by itself', async (
   expect((await app.waitForChosen(1)).quorum.length).toBeGreaterThanOrEqual(3);
 });
 
-test('the heap of the page is kept small, but not in a mode of V8 in which the page can wait for ever', async ({ synod }) => {
+test('the heap of the page is kept small, but not in a mode of V8 in which the page can wait for ever', async ({
+  synod,
+}) => {
   const flags = await synod.inMain(({ app }) => app.commandLine.getSwitchValue('js-flags'));
   expect(flags).toContain('--heap-growing-percent');
   expect(flags).not.toMatch(/optimize.for.size|lite.mode/);
@@ -67,12 +69,21 @@ test.describe('what cannot be followed ends the program with a sentence and a co
   });
 
   test('help and version are no failures', async ({ folder }) => {
-    expect(await run(['--help'], folder)).toMatchObject({ code: 0, output: expect.stringContaining('Usage: synod [app] [FILE]') });
-    expect(await run(['--version'], folder)).toMatchObject({ code: 0, output: expect.stringMatching(/^\d+\.\d+\.\d+/) });
+    expect(await run(['--help'], folder)).toMatchObject({
+      code: 0,
+      output: expect.stringContaining('Usage: synod [app] [FILE]'),
+    });
+    expect(await run(['--version'], folder)).toMatchObject({
+      code: 0,
+      output: expect.stringMatching(/^\d+\.\d+\.\d+/),
+    });
   });
 });
 
-test('a second start brings the first to the front, and hands it its file, whatever that is called', async ({ launch, folder }) => {
+test('a second start brings the first to the front, and hands it its file, whatever that is called', async ({
+  launch,
+  folder,
+}) => {
   const lectures = join(folder, 'Übungen – Paxos');
   mkdirSync(lectures);
   copyFileSync(duel, join(lectures, 'Лекция 3.yaml'));
@@ -107,17 +118,25 @@ test('the window can be loaded again, and shows the same run', async ({ synod })
 });
 
 for (const playing of [false, true]) {
-  test(`a window that comes late to a ${playing ? 'playing' : 'paused'} run tells its story from the start`, async ({ synod }) => {
+  test(`a window that comes late to a ${playing ? 'playing' : 'paused'} run tells its story from the start`, async ({
+    synod,
+  }) => {
     await synod.request('session:new', { nodes: 5, seed: 1, client: { enabled: false } });
     await synod.request('transport:set', { playing: true, speed: 2 });
-    for (const [slot, value] of [[1, 'first'], [2, 'second'], [3, 'third']] as const) {
+    for (const [slot, value] of [
+      [1, 'first'],
+      [2, 'second'],
+      [3, 'third'],
+    ] as const) {
       await synod.request('session:command', { type: 'propose', node: 1, value, slot });
       await synod.waitForChosen(slot, [1, 2, 3, 4, 5]);
     }
     await synod.request('transport:set', { playing, speed: 0.25 });
     await synod.reload();
     await synod.page.getByRole('tab', { name: 'Story', exact: true }).click();
-    await expect(synod.page.getByRole('list', { name: 'Story' }).getByRole('heading').first()).toHaveText('n1 wants first');
+    await expect(synod.page.getByRole('list', { name: 'Story' }).getByRole('heading').first()).toHaveText(
+      'n1 wants first',
+    );
   });
 }
 
@@ -143,11 +162,12 @@ test('when the process of the window dies, the run goes on and the window comes 
   expect(synod.output).toContain("the window's process ended: crashed");
 });
 
-test('it remembers where its window stood, and leaves no disks of nodes behind', async ({ launch, folder: userData }) => {
+test('it remembers where its window stood, and leaves no disks of nodes behind', async ({
+  launch,
+  folder: userData,
+}) => {
   const first = await launch({ userData });
-  await first.inMain(({ BrowserWindow }) =>
-    BrowserWindow.getAllWindows()[0]!.setBounds({ width: 1100, height: 760 }),
-  );
+  await first.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.setBounds({ width: 1100, height: 760 }));
   const stored = join(userData, 'window.json');
   await expect
     .poll(() => existsSync(stored) && JSON.parse(readFileSync(stored, 'utf8')))

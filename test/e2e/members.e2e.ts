@@ -59,12 +59,18 @@ test('in ZAB, a server joins, and the leader leaves: another is elected', async 
   await expect(page.locator('.headline')).toContainText(/leads in epoch [2-9]/);
 });
 
-test('a client that is dragged away with the old leader waits, and two servers say that they lead', async ({ person }) => {
+test('a client that is dragged away with the old leader waits, and two servers say that they lead', async ({
+  person,
+}) => {
   const { app, page } = person;
   // A leader that checks for its quorum would step down.
   await begin(person, 63, { checkQuorum: false });
   const old = await leaderOf(person);
-  for (const node of [old, C1]) await app.node(node).locator('.disc').click({ modifiers: ['Shift'] });
+  for (const node of [old, C1])
+    await app
+      .node(node)
+      .locator('.disc')
+      .click({ modifiers: ['Shift'] });
   await person.pullAway(C1);
   const rest = [1, 2, 3, 4, 5, C1 + 1].filter((node) => node !== old);
   await app.expectIslands([[old, C1], rest].sort((a, b) => a[0]! - b[0]!));

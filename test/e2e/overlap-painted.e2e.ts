@@ -5,7 +5,9 @@ import { expect, test, type Person } from './person.ts';
 /** How many packets are in sight, and what the letter of one lies on. */
 function underPackets({ page }: Person): Promise<{ packets: number; covered: string[] }> {
   return page.evaluate(() => {
-    const packets = [...document.querySelectorAll<HTMLCanvasElement>('.packets canvas')].filter((canvas) => canvas.checkVisibility({ visibilityProperty: true }));
+    const packets = [...document.querySelectorAll<HTMLCanvasElement>('.packets canvas')].filter((canvas) =>
+      canvas.checkVisibility({ visibilityProperty: true }),
+    );
     const middles = packets.map((canvas) => {
       const { x, y, width, height } = canvas.getBoundingClientRect();
       const row = canvas.getContext('2d')!.getImageData(0, canvas.height >> 1, canvas.width, 1).data;
@@ -14,7 +16,9 @@ function underPackets({ page }: Person): Promise<{ packets: number; covered: str
       return { x: x + width / 2, y: y + height / 2, reach: 0.35 * painted * width };
     });
     const covered = middles.flatMap(({ x, y, reach }, i) => [
-      ...middles.slice(0, i).flatMap((other) => (Math.hypot(other.x - x, other.y - y) < reach + other.reach ? ['a packet'] : [])),
+      ...middles
+        .slice(0, i)
+        .flatMap((other) => (Math.hypot(other.x - x, other.y - y) < reach + other.reach ? ['a packet'] : [])),
       ...[...document.querySelectorAll('.stage .disc')].flatMap((disc) => {
         const { left, top, width } = disc.getBoundingClientRect();
         return Math.hypot(left + width / 2 - x, top + width / 2 - y) < width / 2 + reach ? [disc.textContent] : [];
@@ -62,11 +66,17 @@ test('why a packet was lost is written on no node and no caption', async ({ pers
             fillText.call(this, text, x, y);
             if (this.canvas.closest('.breaks') === null) return;
             const canvas = this.canvas.getBoundingClientRect();
-            const [across, down, half] = [canvas.x + canvas.width / 2 + x, canvas.y + canvas.height / 2 + y, this.measureText(text).width / 2];
-            const on = [...document.querySelectorAll('.stage .disc, .stage .caption, .headline .now')].filter((element) => {
-              const { left, top, right, bottom } = element.getBoundingClientRect();
-              return across - half < right && left < across + half && down - 4 < bottom && top < down + 4;
-            });
+            const [across, down, half] = [
+              canvas.x + canvas.width / 2 + x,
+              canvas.y + canvas.height / 2 + y,
+              this.measureText(text).width / 2,
+            ];
+            const on = [...document.querySelectorAll('.stage .disc, .stage .caption, .headline .now')].filter(
+              (element) => {
+                const { left, top, right, bottom } = element.getBoundingClientRect();
+                return across - half < right && left < across + half && down - 4 < bottom && top < down + 4;
+              },
+            );
             if (found.push({ text, on: on.map((element) => element.textContent) }) < 200) return;
             prototype.fillText = fillText;
             done(found);
@@ -75,6 +85,9 @@ test('why a packet was lost is written on no node and no caption', async ({ pers
     );
     const found = await painted;
     expect(found.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^link to n\d cut$/));
-    expect(found.filter(({ on }) => on.length > 0), `${width} × ${height}`).toEqual([]);
+    expect(
+      found.filter(({ on }) => on.length > 0),
+      `${width} × ${height}`,
+    ).toEqual([]);
   }
 });

@@ -4,17 +4,26 @@ import { overlapping, SIZES } from './overlapping.ts';
 import { expect, Person, test } from './person.ts';
 
 /** Keys that open something beside the stage or on it, and those that close it again. */
-const PANELS = [['h', 'h'], ['y', 'Escape'], ['s', 's']] as const;
+const PANELS = [
+  ['h', 'h'],
+  ['y', 'Escape'],
+  ['s', 's'],
+] as const;
 const DIALOGS = ['ControlOrMeta+n', 'ControlOrMeta+l', 'ControlOrMeta+k', 'ControlOrMeta+e', 'm', '?'];
 
 async function expectReadable(person: Person, what: string): Promise<void> {
   await person.stageIsStill();
   expect.soft(await overlapping(person), what).toEqual([]);
-  expect.soft(await person.page.locator('.headline .now').evaluate((line) => line.scrollWidth - line.clientWidth), what).toBe(0);
+  expect
+    .soft(await person.page.locator('.headline .now').evaluate((line) => line.scrollWidth - line.clientWidth), what)
+    .toBe(0);
 }
 
 // From that sentence on, the stage of these stories stays as it is.
-for (const [story, sentence] of [['bridge', 'Blue is chosen in instance 2. Everybody knows it.'], ['joint-consensus', '4 entries are committed.']] as const) {
+for (const [story, sentence] of [
+  ['bridge', 'Blue is chosen in instance 2. Everybody knows it.'],
+  ['joint-consensus', '4 entries are committed.'],
+] as const) {
   test(`every view of the story ${story} can be read`, async ({ launch }) => {
     const app = await launch();
     const person = new Person(app);
@@ -71,9 +80,22 @@ test('the stage has three fifths of the window, and says why under its sentence'
   await app.request('session:new', { protocol: 'multipaxos', nodes: 5, seed: 7 });
   await app.request('transport:set', { playing: true, speed: 8 });
   await expect(page.locator('.headline .now')).toContainText('leads');
-  for (const [width, height] of [[1024, 600], [1100, 800], [1200, 700], [1280, 720], [1280, 800], [1366, 768], [1440, 900]] as const) {
+  for (const [width, height] of [
+    [1024, 600],
+    [1100, 800],
+    [1200, 700],
+    [1280, 720],
+    [1280, 800],
+    [1366, 768],
+    [1440, 900],
+  ] as const) {
     await app.resize(width, height);
-    await expect.poll(() => page.locator('#stage').evaluate((stage) => stage.clientWidth * stage.clientHeight), `${width} × ${height}`).toBeGreaterThanOrEqual(0.6 * width * height);
+    await expect
+      .poll(
+        () => page.locator('#stage').evaluate((stage) => stage.clientWidth * stage.clientHeight),
+        `${width} × ${height}`,
+      )
+      .toBeGreaterThanOrEqual(0.6 * width * height);
     await expect(page.locator('.headline .why')).toBeVisible();
   }
 });
@@ -87,11 +109,18 @@ test('in a small window a story stands beside a stage of three fifths, and leave
   await page.getByRole('combobox', { name: 'Find or do' }).fill('three copies are not enough');
   await page.getByRole('option', { name: /^Three copies are not enough/ }).click();
   const lesson = page.getByRole('complementary', { name: 'Scenario' });
-  for (const [width, height] of [[1280, 640], [1024, 700], [1024, 600]] as const) {
+  for (const [width, height] of [
+    [1280, 640],
+    [1024, 700],
+    [1024, 600],
+  ] as const) {
     await app.resize(width, height);
     for (const name of ['Next', 'Expected']) await expect(lesson.getByRole('heading', { name })).toBeInViewport();
     await expectReadable(person, `${width} × ${height}`);
-    expect(await page.locator('#stage').evaluate((stage) => stage.clientWidth * stage.clientHeight), `${width} × ${height}`).toBeGreaterThanOrEqual(0.6 * width * height);
+    expect(
+      await page.locator('#stage').evaluate((stage) => stage.clientWidth * stage.clientHeight),
+      `${width} × ${height}`,
+    ).toBeGreaterThanOrEqual(0.6 * width * height);
   }
   await expectAccessible(app, 'a story in its own column');
   await app.request('session:new', { nodes: 5, seed: 7 });
@@ -106,7 +135,8 @@ test('twelve servers with faults can be read between panels at 200 %, and in a p
   await app.request('transport:set', { playing: true, speed: 4 });
   await expect(page.locator('.headline .now')).toContainText('leads in epoch');
   await person.pause();
-  for (const node of [1, 4, 7, 10]) await app.request('session:command', { type: 'fault', node, fault: 'clock', settings: { rate: 0.5 } });
+  for (const node of [1, 4, 7, 10])
+    await app.request('session:command', { type: 'fault', node, fault: 'clock', settings: { rate: 0.5 } });
   await expect(page.locator('.node .fault')).toHaveCount(4);
   await page.getByRole('button', { name: /^Present/ }).click();
   await expectReadable(person, 'presented');
@@ -122,7 +152,10 @@ test('twelve servers with faults can be read between panels at 200 %, and in a p
   expect((await app.node(1).locator('.disc').boundingBox())!.y).toBeGreaterThan(sentence.y + sentence.height);
 
   // The panel has less room than it was given, and its border moves from where it is.
-  const [border, before] = [page.getByRole('separator', { name: 'Height of the lower panel' }), await page.locator('.centre > .lower').evaluate((panel) => panel.clientHeight)];
+  const [border, before] = [
+    page.getByRole('separator', { name: 'Height of the lower panel' }),
+    await page.locator('.centre > .lower').evaluate((panel) => panel.clientHeight),
+  ];
   await border.press('ArrowDown');
   expect(Number(await border.getAttribute('aria-valuenow'))).toBeLessThanOrEqual(before + 1);
 });

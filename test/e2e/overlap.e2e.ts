@@ -1,4 +1,7 @@
-/** What is written in the window covers nothing else that is written, whatever the size and however many nodes there are. */
+/**
+ * What is written in the window covers nothing else that is written, whatever the size and however many nodes there
+ * are.
+ */
 import { overlapping, SIZES } from './overlapping.ts';
 import { expect, Person, test } from './person.ts';
 
@@ -18,12 +21,19 @@ for (const nodes of [3, 5, 9, 15]) {
   test(`no text covers another with ${nodes} nodes`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ nodes, seed: 41, speed: 1 });
-    for (const [node, value] of [[1, 'red'], [nodes, 'a value that is rather long']] as const) {
+    for (const [node, value] of [
+      [1, 'red'],
+      [nodes, 'a value that is rather long'],
+    ] as const) {
       await app.request('session:command', { type: 'propose', node, value, slot: 1 });
     }
     await person.pause();
     for (const parted of [false, true]) {
-      if (parted) await app.request('session:command', { type: 'partition', groups: [[...Array(nodes - 1).keys()].map((i) => i + 1), [nodes]] });
+      if (parted)
+        await app.request('session:command', {
+          type: 'partition',
+          groups: [[...Array(nodes - 1).keys()].map((i) => i + 1), [nodes]],
+        });
       for (const [width, height] of SIZES) {
         await app.resize(width, height);
         for (const tab of ['Stage', 'Log'] as const) {
@@ -43,28 +53,50 @@ function covered({ page }: Person, card: string): Promise<string[]> {
     const a = document.querySelector(selector)!.getBoundingClientRect();
     return [...document.querySelectorAll('[data-node] .disc')].flatMap((disc) => {
       const b = disc.getBoundingClientRect();
-      return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom ? [disc.textContent!.trim()] : [];
+      return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+        ? [disc.textContent!.trim()]
+        : [];
     });
   }, card);
 }
 
 for (const protocol of ['multipaxos', 'raft', 'zab', 'twophase']) {
-  test(`captions of ${protocol} leave each other, the hint and a note to be read, with a panel below`, async ({ person }) => {
+  test(`captions of ${protocol} leave each other, the hint and a note to be read, with a panel below`, async ({
+    person,
+  }) => {
     const { app, page } = person;
     await person.begin({ protocol, seed: 41, speed: 16 });
     await expect.poll(() => person.clock()).toBeGreaterThan(12_000);
     await person.pause();
     const clients = await page.locator('button[data-node="16"]').count();
-    for (const islands of [[[1, 2, 3, 4, 5]], [[1, 2, 3], [4, 5]], [[1, 2], [3, 4], [5]], [[1], [2], [3], [4], [5]]]) {
+    for (const islands of [
+      [[1, 2, 3, 4, 5]],
+      [
+        [1, 2, 3],
+        [4, 5],
+      ],
+      [[1, 2], [3, 4], [5]],
+      [[1], [2], [3], [4], [5]],
+    ]) {
       const [first, ...others] = islands as [number[], ...number[][]];
-      await app.request('session:command', { type: 'partition', groups: [clients > 0 ? [...first, 16, 17] : first, ...others] });
-      for (const [width, height] of [[1024, 700], [1440, 900]] as const) {
+      await app.request('session:command', {
+        type: 'partition',
+        groups: [clients > 0 ? [...first, 16, 17] : first, ...others],
+      });
+      for (const [width, height] of [
+        [1024, 700],
+        [1440, 900],
+      ] as const) {
         await app.resize(width, height);
         for (const tab of ['Stage', 'Log'] as const) {
           await page.getByRole('tab', { name: tab, exact: true }).click();
           await person.stageIsStill();
           expect(await overlapping(person), `${width} × ${height}, ${tab}, ${islands.length} islands`).toEqual([]);
-          if (protocol !== 'twophase') expect((await covered(person, '.badge.leader')).filter((name) => name.startsWith('c')), `${width} × ${height}, ${tab}`).toEqual([]);
+          if (protocol !== 'twophase')
+            expect(
+              (await covered(person, '.badge.leader')).filter((name) => name.startsWith('c')),
+              `${width} × ${height}, ${tab}`,
+            ).toEqual([]);
         }
       }
     }
@@ -82,7 +114,16 @@ test('the nodes make room for a note', async ({ person }) => {
   await person.pause();
   const at = 1000 * (await person.clock()) + 500_000;
   const { run } = await app.request('session:attach', undefined);
-  await app.request('notes:set', { run, notes: [{ at, seq: 0, text: 'The leader sends each transaction to all, and commits it when a quorum has it on disk. Who has it now?' }] });
+  await app.request('notes:set', {
+    run,
+    notes: [
+      {
+        at,
+        seq: 0,
+        text: 'The leader sends each transaction to all, and commits it when a quorum has it on disk. Who has it now?',
+      },
+    ],
+  });
   await app.reload();
   await person.play();
   await expect(page.getByRole('status', { name: 'Note' })).toBeVisible();
@@ -90,11 +131,19 @@ test('the nodes make room for a note', async ({ person }) => {
   for (const [width, height] of SIZES) {
     await app.resize(width, height);
     await person.stageIsStill();
-    expect([await covered(person, 'section.note'), await overlapping(person)], `${width} × ${height}`).toEqual([[], []]);
+    expect([await covered(person, 'section.note'), await overlapping(person)], `${width} × ${height}`).toEqual([
+      [],
+      [],
+    ]);
   }
 });
 
-for (const [protocol, nodes] of [['paxos', 5], ['paxos', 15], ['multipaxos', 5], ['multipaxos', 9]] as const) {
+for (const [protocol, nodes] of [
+  ['paxos', 5],
+  ['paxos', 15],
+  ['multipaxos', 5],
+  ['multipaxos', 9],
+] as const) {
   test(`${nodes} nodes of ${protocol} make room for the quorums and the legend`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ protocol, nodes, seed: 41, speed: 16 });
@@ -108,7 +157,10 @@ for (const [protocol, nodes] of [['paxos', 5], ['paxos', 15], ['multipaxos', 5],
       for (const tab of ['Stage', 'Log'] as const) {
         await page.getByRole('tab', { name: tab, exact: true }).click();
         await person.stageIsStill();
-        expect([await covered(person, '.stage .card'), await covered(person, '.kinds'), await overlapping(person)], `${width} × ${height}, ${tab}`).toEqual([[], [], []]);
+        expect(
+          [await covered(person, '.stage .card'), await covered(person, '.kinds'), await overlapping(person)],
+          `${width} × ${height}, ${tab}`,
+        ).toEqual([[], [], []]);
       }
     }
     if (protocol !== 'paxos') await page.getByRole('button', { name: 'Legend' }).click();
@@ -119,7 +171,13 @@ for (const [protocol, nodes] of [['paxos', 5], ['paxos', 15], ['multipaxos', 5],
 test('the tools of a narrow stage stay in sight beside held packets, a cut and two islands', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 41, speed: 1 });
-  await app.request('session:command', { type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+  await app.request('session:command', {
+    type: 'partition',
+    groups: [
+      [1, 2, 3],
+      [4, 5],
+    ],
+  });
   await app.request('session:command', { type: 'cut', links: [{ from: 1, to: 2 }] });
   await app.request('session:command', { type: 'hold', on: true });
   await expect(page.getByRole('group', { name: 'Held packets' })).toBeVisible();
@@ -127,7 +185,8 @@ test('the tools of a narrow stage stay in sight beside held packets, a cut and t
   for (const [width, height] of SIZES) {
     await app.resize(width, height);
     await person.stageIsStill();
-    for (const button of await page.locator('.stage .footer > :not(.legend)').getByRole('button').all()) await expect(button, `${width} × ${height}`).toBeInViewport({ ratio: 1, timeout: 30_000 });
+    for (const button of await page.locator('.stage .footer > :not(.legend)').getByRole('button').all())
+      await expect(button, `${width} × ${height}`).toBeInViewport({ ratio: 1, timeout: 30_000 });
   }
 });
 
@@ -140,21 +199,33 @@ for (const story of ['broken-memory', 'figure-8']) {
     await app.request('transport:set', { playing: true, speed: 16 });
     await expect(story === 'figure-8' ? page.getByText('3 of 3 met') : page.getByRole('alert')).toBeVisible();
     await app.request('transport:set', { playing: false });
-    for (const [width, height, zoom] of [[1024, 600, 1], [1600, 1000, 2]] as const) {
+    for (const [width, height, zoom] of [
+      [1024, 600, 1],
+      [1600, 1000, 2],
+    ] as const) {
       await app.resize(width, height);
-      await app.inMain(({ BrowserWindow }, factor) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(factor), zoom);
+      await app.inMain(
+        ({ BrowserWindow }, factor) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(factor),
+        zoom,
+      );
       await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(width / zoom);
-      for (const button of await page.getByRole('banner').getByRole('button').all()) await expect(button).toBeInViewport({ ratio: 1 });
+      for (const button of await page.getByRole('banner').getByRole('button').all())
+        await expect(button).toBeInViewport({ ratio: 1 });
       for (const tab of await page.getByRole('banner').getByRole('tab').all()) {
         await tab.click();
         await person.stageIsStill();
-        expect.soft(await overlapping(person), `${width} × ${height} at ${zoom}, ${await tab.textContent()}`).toEqual([]);
+        expect
+          .soft(await overlapping(person), `${width} × ${height} at ${zoom}, ${await tab.textContent()}`)
+          .toEqual([]);
       }
     }
   });
 }
 
-for (const [protocol, nodes] of [['raft', 5], ['paxos', 15]] as const) {
+for (const [protocol, nodes] of [
+  ['raft', 5],
+  ['paxos', 15],
+] as const) {
   test(`a small screen at 200 % scrolls, and has room for ${nodes} nodes of ${protocol}`, async ({ launch }) => {
     const app = await launch();
     const person = new Person(app);
@@ -162,7 +233,11 @@ for (const [protocol, nodes] of [['raft', 5], ['paxos', 15]] as const) {
     await app.request('session:new', { protocol, nodes, seed: 7 });
     await app.request('transport:set', { playing: true, speed: 16 });
     await expect(app.node(nodes)).toBeVisible();
-    await expect(page.getByRole('button', { name: new RegExp(`^${protocol === 'raft' ? 'Raft' : 'Single-decree Paxos'}, ${nodes} nodes`) })).toBeVisible();
+    await expect(
+      page.getByRole('button', {
+        name: new RegExp(`^${protocol === 'raft' ? 'Raft' : 'Single-decree Paxos'}, ${nodes} nodes`),
+      }),
+    ).toBeVisible();
     await expect.poll(() => person.clock()).toBeGreaterThan(6000);
     await app.request('transport:set', { playing: false });
     await app.resize(1024, 600);
@@ -172,7 +247,12 @@ for (const [protocol, nodes] of [['raft', 5], ['paxos', 15]] as const) {
     await expect(page.getByRole('tab', { name: 'Story', exact: true })).toBeAttached();
     // The pointer has been over the stage before that moves.
     await app.node(1).locator('.disc').hover();
-    for (const part of [page.getByRole('tab', { name: 'Diagram' }), page.getByRole('tab', { name: 'Story', exact: true }), page.getByRole('button', { name: 'Play', exact: true }), ...(await person.discs.locator('.disc').all())]) {
+    for (const part of [
+      page.getByRole('tab', { name: 'Diagram' }),
+      page.getByRole('tab', { name: 'Story', exact: true }),
+      page.getByRole('button', { name: 'Play', exact: true }),
+      ...(await person.discs.locator('.disc').all()),
+    ]) {
       await part.evaluate((element) => element.scrollIntoView({ block: 'center' }));
       await page.mouse.move(0, 0);
       await person.stageIsStill();
@@ -182,7 +262,9 @@ for (const [protocol, nodes] of [['raft', 5], ['paxos', 15]] as const) {
     await app.node(2).evaluate((element) => element.scrollIntoView({ block: 'center' }));
     const from = await app.centre(2);
     const to = { x: from.x - 30, y: from.y + 20 };
-    await app.drag(2, to, () => expect.poll(() => app.centre(2).then(({ x, y }) => Math.hypot(x - to.x, y - to.y))).toBeLessThan(8));
+    await app.drag(2, to, () =>
+      expect.poll(() => app.centre(2).then(({ x, y }) => Math.hypot(x - to.x, y - to.y))).toBeLessThan(8),
+    );
     await page.keyboard.press('s');
     await expect(page.getByRole('slider', { name: 'Loss' })).toBeInViewport();
     expect([await covered(person, 'aside[aria-label="Settings"]'), await overlapping(person)]).toEqual([[], []]);
@@ -213,13 +295,16 @@ test('the name of a run keeps its room beside the chips of the bar', async ({ la
 function outOfReach({ page }: Person): Promise<string[]> {
   return page.evaluate(() =>
     [...document.querySelectorAll('button, input, textarea')].flatMap((control) => {
-      if (!control.checkVisibility({ visibilityProperty: true }) || control.closest('.sr-only, .skip') !== null) return [];
+      if (!control.checkVisibility({ visibilityProperty: true }) || control.closest('.sr-only, .skip') !== null)
+        return [];
       let { top, bottom } = control.getBoundingClientRect();
       for (let box = control.parentElement; box !== null; box = box.parentElement) {
         const [{ overflowY }, edges] = [getComputedStyle(box), box.getBoundingClientRect()];
         const middle = (top + bottom) / 2;
-        if (overflowY === 'auto' || overflowY === 'scroll') ({ top, bottom } = { top: edges.bottom - 1, bottom: edges.bottom - 1 });
-        else if (overflowY !== 'visible' && (middle < edges.top || middle > edges.bottom)) return [control.ariaLabel ?? control.textContent];
+        if (overflowY === 'auto' || overflowY === 'scroll')
+          ({ top, bottom } = { top: edges.bottom - 1, bottom: edges.bottom - 1 });
+        else if (overflowY !== 'visible' && (middle < edges.top || middle > edges.bottom))
+          return [control.ariaLabel ?? control.textContent];
       }
       return [];
     }),
@@ -233,7 +318,10 @@ for (const protocol of ['paxos', 'raft']) {
     await expect.poll(() => person.clock()).toBeGreaterThan(8000);
     await person.pause();
     await app.node(2).locator('.disc').click();
-    for (const [width, height] of [[1366, 768], [1024, 600]] as const) {
+    for (const [width, height] of [
+      [1366, 768],
+      [1024, 600],
+    ] as const) {
       await app.resize(width, height);
       for (const name of ['Views', 'Cluster state']) {
         for (const tab of await page.getByRole('tablist', { name }).getByRole('tab').all()) {

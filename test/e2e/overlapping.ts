@@ -1,7 +1,11 @@
 /** Finds what is written on something else that is written. */
 import type { Person } from './person.ts';
 
-export const SIZES = [[1024, 600], [1366, 768], [1920, 1080]] as const;
+export const SIZES = [
+  [1024, 600],
+  [1366, 768],
+  [1920, 1080],
+] as const;
 
 /** Pairs of texts of which one lies on the other, each as `one / other`. */
 export function overlapping({ page }: Person, within = 'body'): Promise<string[]> {
@@ -19,7 +23,8 @@ export function overlapping({ page }: Person, within = 'body'): Promise<string[]
       const clips: Clip[] = [];
       for (let box: HTMLElement | null = parent; box !== null; box = box.parentElement) {
         const { overflow } = getComputedStyle(box);
-        if (overflow !== 'visible') clips.push({ box, edges: box.getBoundingClientRect(), scrolls: /auto|scroll/.test(overflow) });
+        if (overflow !== 'visible')
+          clips.push({ box, edges: box.getBoundingClientRect(), scrolls: /auto|scroll/.test(overflow) });
       }
       for (const rect of range.getClientRects()) found.push({ node, text, rect, clips });
     }
@@ -32,11 +37,20 @@ export function overlapping({ page }: Person, within = 'body'): Promise<string[]
       const [right, bottom] = [Math.min(...all.map((one) => one.right)), Math.min(...all.map((one) => one.bottom))];
       // Lines have room above and below their letters.
       const slack = (bottom - top) * 0.2;
-      return right - left > 3 && bottom - top > 3 ? new DOMRect(left + 1, top + slack, right - left - 2, bottom - top - 2 * slack) : null;
+      return right - left > 3 && bottom - top > 3
+        ? new DOMRect(left + 1, top + slack, right - left - 2, bottom - top - 2 * slack)
+        : null;
     }
 
-    const meet = (a: DOMRect | null, b: DOMRect | null) => a !== null && b !== null && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-    const covers = (one: Line, other: Line) => one.node !== other.node && meet(one.rect, other.rect) && meet(letters(one, other), letters(other, one));
-    return found.flatMap((one, i) => found.slice(0, i).filter((other) => covers(one, other)).map((other) => `${other.text} / ${one.text}`));
+    const meet = (a: DOMRect | null, b: DOMRect | null) =>
+      a !== null && b !== null && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    const covers = (one: Line, other: Line) =>
+      one.node !== other.node && meet(one.rect, other.rect) && meet(letters(one, other), letters(other, one));
+    return found.flatMap((one, i) =>
+      found
+        .slice(0, i)
+        .filter((other) => covers(one, other))
+        .map((other) => `${other.text} / ${one.text}`),
+    );
   }, within);
 }

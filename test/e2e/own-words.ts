@@ -24,7 +24,11 @@ export async function leaderAmong({ app }: Person, nodes: readonly number[]): Pr
   let found = 0;
   await expect
     .poll(async () => {
-      for (const node of nodes) if (/, leading in (?:term|epoch) \d+(?!.*outdated)/.test((await app.node(node).getAttribute('aria-label')) ?? '')) found = node;
+      for (const node of nodes)
+        if (
+          /, leading in (?:term|epoch) \d+(?!.*outdated)/.test((await app.node(node).getAttribute('aria-label')) ?? '')
+        )
+          found = node;
       return found;
     }, `one of ${nodes.join()} leads`)
     .toBeGreaterThan(0);

@@ -1,7 +1,9 @@
 /** The packaged program: what a person installs, not the development tree. */
 import { Person, expect, test } from './person.ts';
 
-test('the packaged program opens on a cluster that agrees, and a node crashes and comes back with its disk', async ({ launch }) => {
+test('the packaged program opens on a cluster that agrees, and a node crashes and comes back with its disk', async ({
+  launch,
+}) => {
   const app = await launch({ packaged: true, args: ['--seed', '51'] });
   const program = await app.inMain(({ app }) => ({ packed: app.isPackaged, path: app.getAppPath() }));
   expect(program).toEqual({ packed: true, path: expect.stringMatching(/resources[\\/]app\.asar$/) });

@@ -1,6 +1,6 @@
 /**
- * A person at the app: what they do with the pointer and the keyboard, and what they read off the screen. One app serves
- * all tests that run in one worker; each begins a run of its own in a window that remembers nothing.
+ * A person at the app: what they do with the pointer and the keyboard, and what they read off the screen. One app
+ * serves all tests that run in one worker; each begins a run of its own in a window that remembers nothing.
  */
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -44,7 +44,10 @@ export interface BallotRow {
 export interface NodeDisk {
   readonly round: number;
   /** Promise and vote by instance, ballots as `3.1`. */
-  readonly instances: ReadonlyMap<number, { readonly promised: string; readonly accepted: string; readonly value: string }>;
+  readonly instances: ReadonlyMap<
+    number,
+    { readonly promised: string; readonly accepted: string; readonly value: string }
+  >;
 }
 
 /** Distance, px, at which a point counts as open sea. */
@@ -61,7 +64,9 @@ export class Person {
     this.page = app.page;
   }
 
-  /** Begins a run, at once and without the dialog, in a window of somebody who has settings, values and log in sight. */
+  /**
+   * Begins a run, at once and without the dialog, in a window of somebody who has settings, values and log in sight.
+   */
   async begin({ nodes = 5, speed = 16, client = { enabled: false }, ...rest }: RunChoices): Promise<void> {
     const { header } = await this.app.request('session:new', { nodes, client, ...rest });
     // Held while the window loads, so that the test sees the run from its start.
@@ -85,7 +90,10 @@ export class Person {
 
   /** Does what an entry of the application's menu bar does. */
   async menu(action: MenuAction): Promise<void> {
-    await this.app.inMain(({ BrowserWindow }, id) => BrowserWindow.getAllWindows()[0]!.webContents.send('menu', id), action);
+    await this.app.inMain(
+      ({ BrowserWindow }, id) => BrowserWindow.getAllWindows()[0]!.webContents.send('menu', id),
+      action,
+    );
   }
 
   /** Brings one of the panels on the right to the front. */
@@ -148,11 +156,14 @@ export class Person {
   async stageIsStill(): Promise<void> {
     await loaded(this.page);
     await this.page.evaluate(async () => {
-      const places = () => [...document.querySelectorAll('[data-node] .disc')].map((disc) => {
-        const { x, y } = disc.getBoundingClientRect();
-        return `${Math.round(x)} ${Math.round(y)}`;
-      }).join();
-      for (let before = '', still = 0; still < 5; ) {
+      const places = () =>
+        [...document.querySelectorAll('[data-node] .disc')]
+          .map((disc) => {
+            const { x, y } = disc.getBoundingClientRect();
+            return `${Math.round(x)} ${Math.round(y)}`;
+          })
+          .join();
+      for (let before = '', still = 0; still < 5;) {
         await new Promise((done) => requestAnimationFrame(done));
         const now = places();
         still = now === before ? still + 1 : 0;
@@ -167,9 +178,18 @@ export class Person {
       const stage = document.querySelector('section[aria-label="Stage"]')!.getBoundingClientRect();
       const discs = [...document.querySelectorAll('[data-node] .disc')].map((disc) => disc.getBoundingClientRect());
       const free = (x: number, y: number): boolean =>
-        [[0, 0], [far, 0], [-far, 0], [0, far], [0, -far]].every(([dx, dy]) => {
+        [
+          [0, 0],
+          [far, 0],
+          [-far, 0],
+          [0, far],
+          [0, -far],
+        ].every(([dx, dy]) => {
           const on = document.elementFromPoint(x + dx!, y + dy!);
-          return on?.closest('section[aria-label="Stage"]') != null && on.closest('[data-island], [data-node], [data-no-drag]') === null;
+          return (
+            on?.closest('section[aria-label="Stage"]') != null &&
+            on.closest('[data-island], [data-node], [data-no-drag]') === null
+          );
         });
       let best = { x: 0, y: 0, distance: 0 };
       for (let x = stage.left + far; x < stage.right - far; x += 20) {
@@ -239,7 +259,7 @@ export class Person {
     await this.page.evaluate(async () => {
       const shown = () =>
         `${document.querySelector('[role="timer"]')!.textContent} ${document.querySelector('[aria-label="Events"]')?.scrollHeight}`;
-      for (let before = '', still = 0; still < 15; ) {
+      for (let before = '', still = 0; still < 15;) {
         await new Promise((done) => requestAnimationFrame(done));
         const now = shown();
         still = now === before ? still + 1 : 0;
@@ -311,13 +331,16 @@ export class Person {
 
   /** The rows of the inspector by path (`acceptor.1.promised`), which has to be in front. */
   async inspected(): Promise<Map<string, { memory: string; disk: string }>> {
-    const rows = await this.page.getByRole('table', { name: 'State of the node' }).locator('tbody tr').evaluateAll((all) =>
-      all.map((row) => ({
-        name: row.querySelector('th')!.innerText.trim(),
-        indent: parseFloat(row.querySelector('th')!.style.paddingLeft),
-        cells: [...row.querySelectorAll('td')].map((cell) => cell.innerText.trim()),
-      })),
-    );
+    const rows = await this.page
+      .getByRole('table', { name: 'State of the node' })
+      .locator('tbody tr')
+      .evaluateAll((all) =>
+        all.map((row) => ({
+          name: row.querySelector('th')!.innerText.trim(),
+          indent: parseFloat(row.querySelector('th')!.style.paddingLeft),
+          cells: [...row.querySelectorAll('td')].map((cell) => cell.innerText.trim()),
+        })),
+      );
     const found = new Map<string, { memory: string; disk: string }>();
     let path: { name: string; indent: number }[] = [];
     for (const { name, indent, cells } of rows) {
@@ -378,7 +401,10 @@ export const test = base.extend<{ person: Person }, { shared: SynodApp }>({
     await shared.resize(1440, 900);
     await use(new Person(shared));
     if (info.status !== info.expectedStatus) {
-      await info.attach('window', { body: await shared.page.screenshot().catch(() => Buffer.alloc(0)), contentType: 'image/png' });
+      await info.attach('window', {
+        body: await shared.page.screenshot().catch(() => Buffer.alloc(0)),
+        contentType: 'image/png',
+      });
       await info.attach('standard error', { body: shared.output, contentType: 'text/plain' });
     }
     // Or it would take the processor from tests that start an app of their own.

@@ -21,14 +21,19 @@ test('a new run offers every protocol with a sentence', async ({ person }) => {
   await person.begin({ seed: 2 });
   await page.getByRole('button', { name: 'New run…' }).click();
   const dialog = page.getByRole('dialog', { name: 'New run' });
-  const choices = dialog.getByRole('group', { name: 'Protocol' }).getByRole('radio').or(dialog.getByRole('group', { name: 'Protocol' }).getByRole('button'));
+  const choices = dialog
+    .getByRole('group', { name: 'Protocol' })
+    .getByRole('radio')
+    .or(dialog.getByRole('group', { name: 'Protocol' }).getByRole('button'));
   for (const text of await choices.allInnerTexts()) expect(text).toMatch(/^[^\n]+\n+[A-Z][^\n]+\.$/);
   await dialog.getByText('Raft', { exact: true }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();
   await expect(page.locator('.headline')).toContainText(/leads in term \d+/);
 });
 
-test('the leader is dragged away, another is elected, and what the old one wrote alone is overwritten', async ({ person }) => {
+test('the leader is dragged away, another is elected, and what the old one wrote alone is overwritten', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ protocol: 'raft', seed: 3, speed: 4, clients: 1, config: { load: { sessions: 0 } } });
   const old = await leaderAmong(person, [1, 2, 3, 4, 5]);
@@ -41,7 +46,11 @@ test('the leader is dragged away, another is elected, and what the old one wrote
   // The client goes with it, and asks it for something that nobody else hears of.
   await person.putOnto(16, old);
   await expect(person.island(old, 16)).toBeVisible();
-  await app.request('session:command', { type: 'request', node: 16, request: { type: 'operate', server: old, operation: { type: 'put', key: 'x', value: 'red' } } });
+  await app.request('session:command', {
+    type: 'request',
+    node: 16,
+    request: { type: 'operate', server: old, operation: { type: 'put', key: 'x', value: 'red' } },
+  });
   await person.play();
   await page.getByRole('tab', { name: 'Entries' }).click();
 
@@ -49,12 +58,18 @@ test('the leader is dragged away, another is elected, and what the old one wrote
   const next = await leaderAmong(person, others);
   await expect(person.island(...others)).toHaveAccessibleName(/can commit/);
   await expect(app.node(next)).toHaveAccessibleName(/committed 2\b/);
-  expect(await entry(person, old, 2)).toMatch(new RegExp(`^Entry 2, n${old}: appended, another entry: c1: put x = red in term 1\\. no-op, appended in term \\d+, committed in term`));
+  expect(await entry(person, old, 2)).toMatch(
+    new RegExp(
+      `^Entry 2, n${old}: appended, another entry: c1: put x = red in term 1\\. no-op, appended in term \\d+, committed in term`,
+    ),
+  );
 
   await person.putOnto(old, next);
   await person.show('Story');
   await expect(page.getByRole('list', { name: 'Story' })).toContainText(`n${old} overwrote entry 2`);
-  await expect.poll(() => entry(person, old, 2)).toMatch(new RegExp(`^Entry 2, n${old}: applied, overwritten: c1: put x = red in term 1\\.`));
+  await expect
+    .poll(() => entry(person, old, 2))
+    .toMatch(new RegExp(`^Entry 2, n${old}: applied, overwritten: c1: put x = red in term 1\\.`));
 
   await expectOwnWords(person, FOREIGN);
 });

@@ -21,7 +21,12 @@ for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']
     const [offer] = await app.request('recent:list', undefined);
     expect(offer).toMatchObject({ id: offered.id, title: offered.title, commands: offered.commands, at: offered.at });
     const info = await app.request('recent:open', { id: offer!.id });
-    expect(info).toMatchObject({ header: restored.header, branch: restored.branch, title: restored.title, readOnly: '' });
+    expect(info).toMatchObject({
+      header: restored.header,
+      branch: restored.branch,
+      title: restored.title,
+      readOnly: '',
+    });
 
     const path = join(userData, 'again.synod');
     await app.inMain(({ dialog }, filePath) => {
@@ -31,6 +36,6 @@ for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']
     const saved = JSON.parse(readFileSync(path, 'utf8')) as Record<string, unknown>;
     const { version: _version, ...then } = readJson(`${name}-restored.synod`) as Record<string, unknown>;
     expect(saved).toMatchObject(then);
-    expect((saved.branches as unknown[] | undefined ?? []).length).toBe(branches.length - 1);
+    expect(((saved.branches as unknown[] | undefined) ?? []).length).toBe(branches.length - 1);
   });
 }

@@ -21,9 +21,10 @@ async function listen(app: SynodApp): Promise<void> {
 }
 
 function told<T>(app: SynodApp, channel: 'timeline' | 'branches' | 'task'): Promise<T | undefined> {
-  return app.page.evaluate((name) => (window as unknown as { told: Record<string, unknown> }).told[name], channel) as Promise<
-    T | undefined
-  >;
+  return app.page.evaluate(
+    (name) => (window as unknown as { told: Record<string, unknown> }).told[name],
+    channel,
+  ) as Promise<T | undefined>;
 }
 
 /** Waits until everything so far has been executed a second time, and was the same. */
@@ -76,7 +77,12 @@ test('a saved run opens again with the same events, and goes on', async ({ launc
 
   const second = await launch({ args: [path] });
   const info = await session(second);
-  expect(info).toMatchObject({ file: 'broken.synod', readOnly: '', transport: { playing: false }, header: { seed: 7 } });
+  expect(info).toMatchObject({
+    file: 'broken.synod',
+    readOnly: '',
+    transport: { playing: false },
+    header: { seed: 7 },
+  });
   await listen(second);
   await session(second);
   const news = await waitForExact(second, info.run);
@@ -88,7 +94,9 @@ test('a saved run opens again with the same events, and goes on', async ({ launc
   expect((await second.request('node:inspect', { node: 2 })).up).toBe(false);
   await second.request('session:command', { type: 'restart', node: 2 });
   await second.request('transport:set', { playing: true, speed: 8 });
-  await expect.poll(async () => (await told<TimelineNews>(second, 'timeline'))!.seq).toBeGreaterThan(saved.end.seq + 50);
+  await expect
+    .poll(async () => (await told<TimelineNews>(second, 'timeline'))!.seq)
+    .toBeGreaterThan(saved.end.seq + 50);
   await waitForExact(second, info.run);
 });
 
@@ -105,7 +113,9 @@ test('a run that cannot be saved says why, and where; nothing is lost', async ({
   const answer = await synod.ask('run:save', { as: true });
   expect(answer).toMatchObject({ ok: false });
   if (!answer.ok) {
-    expect(answer.error).toContain(`“run.synod” could not be saved in ${join(folder, 'nowhere')}: that folder does not exist`);
+    expect(answer.error).toContain(
+      `“run.synod” could not be saved in ${join(folder, 'nowhere')}: that folder does not exist`,
+    );
     expect(answer.error).toContain('Create it, or use another folder.');
   }
   expect(readdirSync(folder)).toEqual([]);
@@ -169,7 +179,9 @@ test('killed without a warning, the app offers the session again, and has all of
   await listen(second);
   const info = await second.request('recent:open', { id: offer!.id });
   expect(info).toMatchObject({ branch: 2, readOnly: '', transport: { playing: false }, header: { seed: 7 } });
-  expect((await waitForExact(second, info.run)).marks.filter(({ kind }) => kind === 'crash').map(({ node }) => node)).toEqual([3]);
+  expect(
+    (await waitForExact(second, info.run)).marks.filter(({ kind }) => kind === 'crash').map(({ node }) => node),
+  ).toEqual([3]);
   expect((await told<Branch[]>(second, 'branches'))!.map(({ id, parent, current }) => [id, parent, current])).toEqual([
     [1, null, false],
     [2, 1, true],
@@ -204,7 +216,9 @@ test('a moment of the past is forked, gone back from, compared, and all of it ta
   await synod.waitForChosen(1);
   const place = await crash(synod, 2);
   await synod.request('transport:set', { speed: 8 });
-  await expect.poll(async () => (await told<TimelineNews>(synod, 'timeline'))?.seq ?? 0).toBeGreaterThan(place.seq + 30);
+  await expect
+    .poll(async () => (await told<TimelineNews>(synod, 'timeline'))?.seq ?? 0)
+    .toBeGreaterThan(place.seq + 30);
   const moment = await synod.request('history:seek', { run, seq: place.seq, before: 10, after: 10 });
   expect(moment).toMatchObject({ run, seq: place.seq });
   expect((await session(synod)).transport.playing).toBe(false);
@@ -226,7 +240,9 @@ test('a moment of the past is forked, gone back from, compared, and all of it ta
   expect(back).toMatchObject({ run: run + 2, branch: 1, transport: { playing: false } });
   expect((await synod.request('node:inspect', { node: 2 })).up).toBe(false);
   await synod.request('branch:switch', { branch: 2 });
-  await expect.poll(async () => (await told<Branch[]>(synod, 'branches'))!.map(({ current }) => current)).toEqual([false, true]);
+  await expect
+    .poll(async () => (await told<Branch[]>(synod, 'branches'))!.map(({ current }) => current))
+    .toEqual([false, true]);
 
   expect(await synod.request('session:undo', undefined)).toBe('crash of n4');
   expect((await synod.request('node:inspect', { node: 4 })).up).toBe(true);
@@ -287,7 +303,8 @@ test('a file that is dropped on the window opens; what is no run says so', async
   const devtools = await page.context().newCDPSession(page);
   const drop = async (...files: string[]): Promise<void> => {
     const data = { items: [], files, dragOperationsMask: 1 };
-    for (const type of ['dragEnter', 'dragOver', 'drop'] as const) await devtools.send('Input.dispatchDragEvent', { type, x: 600, y: 300, data });
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+      await devtools.send('Input.dispatchDragEvent', { type, x: 600, y: 300, data });
   };
   // Nothing can be dropped on a window that shows nothing yet.
   await expect(page.locator('button[data-node]')).toHaveCount(5);

@@ -11,7 +11,11 @@ const root = resolve(import.meta.dirname, '../..');
 const pictures = join(root, 'docs/pictures');
 
 /** A window of the documentation's size, on a run with a client that proposes. */
-async function open(launch: (options?: { args: string[] }) => Promise<SynodApp>, theme: 'light' | 'dark', args: string[]) {
+async function open(
+  launch: (options?: { args: string[] }) => Promise<SynodApp>,
+  theme: 'light' | 'dark',
+  args: string[],
+) {
   mkdirSync(pictures, { recursive: true });
   const app = await launch({ args });
   await app.page.emulateMedia({ colorScheme: theme });
@@ -26,7 +30,12 @@ async function open(launch: (options?: { args: string[] }) => Promise<SynodApp>,
     await app.page.mouse.move(0, 0);
     await app.page.waitForTimeout(400);
   };
-  return { app, person: new Person(app), tell, take: (name: string) => app.page.screenshot({ path: join(pictures, `${name}.png`) }) };
+  return {
+    app,
+    person: new Person(app),
+    tell,
+    take: (name: string) => app.page.screenshot({ path: join(pictures, `${name}.png`) }),
+  };
 }
 
 test('whole', async ({ launch }) => {
@@ -49,7 +58,10 @@ test('parted, and the drag before it', async ({ launch }) => {
   });
   await person.stageIsStill();
   await person.putOnto(2, 3);
-  await app.expectIslands([[1, 4, 5], [2, 3]]);
+  await app.expectIslands([
+    [1, 4, 5],
+    [2, 3],
+  ]);
   await app.request('transport:set', { speed: 4 });
   await app.waitForChosen(4, [1, 4, 5]);
   await tell();
@@ -136,13 +148,28 @@ test('two leaders, and the tables of all servers', async ({ launch }) => {
   const { app, take } = await open(launch, 'light', ['--protocol', 'multipaxos', '--seed', '7']);
   const { page } = app;
   await app.request('transport:set', { playing: true, speed: 8 });
-  await app.request('session:command', { type: 'configure', config: { checkQuorum: false, load: { sessions: 2, pause: 300_000 } } });
+  await app.request('session:command', {
+    type: 'configure',
+    config: { checkQuorum: false, load: { sessions: 2, pause: 300_000 } },
+  });
   await app.waitForChosen(4);
   await app.request('session:command', { type: 'request', node: 1, request: { type: 'campaign' } });
   await app.waitForChosen(30);
-  const groups = [[1, 2, 16], [3, 4, 5, 17]];
+  const groups = [
+    [1, 2, 16],
+    [3, 4, 5, 17],
+  ];
   await app.request('session:command', { type: 'partition', groups });
-  await expect.poll(async () => (await page.locator('button[data-node]').evaluateAll((discs) => discs.map((disc) => disc.getAttribute('aria-label')))).filter((name) => /\blead(s|ing)\b/.test(name ?? '')).length).toBe(2);
+  await expect
+    .poll(
+      async () =>
+        (
+          await page
+            .locator('button[data-node]')
+            .evaluateAll((discs) => discs.map((disc) => disc.getAttribute('aria-label')))
+        ).filter((name) => /\blead(s|ing)\b/.test(name ?? '')).length,
+    )
+    .toBe(2);
   await app.waitForChosen(60);
   await page.getByRole('tab', { name: 'Slots' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Slots' })).toBeVisible();
@@ -183,7 +210,12 @@ test('the lab', async ({ launch }) => {
 
 test('a value that is chosen, and nobody knows', async ({ launch }) => {
   const { app, person, take, tell } = await open(launch, 'light', ['--seed', '1']);
-  await app.request('session:new', { nodes: 5, seed: 1, client: { enabled: false }, network: { latency: { distribution: 'constant', min: 1_000_000 } } });
+  await app.request('session:new', {
+    nodes: 5,
+    seed: 1,
+    client: { enabled: false },
+    network: { latency: { distribution: 'constant', min: 1_000_000 } },
+  });
   await app.request('transport:set', { playing: true, speed: 0.5 });
   await app.request('session:command', { type: 'propose', node: 1, value: 'raven', slot: 1 });
   await expect(app.page.getByText('Nobody knows it yet.').first()).toBeVisible();
@@ -200,18 +232,29 @@ test('entries that a new leader overwrites', async ({ launch }) => {
   /** The server that leads, once so many entries are committed. */
   const leading = async (committed: number, among: readonly number[]): Promise<number> => {
     let found = 0;
-    await expect.poll(async () => {
-      for (const node of among) {
-        const name = (await app.node(node).getAttribute('aria-label')) ?? '';
-        if (/, leading/.test(name) && Number(/committed (\d+)/.exec(name)?.[1] ?? 0) >= committed) found = node;
-      }
-      return found;
-    }, { timeout: 60_000 }).toBeGreaterThan(0);
+    await expect
+      .poll(
+        async () => {
+          for (const node of among) {
+            const name = (await app.node(node).getAttribute('aria-label')) ?? '';
+            if (/, leading/.test(name) && Number(/committed (\d+)/.exec(name)?.[1] ?? 0) >= committed) found = node;
+          }
+          return found;
+        },
+        { timeout: 60_000 },
+      )
+      .toBeGreaterThan(0);
     return found;
   };
   const leader = await leading(7, [1, 2, 3, 4, 5]);
   const others = [1, 2, 3, 4, 5].filter((node) => node !== leader);
-  await app.request('session:command', { type: 'partition', groups: [[leader, 16], [...others, 17]] });
+  await app.request('session:command', {
+    type: 'partition',
+    groups: [
+      [leader, 16],
+      [...others, 17],
+    ],
+  });
   await leading(16, others);
   await app.request('session:command', { type: 'partition', groups: [[1, 2, 3, 4, 5, 16, 17]] });
   await person.show('Story');

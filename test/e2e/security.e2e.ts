@@ -32,7 +32,14 @@ test('the window is sandboxed, isolated and without Node', async ({ synod }) => 
     const preferences = contents.getLastWebPreferences();
     const { sandbox, contextIsolation, nodeIntegration, webSecurity, webviewTag } = preferences;
     const relaxed = ['allowRunningInsecureContent', 'experimentalFeatures', 'enableBlinkFeatures'];
-    return { sandbox, contextIsolation, nodeIntegration, webSecurity, webviewTag, relaxed: relaxed.filter((name) => preferences[name]) };
+    return {
+      sandbox,
+      contextIsolation,
+      nodeIntegration,
+      webSecurity,
+      webviewTag,
+      relaxed: relaxed.filter((name) => preferences[name]),
+    };
   });
   expect(preferences).toEqual({
     sandbox: true,
@@ -101,9 +108,7 @@ test('a listener can be given for known messages only, and gets no event object'
     window.synod.on('menu', (...given: unknown[]) => heard.push(given));
     return heard;
   });
-  await synod.inMain(({ BrowserWindow }) =>
-    BrowserWindow.getAllWindows()[0]!.webContents.send('menu', 'reset-layout'),
-  );
+  await synod.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.send('menu', 'reset-layout'));
   await expect.poll(() => heard.jsonValue()).toEqual([['reset-layout']]);
 });
 
@@ -166,7 +171,11 @@ test('the page reaches no other machine, not by WebRTC either', async ({ synod }
   synod.expectErrors(/./);
   const other = await machine();
   const tried = await synod.page.evaluate(async (address) => {
-    const failed = (attempt: Promise<unknown>) => attempt.then(() => 'done', () => 'failed');
+    const failed = (attempt: Promise<unknown>) =>
+      attempt.then(
+        () => 'done',
+        () => 'failed',
+      );
     const hint = document.createElement('link');
     Object.assign(hint, { rel: 'preconnect', href: `http://${address}/` });
     document.head.append(hint);
@@ -207,9 +216,10 @@ test('the page reaches no other machine, not by WebRTC either', async ({ synod }
 
 test('the page cannot download anything', async ({ synod }) => {
   const ended = synod.inMain(
-    ({ session }) => new Promise<string>((done) => {
-      session.defaultSession.on('will-download', (event) => done(event.defaultPrevented ? 'refused' : 'begun'));
-    }),
+    ({ session }) =>
+      new Promise<string>((done) => {
+        session.defaultSession.on('will-download', (event) => done(event.defaultPrevented ? 'refused' : 'begun'));
+      }),
   );
   await synod.page.evaluate(() => {
     const link = document.createElement('a');

@@ -22,7 +22,9 @@ test('thousands of slots fill live, and any of them can be gone back to', async 
   await expect(page.getByRole('button', { name: 'Follow the latest' })).toHaveAttribute('aria-pressed', 'false');
   await page.keyboard.press('End');
   for (let i = 0; i < 15; i++) await page.keyboard.press('ArrowLeft');
-  await expect(spoken).toHaveText(new RegExp(`^Slot ${latest - 15}, n\\d: applied\\. c\\d.*chosen in ballot.*accepted by n.*applied by n`));
+  await expect(spoken).toHaveText(
+    new RegExp(`^Slot ${latest - 15}, n\\d: applied\\. c\\d.*chosen in ballot.*accepted by n.*applied by n`),
+  );
   await page.keyboard.press('Enter');
   await person.show('Ballots');
   await expect(page.getByRole('table', { name: `Ballots of slot ${latest - 15}` })).toBeVisible();
@@ -78,7 +80,10 @@ for (const theme of ['Light', 'Dark'] as const) {
 
 /** The sentences of all rows, read at one moment: time travel may take the rows away; none before the first slot. */
 function labels({ page }: Person): Promise<string[]> {
-  return page.getByRole('list', { name: 'Servers' }).getByRole('button').evaluateAll((rows) => rows.map((row) => row.getAttribute('aria-label')!));
+  return page
+    .getByRole('list', { name: 'Servers' })
+    .getByRole('button')
+    .evaluateAll((rows) => rows.map((row) => row.getAttribute('aria-label')!));
 }
 
 /** The sentence of a server's row; empty when there is none. */
@@ -93,5 +98,7 @@ async function applied(person: Person, node: number): Promise<number> {
 
 /** Who leads, if only in their own opinion. */
 async function leaders(person: Person): Promise<number[]> {
-  return (await labels(person)).flatMap((text) => (/, (deposed )?leader/.test(text) ? [Number(/^n(\d+)/.exec(text)![1])] : []));
+  return (await labels(person)).flatMap((text) =>
+    /, (deposed )?leader/.test(text) ? [Number(/^n(\d+)/.exec(text)![1])] : [],
+  );
 }

@@ -4,9 +4,15 @@ import { expect, Person, test } from './person.ts';
 
 test('the stage has 60 % of the window as it opens, and beside the settings', async ({ synod }) => {
   const { page } = synod;
-  const share = () => page.locator('#stage').evaluate((stage) => (stage.clientWidth * stage.clientHeight) / (innerWidth * innerHeight));
+  const share = () =>
+    page.locator('#stage').evaluate((stage) => (stage.clientWidth * stage.clientHeight) / (innerWidth * innerHeight));
   const [settings, panels] = ['Settings', 'Cluster state'].map((name) => page.getByRole('complementary', { name }));
-  for (const [width, height] of [[1024, 600], [1366, 768], [1920, 1080], [1440, 900]] as const) {
+  for (const [width, height] of [
+    [1024, 600],
+    [1366, 768],
+    [1920, 1080],
+    [1440, 900],
+  ] as const) {
     await synod.resize(width, height);
     for (const visible of [true, false]) {
       await page.keyboard.press('s');
@@ -29,7 +35,8 @@ function smallerThan({ page }: Person, pixels: number): Promise<string[]> {
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const parent = node.parentElement!;
       if (node.textContent!.trim() === '' || !parent.checkVisibility() || parent.closest('.sr-only') !== null) continue;
-      if (Number.parseFloat(getComputedStyle(parent).fontSize) * window.devicePixelRatio < least) found.push(node.textContent!);
+      if (Number.parseFloat(getComputedStyle(parent).fontSize) * window.devicePixelRatio < least)
+        found.push(node.textContent!);
     }
     return found;
   }, pixels);
@@ -44,7 +51,11 @@ test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22
   await expect(page.getByRole('heading', { name: 'Presentation' })).toBeAttached();
   await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.setContentSize(1920, 1080));
   await expect.poll(() => page.evaluate(() => window.devicePixelRatio)).toBeCloseTo(1.7, 1);
-  for (const [protocol, nodes] of [['paxos', 15], ['raft', 9], ['multipaxos', 5]] as const) {
+  for (const [protocol, nodes] of [
+    ['paxos', 15],
+    ['raft', 9],
+    ['multipaxos', 5],
+  ] as const) {
     await app.request('session:new', { protocol, nodes, seed: 1 });
     await app.request('transport:set', { playing: true, speed: 16 });
     await expect(page.locator('.stage.ready [data-node]').nth(nodes - 1)).toBeVisible();
@@ -76,7 +87,13 @@ test('the story keeps its end in sight as it grows, and stays where a reader has
   await expect(parts.last()).toBeInViewport({ ratio: 0.9 });
   await expect(parts.first()).not.toBeInViewport();
   await parts.nth(1).scrollIntoViewIfNeeded();
-  await app.request('session:command', { type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+  await app.request('session:command', {
+    type: 'partition',
+    groups: [
+      [1, 2, 3],
+      [4, 5],
+    ],
+  });
   await expect(parts.last()).toContainText('n4 and n5 are cut off');
   await expect(parts.last()).not.toBeInViewport();
   await expect(parts.nth(1)).toBeInViewport();
@@ -85,8 +102,12 @@ test('the story keeps its end in sight as it grows, and stays where a reader has
 /** Middles of the packets on the stage, px, and how many of them the compositor moves. */
 function packetsOn({ page }: Person): Promise<{ gliding: number; places: number[][] }> {
   return page.evaluate(() => {
-    const seen = [...document.querySelectorAll('.air .packets canvas')].filter((packet) => packet.checkVisibility({ visibilityProperty: true }));
-    const places = seen.map((packet) => packet.getBoundingClientRect()).map(({ x, y, width, height }) => [x + width / 2, y + height / 2]);
+    const seen = [...document.querySelectorAll('.air .packets canvas')].filter((packet) =>
+      packet.checkVisibility({ visibilityProperty: true }),
+    );
+    const places = seen
+      .map((packet) => packet.getBoundingClientRect())
+      .map(({ x, y, width, height }) => [x + width / 2, y + height / 2]);
     return { gliding: seen.filter((packet) => packet.getAnimations().length > 0).length, places };
   });
 }
@@ -118,7 +139,8 @@ test('panels, dialogs and proofs are loaded when they are asked for', async ({ l
     sources.push(debug.send('Debugger.getScriptSource', { scriptId }));
   });
   await debug.send('Debugger.enable');
-  const hasProofs = async (): Promise<boolean> => (await Promise.all(sources)).some(({ scriptSource }) => scriptSource.includes(checksOf('raft')[0]!.meaning));
+  const hasProofs = async (): Promise<boolean> =>
+    (await Promise.all(sources)).some(({ scriptSource }) => scriptSource.includes(checksOf('raft')[0]!.meaning));
   expect(loaded.filter((url) => /\/stage-/.test(url))).toHaveLength(1);
   expect(loaded.filter((url) => /(Panel|Column|View|(?<!Ui)Dialog)-/.test(url))).toEqual([]);
   expect(await hasProofs()).toBe(false);

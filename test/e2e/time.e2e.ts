@@ -31,7 +31,9 @@ async function dragTo(person: Person, share: number): Promise<void> {
   await mouse.up();
 }
 
-test('the timeline is dragged into the past: stage, log and panels show it, and live comes back', async ({ person }) => {
+test('the timeline is dragged into the past: stage, log and panels show it, and live comes back', async ({
+  person,
+}) => {
   await eventful(person);
   const { page } = person;
   const total = await moment(person);
@@ -107,7 +109,9 @@ test('what is done in the past starts a branch there; the branch that was left i
 });
 
 for (const theme of ['light', 'dark'] as const) {
-  test(`nothing to complain of in the past, among branches and in the dialogs of time, in the ${theme} theme`, async ({ person }) => {
+  test(`nothing to complain of in the past, among branches and in the dialogs of time, in the ${theme} theme`, async ({
+    person,
+  }) => {
     await eventful(person);
     const { page } = person;
     await page.emulateMedia({ colorScheme: theme });

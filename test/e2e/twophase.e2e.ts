@@ -12,20 +12,29 @@ test('it is chosen for a new run, which asks for nothing that it does not have',
   const dialog = page.getByRole('dialog', { name: 'New run' });
   await dialog.getByRole('group', { name: 'Protocol' }).getByText('Two-phase commit').click();
   expect((await dialog.innerText()).match(FOREIGN) ?? []).toEqual([]);
-  expect(await dialog.locator('form').evaluate((form) => form.parentElement!.scrollWidth - form.parentElement!.clientWidth), 'wider than the dialog').toBe(0);
+  expect(
+    await dialog.locator('form').evaluate((form) => form.parentElement!.scrollWidth - form.parentElement!.clientWidth),
+    'wider than the dialog',
+  ).toBe(0);
   await dialog.getByRole('button', { name: 'Start' }).click();
-  await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button').first()).toHaveAccessibleName(/^Transaction \d+: commit /);
+  await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button').first()).toHaveAccessibleName(
+    /^Transaction \d+: commit /,
+  );
 });
 
 test('two-phase commit blocks without its coordinator, and says so', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'twophase', nodes: 3, seed: 3 });
   await person.propose(1, 'red');
-  await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button')).toHaveAccessibleName(/^Transaction 1: commit red .*known to n1, n2 and n3/);
+  await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button')).toHaveAccessibleName(
+    /^Transaction 1: commit red .*known to n1, n2 and n3/,
+  );
   await expect(person.island(1, 2, 3)).toContainText('Can commit');
 
   // What the participants still have to say would be the next step.
-  await expect.poll(async () => (await app.request('node:inspect', { node: 1 })).memory).toMatchObject({ 1: { stage: 'commit', missing: [] } });
+  await expect
+    .poll(async () => (await app.request('node:inspect', { node: 1 })).memory)
+    .toMatchObject({ 1: { stage: 'commit', missing: [] } });
   await app.request('session:command', { type: 'crash', node: 1, point: 'after-step' });
   await person.propose(1, 'blue');
   await expect(app.node(1)).toHaveAccessibleName(/crashed/);

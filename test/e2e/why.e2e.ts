@@ -20,7 +20,9 @@ async function clean({ page }: Person, what: string): Promise<void> {
   }
 }
 
-test('a person asks why a value is chosen, sees it in the diagram, and goes back along its causes', async ({ person }) => {
+test('a person asks why a value is chosen, sees it in the diagram, and goes back along its causes', async ({
+  person,
+}) => {
   const { app, page } = person;
   await duel(person);
   await app.request('transport:set', { playing: true });
@@ -57,7 +59,9 @@ test('both values are possible until one is chosen; a future is played', async (
   await clean(person, 'what can still happen');
   await answer.getByRole('button', { name: /^Play the future: blue chosen/ }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('A future in which blue is chosen');
-  await expect(page.getByRole('list', { name: 'Chosen values' }).getByRole('button', { name: /^Instance 1: blue/ })).toBeVisible();
+  await expect(
+    page.getByRole('list', { name: 'Chosen values' }).getByRole('button', { name: /^Instance 1: blue/ }),
+  ).toBeVisible();
 });
 
 test('a question stands on the timeline: the run stops there, and the room answers', async ({ person }) => {
@@ -77,10 +81,14 @@ test('a question stands on the timeline: the run stops there, and the room answe
   await clean(person, 'a question');
   await page.keyboard.press(' ');
   await expect(question).toHaveCount(0);
-  expect((await app.request('session:attach', undefined)).notes).toMatchObject([{ text: 'Which will it be?', answers: ['red', 'blue'] }]);
+  expect((await app.request('session:attach', undefined)).notes).toMatchObject([
+    { text: 'Which will it be?', answers: ['red', 'blue'] },
+  ]);
 });
 
-test('a lecture begins at 0, with all nodes up, and an election that cannot succeed says what it waits for', async ({ person }) => {
+test('a lecture begins at 0, with all nodes up, and an election that cannot succeed says what it waits for', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 4 });
   await page.getByRole('button', { name: /^New run/ }).click();
@@ -93,7 +101,14 @@ test('a lecture begins at 0, with all nodes up, and an election that cannot succ
   await expect(page.getByRole('button', { name: /^n1, .*\bup\b/ })).toBeVisible();
   expect((await app.request('session:attach', undefined)).transport.playing).toBe(false);
 
-  await app.request('session:command', { type: 'partition', groups: [[1, 2], [3, 4], [5, 16, 17]] });
+  await app.request('session:command', {
+    type: 'partition',
+    groups: [
+      [1, 2],
+      [3, 4],
+      [5, 16, 17],
+    ],
+  });
   await app.request('transport:set', { playing: true, speed: 4 });
   await page.keyboard.press('y');
   const why = page.getByRole('region', { name: 'Why' });

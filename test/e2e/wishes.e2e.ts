@@ -7,31 +7,58 @@ function astray({ page }: Person): Promise<string[]> {
   return page.evaluate(() => {
     const shores = [...document.querySelectorAll<SVGGeometryElement>('.shore')];
     const stage = document.querySelector('.ground')!.getBoundingClientRect();
-    const isLand = (x: number, y: number) => shores.some((shore) => shore.isPointInFill(new DOMPoint(x - stage.left, y - stage.top)));
-    return [...document.querySelectorAll('.wish > *')].filter((line) => line.checkVisibility()).flatMap((line) => {
-      const range = document.createRange();
-      range.selectNodeContents(line);
-      const isAshore = [...range.getClientRects()].every(({ left, right, top, bottom }) => isLand(left, (top + bottom) / 2) && isLand(right, (top + bottom) / 2));
-      return isAshore && line.scrollWidth <= line.clientWidth ? [] : [line.textContent];
-    });
+    const isLand = (x: number, y: number) =>
+      shores.some((shore) => shore.isPointInFill(new DOMPoint(x - stage.left, y - stage.top)));
+    return [...document.querySelectorAll('.wish > *')]
+      .filter((line) => line.checkVisibility())
+      .flatMap((line) => {
+        const range = document.createRange();
+        range.selectNodeContents(line);
+        const isAshore = [...range.getClientRects()].every(
+          ({ left, right, top, bottom }) => isLand(left, (top + bottom) / 2) && isLand(right, (top + bottom) / 2),
+        );
+        return isAshore && line.scrollWidth <= line.clientWidth ? [] : [line.textContent];
+      });
   });
 }
 
-for (const [first, second] of [['red', 'blue'], ['a value that is rather long', 'and so is the other one']] as const) {
+for (const [first, second] of [
+  ['red', 'blue'],
+  ['a value that is rather long', 'and so is the other one'],
+] as const) {
   test(`a node that must ask for “${first}” says so on its island`, async ({ person }) => {
     const { app, page } = person;
     const command = (given: object) => app.request('session:command', given as never);
     await person.begin({ nodes: 5, seed: 41, speed: 1 });
     await person.pause();
     await page.getByRole('tab', { name: 'Stage', exact: true }).click();
-    await command({ type: 'partition', groups: [[1, 3, 4], [2, 5]] });
+    await command({
+      type: 'partition',
+      groups: [
+        [1, 3, 4],
+        [2, 5],
+      ],
+    });
     await command({ type: 'propose', node: 1, value: first, slot: 1 });
     while ((await page.locator('.chip.vote').count()) === 0) await app.request('transport:step', undefined);
-    await command({ type: 'partition', groups: [[1, 2, 5], [3, 4]] });
+    await command({
+      type: 'partition',
+      groups: [
+        [1, 2, 5],
+        [3, 4],
+      ],
+    });
     await command({ type: 'propose', node: 2, value: second, slot: 1 });
     const forced = app.node(2).locator('.wanted s');
     while ((await forced.count()) === 0) await app.request('transport:step', undefined);
-    for (const groups of [[[1, 2, 5], [3, 4]], [[1, 2, 3, 4, 5]], [[1, 3, 4, 5], [2]]]) {
+    for (const groups of [
+      [
+        [1, 2, 5],
+        [3, 4],
+      ],
+      [[1, 2, 3, 4, 5]],
+      [[1, 3, 4, 5], [2]],
+    ]) {
       await command({ type: 'partition', groups });
       for (const [width, height] of SIZES) {
         await app.resize(width, height);
@@ -51,14 +78,24 @@ test('at a crash memory falls away, and the vote on the disk stays', async ({ pe
   await expect(page.locator('.headline')).toContainText('Everybody knows it');
   await person.pause();
   await app.request('transport:set', { speed: 1 });
-  await app.node(2).evaluate((node) => node.addEventListener('animationend', ({ target }) => node.setAttribute('data-fell', (target as Element).className)));
+  await app
+    .node(2)
+    .evaluate((node) =>
+      node.addEventListener('animationend', ({ target }) =>
+        node.setAttribute('data-fell', (target as Element).className),
+      ),
+    );
   await app.request('session:command', { type: 'crash', node: 2 });
   await expect(app.node(2)).toHaveAttribute('data-fell', 'memory');
   await expect(app.node(2).locator('.memory')).toHaveCount(0);
   await expect(app.node(2).locator('.chip.vote')).toContainText('red');
 });
 
-for (const [protocol, nodes] of [['multipaxos', 5], ['raft', 9], ['zab', 15]] as const) {
+for (const [protocol, nodes] of [
+  ['multipaxos', 5],
+  ['raft', 9],
+  ['zab', 15],
+] as const) {
   test(`the votes for a slot of ${protocol} cover no words of ${nodes} nodes`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ protocol, nodes, seed: 41, speed: 2 });
@@ -83,7 +120,13 @@ test('the smallest discs wear what they want, also side by side', async ({ perso
   await person.begin({ nodes: 15, seed: 41, speed: 1 });
   await person.pause();
   await app.resize(1024, 600);
-  for (let node = 1; node <= 15; node++) await app.request('session:command', { type: 'propose', node, value: node === 1 ? 'red' : 'a long value', slot: 1 });
+  for (let node = 1; node <= 15; node++)
+    await app.request('session:command', {
+      type: 'propose',
+      node,
+      value: node === 1 ? 'red' : 'a long value',
+      slot: 1,
+    });
   await app.request('transport:step', { due: true });
   await expect(app.stage.locator('.worn')).toHaveCount(15);
   await expect(app.node(1).locator('.worn')).toHaveText('red');

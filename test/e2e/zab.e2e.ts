@@ -5,7 +5,9 @@ import { expect, test } from './person.ts';
 /** What only other protocols speak of. */
 const FOREIGN = /.*\b(?:ballots?|acceptors?|proposers?|promises?|chosen|slots?|instances?|terms?|phase [12])\b.*/gi;
 
-test('the leader is dragged away, another is elected in a later epoch, and the old one takes over what it missed', async ({ person }) => {
+test('the leader is dragged away, another is elected in a later epoch, and the old one takes over what it missed', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ protocol: 'zab', seed: 3, speed: 4, clients: 1, config: { load: { sessions: 0 } } });
   const old = await leaderAmong(person, [1, 2, 3, 4, 5]);
@@ -13,9 +15,16 @@ test('the leader is dragged away, another is elected in a later epoch, and the o
 
   await person.pullAway(old);
   await expect(person.island(old)).toHaveAccessibleName(/2 more would do, cannot commit/);
-  const next = await leaderAmong(person, [1, 2, 3, 4, 5].filter((node) => node !== old));
+  const next = await leaderAmong(
+    person,
+    [1, 2, 3, 4, 5].filter((node) => node !== old),
+  );
   await expect(page.locator('.headline')).toContainText(/leads in epoch [2-9]/);
-  await app.request('session:command', { type: 'request', node: 16, request: { type: 'operate', server: next, operation: { type: 'put', key: 'x', value: 'red' } } });
+  await app.request('session:command', {
+    type: 'request',
+    node: 16,
+    request: { type: 'operate', server: next, operation: { type: 'put', key: 'x', value: 'red' } },
+  });
   await expect(app.node(next)).toHaveAccessibleName(/committed 1\b/);
 
   await person.putOnto(old, next);

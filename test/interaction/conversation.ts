@@ -112,7 +112,9 @@ export class Conversation {
       },
       /** `forge n1 n2 prepare …`: a message that nobody sent. */
       forge: ([from, to, ...words]) => this.receive(id(from!), id(to!), this.dialect.forge(words)),
-      /** `deliver n1->n2 prepare`: what is under way and matches, with `#4` of slot 4; words left out match everything. */
+      /**
+       * `deliver n1->n2 prepare`: what is under way and matches, with `#4` of slot 4; words left out match everything.
+       */
       deliver: (words) => this.take(words, (packet) => this.receive(packet.from, packet.to, packet.message)),
       /** `drop n1->n2`: loses what is under way and matches. */
       drop: (words) => this.take(words, (packet) => this.line(`lost: ${this.named(packet)}`)),
@@ -120,7 +122,8 @@ export class Conversation {
       duplicate: (words) => this.matching(words).forEach(({ from, to, message }) => this.receive(from, to, message)),
       /** `settle`: delivers everything, and what comes of it, until nothing is under way. */
       settle: () => {
-        for (let packet = this.packets.shift(); packet; packet = this.packets.shift()) this.receive(packet.from, packet.to, packet.message);
+        for (let packet = this.packets.shift(); packet; packet = this.packets.shift())
+          this.receive(packet.from, packet.to, packet.message);
       },
       /** `fire n1 retry/1`: the timer goes off. */
       fire: ([node, ...name]) => this.fire(id(node!), name.join(' ')),
@@ -139,7 +142,8 @@ export class Conversation {
       /** `show n1`: what a person sees of it. */
       show: ([node]) => this.show(id(node!)),
       /** `disk n1`: what is on its disk. */
-      disk: ([node]) => [...this.node(id(node!)).disk.values()].forEach((record) => this.line(this.protocol.describeSaved(record))),
+      disk: ([node]) =>
+        [...this.node(id(node!)).disk.values()].forEach((record) => this.line(this.protocol.describeSaved(record))),
       /** `network`: what is under way. */
       network: () => this.packets.forEach((packet) => this.line(this.named(packet))),
       /** `run 20s 100ms`: lets virtual time pass with this latency on every link; logs notes, replies and choices. */
@@ -152,7 +156,11 @@ export class Conversation {
     const clients = Number(words.find(isOurs)?.slice('clients='.length) ?? 0);
     this.founders = Array.from({ length: Number(words[0]) }, (_, i) => i + 1);
     this.clients = Array.from({ length: clients }, (_, i) => CLIENT_FIRST + i);
-    this.config = this.dialect.config(words.slice(1).filter((word) => !isOurs(word)), {}, this.founders);
+    this.config = this.dialect.config(
+      words.slice(1).filter((word) => !isOurs(word)),
+      {},
+      this.founders,
+    );
     this.facts = this.dialect.checker.create(this.founders, this.config, ENGINE_VERSION);
     this.now = 0;
     this.nodes.clear();
@@ -189,7 +197,8 @@ export class Conversation {
   /** What was under way to it from the other is lost, and it hears of that. */
   disconnect(node: NodeId, peer: NodeId): void {
     this.packets = this.packets.filter(({ from, to }) => from !== peer || to !== node);
-    if (this.node(node).state !== null) this.step(node, { type: 'broken', peer }, `${nameOf(node)} loses its connection to ${nameOf(peer)}`);
+    if (this.node(node).state !== null)
+      this.step(node, { type: 'broken', peer }, `${nameOf(node)} loses its connection to ${nameOf(peer)}`);
   }
 
   private fire(node: NodeId, name: string): void {
@@ -204,7 +213,16 @@ export class Conversation {
     const { founders: nodes, clients, config } = this;
     const { incarnation } = actor;
     const peers = [...this.nodes.keys()].filter((other) => !isClient(other)).sort((a, b) => a - b);
-    actor.state = this.protocol.init({ engine: ENGINE_VERSION, node: id, nodes, peers, clients, incarnation, config, seed });
+    actor.state = this.protocol.init({
+      engine: ENGINE_VERSION,
+      node: id,
+      nodes,
+      peers,
+      clients,
+      incarnation,
+      config,
+      seed,
+    });
     const what = actor.disk.size > 0 ? 'with its disk' : 'with an empty disk';
     this.step(id, { type: 'start', stored: [...actor.disk.values()] }, `${nameOf(id)} starts ${what}`);
   }
@@ -271,7 +289,8 @@ export class Conversation {
     if (effect.type === 'save') effect.records.forEach((r) => this.line(`  saves: ${this.protocol.describeSaved(r)}`));
     else if (effect.type === 'setTimer') this.line(`  sets timer: ${this.protocol.describeTimer(effect.name)}`);
     else if (effect.type === 'cancelTimer') this.line(`  cancels timer: ${this.protocol.describeTimer(effect.name)}`);
-    else if (effect.type === 'invoke') this.line(`  asks, as ${effect.session}#${effect.sequence}: ${effect.operation}`);
+    else if (effect.type === 'invoke')
+      this.line(`  asks, as ${effect.session}#${effect.sequence}: ${effect.operation}`);
     else if (effect.type === 'apply') {
       const to = effect.from === effect.to ? '' : ` to ${effect.to}`;
       this.line(`  takes in ${this.slot(effect.from)}${to}${effect.by === 'snapshot' ? ', by a snapshot' : ''}`);
@@ -298,7 +317,9 @@ export class Conversation {
     if (seen.replica) this.line(`  ${describeReplica(seen.replica)}`);
     for (const { slot, promised, accepted, chosen } of seen.slots as readonly PaxosSlot[]) {
       const vote = accepted ? `${formatBallot(accepted.ballot)} = ${this.dialect.quote(accepted.value)}` : 'nothing';
-      this.line(`  ${this.slot(slot)}: promised ${formatBallot(promised)}, accepted ${vote}, ${chosen ? `chosen ${this.dialect.quote(chosen.value)}` : 'not known chosen'}`);
+      this.line(
+        `  ${this.slot(slot)}: promised ${formatBallot(promised)}, accepted ${vote}, ${chosen ? `chosen ${this.dialect.quote(chosen.value)}` : 'not known chosen'}`,
+      );
     }
   }
 

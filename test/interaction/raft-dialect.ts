@@ -43,7 +43,10 @@ function viewWithLog(seen: ReturnType<typeof raft.view>): ReturnType<typeof raft
   return { ...seen, status: seen.status + log.join(''), slots: [] };
 }
 
-/** `request-vote 2 5 1`: for term 2, by a log that ends with entry 5 of term 1; `heartbeat 2 3`: of term 2, committed up to 3. */
+/**
+ * `request-vote 2 5 1`: for term 2, by a log that ends with entry 5 of term 1; `heartbeat 2 3`: of term 2, committed up
+ * to 3.
+ */
 function parseMessage([type, term, first = '0', second = '0']: readonly string[]): RaftMessage {
   const common = { term: Number(term) };
   switch (type) {

@@ -26,49 +26,103 @@ import { code, table } from './table.ts';
 /** Each gives Markdown; it is told what else the page says after its name. */
 export const sections: { readonly [name: string]: (about: string) => string } = {
   'app-help': () => fenced(USAGE),
-  checks: (protocol) => table(['Check', 'What must hold', 'Kind'], checksOf(protocol).map(({ name, meaning, group }) => [code(name), meaning, group])),
-  commands: () => table(['`type`', 'Fields', 'Meaning'], Object.entries(commandMeanings).map(([type, { meaning, fields = {} }]) => {
-    const more = Object.entries(fields).map(([field, text]) => `${code(field)}: ${text}`);
-    return [code(type), fieldsOf(type).map(code).join(', '), [meaning, ...more].join('<br>')];
-  })),
-  conditions: () => table(['Condition', 'Comes true when'], Object.entries(conditionMeanings).map(([form, meaning]) => [code(form), meaning])),
+  checks: (protocol) =>
+    table(
+      ['Check', 'What must hold', 'Kind'],
+      checksOf(protocol).map(({ name, meaning, group }) => [code(name), meaning, group]),
+    ),
+  commands: () =>
+    table(
+      ['`type`', 'Fields', 'Meaning'],
+      Object.entries(commandMeanings).map(([type, { meaning, fields = {} }]) => {
+        const more = Object.entries(fields).map(([field, text]) => `${code(field)}: ${text}`);
+        return [code(type), fieldsOf(type).map(code).join(', '), [meaning, ...more].join('<br>')];
+      }),
+    ),
+  conditions: () =>
+    table(
+      ['Condition', 'Comes true when'],
+      Object.entries(conditionMeanings).map(([form, meaning]) => [code(form), meaning]),
+    ),
   config: (protocol) => {
     const { config, fields = {}, youngSettings } = protocolNamed(protocol);
     const defaults = config(youngNow(youngSettings), nodesOf(3));
-    return table(['Field', 'Default', 'Meaning'], Object.entries(fields).map(([field, meaning]) => [code(field), defaultOf(defaults, field), meaning]));
+    return table(
+      ['Field', 'Default', 'Meaning'],
+      Object.entries(fields).map(([field, meaning]) => [code(field), defaultOf(defaults, field), meaning]),
+    );
   },
   events: () => eventTypes.map(code).join(', '),
   fault: (name) => faultText(faults.find((fault) => fault.name === name)!),
-  fields: () => table(['Field', 'Required or default', 'Meaning'], Object.entries(fieldMeanings).map(([field, meaning]) => [code(field), requirement(field), meaning])),
+  fields: () =>
+    table(
+      ['Field', 'Required or default', 'Meaning'],
+      Object.entries(fieldMeanings).map(([field, meaning]) => [code(field), requirement(field), meaning]),
+    ),
   help: () => fenced(HELP),
   library: (protocol) => {
     const entries = library().filter(({ name }) => libraryText(name).includes(`\nprotocol: ${protocol}\n`));
-    return table(['File', 'Title', 'What it shows'], entries.map(({ name, title }) => [`[${code(name)}](../${fileOf(protocol, name)})`, title, lesson(name)]));
+    return table(
+      ['File', 'Title', 'What it shows'],
+      entries.map(({ name, title }) => [`[${code(name)}](../${fileOf(protocol, name)})`, title, lesson(name)]),
+    );
   },
-  messages: (protocol) => table(['Message', 'On the stage', 'Meaning'], protocolNamed(protocol).messages.map((kind) => [code(kind.name), lookOf(kind), kind.meaning])),
-  'node-faults': () => table(['Badge', 'Fault', 'Meaning'], nodeFaults.map(({ letter, label, meaning }) => [letter, label, meaning])),
-  presets: () => table(['Preset', 'Meaning', 'Settings'], presets.map(({ name, meaning, network }) => [code(name), meaning, settingsText(network)])),
-  shortcuts: () => table(['Key', 'Action', 'What it does'], actionGroups.flatMap((group) =>
-    actions.filter((action) => action.group === group && action.chords !== undefined).map((action) => [keysOf(action), listedTitle(action), action.meaning]),
-  )),
+  messages: (protocol) =>
+    table(
+      ['Message', 'On the stage', 'Meaning'],
+      protocolNamed(protocol).messages.map((kind) => [code(kind.name), lookOf(kind), kind.meaning]),
+    ),
+  'node-faults': () =>
+    table(
+      ['Badge', 'Fault', 'Meaning'],
+      nodeFaults.map(({ letter, label, meaning }) => [letter, label, meaning]),
+    ),
+  presets: () =>
+    table(
+      ['Preset', 'Meaning', 'Settings'],
+      presets.map(({ name, meaning, network }) => [code(name), meaning, settingsText(network)]),
+    ),
+  shortcuts: () =>
+    table(
+      ['Key', 'Action', 'What it does'],
+      actionGroups.flatMap((group) =>
+        actions
+          .filter((action) => action.group === group && action.chords !== undefined)
+          .map((action) => [keysOf(action), listedTitle(action), action.meaning]),
+      ),
+    ),
   source: (name) => `\`\`\`${name.includes('.yaml') ? 'yaml' : 'ts'}\n${partOf(name)}\n\`\`\``,
-  'spec-mutants': () => table(['Specification', 'Mutant', 'What is wrong'], specNames.flatMap((name) =>
-    specMutantsOf(name).map((mutant) => [code(name), code(mutant.name), mutant.meaning]),
-  )),
+  'spec-mutants': () =>
+    table(
+      ['Specification', 'Mutant', 'What is wrong'],
+      specNames.flatMap((name) => specMutantsOf(name).map((mutant) => [code(name), code(mutant.name), mutant.meaning])),
+    ),
   'start-help': () => fenced(helpText()),
   'window-help': () => fenced(helpText(APP)),
-  timing: () => table(['Field', 'Meaning'], Object.entries(timingMeanings).map(([field, meaning]) => [code(field), meaning])),
+  timing: () =>
+    table(
+      ['Field', 'Meaning'],
+      Object.entries(timingMeanings).map(([field, meaning]) => [code(field), meaning]),
+    ),
 };
 
 /** The faults of a preset that do something, as a scenario file writes them: only the fields that matter. */
 function settingsText(network: NetworkSettings): string {
   const acting = linkFaults.filter((fault) => network[fault.name] !== undefined && fault.active(network[fault.name]!));
-  return acting.map(({ name, fields }) => {
-    const given = network[name]!;
-    const used = Object.entries(fields).filter(([, { when }]) => when === undefined || when.is.includes(String(given[when.field])));
-    const written = inUnits(fields, Object.fromEntries(used.map(([field]) => [field, given[field]])));
-    return code(`${name}: { ${Object.entries(written).map(([field, value]) => `${field}: ${String(value)}`).join(', ')} }`);
-  }).join('<br>');
+  return acting
+    .map(({ name, fields }) => {
+      const given = network[name]!;
+      const used = Object.entries(fields).filter(
+        ([, { when }]) => when === undefined || when.is.includes(String(given[when.field])),
+      );
+      const written = inUnits(fields, Object.fromEntries(used.map(([field]) => [field, given[field]])));
+      return code(
+        `${name}: { ${Object.entries(written)
+          .map(([field, value]) => `${field}: ${String(value)}`)
+          .join(', ')} }`,
+      );
+    })
+    .join('<br>');
 }
 
 function fenced(text: string): string {
@@ -95,15 +149,23 @@ function requirement(field: string): string {
 
 /** A default as a file would have it; `load.keys` is a field within another. */
 function defaultOf(config: unknown, path: string): string {
-  const value = path.split('.').reduce<unknown>((inside, field) => (inside as { readonly [field: string]: unknown })[field], config);
+  const value = path
+    .split('.')
+    .reduce<unknown>((inside, field) => (inside as { readonly [field: string]: unknown })[field], config);
   if (Array.isArray(value)) return 'all three';
-  if (typeof value === 'object' && value !== null) return code(`{ type: ${(value as { readonly type: string }).type} }`);
+  if (typeof value === 'object' && value !== null)
+    return code(`{ type: ${(value as { readonly type: string }).type} }`);
   return code(String(value));
 }
 
 function faultText(fault: Fault): string {
   const around = fault.kind === 'cut' ? `\n\n${picksText(fault.picks)}` : '';
-  const rows = Object.entries(fault.fields).map(([name, field]) => [code(name), rangeOf(field), defaultText(field), field.meaning]);
+  const rows = Object.entries(fault.fields).map(([name, field]) => [
+    code(name),
+    rangeOf(field),
+    defaultText(field),
+    field.meaning,
+  ]);
   return `${fault.meaning}${around}${rows.length === 0 ? '' : `\n\n${table(['Setting', 'Range', 'Default', 'Meaning'], rows)}`}`;
 }
 
@@ -136,7 +198,13 @@ function lesson(name: string): string {
   return /^# (.+)$/m.exec(libraryText(name))![1]!;
 }
 
-const families = { phase1: 'phase 1', phase2: 'phase 2', learn: 'learning', refuse: 'refusal', other: 'other' } as const;
+const families = {
+  phase1: 'phase 1',
+  phase2: 'phase 2',
+  learn: 'learning',
+  refuse: 'refusal',
+  other: 'other',
+} as const;
 
 function lookOf({ letter, shape, family }: MessageKind): string {
   return `${shape} ${letter} (${families[family]})`;

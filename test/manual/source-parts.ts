@@ -1,4 +1,7 @@
-/** The files that docs/add-a-protocol.md builds, in parts: each begins at a line that begins like this, the first at the top. */
+/**
+ * The files that docs/add-a-protocol.md builds, in parts: each begins at a line that begins like this, the first at the
+ * top.
+ */
 import { read } from '../tidy/files.ts';
 
 export const folder = 'src/protocols/twophase';
@@ -13,7 +16,9 @@ const parts: { readonly [file: string]: readonly string[] } = {
   'stories/coordinator-gone.yaml': [],
 };
 
-export const partNames: readonly string[] = Object.entries(parts).flatMap(([file, begins]) => [file, ...begins].map((_, i) => `${file}#${i + 1}`));
+export const partNames: readonly string[] = Object.entries(parts).flatMap(([file, begins]) =>
+  [file, ...begins].map((_, i) => `${file}#${i + 1}`),
+);
 
 /** @param name `machine.ts#2` */
 export function partOf(name: string): string {
@@ -27,5 +32,8 @@ export function partOf(name: string): string {
     if (found < 0) throw new Error(`no line of ${file} begins with ${begins[index - 1]}`);
     return found;
   };
-  return lines.slice(lineOf(Number(number) - 1), lineOf(Number(number))).join('\n').trimEnd();
+  return lines
+    .slice(lineOf(Number(number) - 1), lineOf(Number(number)))
+    .join('\n')
+    .trimEnd();
 }

@@ -27,7 +27,9 @@ function synod(words: readonly string[], interrupt?: RegExp): Promise<Ended> {
     if (!before && interrupt!.test(out)) process.kill(-program.pid!, 'SIGINT');
   });
   program.stderr.on('data', (chunk: Buffer) => (error += chunk.toString()));
-  return new Promise((resolve) => program.on('close', (code) => resolve({ code, out, error: error.replaceAll(CHROMIUM, '') })));
+  return new Promise((resolve) =>
+    program.on('close', (code) => resolve({ code, out, error: error.replaceAll(CHROMIUM, '') })),
+  );
 }
 
 it('searches a specification, and says nothing but the result', async () => {
@@ -43,8 +45,21 @@ it('runs a cluster on threads of its own', async () => {
 });
 
 it('fuzzes on threads of its own, and finds what is broken', async () => {
-  const { code, out } = await synod(['fuzz', '--mutant', 'promise-not-stored', '--runs', '20', '--threads', '2', '--no-shrink', '--json']);
-  expect(JSON.parse(out.trim().split('\n').at(-1)!)).toMatchObject({ runs: 20, violation: { check: 'PromiseTruthful' } });
+  const { code, out } = await synod([
+    'fuzz',
+    '--mutant',
+    'promise-not-stored',
+    '--runs',
+    '20',
+    '--threads',
+    '2',
+    '--no-shrink',
+    '--json',
+  ]);
+  expect(JSON.parse(out.trim().split('\n').at(-1)!)).toMatchObject({
+    runs: 20,
+    violation: { check: 'PromiseTruthful' },
+  });
   expect(code).toBe(6);
 });
 

@@ -16,22 +16,36 @@ import { archive, archiveFiles, distribution, unpacked } from './distribution.ts
 const WORKERS = ['compare', 'router', 'node', 'history', 'job'].map((name) => `out/main/${name}-worker.cjs`);
 /** Loaded from files, outside the archive. */
 const LOADED = [...WORKERS, 'out/cli/cli.cjs'];
-const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string };
+const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
+  version: string;
+};
 
 describe('the packaged application', () => {
   const files = archiveFiles();
   const names = [...files.keys()];
 
   it('holds main, preload and the page', () => {
-    const needed = ['package.json', 'out/main/main.cjs', 'out/preload/preload.cjs', 'out/renderer/index.html', ...LOADED];
+    const needed = [
+      'package.json',
+      'out/main/main.cjs',
+      'out/preload/preload.cjs',
+      'out/renderer/index.html',
+      ...LOADED,
+    ];
     expect(names).toEqual(expect.arrayContaining(needed));
   });
 
   it('holds nothing that only developers need', () => {
-    expect(names.filter((name) => !/^(?:package\.json|out\/(?:main|cli|preload|renderer)\/|node_modules\/)/.test(name))).toEqual([]);
+    expect(
+      names.filter((name) => !/^(?:package\.json|out\/(?:main|cli|preload|renderer)\/|node_modules\/)/.test(name)),
+    ).toEqual([]);
     expect(names.filter((name) => /\.(?:map|ts|vue|cc|h|gyp)$|(?:^|\/)(?:test|deps|\.bin)\//.test(name))).toEqual([]);
-    const packages = new Set(names.filter((name) => name.startsWith('node_modules/')).map((name) => name.split('/')[1]));
-    expect([...packages].filter((name) => /^(?:electron|vite|vitest|vue|typescript|playwright|oxlint)/.test(name ?? ''))).toEqual([]);
+    const packages = new Set(
+      names.filter((name) => name.startsWith('node_modules/')).map((name) => name.split('/')[1]),
+    );
+    expect(
+      [...packages].filter((name) => /^(?:electron|vite|vitest|vue|typescript|playwright|oxlint)/.test(name ?? '')),
+    ).toEqual([]);
   });
 
   it('gives threads bundles that take a byte a character', () => {
@@ -52,12 +66,16 @@ describe('the packaged application', () => {
   });
 
   it('is what was built last', () => {
-    const built = PACKED.flatMap((folder) => readdirSync(new URL(`../../out/${folder}`, import.meta.url), { recursive: true, withFileTypes: true }))
+    const built = PACKED.flatMap((folder) =>
+      readdirSync(new URL(`../../out/${folder}`, import.meta.url), { recursive: true, withFileTypes: true }),
+    )
       .filter((entry) => entry.isFile() && !/\.map$|licenses\.md$/.test(entry.name))
       .map((entry) => join(entry.parentPath, entry.name));
     expect(built.length).toBeGreaterThan(10);
     const root = fileURLToPath(new URL('../..', import.meta.url));
-    const stale = built.map((file) => relative(root, file)).filter((name) => !readFileSync(join(root, name)).equals(extractFile(archive, name)));
+    const stale = built
+      .map((file) => relative(root, file))
+      .filter((name) => !readFileSync(join(root, name)).equals(extractFile(archive, name)));
     expect(stale).toEqual([]);
   });
 
@@ -83,7 +101,9 @@ describe('the packaged application', () => {
       expect(existsSync(join(distribution.release, name)), name).toBe(true);
     }
     // Bundled, a font, native, and at run time: no bundler sees all of them.
-    const titles = readFileSync(join(distribution.release, NOTICES), 'utf8').match(/^## .*\)$/gm)?.join('\n');
+    const titles = readFileSync(join(distribution.release, NOTICES), 'utf8')
+      .match(/^## .*\)$/gm)
+      ?.join('\n');
     const some = ['@vue/runtime-core - ', 'zod - ', 'LevelDB (', 'Snappy (', 'node-gyp-build - ', ...fonts()];
     for (const name of some) expect(titles).toContain(`## ${name}`);
     expect(fonts()).toHaveLength(2);
@@ -120,24 +140,31 @@ describe.runIf(distribution.deb !== null)('the .deb', () => {
     const [name, version, machine, depends] = ['Package', 'Version', 'Architecture', 'Depends'].map((field) => {
       return ask('--field', deb, field).trim();
     });
-    expect([name, version, machine]).toEqual(['synod', distribution.version, process.arch === 'x64' ? 'amd64' : process.arch]);
+    expect([name, version, machine]).toEqual([
+      'synod',
+      distribution.version,
+      process.arch === 'x64' ? 'amd64' : process.arch,
+    ]);
     // In this order: apt may take a stand-in for the earlier name where there is a later one.
-    for (const name of ['libgtk-3-0t64 | libgtk-3-0', 'libasound2t64 | libasound2', 'libx11-xcb1']) expect(depends).toContain(name);
+    for (const name of ['libgtk-3-0t64 | libgtk-3-0', 'libasound2t64 | libasound2', 'libx11-xcb1'])
+      expect(depends).toContain(name);
   });
 
   it('installs the program, a command, a menu entry and an icon, all owned by root', () => {
     const lines = ask('--contents', deb).trim().split('\n');
     const paths = lines.map((line) => line.split(/\s+/)[5]);
-    expect(paths).toEqual(expect.arrayContaining([
-      './opt/Synod/synod',
-      './opt/Synod/resources/app.asar',
-      './opt/Synod/resources/app.asar.unpacked/out/main/node-worker.cjs',
-      './usr/bin/synod',
-      './usr/share/applications/synod.desktop',
-      './usr/share/mime/packages/synod.xml',
-      './usr/share/icons/hicolor/512x512/apps/synod.png',
-      './usr/share/doc/synod/copyright',
-    ]));
+    expect(paths).toEqual(
+      expect.arrayContaining([
+        './opt/Synod/synod',
+        './opt/Synod/resources/app.asar',
+        './opt/Synod/resources/app.asar.unpacked/out/main/node-worker.cjs',
+        './usr/bin/synod',
+        './usr/share/applications/synod.desktop',
+        './usr/share/mime/packages/synod.xml',
+        './usr/share/icons/hicolor/512x512/apps/synod.png',
+        './usr/share/doc/synod/copyright',
+      ]),
+    );
     expect(lines.filter((line) => line.split(/\s+/)[1] !== 'root/root')).toEqual([]);
     expect(lines.find((line) => line.endsWith('/chrome-sandbox'))).toMatch(/^-rws/);
     expect(lines.find((line) => line.endsWith('/usr/bin/synod'))).toMatch(/^-rwxr-xr-x/);

@@ -1,6 +1,6 @@
 /**
- * A bare Debian of its own to install the .deb in: made by mmdebstrap from the packages that this machine's apt uses, in
- * memory, in namespaces that end with this process and take everything with them.
+ * A bare Debian of its own to install the .deb in: made by mmdebstrap from the packages that this machine's apt uses,
+ * in memory, in namespaces that end with this process and take everything with them.
  */
 import { execFile, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -9,7 +9,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { ensureSystemPackages } from '../../build/setup/system.mjs';
 
-const SOURCES = ['debian.sources', 'ubuntu.sources'].map((name) => `/etc/apt/sources.list.d/${name}`).concat('/etc/apt/sources.list');
+const SOURCES = ['debian.sources', 'ubuntu.sources']
+  .map((name) => `/etc/apt/sources.list.d/${name}`)
+  .concat('/etc/apt/sources.list');
 
 /** Tells its own process number, makes room in memory, and stays until its input ends. */
 const HOLDER = [
@@ -46,7 +48,8 @@ export class Debian {
     const sources = SOURCES.find((file) => existsSync(file));
     if (process.platform !== 'linux' || sources === undefined) return 'it needs a Debian or Ubuntu';
     if (process.getuid?.() !== 0) return 'it needs to run as root';
-    if (spawnSync('unshare', ['--mount', '--pid', '--fork', 'true']).status !== 0) return 'it needs mount and process namespaces';
+    if (spawnSync('unshare', ['--mount', '--pid', '--fork', 'true']).status !== 0)
+      return 'it needs mount and process namespaces';
     try {
       await ensureSystemPackages({ libraries: false, debian: true });
     } catch (error) {
@@ -67,8 +70,15 @@ export class Debian {
   async #fill(sources: string): Promise<string | null> {
     const suite = /^VERSION_CODENAME=(.*)$/m.exec(readFileSync('/etc/os-release', 'utf8'))?.[1] ?? 'stable';
     const made = await this.#enter([
-      'mmdebstrap', '--quiet', '--variant=apt', '--dpkgopt=force-unsafe-io', '--aptopt=Acquire::Retries "3"',
-      '--skip=cleanup/apt/lists,check/empty', suite, this.#folder, sources,
+      'mmdebstrap',
+      '--quiet',
+      '--variant=apt',
+      '--dpkgopt=force-unsafe-io',
+      '--aptopt=Acquire::Retries "3"',
+      '--skip=cleanup/apt/lists,check/empty',
+      suite,
+      this.#folder,
+      sources,
     ]);
     if (made.code !== 0) return `mmdebstrap failed: ${made.error.trim().split('\n').at(-1)}`;
     const prepare = [
@@ -85,7 +95,14 @@ export class Debian {
 
   /** Runs a program inside, as root. */
   root(words: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Ended> {
-    const clean = ['env', '-i', `HOME=${ADMIN}`, 'PATH=/usr/sbin:/usr/bin:/sbin:/bin', 'LANG=C.UTF-8', 'DEBIAN_FRONTEND=noninteractive'];
+    const clean = [
+      'env',
+      '-i',
+      `HOME=${ADMIN}`,
+      'PATH=/usr/sbin:/usr/bin:/sbin:/bin',
+      'LANG=C.UTF-8',
+      'DEBIAN_FRONTEND=noninteractive',
+    ];
     return this.#enter(['chroot', this.#folder, ...clean, ...assignments(env), ...words]);
   }
 

@@ -11,7 +11,9 @@ import { distribution } from './distribution.ts';
 const sandbox = JSON.parse(process.env.SYNOD_ELECTRON_ARGS ?? '[]') as string[];
 const LISTENING = /^DevTools listening on /m;
 
-/** @returns what the program has said by the time at which it has begun to save its session, after its window was made */
+/**
+ * @returns what the program has said by the time at which it has begun to save its session, after its window was made
+ */
 async function saidWith(program: string, ...switches: string[]): Promise<string> {
   const data = mkdtempSync(join(tmpdir(), 'synod-packaging-'));
   const sessions = join(data, 'sessions');

@@ -1,4 +1,7 @@
-/** The released program lets nobody in: no debugger, no Node, no other application. The one for tests lets Playwright in. */
+/**
+ * The released program lets nobody in: no debugger, no Node, no other application. The one for tests lets Playwright
+ * in.
+ */
 import { join } from 'node:path';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { describe, expect, it } from 'vitest';

@@ -28,13 +28,23 @@ describe.runIf(why === '')(`the .deb in a bare Debian${why}`, { timeout }, () =>
   it('is installed by apt, with every library that it needs', async () => {
     const file = await system.take(distribution.deb!, 'synod.deb');
     const options = ['-o', 'Dpkg::Options::=--force-unsafe-io', '-o', 'Acquire::Retries=3'];
-    const installed = await system.root(['apt-get', ...options, 'install', '--yes', '--no-install-recommends', file, ...DESKTOP]);
+    const installed = await system.root([
+      'apt-get',
+      ...options,
+      'install',
+      '--yes',
+      '--no-install-recommends',
+      file,
+      ...DESKTOP,
+    ]);
     expect(installed.error).not.toMatch(/^E: /m);
     expect(installed.code).toBe(0);
     const libraries = await system.root(['ldd', '/opt/Synod/synod', '/opt/Synod/libGLESv2.so', '/opt/Synod/libEGL.so']);
     expect(libraries.out).toContain('libgtk-3.so.0 => /');
     expect(libraries.out).not.toContain('not found');
-    expect((await system.root(['useradd', '--create-home', `--home-dir=${PERSON}`, '--uid=1000', 'person'])).code).toBe(0);
+    expect((await system.root(['useradd', '--create-home', `--home-dir=${PERSON}`, '--uid=1000', 'person'])).code).toBe(
+      0,
+    );
   });
 
   it('does commands without a display, for root as well', async () => {
@@ -45,10 +55,12 @@ describe.runIf(why === '')(`the .deb in a bare Debian${why}`, { timeout }, () =>
     }
   });
 
-  it('opens a run by a double click, in its sandbox, and keeps all of a person\'s data in one folder', async () => {
+  it("opens a run by a double click, in its sandbox, and keeps all of a person's data in one folder", async () => {
     await withVirtualDisplay(async (env: NodeJS.ProcessEnv) => {
       // Its output goes elsewhere: the program has it as well, and stays.
-      const opened = await system.person(['sh', '-c', 'gio open "$1" > /dev/null 2>&1', 'sh', FILE], { DISPLAY: env.DISPLAY! });
+      const opened = await system.person(['sh', '-c', 'gio open "$1" > /dev/null 2>&1', 'sh', FILE], {
+        DISPLAY: env.DISPLAY!,
+      });
       expect(opened.code).toBe(0);
       let journal = '';
       while (!journal.includes('"seed"')) {
@@ -56,12 +68,18 @@ describe.runIf(why === '')(`the .deb in a bare Debian${why}`, { timeout }, () =>
         journal = (await system.person(['sh', '-c', `cat ${SESSIONS}/*.journal`])).out;
       }
       expect(journal).toContain(`"seed":${SEED}`);
-      // Chromium's pages have a filter for system calls (2); without the sandbox, no process has one. Pages do not always
-      // say in their command line that they are pages, so the others are left out by theirs.
+      // Chromium's pages have a filter for system calls (2); without the sandbox, no process has one. Pages do not
+      // always say in their command line that they are pages, so the others are left out by theirs.
       let filters = '';
       while (!/^Seccomp:\s+2$/m.test(filters)) {
         await sleep(200);
-        filters = (await system.root(['sh', '-c', 'for p in $(pidof synod); do grep -qaE "no-zygote-sandbox|type=(gpu|utility)" /proc/$p/cmdline || grep Seccomp: /proc/$p/status; done'])).out;
+        filters = (
+          await system.root([
+            'sh',
+            '-c',
+            'for p in $(pidof synod); do grep -qaE "no-zygote-sandbox|type=(gpu|utility)" /proc/$p/cmdline || grep Seccomp: /proc/$p/status; done',
+          ])
+        ).out;
       }
       await system.root(['sh', '-c', 'kill $(pidof synod); while pidof synod; do sleep 0.1; done']);
     });
@@ -69,10 +87,22 @@ describe.runIf(why === '')(`the .deb in a bare Debian${why}`, { timeout }, () =>
     expect(folders.out.split('\n').filter((name) => /synod/i.test(name))).toEqual(['Synod']);
   });
 
-  it('takes the program away when it is removed, and leaves the person\'s data', async () => {
+  it("takes the program away when it is removed, and leaves the person's data", async () => {
     const { code } = await system.root(['apt-get', 'purge', '--yes', 'synod']);
     expect(code).toBe(0);
-    const left = await system.root(['find', '/', '-xdev', '-iname', '*synod*', '-not', '-path', '/tmp/*', '-not', '-path', '/proc/*']);
+    const left = await system.root([
+      'find',
+      '/',
+      '-xdev',
+      '-iname',
+      '*synod*',
+      '-not',
+      '-path',
+      '/tmp/*',
+      '-not',
+      '-path',
+      '/proc/*',
+    ]);
     expect(left.out.trim().split('\n').sort()).toEqual([`${ADMIN}/.config/Synod`, `${PERSON}/.config/Synod`, FILE]);
     expect((await system.person(['gio', 'mime', 'application/x-synod-run'])).out).not.toContain('synod.desktop');
   });

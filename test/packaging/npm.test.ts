@@ -13,7 +13,9 @@ const folder = mkdtempSync(join(tmpdir(), 'synod-npm-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
 
 /** As in a shell: nothing of the npm and the test runner that started us. */
-const shell = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITE|NODE_ENV$|INIT_CWD)/.test(name)));
+const shell = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITE|NODE_ENV$|INIT_CWD)/.test(name)),
+);
 
 interface Ended {
   readonly code: number;
@@ -38,10 +40,17 @@ function emptyFolder(name: string): string {
 /** @param synod the command, as typed in that folder */
 async function expectCommands(synod: readonly [string, ...string[]], cwd: string): Promise<void> {
   const [program, ...first] = synod;
-  const ended = await run(program, [...first, 'run', '--until', '5', '--seed', '7', '--json', '--out', 'run.synod'], cwd);
+  const ended = await run(
+    program,
+    [...first, 'run', '--until', '5', '--seed', '7', '--json', '--out', 'run.synod'],
+    cwd,
+  );
   expect([ended.code, ended.error]).toEqual([0, '']);
   expect(ended.out).toContain('"type":"chosen"');
-  for (const words of [['replay', 'run.synod'], ['fuzz', '--runs', '3', '--threads', '1']]) {
+  for (const words of [
+    ['replay', 'run.synod'],
+    ['fuzz', '--runs', '3', '--threads', '1'],
+  ]) {
     const { code, error } = await run(program, [...first, ...words], cwd);
     expect([words[0], code, error]).toEqual([words[0], 0, '']);
   }
@@ -50,7 +59,10 @@ async function expectCommands(synod: readonly [string, ...string[]], cwd: string
 it('is installed from a file for the whole machine, and opens the window as well', async () => {
   const packed = await run('npm', ['pack', '--pack-destination', folder], checkout);
   expect(packed.code, packed.error).toBe(0);
-  const file = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz'))!);
+  const file = join(
+    folder,
+    readdirSync(folder).find((name) => name.endsWith('.tgz'))!,
+  );
   const prefix = emptyFolder('machine');
   const installed = await run('npm', ['install', '--global', '--prefix', prefix, file], folder);
   expect(installed.code, installed.error).toBe(0);
@@ -82,7 +94,8 @@ it('is installed from a git address in one folder, where NODE_ENV is production'
   const repository = emptyFolder('repository');
   const git = (cwd: string, ...args: string[]) => execFileSync('git', args, { cwd, encoding: 'utf8' });
   const files = git(checkout, 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0');
-  for (const name of files.filter((path) => path !== '' && existsSync(join(checkout, path)))) cpSync(join(checkout, name), join(repository, name));
+  for (const name of files.filter((path) => path !== '' && existsSync(join(checkout, path))))
+    cpSync(join(checkout, name), join(repository, name));
   git(repository, 'init', '--quiet');
   git(repository, 'add', '--all');
   git(repository, '-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '--quiet', '--message=all');

@@ -1,6 +1,6 @@
 /**
- * Howard, Malkhi, Spiegelman, *Flexible Paxos: Quorum Intersection Revisited* (2016). Each test says what the paper claims
- * in our own words, and plays it on real nodes.
+ * Howard, Malkhi, Spiegelman, *Flexible Paxos: Quorum Intersection Revisited* (2016). Each test says what the paper
+ * claims in our own words, and plays it on real nodes.
  */
 import { describe, expect, it } from 'vitest';
 import { isSafe } from '../../src/protocol/quorum.ts';
@@ -49,11 +49,17 @@ describe('FPaxos: only quorums of different phases must meet', () => {
     acceptors[0]!.receives(1, accept(1, 1, 'red'));
     const n5 = acceptors[3]!;
     n5.proposes('blue');
-    const proposals = acceptors.flatMap((acceptor) => sent(n5.receives(acceptor.id, answerOf(acceptor, 5, 1)), 'accept'));
+    const proposals = acceptors.flatMap((acceptor) =>
+      sent(n5.receives(acceptor.id, answerOf(acceptor, 5, 1)), 'accept'),
+    );
     expect(proposals.map(({ message }) => message)).toEqual(Array(5).fill(accept(1, 5, 'red')));
     // … and n3 and n4, which had no part in the first choice, choose it again.
     expect([...n5.receives(3, accepted(1, 5, 'red')), ...n5.receives(4, accepted(1, 5, 'red'))]).toContainEqual({
-      type: 'chosen', slot: 1, value: 'red', rank: b(1, 5), quorum: [3, 4],
+      type: 'chosen',
+      slot: 1,
+      value: 'red',
+      rank: b(1, 5),
+      quorum: [3, 4],
     });
   });
 
@@ -72,7 +78,10 @@ describe('FPaxos: only quorums of different phases must meet', () => {
     subject.receives(2, { type: 'nack', instance: 1, ballot: b(1, 1), promised: b(3, 3) });
     subject.retries();
     subject.receives(4, promise(4, 1, { acceptedBallot: b(2, 2), acceptedValue: 'low' }));
-    const proposals = sent(subject.receives(5, promise(4, 1, { acceptedBallot: b(3, 3), acceptedValue: 'high' })), 'accept');
+    const proposals = sent(
+      subject.receives(5, promise(4, 1, { acceptedBallot: b(3, 3), acceptedValue: 'high' })),
+      'accept',
+    );
     expect(proposals[0]!.message).toEqual(accept(4, 1, 'high'));
   });
 });
@@ -146,7 +155,10 @@ describe('Safety needs the phases to meet', () => {
   it('where they do not, two values are chosen', () => {
     const quorum = { type: 'counted', phase1: 2, phase2: 2 };
     expect(isSafe({ type: 'counted', phase1: 2, phase2: 2 }, [1, 2, 3, 4])).toBe(false);
-    const values = [[1, 2], [3, 4]].map(([first, second]) => {
+    const values = [
+      [1, 2],
+      [3, 4],
+    ].map(([first, second]) => {
       const proposer = new Subject(first!, 4, { quorum });
       proposer.proposes(`value of n${first}`);
       proposer.receives(first!, promise(1, first!));

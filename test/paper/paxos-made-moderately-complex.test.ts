@@ -3,7 +3,18 @@
  * *Paxos Made Simple* (2001), section 3. Each test says the rule in our own words.
  */
 import { describe, expect, it } from 'vitest';
-import { NO_OP, Server, accept, accepted, b, learned, promise, put, savedBefore, sent } from '../support/multipaxos-server.ts';
+import {
+  NO_OP,
+  Server,
+  accept,
+  accepted,
+  b,
+  learned,
+  promise,
+  put,
+  savedBefore,
+  sent,
+} from '../support/multipaxos-server.ts';
 
 const prepare = (round: number, node: number, from = 1) => ({ type: 'prepare', ballot: b(round, node), from }) as const;
 
@@ -49,7 +60,7 @@ describe('Section 2, acceptors', () => {
     const n1 = new Server(1, 3, { window: 200 });
     for (let slot = 1; slot <= 150; slot++) n1.receives(2, accept(b(1, 2), slot, put('x', `${slot}`)));
     const slots: number[] = [];
-    for (let from = 1; from !== 0; ) {
+    for (let from = 1; from !== 0;) {
       const [answer] = sent(n1.receives(3, prepare(2, 3, from)), 'promise');
       slots.push(...answer!.message.items.map(({ slot }) => slot));
       from = answer!.message.next;
@@ -136,7 +147,8 @@ describe('Section 2, replicas', () => {
   it('R5: nothing is proposed in a slot before the one a window below it is taken in', () => {
     const n1 = new Server(1, 3, { window: 2 });
     n1.leads([2]);
-    const slots = (effects: ReturnType<Server['fires']>) => sent(effects, 'accept').flatMap(({ to, message }) => (to === 2 ? [message.slot] : []));
+    const slots = (effects: ReturnType<Server['fires']>) =>
+      sent(effects, 'accept').flatMap(({ to, message }) => (to === 2 ? [message.slot] : []));
     expect([1, 2, 3].flatMap((sequence) => slots(n1.clientAsks({ type: 'begin' }, sequence)))).toEqual([1, 2]);
     expect(slots(n1.receives(2, accepted(b(1, 1), 2)))).toEqual([]);
     expect(slots(n1.receives(2, accepted(b(1, 1), 1)))).toEqual([3]);

@@ -1,9 +1,22 @@
 /**
- * Ongaro, *Consensus: Bridging Theory and Practice* (2014), chapter 4, on changes of members, with the correction that he
- * published in 2015 (raft-dev, "bug in single-server membership changes"). Each test says the rule in our own words.
+ * Ongaro, *Consensus: Bridging Theory and Practice* (2014), chapter 4, on changes of members, with the correction that
+ * he published in 2015 (raft-dev, "bug in single-server membership changes"). Each test says the rule in our own words.
  */
 import { describe, expect, it } from 'vitest';
-import { BASIC, Cluster, Server, append, appended, committed, entry, heartbeat, members, put, requestVote, sent } from '../support/raft-server.ts';
+import {
+  BASIC,
+  Cluster,
+  Server,
+  append,
+  appended,
+  committed,
+  entry,
+  heartbeat,
+  members,
+  put,
+  requestVote,
+  sent,
+} from '../support/raft-server.ts';
 
 const add = (...nodes: number[]) => ({ type: 'change-members', add: nodes, remove: [] });
 const remove = (...nodes: number[]) => ({ type: 'change-members', add: [], remove: nodes });
@@ -26,7 +39,9 @@ describe('Section 4.1, one server at a time', () => {
     expect(committed(n1.receives(2, appended(1, 2)))).toEqual([]);
     const effects = n1.receives(4, appended(1, 2));
     expect(committed(effects)).toEqual(['2 members n1 n2 n3 n4']);
-    expect(effects).toContainEqual(expect.objectContaining({ type: 'reply', reply: expect.objectContaining({ outcome: 'done' }) }));
+    expect(effects).toContainEqual(
+      expect.objectContaining({ type: 'reply', reply: expect.objectContaining({ outcome: 'done' }) }),
+    );
   });
 
   it('when the entry is overwritten, the members are again those before it', () => {
@@ -62,8 +77,9 @@ describe('Section 4.1, one server at a time', () => {
   });
 
   /**
-   * Four servers. n1 leads in term 1 and adds n5; only those two hear of it, and would be a majority with n4. Then n2 leads in
-   * term 2, elected by n3 and n4, and is asked to remove n1: only n2, n3 and n4 would be left, of whom n2 and n3 are a majority.
+   * Four servers. n1 leads in term 1 and adds n5; only those two hear of it, and would be a majority with n4. Then n2
+   * leads in term 2, elected by n3 and n4, and is asked to remove n1: only n2, n3 and n4 would be left, of whom n2 and
+   * n3 are a majority.
    */
   function twoChanges(): Cluster {
     const cluster = new Cluster(4, BASIC);
@@ -105,7 +121,9 @@ describe('Section 4.2.1, new servers catch up first', () => {
     const [first] = sent(n1.asked(add(4)), 'append-entries');
     expect(first).toMatchObject({ to: 4, message: { prevIndex: 1 } });
     const refusal = { type: 'mismatch', term: 1, epoch: 1, prevIndex: 1, hint: 0 } as const;
-    expect(sent(n1.receives(4, refusal), 'append-entries')).toMatchObject([{ to: 4, message: { prevIndex: 0, entries: { length: 2 } } }]);
+    expect(sent(n1.receives(4, refusal), 'append-entries')).toMatchObject([
+      { to: 4, message: { prevIndex: 0, entries: { length: 2 } } },
+    ]);
     expect(n1.replica.members).toEqual([1, 2, 3]);
     n1.receives(4, appended(1, 2));
     expect(n1.replica.members).toEqual([1, 2, 3, 4]);
@@ -114,8 +132,12 @@ describe('Section 4.2.1, new servers catch up first', () => {
   it('the change is given up if the new server does not answer', () => {
     const n1 = led(3);
     n1.asked(add(4));
-    const replies = Array.from({ length: 10 }, () => n1.fires('retry')).flat().filter(({ type }) => type === 'reply');
-    expect(replies).toMatchObject([{ reply: { outcome: 'retry', text: expect.stringContaining('n4 did not catch up') } }]);
+    const replies = Array.from({ length: 10 }, () => n1.fires('retry'))
+      .flat()
+      .filter(({ type }) => type === 'reply');
+    expect(replies).toMatchObject([
+      { reply: { outcome: 'retry', text: expect.stringContaining('n4 did not catch up') } },
+    ]);
     expect(n1.terms).toEqual([1]);
   });
 });

@@ -1,10 +1,25 @@
 /**
- * Ongaro, *Consensus: Bridging Theory and Practice* (2014): chapter 5 on log compaction, chapter 6 on clients, and section 9.6
- * on PreVote. Each test says the rule in our own words.
+ * Ongaro, *Consensus: Bridging Theory and Practice* (2014): chapter 5 on log compaction, chapter 6 on clients, and
+ * section 9.6 on PreVote. Each test says the rule in our own words.
  */
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../src/protocols/raft/machine/raft.ts';
-import { BASIC, Cluster, Server, alive, append, appended, committed, entry, heartbeat, members, put, requestVote, sent, vote } from '../support/raft-server.ts';
+import {
+  BASIC,
+  Cluster,
+  Server,
+  alive,
+  append,
+  appended,
+  committed,
+  entry,
+  heartbeat,
+  members,
+  put,
+  requestVote,
+  sent,
+  vote,
+} from '../support/raft-server.ts';
 
 const get = { type: 'get', key: 'x' } as const;
 
@@ -27,7 +42,10 @@ describe('Section 5.1, snapshots of a state machine in memory', () => {
     const effects = n2.receives(1, append(2, 2, 1, [entry(2, members(1, 2))], 3));
     const saves = effects.flatMap((effect) => (effect.type === 'save' ? [effect.records] : []));
     expect(saves.at(-1)!.map(({ key }) => key)).toEqual(['snapshot', 'log.1', 'log.2', 'log.3']);
-    expect(raft.disk([...n2.disk.values()])).toMatchObject({ log: {}, snapshot: { upTo: 3, term: 2, members: 'from entry 3: members n1 n2' } });
+    expect(raft.disk([...n2.disk.values()])).toMatchObject({
+      log: {},
+      snapshot: { upTo: 3, term: 2, members: 'from entry 3: members n1 n2' },
+    });
   });
 
   it('after a restart, the snapshot comes first, sessions included, and the entry before the log is known by its term', () => {
@@ -50,7 +68,14 @@ describe('Section 5.1, snapshots of a state machine in memory', () => {
 
   it('what follows the last entry of a snapshot in the log stays; a log that has another entry there goes altogether', () => {
     const { config: members, database } = compacted().n(1).state.snapshot!;
-    const message = { type: 'install-snapshot', term: 5, index: 2, entryTerm: 2, config: members, database: JSON.stringify(database) } as const;
+    const message = {
+      type: 'install-snapshot',
+      term: 5,
+      index: 2,
+      entryTerm: 2,
+      config: members,
+      database: JSON.stringify(database),
+    } as const;
     const same = new Server(3, 3, BASIC).takes(1, 1, 2, 2);
     same.receives(2, message);
     expect(same.terms).toEqual([2]);
@@ -132,7 +157,9 @@ describe('Section 6.4, reads without the log', () => {
     const next = n1.receives(2, alive(1, 1));
     expect(sent(next, 'response')).toEqual([]);
     expect(sent(next, 'heartbeat').map(({ message }) => message.round)).toEqual([2, 2]);
-    expect(sent(n1.receives(3, alive(1, 2)), 'response')).toMatchObject([{ message: { result: { type: 'value', value: null } } }]);
+    expect(sent(n1.receives(3, alive(1, 2)), 'response')).toMatchObject([
+      { message: { result: { type: 'value', value: null } } },
+    ]);
     expect(n1.terms).toEqual([1]);
   });
 
@@ -141,7 +168,8 @@ describe('Section 6.4, reads without the log', () => {
     n1.leads(2);
     n1.receives(2, appended(1, 1));
     n1.fires('heartbeat');
-    for (const session of [1, 2, 3]) n1.receives(16, { type: 'request', client: 16, session, sequence: 1, operation: get, reads: null, hops: 0 });
+    for (const session of [1, 2, 3])
+      n1.receives(16, { type: 'request', client: 16, session, sequence: 1, operation: get, reads: null, hops: 0 });
     n1.receives(2, alive(1, 1));
     expect(sent(n1.receives(2, alive(1, 2)), 'response').map(({ message }) => message.session)).toEqual([1, 2, 3]);
   });

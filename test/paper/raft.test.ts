@@ -1,7 +1,7 @@
 /**
  * Ongaro, *Consensus: Bridging Theory and Practice* (2014), chapter 3, section by section, on the code that runs; with
- * figures 7 and 8 of Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014). Each test says the
- * rule in our own words.
+ * figures 7 and 8 of Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014). Each test says
+ * the rule in our own words.
  */
 import { describe, expect, it } from 'vitest';
 import { ENTRIES_MAX } from '../../src/protocols/raft/machine/messages.ts';
@@ -35,7 +35,9 @@ describe('Section 3.3, terms', () => {
   it('a request of an earlier term is refused, and changes nothing', () => {
     const n1 = new Server(1, 3).takes(2, 1, 3);
     for (const message of [append(2, 0, 0, [entry(2)]), heartbeat(2), requestVote(2, 9, 2)]) {
-      expect(sent(n1.receives(3, message), 'refuse')).toEqual([{ to: 3, message: { type: 'refuse', term: 3, why: 'term' } }]);
+      expect(sent(n1.receives(3, message), 'refuse')).toEqual([
+        { to: 3, message: { type: 'refuse', term: 3, why: 'term' } },
+      ]);
     }
     expect(n1.terms).toEqual([1, 3]);
     expect(n1.replica).toMatchObject({ term: 3, vote: null, leader: 2 });
@@ -132,7 +134,9 @@ describe('Section 3.5, log replication', () => {
 
   it('a follower refuses entries when it lacks the one before them, or has that from another term', () => {
     const n2 = new Server(2, 3).takes(1, 1, 1);
-    expect(sent(n2.receives(1, append(2, 3, 1, [entry(2)])), 'mismatch')).toMatchObject([{ message: { prevIndex: 3, hint: 2 } }]);
+    expect(sent(n2.receives(1, append(2, 3, 1, [entry(2)])), 'mismatch')).toMatchObject([
+      { message: { prevIndex: 3, hint: 2 } },
+    ]);
     expect(sent(n2.receives(1, append(2, 2, 2, [entry(2)])), 'mismatch')).toHaveLength(1);
     expect(n2.terms).toEqual([1, 1]);
   });
@@ -143,7 +147,9 @@ describe('Section 3.5, log replication', () => {
     expect(committed(n1.receives(2, appended(1, 1)))).toHaveLength(1);
     for (let i = 0; i < 20; i++) {
       const again = [...n1.fires('retry'), ...n1.fires('retry')];
-      expect(sent(again, 'append-entries')).toMatchObject([{ to: 3, message: { prevIndex: 0, entries: [{ term: 1 }] } }]);
+      expect(sent(again, 'append-entries')).toMatchObject([
+        { to: 3, message: { prevIndex: 0, entries: [{ term: 1 }] } },
+      ]);
     }
   });
 
@@ -185,7 +191,8 @@ describe('Section 3.5, log replication', () => {
 describe('Section 3.6, safety', () => {
   it('3.6.1: who asks for a vote must have a log that ends in a later term, or in the same and is as long', () => {
     const isGranted = (lastIndex: number, lastTerm: number): boolean =>
-      sent(new Server(1, 3, BASIC).takes(2, 1, 2, 2).receives(3, requestVote(5, lastIndex, lastTerm)), 'vote').length > 0;
+      sent(new Server(1, 3, BASIC).takes(2, 1, 2, 2).receives(3, requestVote(5, lastIndex, lastTerm)), 'vote').length >
+      0;
     expect(isGranted(3, 2)).toBe(true);
     expect(isGranted(4, 2)).toBe(true);
     expect(isGranted(1, 3)).toBe(true);
@@ -194,15 +201,17 @@ describe('Section 3.6, safety', () => {
   });
 
   /**
-   * Figure 8 (c): S1 leads again, in term 4, and S2 and S3 have the entry that it made at index 2 in term 2. S5 has another
-   * there, of term 3. More follow the first, as many as one message holds: else the entry of term 4 would come with it.
+   * Figure 8 (c): S1 leads again, in term 4, and S2 and S3 have the entry that it made at index 2 in term 2. S5 has
+   * another there, of term 3. More follow the first, as many as one message holds: else the entry of term 4 would come
+   * with it.
    */
   function figure8(): Cluster {
     const cluster = new Cluster(5, BASIC);
     cluster.elects(1, 2, 3, 4, 5).connects();
     cluster.n(1).restarts();
     cluster.elects(1, 2, 3);
-    for (let sequence = 1; sequence <= ENTRIES_MAX; sequence++) cluster.n(1).clientAsks(put('x', `${sequence}`), sequence);
+    for (let sequence = 1; sequence <= ENTRIES_MAX; sequence++)
+      cluster.n(1).clientAsks(put('x', `${sequence}`), sequence);
     cluster.connects(1, 2);
     // A first attempt is refused by whoever has voted for another in that term: here S3, for S1.
     cluster.elects(5, 3, 4).elects(5, 3, 4).connects(5);
@@ -305,7 +314,9 @@ describe('Section 3.9, timing and availability', () => {
     const { heartbeat: pause, electionMin } = n2.state.config;
     expect(pause * 2).toBeLessThan(electionMin);
     for (const round of [1, 2, 3]) {
-      const timers = n2.receives(1, heartbeat(1, round)).flatMap((effect) => (effect.type === 'setTimer' ? [effect.name] : []));
+      const timers = n2
+        .receives(1, heartbeat(1, round))
+        .flatMap((effect) => (effect.type === 'setTimer' ? [effect.name] : []));
       expect(timers).toContain('election');
     }
   });
@@ -318,7 +329,9 @@ describe('Section 3.10, leadership transfer', () => {
     n1.receives(2, appended(1, 1));
     expect(sent(n1.asked({ type: 'transfer', to: 3 }), 'timeout-now')).toEqual([]);
     expect(sent(n1.clientAsks(put('x', '1')), 'redirect')).toHaveLength(1);
-    expect(sent(n1.receives(3, appended(1, 1)), 'timeout-now')).toEqual([{ to: 3, message: { type: 'timeout-now', term: 1 } }]);
+    expect(sent(n1.receives(3, appended(1, 1)), 'timeout-now')).toEqual([
+      { to: 3, message: { type: 'timeout-now', term: 1 } },
+    ]);
   });
 
   it('the other does not wait for its timeout, is elected though all hear a leader, and the first one follows', () => {

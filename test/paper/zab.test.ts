@@ -1,13 +1,15 @@
 /**
- * Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup systems* (2011), section 4, phase by phase, on
- * the code that runs; and ZooKeeper's election. Each test says the rule in our own words.
+ * Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup systems* (2011), section 4, phase
+ * by phase, on the code that runs; and ZooKeeper's election. Each test says the rule in our own words.
  */
 import { describe, expect, it } from 'vitest';
 import type { ZabMessage } from '../../src/protocols/zab/machine/messages.ts';
 import { Cluster } from '../support/zab-cluster.ts';
 
 const kinds = (cluster: Cluster, from: number, to: number): ZabMessage['type'][] =>
-  cluster.sent.filter((packet) => packet.from === from && packet.to === to && packet.message.type !== 'vote').map(({ message }) => message.type);
+  cluster.sent
+    .filter((packet) => packet.from === from && packet.to === to && packet.message.type !== 'vote')
+    .map(({ message }) => message.type);
 
 describe('Fast leader election', () => {
   it('with equal histories the highest number wins; a single server elects itself', () => {
@@ -70,7 +72,11 @@ describe('Phase 2, synchronization', () => {
     expect(cluster.history(3)).toEqual(['·(1, 1) x = red']);
     cluster.settles();
     expect([cluster.leaders, cluster.replica(3).current]).toEqual([[3], 2]);
-    expect([1, 2, 3].map((node) => cluster.history(node))).toEqual([['(1, 1) x = red'], ['(1, 1) x = red'], ['(1, 1) x = red']]);
+    expect([1, 2, 3].map((node) => cluster.history(node))).toEqual([
+      ['(1, 1) x = red'],
+      ['(1, 1) x = red'],
+      ['(1, 1) x = red'],
+    ]);
   });
 
   it('a follower gets what it lacks (DIFF), and loses what its leader does not have (TRUNC)', () => {
@@ -94,7 +100,12 @@ describe('Phase 2, synchronization', () => {
     const cluster = new Cluster(3).settles().crashes(1).puts(3, 'red').settles().restarts(1);
     cluster.settles(1, 2);
     cluster.delivers(1, 3, 'vote').delivers(3, 1, 'vote');
-    cluster.settles(1, 2).delivers(1, 3, 'follower-info').delivers(3, 1, 'new-epoch').delivers(1, 3, 'ack-epoch').delivers(3, 1, 'diff');
+    cluster
+      .settles(1, 2)
+      .delivers(1, 3, 'follower-info')
+      .delivers(3, 1, 'new-epoch')
+      .delivers(1, 3, 'ack-epoch')
+      .delivers(3, 1, 'diff');
     expect([cluster.replica(1).current, cluster.history(1)]).toEqual([1, []]);
     cluster.breaks(1, 3).crashes(1).restarts(1);
     expect(cluster.history(1)).toEqual([]);
@@ -108,7 +119,9 @@ describe('Phase 3, broadcast', () => {
     cluster.delivers(3, 1, 'propose').delivers(1, 3, 'ack');
     expect(cluster.history(3)).toEqual(['(1, 1) x = red', '·(1, 2) x = blue']);
     cluster.settles();
-    expect([1, 2, 3].map((node) => cluster.history(node))).toEqual(Array.from({ length: 3 }, () => ['(1, 1) x = red', '(1, 2) x = blue']));
+    expect([1, 2, 3].map((node) => cluster.history(node))).toEqual(
+      Array.from({ length: 3 }, () => ['(1, 1) x = red', '(1, 2) x = blue']),
+    );
     expect(cluster.told.map(({ type }) => type)).toEqual(['response', 'response']);
   });
 

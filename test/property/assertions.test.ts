@@ -11,7 +11,9 @@ function errorsIn(protocol: string, mutant: string | null, seed: number): string
   const run = new InlineCluster(header);
   const mark = run.scheduler.log.mark();
   run.runUntil(until);
-  return [...readEvents(run.scheduler.log.since(mark)!)].flatMap((event) => (event.type === 'crash' && event.error !== '' ? [event.error] : []));
+  return [...readEvents(run.scheduler.log.since(mark)!)].flatMap((event) =>
+    event.type === 'crash' && event.error !== '' ? [event.error] : [],
+  );
 }
 
 it.each(protocols.map(({ name }) => name))('%s never breaks what it asserts', (protocol) => {

@@ -23,7 +23,10 @@ const everySeed = (from: number, check: (seed: number) => void): void => {
 const sometimes = new Set<string>();
 
 /** A run with commands at any gap between windows, and checkpoints at some. */
-function liveRun(seed: number): { readonly cluster: InlineCluster; readonly checkpoints: readonly ClusterCheckpoint[] } {
+function liveRun(seed: number): {
+  readonly cluster: InlineCluster;
+  readonly checkpoints: readonly ClusterCheckpoint[];
+} {
   const { header } = wildRun(seed, SECONDS);
   const random = createRandom(seed, 11);
   const cluster = new InlineCluster(header);
@@ -62,9 +65,47 @@ describe('a run with everything in it', () => {
 
   it('had every kind of event, every loss and every disk in it', () => {
     const wanted = [
-      ...['request', 'deliver', 'timer', 'synced', 'send', 'save', 'setTimer', 'cancelTimer', 'reply', 'chosen', 'note'],
-      ...['duplicate', 'crash', 'partition', 'network', 'client', 'configure', 'link', 'cut', 'mend', 'fault', 'hold', 'held'],
-      ...['retimed', 'loss', 'cut', 'dead', 'corrupt', 'queue', 'dropped', 'new', 'kept', 'last-lost', 'last-torn', 'erased'],
+      ...[
+        'request',
+        'deliver',
+        'timer',
+        'synced',
+        'send',
+        'save',
+        'setTimer',
+        'cancelTimer',
+        'reply',
+        'chosen',
+        'note',
+      ],
+      ...[
+        'duplicate',
+        'crash',
+        'partition',
+        'network',
+        'client',
+        'configure',
+        'link',
+        'cut',
+        'mend',
+        'fault',
+        'hold',
+        'held',
+      ],
+      ...[
+        'retimed',
+        'loss',
+        'cut',
+        'dead',
+        'corrupt',
+        'queue',
+        'dropped',
+        'new',
+        'kept',
+        'last-lost',
+        'last-torn',
+        'erased',
+      ],
     ];
     expect(wanted.filter((one) => !sometimes.has(one))).toEqual([]);
   });

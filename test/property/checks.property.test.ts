@@ -1,6 +1,6 @@
 /**
- * What the live checks find stands at one place of a run, however the run is had: in whole windows or chopped ones, step
- * by step, replayed, or gone on with from a checkpoint.
+ * What the live checks find stands at one place of a run, however the run is had: in whole windows or chopped ones,
+ * step by step, replayed, or gone on with from a checkpoint.
  */
 import { describe, expect, it } from 'vitest';
 import type { RunHeader } from '../../src/cluster/run.ts';

@@ -1,6 +1,6 @@
 /**
- * The live check and the search judge alike: in states of the packed specification that random walks come to, every action
- * there could be is held against both.
+ * The live check and the search judge alike: in states of the packed specification that random walks come to, every
+ * action there could be is held against both.
  */
 import { describe, expect, it } from 'vitest';
 import { specOf, type SpecName } from '../../src/protocols/specifications.ts';
@@ -30,7 +30,21 @@ const cases: readonly (readonly [string, Case])[] = [
   ['Paxos, 3 acceptors', { ...paxos, acceptors: 3, quorum: majority }],
   ['Paxos, 4 acceptors, q1 3, q2 2', { ...paxos, acceptors: 4, quorum: counted(3, 2) }],
   ['Paxos, 4 acceptors, a grid', { ...paxos, acceptors: 4, quorum: { type: 'grid', rows: 2, columns: 2 } }],
-  ['Paxos, 3 acceptors, n1 knows no better', { ...paxos, acceptors: 3, quorum: { type: 'sets', phase1: [[1], [2, 3]], phase2: [[1, 2], [1, 3]] } }],
+  [
+    'Paxos, 3 acceptors, n1 knows no better',
+    {
+      ...paxos,
+      acceptors: 3,
+      quorum: {
+        type: 'sets',
+        phase1: [[1], [2, 3]],
+        phase2: [
+          [1, 2],
+          [1, 3],
+        ],
+      },
+    },
+  ],
   ['Paxos, 4 acceptors, quorums that need not meet', { ...paxos, acceptors: 4, quorum: counted(2, 2) }],
   ['Multi-Paxos, 3 acceptors', { ...log, acceptors: 3, quorum: majority }],
   ['Multi-Paxos, 2 acceptors, quorums of one', { ...log, acceptors: 2, quorum: counted(1, 1) }],
@@ -59,18 +73,31 @@ function placeOf(spec: Specification, state: State, { slots }: Case): Place {
     stutter: () => undefined,
     step: (action) => void steps.set(spec.describe(action, state).replace(/ reports .*/, ''), next.slice()),
   });
-  const votes = (rest.lastVote ?? rest.lastVotes)!.map((told) => [...told.matchAll(/no vote|\((\d+), v(\d+)\)/g)].slice(0, slots));
+  const votes = (rest.lastVote ?? rest.lastVotes)!.map((told) =>
+    [...told.matchAll(/no vote|\((\d+), v(\d+)\)/g)].slice(0, slots),
+  );
   return {
-    maxBal: (maxBal as readonly unknown[] as readonly number[]),
-    last: votes.map((told) => told.map(([, ballot, value]) => (ballot === undefined ? null : { ballot: Number(ballot), value: Number(value) - 1 }))),
+    maxBal: maxBal as readonly unknown[] as readonly number[],
+    last: votes.map((told) =>
+      told.map(([, ballot, value]) =>
+        ballot === undefined ? null : { ballot: Number(ballot), value: Number(value) - 1 },
+      ),
+    ),
     msgs: msgs!,
-    chosen: [...new Set(chosen!.flatMap((one, slot) => (slots === 1 ? [one] : one.split(' ').map((value) => `s${slot} ${value}`))))],
+    chosen: [
+      ...new Set(
+        chosen!.flatMap((one, slot) => (slots === 1 ? [one] : one.split(' ').map((value) => `s${slot} ${value}`))),
+      ),
+    ],
     steps,
   };
 }
 
 /** Every action there could be, with its name, and whether it is one or changes nothing. */
-function* attempts({ acceptors, values, maxBallot, slots, name }: Case, place: Place): Generator<[string, PackedAction, boolean]> {
+function* attempts(
+  { acceptors, values, maxBallot, slots, name }: Case,
+  place: Place,
+): Generator<[string, PackedAction, boolean]> {
   const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
   const can = (action: string): boolean => place.steps.has(action);
   // The last vote in a slot, saved once more beside a higher promise, changes nothing; in Paxos they are one record.
@@ -86,17 +113,28 @@ function* attempts({ acceptors, values, maxBallot, slots, name }: Case, place: P
       const action = `Phase1b(a${acceptor + 1}, ${ballot})`;
       const told = last[0] ? `(${last[0].ballot}, v${last[0].value + 1})` : 'no vote';
       // A prepare of the ballot that an acceptor has come to may be answered late, or again (docs/specification.md).
-      const again = name !== 'paxos' || last[0]?.ballot === ballot || place.msgs.includes(`1b a${acceptor + 1} ${ballot} ${told}`);
-      yield [action, { type: '1b', acceptor, ballot, last }, can(action) || (again && ballot === place.maxBal[acceptor])];
+      const again =
+        name !== 'paxos' || last[0]?.ballot === ballot || place.msgs.includes(`1b a${acceptor + 1} ${ballot} ${told}`);
+      yield [
+        action,
+        { type: '1b', acceptor, ballot, last },
+        can(action) || (again && ballot === place.maxBal[acceptor]),
+      ];
     }
     for (const slot of upTo(slots)) {
       for (const value of upTo(values)) {
         const vote = `${where(slot)}${ballot}, v${value + 1}`;
-        const isThere = place.msgs.includes(name === 'paxos' ? `2a (${ballot}, v${value + 1})` : `2a s${slot + 1} (${ballot}, v${value + 1})`);
+        const isThere = place.msgs.includes(
+          name === 'paxos' ? `2a (${ballot}, v${value + 1})` : `2a s${slot + 1} (${ballot}, v${value + 1})`,
+        );
         yield [`Phase2a(${vote})`, { type: '2a', slot, ballot, value }, can(`Phase2a(${vote})`) || isThere];
         for (const acceptor of upTo(acceptors)) {
           const action = `Phase2b(a${acceptor + 1}, ${vote})`;
-          yield [action, { type: '2b', acceptor, slot, ballot, value, maxBal: place.maxBal[acceptor]! }, can(action) || isSaved(acceptor, slot, ballot, value)];
+          yield [
+            action,
+            { type: '2b', acceptor, slot, ballot, value, maxBal: place.maxBal[acceptor]! },
+            can(action) || isSaved(acceptor, slot, ballot, value),
+          ];
         }
       }
     }
@@ -127,7 +165,8 @@ describe('what the specification allows, and only that, is let pass', () => {
         const open: [string, PackedAction][] = [];
         for (const [name, action, isOne] of attempts(given, place)) {
           const found = observe(form, form.checker.fork(facts), action).filter(({ check }) => check !== 'Consensus');
-          if ((found.length === 0) !== isOne) wrong.push(`walk ${walk}, step ${step}: ${name}: ${found[0]?.text ?? 'let pass'}`);
+          if ((found.length === 0) !== isOne)
+            wrong.push(`walk ${walk}, step ${step}: ${name}: ${found[0]?.text ?? 'let pass'}`);
           if (isOne) allowed++;
           else refused++;
           if (place.steps.has(name)) open.push([name, action]);

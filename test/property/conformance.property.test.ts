@@ -1,4 +1,6 @@
-/** Runs of the engine follow the specification, whatever is done to them, as long as disks keep what they said they had. */
+/**
+ * Runs of the engine follow the specification, whatever is done to them, as long as disks keep what they said they had.
+ */
 import { describe, expect, it } from 'vitest';
 import { checks } from '../../src/protocols/paxos-family/conformance/actions.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
@@ -12,7 +14,9 @@ import { wildRun } from '../support/wild-run.ts';
 const names: readonly string[] = checks.map(({ name }) => name);
 
 function flagged(cluster: InlineCluster): string[] {
-  return cluster.scheduler.violations.filter(({ check }) => names.includes(check)).map(({ check, text }) => `${check}: ${text}`);
+  return cluster.scheduler.violations
+    .filter(({ check }) => names.includes(check))
+    .map(({ check, text }) => `${check}: ${text}`);
 }
 
 function ran({ header, script, until }: RandomRun): InlineCluster {
@@ -24,7 +28,11 @@ function ran({ header, script, until }: RandomRun): InlineCluster {
 const kinds: readonly (readonly [string, number, (seed: number) => RandomRun])[] = [
   ['Paxos, with any command', 40, (seed) => randomRun(seed, 15)],
   ['Multi-Paxos, with any command', 40, (seed) => randomRun(seed, 8, { protocol: 'multipaxos' })],
-  ['Multi-Paxos, in which much is chosen, disks are lost and members change', 50, (seed) => logRun(seed, 8, { reads: ['log', 'quorum', 'lease'] })],
+  [
+    'Multi-Paxos, in which much is chosen, disks are lost and members change',
+    50,
+    (seed) => logRun(seed, 8, { reads: ['log', 'quorum', 'lease'] }),
+  ],
 ];
 
 describe('every step is an action or a stutter', () => {
@@ -54,7 +62,9 @@ describe('every step is an action or a stutter', () => {
 });
 
 describe('in the scenarios of the library', () => {
-  /** What is flagged there, in its order: what these scenarios assume of disks and quorums is not what Paxos assumes. */
+  /**
+   * What is flagged there, in its order: what these scenarios assume of disks and quorums is not what Paxos assumes.
+   */
   const expected: Readonly<Record<string, readonly string[]>> = {
     amnesia: ['Stutter', 'Phase1b', 'Phase2a', 'Consensus'],
     'lying-disk': ['Stutter', 'Phase1b', 'Phase2a', 'Consensus'],

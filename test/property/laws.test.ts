@@ -50,13 +50,17 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
     expect(seen.steps).toBeGreaterThan(1000);
     expect(protocol.messages.map((kind) => kind.name).filter((kind) => !seen.kinds.has(kind))).toEqual([]);
     expect([...seen.timers].filter(([timer, node]) => !protocol.timers(node, 10_000).includes(timer))).toEqual([]);
-    expect([1, CLIENT_FIRST].flatMap((node) => protocol.timers(node, 1)).filter((timer) => !seen.timers.has(timer))).toEqual([]);
+    expect(
+      [1, CLIENT_FIRST].flatMap((node) => protocol.timers(node, 1)).filter((timer) => !seen.timers.has(timer)),
+    ).toEqual([]);
   });
 
   it('is found out when it breaks a law', () => {
     const seen: Seen = { steps: 0, kinds: new Set(), timers: new Map(), broken: new Set() };
     const broken = { ...protocol, fork: (state: unknown) => state };
-    new InlineCluster(runs[0]!.header, { protocol: lawful(broken, seen), checks: false }).runUntil(Math.min(runs[0]!.until, 20_000_000));
+    new InlineCluster(runs[0]!.header, { protocol: lawful(broken, seen), checks: false }).runUntil(
+      Math.min(runs[0]!.until, 20_000_000),
+    );
     expect([...seen.broken]).toContain('a fork does not see what happens to the other');
   });
 
@@ -72,7 +76,8 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
     expect(broken).not.toEqual([]);
     const found = broken.some((mutant) => {
       for (let seed = 1; seed <= BROKEN_RUNS; seed++) {
-        if (finish(executing(drawFuzzRun({ protocol: name, mutant: mutant.name }, seed))).violation !== null) return true;
+        if (finish(executing(drawFuzzRun({ protocol: name, mutant: mutant.name }, seed))).violation !== null)
+          return true;
       }
       return false;
     });

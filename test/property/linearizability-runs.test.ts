@@ -17,9 +17,36 @@ const C2 = CLIENT_FIRST + 1;
 
 /** Each server is parted in turn from the others, together with a client; a server and a client crash. */
 const faults: TimedCommand[] = [
-  { at: 1_500_000, command: { type: 'partition', groups: [[1, C1], [2, 3, C2]] } },
-  { at: 2_500_000, command: { type: 'partition', groups: [[1, 3, C2], [2, C1]] } },
-  { at: 3_500_000, command: { type: 'partition', groups: [[1, 2, C2], [3, C1]] } },
+  {
+    at: 1_500_000,
+    command: {
+      type: 'partition',
+      groups: [
+        [1, C1],
+        [2, 3, C2],
+      ],
+    },
+  },
+  {
+    at: 2_500_000,
+    command: {
+      type: 'partition',
+      groups: [
+        [1, 3, C2],
+        [2, C1],
+      ],
+    },
+  },
+  {
+    at: 3_500_000,
+    command: {
+      type: 'partition',
+      groups: [
+        [1, 2, C2],
+        [3, C1],
+      ],
+    },
+  },
   { at: 4_500_000, command: { type: 'partition', groups: [[1, 2, 3, C1, C2]] } },
   { at: 5_000_000, command: { type: 'crash', node: 2, point: 'now' } },
   { at: 5_500_000, command: { type: 'crash', node: C1, point: 'now' } },
@@ -32,7 +59,10 @@ function historyWith(reads: ReadMode, seed: number): History {
     nodes: 3,
     clients: 2,
     seed,
-    network: completeNetwork({ latency: { distribution: 'uniform', min: 2_000, max: 9_000 }, loss: { probability: 0.02 } }),
+    network: completeNetwork({
+      latency: { distribution: 'uniform', min: 2_000, max: 9_000 },
+      loss: { probability: 0.02 },
+    }),
     config: {
       reads,
       heartbeat: 60_000,
@@ -49,7 +79,11 @@ function historyWith(reads: ReadMode, seed: number): History {
 }
 
 describe('what clients of Multi-Paxos see, with partitions and crashes,', () => {
-  it.each([['log', 1], ['quorum', 2], ['quorum', 3]] as const)('is linearizable with reads by %s, seed %i', (reads, seed) => {
+  it.each([
+    ['log', 1],
+    ['quorum', 2],
+    ['quorum', 3],
+  ] as const)('is linearizable with reads by %s, seed %i', (reads, seed) => {
     const history = historyWith(reads, seed);
     expect(history.calls.length).toBeGreaterThan(300);
     expect(history.calls.some(({ result }) => result === null)).toBe(true);
@@ -59,13 +93,17 @@ describe('what clients of Multi-Paxos see, with partitions and crashes,', () => 
   it('is not with local reads', () => {
     const histories = [1, 2, 3].map((seed) => historyWith('local', seed));
     const verdicts = histories.map((history) => checkHistory(history));
-    const caught = verdicts.flatMap((verdict, i) => (verdict.type === 'violation' ? [histories[i]!.calls[verdict.failure.longest[0]!.blocked]!] : []));
+    const caught = verdicts.flatMap((verdict, i) =>
+      verdict.type === 'violation' ? [histories[i]!.calls[verdict.failure.longest[0]!.blocked]!] : [],
+    );
     expect(caught.map(({ operation }) => operation.type)).toContain('get');
   });
 
   it('is not when one answer of a linearizable history is changed', () => {
     const { calls, model } = historyWith('log', 4);
-    const index = calls.findLastIndex(({ operation, result }) => operation.type === 'get' && result?.type === 'value' && result.value !== null);
+    const index = calls.findLastIndex(
+      ({ operation, result }) => operation.type === 'get' && result?.type === 'value' && result.value !== null,
+    );
     const begun = calls.findLastIndex(({ result }) => result?.type === 'begun');
     expect(Math.min(index, begun)).toBeGreaterThan(0);
     const never = { ...calls[index]!, result: { type: 'value', value: 'never written' } as const };

@@ -53,7 +53,14 @@ function drawResult(random: Random, operation: Operation): Answer {
       return nextFloat(random) < 0.5
         ? { type: 'swapped', swapped: true, value: operation.expected }
         : nextItem<Answer>(random, [
-            { type: 'swapped', swapped: false, value: nextItem(random, VALUES.filter((other) => other !== operation.expected)) },
+            {
+              type: 'swapped',
+              swapped: false,
+              value: nextItem(
+                random,
+                VALUES.filter((other) => other !== operation.expected),
+              ),
+            },
             { type: 'not-swapped' },
           ]);
     default:
@@ -81,8 +88,10 @@ function isExplained({ calls }: History, order: readonly number[]): boolean {
   if (new Set(order).size !== order.length) return false;
   const needed = calls.filter((call) => call.result !== null && !tookNoEffect(call));
   if (needed.some((call) => !ordered.includes(call))) return false;
-  return linearizableByForce(ordered.map((call, i) => ({ ...call, invoked: 2 * i, returned: 2 * i + 1 })))
-    && ordered.every((call, i) => !ordered.slice(i + 1).some(({ returned }) => returned < call.invoked));
+  return (
+    linearizableByForce(ordered.map((call, i) => ({ ...call, invoked: 2 * i, returned: 2 * i + 1 }))) &&
+    ordered.every((call, i) => !ordered.slice(i + 1).some(({ returned }) => returned < call.invoked))
+  );
 }
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 - 1 });

@@ -35,8 +35,10 @@ const step = fc.record({
 });
 const steps = fc.array(step, { maxLength: 120, size: 'max' });
 
-const play = (db: Database, log: readonly { client: number; session: number; sequence: number; operation: Operation }[]) =>
-  log.map((s) => applyOperation(db, s.client, s.session, s.sequence, s.operation));
+const play = (
+  db: Database,
+  log: readonly { client: number; session: number; sequence: number; operation: Operation }[],
+) => log.map((s) => applyOperation(db, s.client, s.session, s.sequence, s.operation));
 
 describe('the database', () => {
   it('loaded goes on as the one that grew, and as a fork', () => {
@@ -65,7 +67,12 @@ describe('the database', () => {
         const once = createDatabase();
         const twice = createDatabase();
         const results = play(once, log);
-        expect(play(twice, log.flatMap((s) => [s, s])).filter((_, i) => i % 2 === 1)).toEqual(results);
+        expect(
+          play(
+            twice,
+            log.flatMap((s) => [s, s]),
+          ).filter((_, i) => i % 2 === 1),
+        ).toEqual(results);
         expect(viewDatabase(twice)).toEqual(viewDatabase(once));
       }),
     );
@@ -80,7 +87,9 @@ describe('the database', () => {
           const name = `${client} ${session} ${sequence}`;
           return !seen.has(name) && seen.add(name);
         });
-        const ids = play(createDatabase(), fresh).flatMap((result) => (result.type === 'begun' ? [result.transaction] : []));
+        const ids = play(createDatabase(), fresh).flatMap((result) =>
+          result.type === 'begun' ? [result.transaction] : [],
+        );
         expect(ids).toEqual(ids.map((_, i) => i + 1));
       }),
     );
@@ -89,7 +98,11 @@ describe('the database', () => {
 
 describe('the text of an operation', () => {
   it('tells it from every other', () => {
-    const text = fc.string({ minLength: 1, maxLength: 6, unit: fc.constantFrom('a', '#', '=', ' ', '"', '→', ':', '\\', '😀') });
+    const text = fc.string({
+      minLength: 1,
+      maxLength: 6,
+      unit: fc.constantFrom('a', '#', '=', ' ', '"', '→', ':', '\\', '😀'),
+    });
     const word = text.map((t) => t.replaceAll(' ', '_'));
     const any = fc.oneof(
       fc.record({ type: fc.constant('write' as const), transaction, key: word, value: text }),
@@ -97,11 +110,14 @@ describe('the text of an operation', () => {
       fc.record({ type: fc.constant('cas' as const), key: word, expected: fc.option(text), value: text }),
     );
     fc.assert(
-      fc.property(fc.uniqueArray(any, { maxLength: 100, size: 'max', selector: (o) => JSON.stringify(o) }), (operations) => {
-        const checked = operations.map((o) => checkOperation(o));
-        expect(checked).toEqual(operations);
-        expect(new Set(checked.map(describeOperation)).size).toBe(operations.length);
-      }),
+      fc.property(
+        fc.uniqueArray(any, { maxLength: 100, size: 'max', selector: (o) => JSON.stringify(o) }),
+        (operations) => {
+          const checked = operations.map((o) => checkOperation(o));
+          expect(checked).toEqual(operations);
+          expect(new Set(checked.map(describeOperation)).size).toBe(operations.length);
+        },
+      ),
     );
   });
 });

@@ -50,7 +50,9 @@ describe('the invariants catch', () => {
   it.each(broken)('$mutant ($caught)', ({ mutant, setting, caught }) => {
     const protocol = protocolOf({ protocol: 'multipaxos', mutant });
     const property = fc.property(schedules(500), (schedule) => {
-      const { violations } = new World({ servers: 3, clients: 2, config: { load }, ...setting }, protocol).play(schedule);
+      const { violations } = new World({ servers: 3, clients: 2, config: { load }, ...setting }, protocol).play(
+        schedule,
+      );
       return !violations.some(({ check }) => caught.some((name) => name === check));
     });
     expect(fc.check(property, { numRuns: 300, seed: 1, endOnFailure: true }).failed).toBe(true);
@@ -65,7 +67,11 @@ describe('the invariants catch', () => {
 describe('linearizability alone catches', () => {
   it('reads from the table of a server that lags', () => {
     const property = fc.property(schedules(400), (schedule) => {
-      const world = new World({ servers: 3, clients: 2, config: { load: { ...load, transactions: 0, reads: 60 }, reads: 'local' } }).play(schedule);
+      const world = new World({
+        servers: 3,
+        clients: 2,
+        config: { load: { ...load, transactions: 0, reads: 60 }, reads: 'local' },
+      }).play(schedule);
       expect(world.violations).toEqual([]);
       return checkHistory({ model: 'database', calls: world.history() }).type !== 'violation';
     });

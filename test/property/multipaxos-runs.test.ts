@@ -1,4 +1,6 @@
-/** The invariants of Multi-Paxos hold in every run of the engine, whatever is done to it, and clients see one service. */
+/**
+ * The invariants of Multi-Paxos hold in every run of the engine, whatever is done to it, and clients see one service.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../src/cluster/commands.ts';
 import { createHeader } from '../../src/cluster/run.ts';
@@ -41,25 +43,52 @@ describe('in every run', () => {
     }
   });
 
-  it.each(shares(200))('with any network, any configuration and any command no invariant is broken (seeds from %i)', (from) => {
-    for (let seed = from; seed < from + SHARE; seed++) {
-      const checked = checkRun(randomRun(seed, SECONDS, { protocol: 'multipaxos' }), false);
-      expect(checked.wrong, `seed ${seed}`).toEqual([]);
-    }
-  });
+  it.each(shares(200))(
+    'with any network, any configuration and any command no invariant is broken (seeds from %i)',
+    (from) => {
+      for (let seed = from; seed < from + SHARE; seed++) {
+        const checked = checkRun(randomRun(seed, SECONDS, { protocol: 'multipaxos' }), false);
+        expect(checked.wrong, `seed ${seed}`).toEqual([]);
+      }
+    },
+  );
 
   it.each(shares(200))('a lease is kept while timers are right (seeds from %i)', (from) => {
     for (let seed = from; seed < from + SHARE; seed++) {
       // A node that stands still, or waits for its disk, hears of the end of a lease too late.
-      const checked = checkRun(logRun(seed, SECONDS, { reads: ['lease'], without: ['clock', 'freeze', 'slow-disk'] }), true);
+      const checked = checkRun(
+        logRun(seed, SECONDS, { reads: ['lease'], without: ['clock', 'freeze', 'slow-disk'] }),
+        true,
+      );
       expect(checked.wrong, `seed ${seed}`).toEqual([]);
     }
   });
 
   it('was something to check', () => {
     const wanted = [
-      ...['start: new', 'start: kept', 'start: erased', 'apply: log', 'apply: snapshot', 'chosen: command', 'chosen: no-op', 'chosen: members'],
-      ...['several leaders', 'members', 'added', 'removed', 'crash', 'lost', 'duplicate', 'partition', 'cut', 'fault', 'synced'],
+      ...[
+        'start: new',
+        'start: kept',
+        'start: erased',
+        'apply: log',
+        'apply: snapshot',
+        'chosen: command',
+        'chosen: no-op',
+        'chosen: members',
+      ],
+      ...[
+        'several leaders',
+        'members',
+        'added',
+        'removed',
+        'crash',
+        'lost',
+        'duplicate',
+        'partition',
+        'cut',
+        'fault',
+        'synced',
+      ],
     ];
     expect(wanted.filter((one) => !sometimes.has(one))).toEqual([]);
     expect(answered).toBeGreaterThan(10_000);
@@ -87,14 +116,23 @@ describe('what is not linearizable is found out', () => {
   });
 });
 
-/** n1 leads, its clock begins to run at this rate, it is cut off with c1; the others write on, and then c1 reads at n1. */
+/**
+ * n1 leads, its clock begins to run at this rate, it is cut off with c1; the others write on, and then c1 reads at n1.
+ */
 function stalled(reads: string, rate: number): RandomRun {
   const header = createHeader(multipaxos, {
     nodes: 3,
     clients: 2,
     seed: 7,
     network: completeNetwork({ latency: { distribution: 'constant', min: 10_000 } }),
-    config: { reads, lease: 2_000_000, heartbeat: 500_000, electionMin: 3_000_000, electionMax: 4_000_000, load: { sessions: 0 } },
+    config: {
+      reads,
+      lease: 2_000_000,
+      heartbeat: 500_000,
+      electionMin: 3_000_000,
+      electionMax: 4_000_000,
+      load: { sessions: 0 },
+    },
   });
   const at = (seconds: number, command: Command): TimedCommand => ({ at: seconds * 1_000_000, command });
   const ask = (seconds: number, node: number, server: number, operation: object): TimedCommand =>
@@ -103,7 +141,13 @@ function stalled(reads: string, rate: number): RandomRun {
     at(0.001, { type: 'request', node: 1, request: { type: 'campaign' } }),
     ask(2, 16, 1, { type: 'put', key: 'x', value: 'old' }),
     at(3, { type: 'fault', node: 1, fault: 'clock', settings: { rate } }),
-    at(4, { type: 'partition', groups: [[1, 16], [2, 3, 17]] }),
+    at(4, {
+      type: 'partition',
+      groups: [
+        [1, 16],
+        [2, 3, 17],
+      ],
+    }),
     ask(10, 17, 2, { type: 'put', key: 'x', value: 'new' }),
     ask(13, 16, 1, { type: 'get', key: 'x' }),
   ];

@@ -38,7 +38,12 @@ function quorumOf(which: number, servers: number): object {
     case 1:
       return servers === 4 ? { type: 'grid', rows: 2, columns: 2 } : { type: 'grid', rows: 1, columns: servers };
     case 2:
-      return { type: 'weighted', weights: { 1: 2 }, phase1: Math.ceil((servers + 2) / 2), phase2: Math.ceil((servers + 2) / 2) };
+      return {
+        type: 'weighted',
+        weights: { 1: 2 },
+        phase1: Math.ceil((servers + 2) / 2),
+        phase2: Math.ceil((servers + 2) / 2),
+      };
     default:
       return { type: 'majority' };
   }

@@ -1,7 +1,7 @@
 /**
- * Servers and clients in a soup of messages: a schedule is a list of numbers, each of which picks one of the things that
- * could happen next: any message, in any order, twice or never; any timer, whatever the time; a crash after any effect.
- * Any list is a valid schedule, so that fast-check can draw and shrink it. Every fact goes past the invariants.
+ * Servers and clients in a soup of messages: a schedule is a list of numbers, each of which picks one of the things
+ * that could happen next: any message, in any order, twice or never; any timer, whatever the time; a crash after any
+ * effect. Any list is a valid schedule, so that fast-check can draw and shrink it. Every fact goes past the invariants.
  */
 import type { Call } from '../../src/check/linearizability/history.ts';
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
@@ -120,8 +120,7 @@ export class World {
     else if (kind < 95) this.restart(which);
     else if (kind < 96) {
       if (this.setting.lostDisks) this.loseDisk(server);
-    }
-    else if (kind < 97) this.changeMembers(which);
+    } else if (kind < 97) this.changeMembers(which);
     else if (kind < 98) this.ask(server.id, { type: 'campaign' });
     else if (kind < 99) this.restartClient(which);
     else this.ask(server.id, { type: 'configure', config: this.config });
@@ -216,7 +215,15 @@ export class World {
     const incarnation = ++actor.starts;
     const peers = this.servers.map(({ id }) => id).sort((a, b) => a - b);
     const clients = this.clients.map(({ id }) => id);
-    const setup = { engine: ENGINE_VERSION, node: actor.id, nodes: this.founders, peers, clients, incarnation, config: this.config };
+    const setup = {
+      engine: ENGINE_VERSION,
+      node: actor.id,
+      nodes: this.founders,
+      peers,
+      clients,
+      incarnation,
+      config: this.config,
+    };
     actor.state = this.protocol.init({ ...setup, seed: 100 * actor.id + incarnation });
     this.step(actor, { type: 'start', stored }, null);
   }
@@ -224,12 +231,13 @@ export class World {
   /** Ends the load, brings these up, and lets time pass, 20 ms a hop; whoever else is down stays down. */
   heal(span: number, up: readonly NodeId[]): void {
     for (const actor of this.actors) if (!actor.state && up.includes(actor.id)) this.start(actor);
-    for (const end = this.now + span; this.now < end; ) {
+    for (const end = this.now + span; this.now < end;) {
       const due = Math.min(...this.actors.flatMap(({ timers }) => [...timers.values()]));
       this.now = this.packets.length > 0 ? this.now + HOP : Math.max(this.now + 1, Math.min(due, end));
       this.hop();
       for (const actor of this.actors) {
-        for (const [name, at] of [...actor.timers]) if (at <= this.now && actor.timers.has(name)) this.fire(actor, name);
+        for (const [name, at] of [...actor.timers])
+          if (at <= this.now && actor.timers.has(name)) this.fire(actor, name);
       }
     }
   }
@@ -333,7 +341,8 @@ export class World {
         const name = `${actor.id} ${effect.session}`;
         const call = this.open.get(name);
         this.open.delete(name);
-        if (call) this.calls.push({ ...call, returned: ++this.places, result: JSON.parse(effect.result) as OperationResult });
+        if (call)
+          this.calls.push({ ...call, returned: ++this.places, result: JSON.parse(effect.result) as OperationResult });
       }
     }
   }

@@ -51,11 +51,17 @@ describe('Multi-Paxos under any schedule', () => {
     const cases = fc.constantFrom<{ setting: Setting; up: readonly number[] }>(
       { setting: { servers: 1, clients: 1, config: { load, ...quorate } }, up: [1] },
       { setting: { servers: 3, clients: 2, config: { load, snapshotEvery: 3, snapshotKeep: 1 } }, up: [2, 3] },
-      { setting: { servers: 3, clients: 1, config: { load, window: 1, followers: 'refuse', reads: 'quorum' } }, up: [1, 2] },
+      {
+        setting: { servers: 3, clients: 1, config: { load, window: 1, followers: 'refuse', reads: 'quorum' } },
+        up: [1, 2],
+      },
       { setting: { servers: 5, clients: 2, config: { load, tellAtOnce: false } }, up: [1, 3, 5] },
       { setting: { servers: 5, clients: 2, config: { load, ...quorate } }, up: [1, 3, 5] },
       { setting: { servers: 3, clients: 1, config: { load, ...quorate, reads: 'lease' } }, up: [1, 2] },
-      { setting: { servers: 4, clients: 1, config: { load, quorum: { type: 'counted', phase1: 3, phase2: 2 } } }, up: [1, 2, 4] },
+      {
+        setting: { servers: 4, clients: 1, config: { load, quorum: { type: 'counted', phase1: 3, phase2: 2 } } },
+        up: [1, 2, 4],
+      },
     );
     fc.assert(
       fc.property(cases, schedules(200), ({ setting, up }, schedule) => {
@@ -65,13 +71,15 @@ describe('Multi-Paxos under any schedule', () => {
         world.heal(20_000_000, [...up, ...clients]);
         const config = { ...world.config, load: { ...world.config.load, sessions: 0 } };
         for (const client of clients) world.ask(client, { type: 'configure', config });
-        for (const client of clients) world.ask(client, { type: 'operate', operation: { type: 'put', key: 'x', value: `last of ${client}` } });
+        for (const client of clients)
+          world.ask(client, { type: 'operate', operation: { type: 'put', key: 'x', value: `last of ${client}` } });
         world.heal(60_000_000, []);
         expect(world.violations).toEqual([]);
         expect(world.waiting).toBe(0);
         const replicas = up.map((node) => world.view(node).replica!);
         expect(replicas.filter(({ leader }) => leader !== null && up.includes(leader)).length).toBe(up.length);
-        for (const replica of replicas) expect([replica.applied, replica.database]).toEqual([replicas[0]!.applied, replicas[0]!.database]);
+        for (const replica of replicas)
+          expect([replica.applied, replica.database]).toEqual([replicas[0]!.applied, replicas[0]!.database]);
       }),
       { numRuns: 150 },
     );
@@ -80,7 +88,11 @@ describe('Multi-Paxos under any schedule', () => {
   it('gives a server whose disk was lost, and one that was added, a vote when the others are well', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 3 }), schedules(150), (lost, schedule) => {
-        const world = new World({ servers: 3, clients: 1, config: { load, ...quorate, snapshotEvery: 4, snapshotKeep: 1 } }).play(schedule);
+        const world = new World({
+          servers: 3,
+          clients: 1,
+          config: { load, ...quorate, snapshotEvery: 4, snapshotKeep: 1 },
+        }).play(schedule);
         world.heal(20_000_000, [1, 2, 3, 16]);
         world.loseDisk(world.servers.find(({ id }) => id === lost)!);
         world.addServer(4);
@@ -103,7 +115,9 @@ describe('Multi-Paxos under any schedule', () => {
     expect(answered.reduce((a, b) => a + b)).toBeGreaterThan(500);
     expect(having((world) => (world.effects.get('lead') ?? 0) >= 3)).toBeGreaterThan(60);
     expect(having((world) => (world.effects.get('members') ?? 0) > 0)).toBeGreaterThan(20);
-    expect(having((world) => world.servers.some(({ id, state }) => state && world.view(id).replica!.snapshot > 0))).toBeGreaterThan(20);
+    expect(
+      having((world) => world.servers.some(({ id, state }) => state && world.view(id).replica!.snapshot > 0)),
+    ).toBeGreaterThan(20);
     expect(having((world) => world.snapshots > 0)).toBeGreaterThan(5);
     expect(having((world) => world.noOps > 0)).toBeGreaterThan(10);
     expect(having((world) => world.votersChanged > 0)).toBeGreaterThan(10);

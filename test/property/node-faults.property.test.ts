@@ -61,7 +61,8 @@ describe('the same run with faults of nodes', () => {
 
       expect(replay(whole.run(), until).digest, `seed ${seed}, replayed`).toBe(whole.digest);
       expect(stepped.run(), `seed ${seed}, journal`).toEqual(whole.run());
-      for (const node of whole.scheduler.actors) expect(stepped.inspect(node), `seed ${seed}, ${nameOf(node)}`).toEqual(whole.inspect(node));
+      for (const node of whole.scheduler.actors)
+        expect(stepped.inspect(node), `seed ${seed}, ${nameOf(node)}`).toEqual(whole.inspect(node));
     }
   });
 
@@ -110,7 +111,8 @@ describe('the same run with faults of nodes', () => {
         const copy = structuredClone(saved);
         kept.push({ saved, copy });
         // A thread gets a copy; the node that goes on, or is made anew from it in this thread, leaves it as it is.
-        if (nextInteger(random, 0, 1) === 0) moved.transplant(nextInteger(random, 0, 1) === 0 ? saved : structuredClone(copy));
+        if (nextInteger(random, 0, 1) === 0)
+          moved.transplant(nextInteger(random, 0, 1) === 0 ? saved : structuredClone(copy));
       }
       expect(moved.digest, `seed ${seed}`).toBe(whole.digest);
       // What was saved stays what it was, whatever became of the nodes.

@@ -48,7 +48,10 @@ describe('a journal of saves', () => {
           value: nextItem(random, [null, null, step, 'null', 'ü'.repeat(step)]),
         }));
         const lies = nextInteger(random, 0, 40) === 0;
-        const save = { writes: records.map(({ key, value }) => [key, value === null ? null : JSON.stringify(value)] as const), lies };
+        const save = {
+          writes: records.map(({ key, value }) => [key, value === null ? null : JSON.stringify(value)] as const),
+          lies,
+        };
         plain.take([save], null);
         if (lies) {
           journal.flush();
@@ -90,24 +93,41 @@ describe('texts and keys', () => {
 describe('a record that is recognized by its bytes', () => {
   const ballot = { round: 10, node: 3 };
 
-  it.each(['heron', 'a"b', 'a\\b', 'a\nb', 'é'])('of Paxos is the promise, or the vote for %j, and nothing near it', (value) => {
-    for (const deed of ['promise', 'vote']) {
-      const slot = { promised: ballot, acceptedBallot: deed === 'vote' ? ballot : { round: 0, node: 0 }, acceptedValue: deed === 'vote' ? value : '' };
-      const record = slotRecord(7, slot);
-      const json = JSON.stringify(record.value);
-      expect(readRecord({ key: record.key, value: JSON.parse(json) })).toEqual({ type: 'slot', instance: 7, slot });
-      expect(deedIn(packed(json), numberOf(ballot), value)).toBe(deed === 'promise' || value === 'heron' ? deed : null);
-      for (const other of neighboursOf(json)) expect(deedIn(packed(other), numberOf(ballot), value), other).toBeNull();
-    }
-  });
+  it.each(['heron', 'a"b', 'a\\b', 'a\nb', 'é'])(
+    'of Paxos is the promise, or the vote for %j, and nothing near it',
+    (value) => {
+      for (const deed of ['promise', 'vote']) {
+        const slot = {
+          promised: ballot,
+          acceptedBallot: deed === 'vote' ? ballot : { round: 0, node: 0 },
+          acceptedValue: deed === 'vote' ? value : '',
+        };
+        const record = slotRecord(7, slot);
+        const json = JSON.stringify(record.value);
+        expect(readRecord({ key: record.key, value: JSON.parse(json) })).toEqual({ type: 'slot', instance: 7, slot });
+        expect(deedIn(packed(json), numberOf(ballot), value)).toBe(
+          deed === 'promise' || value === 'heron' ? deed : null,
+        );
+        for (const other of neighboursOf(json))
+          expect(deedIn(packed(other), numberOf(ballot), value), other).toBeNull();
+      }
+    },
+  );
 
   it('of Paxos is a round only under its key, and only a whole number', () => {
     const { key } = roundRecord(0);
-    for (const json of ['0', '120', '', '-1', '1.5', '1e3', '01', 'null']) expect(roundIn(packed(key, json))).toBe(['0', '120'].includes(json) ? Number(json) : -1);
+    for (const json of ['0', '120', '', '-1', '1.5', '1e3', '01', 'null'])
+      expect(roundIn(packed(key, json))).toBe(['0', '120'].includes(json) ? Number(json) : -1);
     for (const other of neighboursOf(key)) expect(roundIn(packed(other, '1'))).toBe(-1);
   });
 
-  const commandOf = (operation: Operation): LogCommand => ({ type: 'operation', client: 16, session: 1001, sequence: 20, operation });
+  const commandOf = (operation: Operation): LogCommand => ({
+    type: 'operation',
+    client: 16,
+    session: 1001,
+    sequence: 20,
+    operation,
+  });
 
   it.each<Operation>([
     { type: 'begin' },
@@ -122,7 +142,11 @@ describe('a record that is recognized by its bytes', () => {
     const command = commandOf(operation);
     const record = logRecord(7, { ballot, command });
     const json = JSON.stringify(record.value);
-    expect(readLogRecord({ key: record.key, value: JSON.parse(json) })).toEqual({ type: 'vote', slot: 7, vote: { ballot, command } });
+    expect(readLogRecord({ key: record.key, value: JSON.parse(json) })).toEqual({
+      type: 'vote',
+      slot: 7,
+      vote: { ballot, command },
+    });
     expect(isReadable(command) && isVoteFor(packed(json), ballot, command)).toBe(true);
     for (const other of neighboursOf(json)) expect(isVoteFor(packed(other), ballot, command), other).toBe(false);
   });

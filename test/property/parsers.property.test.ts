@@ -1,4 +1,6 @@
-/** Our own parsers, on texts that somebody mistyped: each gives a value or refuses with a sentence, and nothing else. */
+/**
+ * Our own parsers, on texts that somebody mistyped: each gives a value or refuses with a sentence, and nothing else.
+ */
 import { describe, expect, test } from 'vitest';
 import { askedFile } from '../../electron/main/second-start.ts';
 import { readOptions } from '../../electron/main/options.ts';
@@ -16,7 +18,27 @@ import { rate, rateText, share, shareText, timeText, timeUs } from '../../src/sc
 const TEXTS = 3000;
 const pieces = [
   ...'0123456789 \t\n"\'\\{}[]()<>:;,.-+%=/*#&|!?@_~^$',
-  ...['n1', 'n99', 'after', 'within', 'chosen', 'never', 'null', 'true', '1e999', '-0', '__proto__', '\0', '\u202e', '🌱', 'é', '\ud800', '--', '--seed', '999999999999999999'],
+  ...[
+    'n1',
+    'n99',
+    'after',
+    'within',
+    'chosen',
+    'never',
+    'null',
+    'true',
+    '1e999',
+    '-0',
+    '__proto__',
+    '\0',
+    '\u202e',
+    '🌱',
+    'é',
+    '\ud800',
+    '--',
+    '--seed',
+    '999999999999999999',
+  ],
 ];
 
 /** The text with a few places changed, doubled, or gone. */
@@ -32,7 +54,8 @@ function mistyped(random: Random, text: string): string {
 }
 
 const vocabulary = { protocol: protocolNamed('multipaxos'), nodes: [1, 2, 3], clients: 2 };
-const history = '{"synod":"history","operations":[{"client":1,"begin":0,"end":5,"operation":{"type":"put","key":"x","value":"1"},"result":{"type":"done"}}]}';
+const history =
+  '{"synod":"history","operations":[{"client":1,"begin":0,"end":5,"operation":{"type":"put","key":"x","value":"1"},"result":{"type":"done"}}]}';
 const limits = { name: 'a', line: 1, listMax: 100 };
 const words = (text: string): string[] => text.split(' ');
 
@@ -41,9 +64,26 @@ const parsers: [string, readonly string[], (text: string) => unknown][] = [
   ['conditions', conditionForms, (text) => readCondition(text, vocabulary)],
   ['expectations', expectationForms, (text) => readExpectation(text, vocabulary)],
   ['histories', [history], (text) => readHistory(text, 'a.json')],
-  ['the command line', ['run a.yaml --seed 1 --until 30 --out x', 'fuzz --runs 10 --mutant x', 'check a.json --svg b.svg', 'explore --nodes 3'], (text) => readArguments(words(text))],
-  ['the options of the window', ['a.yaml --seed 7', '--nodes=3 --protocol paxos --clients 2'], (text) => readOptions(words(text))],
-  ['what a second start hands over', [Buffer.from('{"args":["a.yaml"],"folder":"/"}').toString('base64')], (text) => askedFile({ start: text }, [text], text, false)],
+  [
+    'the command line',
+    [
+      'run a.yaml --seed 1 --until 30 --out x',
+      'fuzz --runs 10 --mutant x',
+      'check a.json --svg b.svg',
+      'explore --nodes 3',
+    ],
+    (text) => readArguments(words(text)),
+  ],
+  [
+    'the options of the window',
+    ['a.yaml --seed 7', '--nodes=3 --protocol paxos --clients 2'],
+    (text) => readOptions(words(text)),
+  ],
+  [
+    'what a second start hands over',
+    [Buffer.from('{"args":["a.yaml"],"folder":"/"}').toString('base64')],
+    (text) => askedFile({ start: text }, [text], text, false),
+  ],
 ];
 
 test.each(parsers)('%s', (_name, sound, parse) => {
@@ -93,7 +133,8 @@ describe('what was written is read again', () => {
       // No half of a surrogate pair: no editor saves one.
       const text = Buffer.from(`synod: 1 ${mistyped(random, 'Übungen – 共識 🌱')}`.replaceAll('\0', '')).toString();
       const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le');
-      for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16, Buffer.from(utf16).swap16()]) expect(fileText(bytes)).toBe(text);
+      for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16, Buffer.from(utf16).swap16()])
+        expect(fileText(bytes)).toBe(text);
       const broken = Buffer.concat([Buffer.from(text), Buffer.from([nextInteger(random, 0x80, 0xff)])]);
       expect(() => fileText(broken)).toThrow(Refusal);
     }

@@ -1,6 +1,6 @@
 /**
- * Where some servers hear others and are not heard by them: if one server and quorums of both phases reach each other, a
- * value is chosen within five longest election timeouts, and from then on the leader stays.
+ * Where some servers hear others and are not heard by them: if one server and quorums of both phases reach each other,
+ * a value is chosen within five longest election timeouts, and from then on the leader stays.
  */
 import { describe, expect, it } from 'vitest';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/protocol/random.ts';
@@ -70,8 +70,16 @@ describe('a server that can lead does, and stays', () => {
     const random = createRandom(1, 0x9a7);
     const wrong: string[] = [];
     for (let seed = 1; seed <= 60; seed++) {
-      const quorum = nextItem(random, [MAJORITY, MAJORITY, { type: 'counted', phase1: 4, phase2: 2 } as const, { type: 'counted', phase1: 2, phase2: 4 } as const]);
-      const before = nextFloat(random) < 0.5 ? { reach: drawReach(random, 5), lasts: nextInteger(random, 1, 30_000_000) } : undefined;
+      const quorum = nextItem(random, [
+        MAJORITY,
+        MAJORITY,
+        { type: 'counted', phase1: 4, phase2: 2 } as const,
+        { type: 'counted', phase1: 2, phase2: 4 } as const,
+      ]);
+      const before =
+        nextFloat(random) < 0.5
+          ? { reach: drawReach(random, 5), lasts: nextInteger(random, 1, 30_000_000) }
+          : undefined;
       const config = { reads: nextItem(random, ['log', 'quorum', 'lease']) };
       wrong.push(...wrongWith({ reach: drawUsable(random, quorum), before, quorum, seed, config }));
     }
@@ -80,9 +88,9 @@ describe('a server that can lead does, and stays', () => {
 });
 
 /**
- * Ng, Haridi, Carbone, *Omni-Paxos*, EuroSys 2023, table 1: in which partitions decisions go on, or begin again. The classic
- * behaviour does better here than published in the first: the ballots of those who miss the leader reach the server in the
- * middle, which stops following it.
+ * Ng, Haridi, Carbone, *Omni-Paxos*, EuroSys 2023, table 1: in which partitions decisions go on, or begin again. The
+ * classic behaviour does better here than published in the first: the ballots of those who miss the leader reach the
+ * server in the middle, which stops following it.
  */
 describe('as published of three partitions', () => {
   const whole = reachOf(5, () => true);
@@ -108,6 +116,10 @@ describe('as published of three partitions', () => {
 
   it('a leader that hears nobody leads on for ever without checkQuorum', () => {
     const deaf = { reach: reachOf(5, (_from, to) => to !== 1), quorum: MAJORITY, seed: 1 };
-    expect(playPartition({ ...deaf, config: { checkQuorum: false } })).toMatchObject({ chosen: null, changed: null, serves: false });
+    expect(playPartition({ ...deaf, config: { checkQuorum: false } })).toMatchObject({
+      chosen: null,
+      changed: null,
+      serves: false,
+    });
   });
 });

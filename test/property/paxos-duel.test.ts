@@ -8,7 +8,9 @@ import { paxosDialect } from '../interaction/paxos-dialect.ts';
 
 const LATENCIES_MS = [1, 20, 150, 500, 900];
 const DELAYS = [0, 0.25, 0.5, 0.99];
-const cases = LATENCIES_MS.flatMap((latency) => DELAYS.map((delay) => [latency, Math.round(1000 * latency * delay) / 1000]));
+const cases = LATENCIES_MS.flatMap((latency) =>
+  DELAYS.map((delay) => [latency, Math.round(1000 * latency * delay) / 1000]),
+);
 
 /** The log of a duel of n1 and n2 among five, the second starting `delay` ms after the first. */
 function duel(backoff: string, latency: number, delay: number, span: string): string {

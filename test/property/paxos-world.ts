@@ -1,6 +1,7 @@
 /**
  * A cluster under a schedule: a list of numbers, each of which picks one of the things that could happen next. Any list
- * is a valid schedule, so that fast-check can draw and shrink it. Every fact goes past the invariants and the specification.
+ * is a valid schedule, so that fast-check can draw and shrink it. Every fact goes past the invariants and the
+ * specification.
  */
 import { checkersOf } from '../../src/protocols/proofs.ts';
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
@@ -149,7 +150,14 @@ export class World {
     const stored = node.starts > 0 && this.faults.stored ? this.faults.stored(records) : records;
     node.disk = new Map(stored.map((record) => [record.key, record]));
     const seed = 100 * node.id + node.starts++;
-    node.state = paxos.init(setupOf(node.id, this.nodes.map(({ id }) => id), this.config, seed));
+    node.state = paxos.init(
+      setupOf(
+        node.id,
+        this.nodes.map(({ id }) => id),
+        this.config,
+        seed,
+      ),
+    );
     this.step(node, { type: 'start', stored }, false);
   }
 

@@ -77,16 +77,18 @@ describe('Paxos under any schedule', () => {
 const erased = (): Saved[] => [];
 
 /** The disk keeps the promise and loses the vote, or the other way round. */
-const losing = (part: 'promise' | 'vote') => (records: readonly Saved[]): Saved[] =>
-  records.map((record) => {
-    if (!record.key.startsWith('acceptor/')) return record;
-    const { promised, accepted } = record.value as { promised: number[]; accepted: [number, number, string] | null };
-    const left = accepted ? accepted.slice(0, 2) : [0, 0];
-    return {
-      key: record.key,
-      value: part === 'vote' ? { promised, accepted: null } : { promised: left, accepted },
-    };
-  });
+const losing =
+  (part: 'promise' | 'vote') =>
+  (records: readonly Saved[]): Saved[] =>
+    records.map((record) => {
+      if (!record.key.startsWith('acceptor/')) return record;
+      const { promised, accepted } = record.value as { promised: number[]; accepted: [number, number, string] | null };
+      const left = accepted ? accepted.slice(0, 2) : [0, 0];
+      return {
+        key: record.key,
+        value: part === 'vote' ? { promised, accepted: null } : { promised: left, accepted },
+      };
+    });
 
 const changing = (change: (message: PaxosMessage) => PaxosMessage) => (effects: Effect<PaxosMessage>[]) =>
   effects.map((effect) => {

@@ -38,7 +38,13 @@ describe('Ng, Haridi, Carbone, Omni-Paxos, EuroSys 2023, table 1', () => {
     { name: 'quorum loss', network: quorumLoss, row: 'raft-basic', there: 'stops', here: 'recovers' },
     { name: 'quorum loss', network: quorumLoss, row: 'raft-checked', there: 'survives', here: 'recovers' },
     { name: 'quorum loss', network: quorumLoss, row: 'zab', there: 'stops', here: 'deadlock' },
-    { name: 'constrained election', network: constrained, row: 'multipaxos-classic', there: 'survives', here: 'recovers' },
+    {
+      name: 'constrained election',
+      network: constrained,
+      row: 'multipaxos-classic',
+      there: 'survives',
+      here: 'recovers',
+    },
     { name: 'constrained election', network: constrained, row: 'raft-basic', there: 'stops', here: 'deadlock' },
     { name: 'constrained election', network: constrained, row: 'raft-checked', there: 'stops', here: 'deadlock' },
     { name: 'constrained election', network: constrained, row: 'zab', there: 'stops', here: 'deadlock' },
@@ -51,13 +57,21 @@ describe('Ng, Haridi, Carbone, Omni-Paxos, EuroSys 2023, table 1', () => {
   });
 
   it('what differs does because the server in the middle takes over', () => {
-    for (const [row, network] of [['multipaxos-classic', quorumLoss], ['raft-basic', quorumLoss], ['raft-basic', chained]] as const) {
-      expect(tried(row, network).map(({ successor }) => successor), row).toEqual(SEEDS.map(() => 1));
+    for (const [row, network] of [
+      ['multipaxos-classic', quorumLoss],
+      ['raft-basic', quorumLoss],
+      ['raft-basic', chained],
+    ] as const) {
+      expect(
+        tried(row, network).map(({ successor }) => successor),
+        row,
+      ).toEqual(SEEDS.map(() => 1));
     }
   });
 
   it('our Multi-Paxos survives all three', () => {
-    for (const network of [quorumLoss, constrained, chained]) expect(classOf(tried('multipaxos-checked', network))).toMatch(/^(keeps|recovers)$/);
+    for (const network of [quorumLoss, constrained, chained])
+      expect(classOf(tried('multipaxos-checked', network))).toMatch(/^(keeps|recovers)$/);
   });
 });
 
@@ -78,18 +92,33 @@ describe('Howard and Abraham, Raft does not guarantee liveness in the face of ne
 });
 
 describe('a leader that sends and hears nobody', () => {
-  const deaf = directedGraphs.find((graph) => graph.links.length === 4 && reaches(graph, 0, 1) && reaches(graph, 0, 2) && reaches(graph, 1, 2) && reaches(graph, 2, 1))!;
+  const deaf = directedGraphs.find(
+    (graph) =>
+      graph.links.length === 4 &&
+      reaches(graph, 0, 1) &&
+      reaches(graph, 0, 2) &&
+      reaches(graph, 1, 2) &&
+      reaches(graph, 2, 1),
+  )!;
 
-  it.each(allRows.map(({ name, checksQuorum }) => [name, checksQuorum] as const))('%s: is caught: %s', (row, caught) => {
-    const runs = tried(row, { graph: deaf });
-    expect(classOf(runs)).toBe(caught ? 'recovers' : 'deadlock');
-    expect(runs.some(({ successor }) => successor === 0)).toBe(!caught);
-  });
+  it.each(allRows.map(({ name, checksQuorum }) => [name, checksQuorum] as const))(
+    '%s: is caught: %s',
+    (row, caught) => {
+      const runs = tried(row, { graph: deaf });
+      expect(classOf(runs)).toBe(caught ? 'recovers' : 'deadlock');
+      expect(runs.some(({ successor }) => successor === 0)).toBe(!caught);
+    },
+  );
 });
 
-it.each(['multipaxos-checked', 'raft-checked'])('%s decides in every network in which a server reaches a majority', (row) => {
-  const usable = allGraphs.filter(({ capable }) => capable !== 'nobody');
-  expect(usable.length).toBe(106);
-  const stopped = usable.filter((graph) => !['keeps', 'recovers'].includes(play({ row: rowNamed(row), graph, seed: 1 }, startInline).class));
-  expect(stopped.map(({ name }) => name)).toEqual([]);
-});
+it.each(['multipaxos-checked', 'raft-checked'])(
+  '%s decides in every network in which a server reaches a majority',
+  (row) => {
+    const usable = allGraphs.filter(({ capable }) => capable !== 'nobody');
+    expect(usable.length).toBe(106);
+    const stopped = usable.filter(
+      (graph) => !['keeps', 'recovers'].includes(play({ row: rowNamed(row), graph, seed: 1 }, startInline).class),
+    );
+    expect(stopped.map(({ name }) => name)).toEqual([]);
+  },
+);

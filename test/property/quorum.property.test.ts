@@ -36,7 +36,11 @@ function systemsOf(acceptors: Nodes): fc.Arbitrary<QuorumSystem> {
   const sets = fc.array(fc.subarray([...acceptors], { minLength: 1 }), { minLength: 1, maxLength: 4 });
   const weights = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: count, maxLength: count });
   const weighted = fc
-    .tuple(weights.filter((of) => of.some((weight) => weight > 0)), fc.nat(), fc.nat())
+    .tuple(
+      weights.filter((of) => of.some((weight) => weight > 0)),
+      fc.nat(),
+      fc.nat(),
+    )
     .map(([of, a, b]): QuorumSystem => {
       const total = of.reduce((sum, weight) => sum + weight, 0);
       const named = Object.fromEntries(acceptors.map((node, i) => [node, of[i]!]));
@@ -61,7 +65,9 @@ function decides({ acceptors, system }: Case, phase: Phase, set: Nodes): boolean
     case 'counted':
       return members.length >= Number(threshold);
     case 'grid': {
-      const rows = Array.from({ length: system.rows }, (_, row) => acceptors.slice(row * system.columns, (row + 1) * system.columns));
+      const rows = Array.from({ length: system.rows }, (_, row) =>
+        acceptors.slice(row * system.columns, (row + 1) * system.columns),
+      );
       const columns = Array.from({ length: system.columns }, (_, column) => rows.map((row) => row[column]!));
       return (phase === 1 ? rows : columns).some((line) => line.every((node) => set.includes(node)));
     }
@@ -117,7 +123,9 @@ describe('quorums of any system', () => {
       fc.property(cases, fc.integer({ min: 1, max: 40 }), (c, max) => {
         for (const phase of phases) {
           const all = quorumsOf(c, phase);
-          const minimal = all.filter((set) => !all.some((other) => other.length < set.length && other.every((n) => set.includes(n))));
+          const minimal = all.filter(
+            (set) => !all.some((other) => other.length < set.length && other.every((n) => set.includes(n))),
+          );
           const listed = minimalQuorums(c.system, phase, c.acceptors, 999);
           expect(listed.map(String).sort()).toEqual(minimal.map(String).sort());
           expect(minimalQuorums(c.system, phase, c.acceptors, max)).toEqual(listed.slice(0, max));
@@ -217,7 +225,21 @@ describe('Paxos with any quorums', () => {
   it.each<[string, number, QuorumSystem]>([
     ['counts', 4, { type: 'counted', phase1: 2, phase2: 2 }],
     ['weights', 5, { type: 'weighted', weights: { 1: 2, 2: 2, 3: 1, 4: 1, 5: 1 }, phase1: 3, phase2: 3 }],
-    ['sets', 4, { type: 'sets', phase1: [[1, 2], [3, 4]], phase2: [[1, 2], [3, 4]] }],
+    [
+      'sets',
+      4,
+      {
+        type: 'sets',
+        phase1: [
+          [1, 2],
+          [3, 4],
+        ],
+        phase2: [
+          [1, 2],
+          [3, 4],
+        ],
+      },
+    ],
   ])('is caught by the invariants if they are not: %s', (_, nodes, quorum) => {
     const property = fc.property(schedules, (schedule) => {
       const { violations } = new World(nodes, { quorum }).play(schedule);

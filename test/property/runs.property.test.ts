@@ -40,7 +40,11 @@ describe('in every run', () => {
 });
 
 /** How often each invariant was broken in random runs to which these commands were added, at random times. */
-function broken(seeds: number, rounds: number, commands: (node: NodeId, random: Random) => readonly Command[]): Map<string, number> {
+function broken(
+  seeds: number,
+  rounds: number,
+  commands: (node: NodeId, random: Random) => readonly Command[],
+): Map<string, number> {
   const found = new Map<string, number>();
   for (let seed = 1; seed <= seeds; seed++) {
     const { header, script, until } = randomRun(seed, SECONDS);
@@ -62,7 +66,9 @@ describe('with slow disks, and crashes before they have synced', () => {
   it('no invariant is broken: nobody was told of what is lost', () => {
     const found = broken(200, 20, (node, random) => [
       { type: 'fault', node, fault: 'slow-disk', settings: { sync: nextInteger(random, 1000, 400_000) } },
-      ...(nextInteger(random, 0, 1) === 0 ? [] : [{ type: 'crash', node, point: 'now' } as const, { type: 'restart', node, disk: 'kept' } as const]),
+      ...(nextInteger(random, 0, 1) === 0
+        ? []
+        : [{ type: 'crash', node, point: 'now' } as const, { type: 'restart', node, disk: 'kept' } as const]),
     ]);
     expect([...found]).toEqual([]);
   });
@@ -70,7 +76,10 @@ describe('with slow disks, and crashes before they have synced', () => {
 
 describe('with disks that do not keep what they said they had', () => {
   it.each<[string, readonly ((node: NodeId) => Command)[]]>([
-    ['lie', [(node) => ({ type: 'fault', node, fault: 'lying-disk', settings: { lies: 'yes' } }), crash, restart('kept')]],
+    [
+      'lie',
+      [(node) => ({ type: 'fault', node, fault: 'lying-disk', settings: { lies: 'yes' } }), crash, restart('kept')],
+    ],
     ['lose the last save', [crash, restart('last-lost')]],
     ['tear the last save', [crash, restart('last-torn')]],
     ['are erased', [crash, restart('erased')]],

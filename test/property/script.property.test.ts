@@ -114,7 +114,11 @@ describe('a run with a script goes on as it would have', () => {
 });
 
 /** The run with a person's commands at some gaps, and how it stood before the last of them. */
-function disturbed(seed: number): { readonly cluster: InlineCluster; readonly before: InlineCluster; readonly index: number } {
+function disturbed(seed: number): {
+  readonly cluster: InlineCluster;
+  readonly before: InlineCluster;
+  readonly index: number;
+} {
   const { header, until } = scriptedRun(seed, SECONDS);
   const random = createRandom(seed, 9);
   const cluster = new InlineCluster(header);

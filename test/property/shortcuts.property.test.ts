@@ -1,6 +1,7 @@
 /**
- * What a shortcut accepts, every checker accepts: with it the monitor finds the same, at the same events, as without it, and
- * has the same to remember once the shortcut has handed over all it knows. On runs with faults, broken disks and mutants.
+ * What a shortcut accepts, every checker accepts: with it the monitor finds the same, at the same events, as without
+ * it, and has the same to remember once the shortcut has handed over all it knows. On runs with faults, broken disks
+ * and mutants.
  */
 import { describe, expect, it } from 'vitest';
 import { createMonitor } from '../../src/check/monitor.ts';
@@ -70,7 +71,9 @@ function compare(name: string, shortcut: AnyShortcut, header: RunHeader, until: 
   };
   cluster.runUntil(Math.min(until, UNTIL_MAX));
   expect(quick.found(), name).toEqual([]);
-  const [short, whole] = [quick, thorough].map((monitor) => (monitor.save() as { readonly facts: readonly unknown[] }).facts);
+  const [short, whole] = [quick, thorough].map(
+    (monitor) => (monitor.save() as { readonly facts: readonly unknown[] }).facts,
+  );
   shortcut.expand(short!);
   expect(JSON.stringify(short, plain), name).toBe(JSON.stringify(whole, plain));
 }

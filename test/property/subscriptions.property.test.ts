@@ -45,7 +45,8 @@ describe.each(protocols)('the checkers of $name', (protocol) => {
       for (const event of readEvents(cluster.scheduler.log.since(beginning)!)) {
         for (const checker of checkersOf(protocol.name)) {
           const effect = withheld(protocol, checker, event);
-          if (effect !== null && 'node' in event) verdicts.add(checker.observe(untouchable, { seq: event.seq, node: event.node, effect }));
+          if (effect !== null && 'node' in event)
+            verdicts.add(checker.observe(untouchable, { seq: event.seq, node: event.node, effect }));
         }
       }
     }

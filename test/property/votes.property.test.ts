@@ -42,7 +42,10 @@ describe.each(['paxos', 'multipaxos'] as const)('in random runs of %s', (protoco
       }
       const conflicts = [...world.chosen.values()].filter(({ conflict }) => conflict !== null).map(({ slot }) => slot);
       const violated = world.violations.filter(({ check }) => check === 'Agreement').map(({ slot }) => slot);
-      expect([run.header.seed, ...conflicts.sort((a, b) => a - b)]).toEqual([run.header.seed, ...violated.sort((a, b) => a - b)]);
+      expect([run.header.seed, ...conflicts.sort((a, b) => a - b)]).toEqual([
+        run.header.seed,
+        ...violated.sort((a, b) => a - b),
+      ]);
       for (const { quorum, knownTo } of world.chosen.values()) if (knownTo.size > 0) expect(quorum).not.toEqual([]);
       expect(fork ?? world).toEqual(world);
       chosen += world.chosenCount;
@@ -53,7 +56,12 @@ describe.each(['paxos', 'multipaxos'] as const)('in random runs of %s', (protoco
   it('so it is when the protocol is broken, also when a leader proposes two commands in one ballot', () => {
     let conflicts = 0;
     for (const { name: mutant } of mutantsOf(protocol)) {
-      const header = createHeader(protocolNamed(protocol), { nodes: 5, seed: 1, mutant, client: { enabled: true, interval: 2_000_000 } });
+      const header = createHeader(protocolNamed(protocol), {
+        nodes: 5,
+        seed: 1,
+        mutant,
+        client: { enabled: true, interval: 2_000_000 },
+      });
       const world = createWorld(header);
       for (const event of eventsIn({ header, until: 20_000_000 })) applyEvent(world, event);
       const twice = [...world.chosen.values()].filter(({ conflict }) => conflict !== null).map(({ slot }) => slot);

@@ -24,13 +24,15 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 /** The files that the lines name. */
 beforeAll(() => {
   mkdirSync(join(folder, 'library'));
-  for (const name of filesEnding('.yaml', LIBRARY)) copyFileSync(join(LIBRARY, `${name}.yaml`), join(folder, 'library', `${name}.yaml`));
+  for (const name of filesEnding('.yaml', LIBRARY))
+    copyFileSync(join(LIBRARY, `${name}.yaml`), join(folder, 'library', `${name}.yaml`));
   for (const name of filesEnding('.json')) copyFileSync(join(FILES, `${name}.json`), join(folder, `${name}.json`));
   for (const name of filesEnding('.synod')) copyFileSync(join(FILES, `${name}.synod`), join(folder, `${name}.synod`));
   const run = readFileSync(join(FILES, 'paxos-every-command.synod'), 'utf8');
   copyFileSync(join(FILES, 'paxos-seven-nodes.synod'), join(folder, 'paxos-bridge.synod'));
   writeFileSync(join(folder, 'bad.synod'), run.replace(/"seed": \d+/, '"seed": 99'));
-  const broken = 'synod: 1\ntitle: Broken\nprotocol: paxos\nuntil: 5 s\ncommands:\n  - { at: 1 s, type: propose, node: n1, value: red }\nexpect:\n  - never red chosen\n';
+  const broken =
+    'synod: 1\ntitle: Broken\nprotocol: paxos\nuntil: 5 s\ncommands:\n  - { at: 1 s, type: propose, node: n1, value: red }\nexpect:\n  - never red chosen\n';
   writeFileSync(join(folder, 'a-scenario-with-a-broken-expectation.yaml'), broken);
 });
 
@@ -48,7 +50,10 @@ describe('exit codes', () => {
   });
 
   it.each(ended)('$code: synod $line', async ({ code, line }) => {
-    const args = line.replace('(Ctrl-C)', '').split(' ').filter((word) => word !== '');
+    const args = line
+      .replace('(Ctrl-C)', '')
+      .split(' ')
+      .filter((word) => word !== '');
     const outcome = await (line.endsWith('(Ctrl-C)') ? interruptedSynod : synod)(args, { cwd: folder });
     expect({ code: outcome.code, errors: outcome.code === code ? '' : outcome.errors }).toEqual({ code, errors: '' });
     if (!args.includes('--json')) return;
@@ -66,22 +71,32 @@ describe('fields of --json', () => {
 
   // A name that no check has was taken for one that is met; it is refused by line now.
   const ofFiles = filesEnding('.yaml').filter((name) => name !== 'paxos-unknown-check');
-  const scenarios = [...ofFiles.map((name) => join(FILES, name)), ...filesEnding('.yaml', LIBRARY).map((name) => join(LIBRARY, name))];
-  it.each(scenarios.map((path) => [basename(path), path]))('of a run of %s, which can be made as ever', async (name, path) => {
-    const out = join(folder, `${name}.out.synod`);
-    const { code, output, errors } = await synod(['run', `${path}.yaml`, '--json', '--host', 'inline', '--out', out]);
-    // What it expected may be judged otherwise by now; that it is judged may not.
-    expect({ errors, ended: [0, 5, 6, 7].includes(code) }).toEqual({ errors: '', ended: true });
-    note('run', output);
-  });
+  const scenarios = [
+    ...ofFiles.map((name) => join(FILES, name)),
+    ...filesEnding('.yaml', LIBRARY).map((name) => join(LIBRARY, name)),
+  ];
+  it.each(scenarios.map((path) => [basename(path), path]))(
+    'of a run of %s, which can be made as ever',
+    async (name, path) => {
+      const out = join(folder, `${name}.out.synod`);
+      const { code, output, errors } = await synod(['run', `${path}.yaml`, '--json', '--host', 'inline', '--out', out]);
+      // What it expected may be judged otherwise by now; that it is judged may not.
+      expect({ errors, ended: [0, 5, 6, 7].includes(code) }).toEqual({ errors: '', ended: true });
+      note('run', output);
+    },
+  );
 
   it('are all there, with a type that they had', () => {
     const wrong = [...readFields(released.slice(released.indexOf('== Fields of --json')))].flatMap(([line, fields]) => {
       return [...fields].flatMap(([field, types]) => {
         const now = found.get(line)?.get(field);
         if (now === undefined) return [`${line}: ${field} is gone`];
-        const others = [...now].filter((type) => !types.has(type) && !(type.endsWith('number') && [...types].some((one) => one.endsWith('number'))));
-        return others.length === 0 ? [] : [`${line}: ${field} was ${[...types].join(' | ')} and can be ${others.join(' | ')}`];
+        const others = [...now].filter(
+          (type) => !types.has(type) && !(type.endsWith('number') && [...types].some((one) => one.endsWith('number'))),
+        );
+        return others.length === 0
+          ? []
+          : [`${line}: ${field} was ${[...types].join(' | ')} and can be ${others.join(' | ')}`];
       });
     });
     expect(wrong).toEqual([]);

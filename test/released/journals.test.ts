@@ -8,7 +8,12 @@ import { replayTo } from '../../src/host/replay.ts';
 import { FILES, readJson } from './released.ts';
 
 interface Wanted {
-  readonly branches: readonly { readonly id: number; readonly name: string; readonly parent: number | null; readonly seq: number }[];
+  readonly branches: readonly {
+    readonly id: number;
+    readonly name: string;
+    readonly parent: number | null;
+    readonly seq: number;
+  }[];
 }
 
 it.each(['journal-paxos-two-branches', 'journal-multipaxos-scripted'])('%s', (name) => {
@@ -17,9 +22,9 @@ it.each(['journal-paxos-two-branches', 'journal-multipaxos-scripted'])('%s', (na
   const session = parseSession(readFileSync(join(folder, file!), 'utf8'), file!);
   expect(session.readOnly).toBe('');
   const { branches } = readJson<Wanted>(join(FILES, `${name}.json`));
-  expect(session.branches.map(({ id, name: called, parent, end }) => ({ id, name: called, parent, seq: end.seq }))).toEqual(
-    branches.map(({ id, name: called, parent, seq }) => ({ id, name: called, parent, seq })),
-  );
+  expect(
+    session.branches.map(({ id, name: called, parent, end }) => ({ id, name: called, parent, seq: end.seq })),
+  ).toEqual(branches.map(({ id, name: called, parent, seq }) => ({ id, name: called, parent, seq })));
   for (const { run, end, digest } of session.branches) {
     const cluster = new InlineCluster(run.header);
     const divergence = [...stepsOf(replayTo(cluster, run.journal, end))].at(-1);

@@ -9,7 +9,10 @@ export const LIBRARY = join(root, 'test', 'released', 'library');
 
 /** Names, without their ends, of the files that end so. */
 export function filesEnding(end: string, folder = FILES): string[] {
-  return readdirSync(folder).filter((name) => name.endsWith(end)).map((name) => name.slice(0, -end.length)).sort();
+  return readdirSync(folder)
+    .filter((name) => name.endsWith(end))
+    .map((name) => name.slice(0, -end.length))
+    .sort();
 }
 
 export function readJson<T>(path: string): T {
@@ -24,7 +27,9 @@ export interface Outcome {
 
 /** Runs the command line as it was built. */
 export function synod(args: readonly string[], { cwd = FILES } = {}): Promise<Outcome> {
-  return started(args, cwd).outcome.then((outcome) => outcome ?? Promise.reject(new Error(`synod ${args.join(' ')} was killed`)));
+  return started(args, cwd).outcome.then(
+    (outcome) => outcome ?? Promise.reject(new Error(`synod ${args.join(' ')} was killed`)),
+  );
 }
 
 /** The same, with what Ctrl+C sends once it listens for it: before that it ends at once, and is started again. */
@@ -54,5 +59,8 @@ function started(args: readonly string[], cwd: string) {
 
 /** The lines of `--json`. */
 export function jsonLines(output: string): Record<string, unknown>[] {
-  return output.split('\n').filter((line) => line !== '').map((line) => JSON.parse(line) as Record<string, unknown>);
+  return output
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => JSON.parse(line) as Record<string, unknown>);
 }

@@ -1,4 +1,6 @@
-/** Runs that people saved replay to their own digests, in one thread and on threads. These expectations never change. */
+/**
+ * Runs that people saved replay to their own digests, in one thread and on threads. These expectations never change.
+ */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { filesEnding, FILES, jsonLines, readJson, synod } from './released.ts';
@@ -22,6 +24,11 @@ describe.each(['inline', 'threads'])('replayed %s', (host) => {
     const { output, errors } = await synod(['replay', `${name}.synod`, '--json', '--host', host]);
     expect(errors).toBe('');
     const { digest, events, at, exact } = jsonLines(output).at(-1) as unknown as Summary;
-    expect({ digest, events, at, exact }).toEqual({ digest: saved.digest, events: saved.events, at: saved.at, exact: true });
+    expect({ digest, events, at, exact }).toEqual({
+      digest: saved.digest,
+      events: saved.events,
+      at: saved.at,
+      exact: true,
+    });
   });
 });

@@ -25,7 +25,9 @@ export function linearizableByForce(all: readonly Call[]): boolean {
 
 /** Whether the operation did not take effect: whoever refuses to read or write a key has done nothing. */
 function isNothing({ operation, result }: Call): boolean {
-  return result?.type === 'did-not-happen' || (result?.type === 'refused' && ['get', 'put', 'cas'].includes(operation.type));
+  return (
+    result?.type === 'did-not-happen' || (result?.type === 'refused' && ['get', 'put', 'cas'].includes(operation.type))
+  );
 }
 
 function someOrder(order: readonly Call[], rest: readonly Call[]): boolean {

@@ -1,4 +1,7 @@
-/** Runs whose servers have connections, and what must hold of every one: it delivers in order, without gaps, or it breaks. */
+/**
+ * Runs whose servers have connections, and what must hold of every one: it delivers in order, without gaps, or it
+ * breaks.
+ */
 import type { RunEvent } from '../../src/cluster/events.ts';
 import type { RunHeader } from '../../src/cluster/run.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
@@ -31,7 +34,8 @@ export function disorderIn(events: Iterable<RunEvent>): string[] {
       line.push(event.packet);
       lines.set(event.packet, { line, from: event.node, to: event.to });
     } else if (event.type === 'broken') sent.delete(`${event.node} ${event.peer}`);
-    else if (event.type === 'start') for (const key of [...sent.keys()]) if (key.startsWith(`${event.node} `)) sent.delete(key);
+    else if (event.type === 'start')
+      for (const key of [...sent.keys()]) if (key.startsWith(`${event.node} `)) sent.delete(key);
     if (event.type === 'duplicate' && lines.has(event.of)) found.push(`packet ${event.of} was duplicated`);
     if (event.type !== 'deliver') continue;
     const way = lines.get(event.packet);
@@ -40,7 +44,8 @@ export function disorderIn(events: Iterable<RunEvent>): string[] {
     const next = line.shift();
     if (next !== event.packet) found.push(`n${to} got packet ${event.packet} of n${from} before packet ${next}`);
     const key = `${from} ${to}`;
-    if ((last.get(key) ?? 0) > event.packet) found.push(`n${to} got packet ${event.packet} of n${from} after packet ${last.get(key)}`);
+    if ((last.get(key) ?? 0) > event.packet)
+      found.push(`n${to} got packet ${event.packet} of n${from} after packet ${last.get(key)}`);
     last.set(key, event.packet);
   }
   return found;

@@ -1,6 +1,6 @@
 /**
- * What a decision costs where every message takes the same time and none is lost: messages between servers that follow from it, one
- * from the other, and message delays. Heartbeats are no part of it, nor are messages to and from clients.
+ * What a decision costs where every message takes the same time and none is lost: messages between servers that follow
+ * from it, one from the other, and message delays. Heartbeats are no part of it, nor are messages to and from clients.
  */
 import type { RunEvent } from '../../src/cluster/events.ts';
 import { isStep } from '../../src/cluster/events.ts';
@@ -29,20 +29,28 @@ const CLASSIC = { preVote: false, checkQuorum: false };
 /** Numbers of servers for which costs are told. */
 export const SERVERS = [3, 5, 7] as const;
 /** Protocols, as docs/compare.md calls them. */
-export const PROTOCOLS = { paxos: 'Single-decree Paxos', multipaxos: 'Multi-Paxos', raft: 'Raft', zab: 'ZAB', twophase: 'Two-phase commit' } as const;
+export const PROTOCOLS = {
+  paxos: 'Single-decree Paxos',
+  multipaxos: 'Multi-Paxos',
+  raft: 'Raft',
+  zab: 'ZAB',
+  twophase: 'Two-phase commit',
+} as const;
 /** Those that elect a leader first. */
 export const LED = ['multipaxos', 'raft', 'zab'] as const;
 
 function clusterOf(protocol: string, nodes: number, config: object): InlineCluster {
   const machine = protocolNamed(protocol);
   const own = machine.clients > 0 ? { load: { sessions: 0 }, ...config } : config;
-  return new InlineCluster(createHeader(machine, {
-    nodes,
-    seed: 1,
-    network: completeNetwork({ latency: { distribution: 'constant', min: LATENCY_US } }),
-    config: own,
-    ...(machine.clients > 0 ? { clients: 1 } : { client: { enabled: false } }),
-  }));
+  return new InlineCluster(
+    createHeader(machine, {
+      nodes,
+      seed: 1,
+      network: completeNetwork({ latency: { distribution: 'constant', min: LATENCY_US } }),
+      config: own,
+      ...(machine.clients > 0 ? { clients: 1 } : { client: { enabled: false } }),
+    }),
+  );
 }
 
 /** Of a value that is asked for while a leader is in place, or, where nobody leads, for the first time. */
@@ -55,7 +63,12 @@ export function decisionCost(protocol: string, nodes: number): Cost {
   const leader = before.findLast((event) => event.type === 'lead' && event.on);
   const server = leader?.type === 'lead' ? leader.node : 1;
   if (protocolNamed(protocol).propose !== null) cluster.command({ type: 'propose', node: server, value: 'red' });
-  else cluster.command({ type: 'request', node: CLIENT_FIRST, request: { type: 'operate', operation: { type: 'put', key: 'x', value: 'red' }, server } });
+  else
+    cluster.command({
+      type: 'request',
+      node: CLIENT_FIRST,
+      request: { type: 'operate', operation: { type: 'put', key: 'x', value: 'red' }, server },
+    });
   cluster.runUntil(SETTLED_US + AFTERWARDS_US);
   return costOf(eventsOf(log, mark), server, nodes);
 }
@@ -68,19 +81,29 @@ function costOf(events: readonly RunEvent[], server: NodeId, nodes: number): Cos
   let messages = 0;
   /** The step that is being read follows from the request. */
   let follows = false;
-  const fromClient = new Set(events.flatMap((event) => (event.type === 'send' && isClient(event.node) ? [event.packet] : [])));
+  const fromClient = new Set(
+    events.flatMap((event) => (event.type === 'send' && isClient(event.node) ? [event.packet] : [])),
+  );
   for (const event of events) {
     if (isStep(event.type)) {
-      const asked = 'node' in event && event.node === server && (event.type === 'request' || (event.type === 'deliver' && fromClient.has(event.packet)));
+      const asked =
+        'node' in event &&
+        event.node === server &&
+        (event.type === 'request' || (event.type === 'deliver' && fromClient.has(event.packet)));
       if (asked) from ??= event.at;
       follows = asked || (event.type === 'deliver' && caused.has(event.packet));
     } else if (follows && event.type === 'send' && !isClient(event.to)) {
       caused.add(event.packet);
       if (event.to !== event.node) messages++;
-    } else if (follows && (event.type === 'chosen' || event.type === 'decided') && !knows.has(event.node)) knows.set(event.node, event.at);
+    } else if (follows && (event.type === 'chosen' || event.type === 'decided') && !knows.has(event.node))
+      knows.set(event.node, event.at);
   }
   const delaysTo = (at: number): number => (at - from!) / LATENCY_US;
-  return { messages, delays: delaysTo(knows.get(server)!), all: knows.size < nodes ? null : delaysTo(Math.max(...knows.values())) };
+  return {
+    messages,
+    delays: delaysTo(knows.get(server)!),
+    all: knows.size < nodes ? null : delaysTo(Math.max(...knows.values())),
+  };
 }
 
 /** Of the first leader: from the first message of an election until a server leads. */
@@ -89,6 +112,13 @@ export function electionCost(protocol: string, nodes: number, classic = true): P
   cluster.runUntil(SETTLED_US);
   const events = eventsOf(cluster.scheduler.log);
   const led = events.find((event) => event.type === 'lead')!;
-  const sends = events.filter((event) => event.type === 'send' && event.at < led.at && event.to !== event.node && !isClient(event.node) && !isClient(event.to));
+  const sends = events.filter(
+    (event) =>
+      event.type === 'send' &&
+      event.at < led.at &&
+      event.to !== event.node &&
+      !isClient(event.node) &&
+      !isClient(event.to),
+  );
   return { messages: sends.length, delays: (led.at - sends[0]!.at) / LATENCY_US };
 }

@@ -1,4 +1,6 @@
-/** Paxos that breaks the rule of every protocol: now and then what it does depends on more than its state and its input. */
+/**
+ * Paxos that breaks the rule of every protocol: now and then what it does depends on more than its state and its input.
+ */
 import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
 import type { AnyProtocol } from '../../src/protocol/protocol.ts';
 

@@ -1,13 +1,15 @@
 /**
- * Elections alone, as the specification AbstractRaft has them (its action BecomeLeader), whose number of states is published: a
- * server becomes the leader of the next term with a majority that has not seen it yet.
+ * Elections alone, as the specification AbstractRaft has them (its action BecomeLeader), whose number of states is
+ * published: a server becomes the leader of the next term with a majority that has not seen it yet.
  */
 import type { Specification, State } from '../../src/protocol/specification.ts';
 
 /** By server: its term, and whether it leads. @param terms elections take place while all terms are below this one */
 export function electionsSpec(servers: number, terms: number): Specification {
   const all = Array.from({ length: servers }, (_, server) => server);
-  const majorities = Array.from({ length: 2 ** servers }, (_, set) => all.filter((server) => (set & (1 << server)) !== 0)).filter(({ length }) => length * 2 > servers);
+  const majorities = Array.from({ length: 2 ** servers }, (_, set) =>
+    all.filter((server) => (set & (1 << server)) !== 0),
+  ).filter(({ length }) => length * 2 > servers);
   return {
     name: 'elections',
     words: 2 * servers,

@@ -14,7 +14,11 @@ export function eventsOf(log: EventLog, from: LogMark = LOG_START): RunEvent[] {
 }
 
 /** An event without its `seq`, which the log gives. */
-export type UnnumberedEvent = RunEvent extends infer Event ? (Event extends RunEvent ? Omit<Event, 'seq'> : never) : never;
+export type UnnumberedEvent = RunEvent extends infer Event
+  ? Event extends RunEvent
+    ? Omit<Event, 'seq'>
+    : never
+  : never;
 
 export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 0, type: 'start', node: 1, incarnation: 1, disk: 'new' },
@@ -27,15 +31,41 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 10, type: 'duplicate', packet: 201, of: 200, due: 999_999 },
   { at: 10, type: 'send', node: 1, packet: 202, to: 1, due: 10, kind: 0, body: new Uint8Array(0) },
   { at: 10, type: 'deliver', node: 1, packet: 202 },
-  { at: 11, type: 'save', node: 1, records: [{ key: 'a', value: { b: [1, null, 'c'] } }, { key: 'd', value: null }] },
+  {
+    at: 11,
+    type: 'save',
+    node: 1,
+    records: [
+      { key: 'a', value: { b: [1, null, 'c'] } },
+      { key: 'd', value: null },
+    ],
+  },
   { at: 11, type: 'save', node: 1, records: [] },
   { at: 11, type: 'setTimer', node: 1, name: 'retry/1', due: 2_000_011 },
   { at: 12, type: 'cancelTimer', node: 1, name: 'retry/1' },
   { at: 13, type: 'timer', node: 1, name: 'learn' },
   { at: 14, type: 'reply', node: 1, request: 7, reply: { ok: true, text: 'chosen', slot: 1, value: 'red' } },
-  { at: 15, type: 'chosen', node: 3, slot: 1_000_000_000, value: 'red', rank: { round: 70_000, node: 2 }, quorum: [1, 2, 3], sort: 'command' },
+  {
+    at: 15,
+    type: 'chosen',
+    node: 3,
+    slot: 1_000_000_000,
+    value: 'red',
+    rank: { round: 70_000, node: 2 },
+    quorum: [1, 2, 3],
+    sort: 'command',
+  },
   { at: 15, type: 'chosen', node: 2, slot: 1, value: '', rank: { round: 1, node: 2 }, quorum: [], sort: 'no-op' },
-  { at: 15, type: 'chosen', node: 2, slot: 2, value: 'members n1', rank: { round: 1, node: 2 }, quorum: [15], sort: 'members' },
+  {
+    at: 15,
+    type: 'chosen',
+    node: 2,
+    slot: 2,
+    value: 'members n1',
+    rank: { round: 1, node: 2 },
+    quorum: [15],
+    sort: 'members',
+  },
   { at: 16, type: 'note', node: 1, text: 'x'.repeat(300) },
   { at: 20, type: 'lost', packet: 200, cause: 'loss', progress: 0.1235 },
   { at: 20, type: 'lost', packet: 201, cause: 'cut', progress: 0 },
@@ -56,7 +86,14 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 2 ** 40 + 1, type: 'configure', config: { backoff: false } },
   { at: 2 ** 40 + 1, type: 'link', from: 1, to: 15, settings: defaultNetwork() },
   { at: 2 ** 40 + 1, type: 'link', from: 15, to: 1, settings: null },
-  { at: 2 ** 40 + 1, type: 'cut', links: [{ from: 1, to: 2 }, { from: 15, to: 14 }] },
+  {
+    at: 2 ** 40 + 1,
+    type: 'cut',
+    links: [
+      { from: 1, to: 2 },
+      { from: 15, to: 14 },
+    ],
+  },
   { at: 2 ** 40 + 1, type: 'mend', links: [{ from: 1, to: 2 }] },
   { at: 2 ** 40 + 1, type: 'fault', node: 3, fault: 'freeze', settings: { duration: 2_000_000 } },
   { at: 2 ** 40 + 2, type: 'hold', on: true },
@@ -70,13 +107,43 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 2 ** 40 + 3, type: 'lead', node: 3, rank: { round: 1, node: 15 }, on: false },
   { at: 2 ** 40 + 3, type: 'members', node: 1, slot: 300, members: [1, 2, 15] },
   { at: 2 ** 40 + 3, type: 'invoke', node: 16, session: 23_001, sequence: 1, operation: '{"type":"begin"}' },
-  { at: 2 ** 40 + 3, type: 'return', node: 23, session: 23_001, sequence: 70_000, result: '{"type":"begun","transaction":7}' },
-  { at: 2 ** 40 + 4, type: 'added', node: 15, groups: [[1, 2, 15, 16], [3, 23]] },
-  { at: 2 ** 40 + 4, type: 'removed', node: 1, groups: [[2, 15, 16], [3, 23]] },
+  {
+    at: 2 ** 40 + 3,
+    type: 'return',
+    node: 23,
+    session: 23_001,
+    sequence: 70_000,
+    result: '{"type":"begun","transaction":7}',
+  },
+  {
+    at: 2 ** 40 + 4,
+    type: 'added',
+    node: 15,
+    groups: [
+      [1, 2, 15, 16],
+      [3, 23],
+    ],
+  },
+  {
+    at: 2 ** 40 + 4,
+    type: 'removed',
+    node: 1,
+    groups: [
+      [2, 15, 16],
+      [3, 23],
+    ],
+  },
   { at: 2 ** 40 + 4, type: 'retiring', node: 2, on: true, text: 'waits for a leader' },
   { at: 2 ** 40 + 4, type: 'retiring', node: 15, on: false, text: '' },
   { at: 2 ** 40 + 4, type: 'link', from: 23, to: 15, settings: null },
-  { at: 2 ** 40 + 4, type: 'cut', links: [{ from: 16, to: 1 }, { from: 15, to: 23 }] },
+  {
+    at: 2 ** 40 + 4,
+    type: 'cut',
+    links: [
+      { from: 16, to: 1 },
+      { from: 15, to: 23 },
+    ],
+  },
   { at: 2 ** 40 + 4, type: 'mend', links: [{ from: 23, to: 16 }] },
   { at: 2 ** 40 + 4, type: 'start', node: 23, incarnation: 1, disk: 'new' },
   { at: 2 ** 40 + 4, type: 'crash', node: 23, point: 'now', error: '' },

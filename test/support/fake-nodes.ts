@@ -41,7 +41,12 @@ export class FakeCluster {
     this.protocol = protocol;
     const transport: Transport = { playing: false, speed: 'max', ...options.transport };
     const data = { header, run: 1, transport, observe, headStart };
-    this.server = new RouterServer(data, protocol, (message) => this.hear(message), () => this.clock.ms);
+    this.server = new RouterServer(
+      data,
+      protocol,
+      (message) => this.hear(message),
+      () => this.clock.ms,
+    );
     onTestFinished(() => {
       // A paused server with nothing to do sleeps; nothing of it outlives the test but that.
       this.server.hear({ type: 'request', id: 0, request: { type: 'transport', change: { playing: false } } });
@@ -97,7 +102,8 @@ export class FakeCluster {
       if (message instanceof ArrayBuffer) {
         const output = message.byteLength === 0 ? runner.look() : runner.run(new Uint8Array(message)).output;
         say({ type: 'output', ...output, bytes: output.bytes.slice() });
-      } else if (message.type === 'inspect') say({ type: 'inspection', id: message.id, inspection: runner.inspect([]) });
+      } else if (message.type === 'inspect')
+        say({ type: 'inspection', id: message.id, inspection: runner.inspect([]) });
     });
     this.server.hear({ type: 'spawned', node, incarnation, port: port1 });
     if (fake.behaviour === 'works') say({ type: 'ready' });

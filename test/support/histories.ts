@@ -1,4 +1,7 @@
-/** Histories in a compact notation, one operation a line: `c1 1-4 put x = 1: done`; without an answer, `c1 1- put x = 1`. */
+/**
+ * Histories in a compact notation, one operation a line: `c1 1-4 put x = 1: done`; without an answer,
+ * `c1 1- put x = 1`.
+ */
 import type { Call, History, ModelName } from '../../src/check/linearizability/history.ts';
 import { resultNamed } from '../../src/check/linearizability/text.ts';
 import { checkOperation } from '../../src/service/check.ts';
@@ -9,7 +12,10 @@ const LINE = /^(\S+) (\d+)-(\d*) (.*)$/;
 
 /** Operations are parted by lines or semicolons. Each is in a session of its own. */
 export function historyNoted(text: string, model: ModelName = 'database'): History {
-  const lines = text.split(/[;\n]/).map((line) => line.trim()).filter((line) => line !== '');
+  const lines = text
+    .split(/[;\n]/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
   return { model, calls: lines.map(callNoted) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * A process of its own for the tests that kill one: a cluster on threads and its autosave journal, with a person who does
- * something to it all the time. Says what is synced, a line of JSON each, as soon as it is.
+ * A process of its own for the tests that kill one: a cluster on threads and its autosave journal, with a person who
+ * does something to it all the time. Says what is synced, a line of JSON each, as soon as it is.
  */
 import { writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -40,7 +40,16 @@ async function main(): Promise<void> {
       ? randomLogHeader(seed, network)
       : createHeader(protocolNamed('paxos'), { nodes: 3, seed, network, client: { interval: 50_000 } });
   const start = { at: 0, seq: 0 };
-  const branch = { id: 1, name: 'Branch 1', parent: null, forkedAt: null, chosen: 0, run: { header, journal: [] }, end: start, digest: null };
+  const branch = {
+    id: 1,
+    name: 'Branch 1',
+    parent: null,
+    forkedAt: null,
+    chosen: 0,
+    run: { header, journal: [] },
+    end: start,
+    digest: null,
+  };
   const journal = new SessionJournal({
     folder: join(folder, 'autosave'),
     session: { title: `Seed ${seed}`, app: '0.0.0', branches: [branch], live: 1 },

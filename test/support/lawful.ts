@@ -35,7 +35,8 @@ export function lawful(protocol: AnyProtocol, seen: Seen): AnyProtocol {
 
   function effect(node: NodeId, given: Effect<unknown>): void {
     if (given.type === 'send') message(given.message);
-    else if (given.type === 'save') for (const record of given.records) demand('records are described', protocol.describeSaved(record) !== '');
+    else if (given.type === 'save')
+      for (const record of given.records) demand('records are described', protocol.describeSaved(record) !== '');
     else if (given.type === 'setTimer') {
       demand('timers last', Number.isInteger(given.after) && given.after >= 1);
       demand('timers are described', protocol.describeTimer(given.name) !== '');
@@ -59,7 +60,10 @@ export function lawful(protocol: AnyProtocol, seen: Seen): AnyProtocol {
       demand('the same input leads to the same state', after === textOf(state));
       for (const one of effects) effect(node, one);
       const { slots } = protocol.view(state);
-      demand('slots ascend', slots.every(({ slot }, i) => i === 0 || slots[i - 1]!.slot < slot));
+      demand(
+        'slots ascend',
+        slots.every(({ slot }, i) => i === 0 || slots[i - 1]!.slot < slot),
+      );
 
       const older = kept.get(node);
       if (older !== undefined) demand('an older fork stays as it is', textOf(older.state) === older.text);

@@ -26,7 +26,12 @@ export interface PackedVote {
 /** An action, with all that is said and saved when it is taken. */
 export type PackedAction =
   | { readonly type: '1a'; readonly ballot: number }
-  | { readonly type: '1b'; readonly acceptor: number; readonly ballot: number; readonly last: readonly (PackedVote | null)[] }
+  | {
+      readonly type: '1b';
+      readonly acceptor: number;
+      readonly ballot: number;
+      readonly last: readonly (PackedVote | null)[];
+    }
   | { readonly type: '2a'; readonly slot: number; readonly ballot: number; readonly value: number }
   | {
       readonly type: '2b';
@@ -41,7 +46,10 @@ export type PackedAction =
 /** A fact but for the number of its event. */
 export type LiveFact =
   | { readonly node: number; readonly effect: { readonly type: 'save'; readonly records: readonly Saved[] } }
-  | { readonly node: number; readonly effect: { readonly type: 'send'; readonly to: number; readonly message: unknown } };
+  | {
+      readonly node: number;
+      readonly effect: { readonly type: 'send'; readonly to: number; readonly message: unknown };
+    };
 
 export interface LiveForm {
   readonly checker: AnyChecker;
@@ -85,7 +93,9 @@ export const paxosForm: LiveForm = {
       case '2b': {
         const value = textOf(action.value);
         return [
-          save(action.acceptor + 1, [slotRecord(instance, { promised: ballot, acceptedBallot: ballot, acceptedValue: value })]),
+          save(action.acceptor + 1, [
+            slotRecord(instance, { promised: ballot, acceptedBallot: ballot, acceptedValue: value }),
+          ]),
           tell(action.acceptor + 1, { type: 'accepted', instance, ballot, value }),
         ];
       }
@@ -93,10 +103,19 @@ export const paxosForm: LiveForm = {
   },
 };
 
-const say = (node: number, message: MultiPaxosMessage): LiveFact => ({ node, effect: { type: 'send', to: 1, message } });
+const say = (node: number, message: MultiPaxosMessage): LiveFact => ({
+  node,
+  effect: { type: 'send', to: 1, message },
+});
 
 export function commandOf(value: number): LogCommand {
-  return { type: 'operation', client: 16, session: 1, sequence: 1, operation: { type: 'put', key: 'x', value: textOf(value) } };
+  return {
+    type: 'operation',
+    client: 16,
+    session: 1,
+    sequence: 1,
+    operation: { type: 'put', key: 'x', value: textOf(value) },
+  };
 }
 
 /** What each server says first of its disk. */
@@ -108,7 +127,11 @@ export const multipaxosForm: LiveForm = {
     const nodes = nodesUpTo(acceptors);
     const log = multipaxosConformance.create(nodes, multipaxos.config({ quorum }, nodes), ENGINE_VERSION);
     for (const node of nodes) {
-      multipaxosConformance.observe(log, { seq: 0, node, input: { type: 'start', stored: [{ key: 'born', value: { epoch, member: true } }] } });
+      multipaxosConformance.observe(log, {
+        seq: 0,
+        node,
+        input: { type: 'start', stored: [{ key: 'born', value: { epoch, member: true } }] },
+      });
     }
     return log;
   },
@@ -119,14 +142,17 @@ export const multipaxosForm: LiveForm = {
         return [say(LEADER, { type: 'prepare', ballot, from: 1 })];
       case '1b': {
         const items = action.last.flatMap((last, i) =>
-          last ? [{ slot: i + 1, ballot: ballotOf(last.ballot), command: commandOf(last.value) }] : []);
+          last ? [{ slot: i + 1, ballot: ballotOf(last.ballot), command: commandOf(last.value) }] : [],
+        );
         return [
           save(action.acceptor + 1, [ballotRecord(ballot)]),
           say(action.acceptor + 1, { type: 'promise', ballot, epoch, from: 1, items, next: 0, edge: 0, upTo: 0 }),
         ];
       }
       case '2a':
-        return [say(LEADER, { type: 'accept', ballot, slot: action.slot + 1, command: commandOf(action.value), upTo: 0 })];
+        return [
+          say(LEADER, { type: 'accept', ballot, slot: action.slot + 1, command: commandOf(action.value), upTo: 0 }),
+        ];
       case '2b': {
         const vote = logRecord(action.slot + 1, { ballot, command: commandOf(action.value) });
         return [

@@ -1,4 +1,7 @@
-/** Random runs of Multi-Paxos in which much is chosen, and everything happens that the protocol is to bear; from one seed. */
+/**
+ * Random runs of Multi-Paxos in which much is chosen, and everything happens that the protocol is to bear; from one
+ * seed.
+ */
 import type { Command } from '../../src/cluster/commands.ts';
 import { crashPoints } from '../../src/cluster/events.ts';
 import { actorsOf, createHeader, type RunHeader } from '../../src/cluster/run.ts';
@@ -26,7 +29,12 @@ export function logRun(seed: number, seconds: number, { reads, without = [] }: L
     clients: nextInteger(random, 1, 2),
     seed,
     network: fastNetwork(random),
-    config: { ...randomConfig(random), quorum: randomQuorum(random, nodes), reads: nextItem(random, reads), ...elections(seed) },
+    config: {
+      ...randomConfig(random),
+      quorum: randomQuorum(random, nodes),
+      reads: nextItem(random, reads),
+      ...elections(seed),
+    },
   });
   const until = seconds * 1_000_000;
   const script: TimedCommand[] = [];
@@ -111,7 +119,10 @@ function randomBlow(random: Random, header: RunHeader, without: readonly string[
     case 10:
       return { type: 'mend' };
     case 11: {
-      const fault = nextItem(random, nodeFaults.filter(({ name, unsafe }) => !unsafe && !without.includes(name)));
+      const fault = nextItem(
+        random,
+        nodeFaults.filter(({ name, unsafe }) => !unsafe && !without.includes(name)),
+      );
       return { type: 'fault', node: actor, fault: fault.name, settings: fault.swarm(random) };
     }
     case 12:

@@ -4,7 +4,11 @@ import type { Ballot } from '../../src/protocols/paxos-family/ballot.ts';
 import type { LogCommand } from '../../src/service/command.ts';
 import type { SlotItem } from '../../src/protocols/multipaxos/machine/messages.ts';
 import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
-import type { MultiPaxosConfig, MultiPaxosMessage, MultiPaxosState } from '../../src/protocols/multipaxos/machine/multipaxos.ts';
+import type {
+  MultiPaxosConfig,
+  MultiPaxosMessage,
+  MultiPaxosState,
+} from '../../src/protocols/multipaxos/machine/multipaxos.ts';
 import type { PaxosReplica, PaxosSlot } from '../../src/protocols/paxos-family/view.ts';
 import type { Operation, ReadMode } from '../../src/service/operation.ts';
 import { CLIENT_FIRST } from '../../src/protocol/protocol.ts';
@@ -83,7 +87,16 @@ export class Server {
   private fresh(): MultiPaxosState {
     const { id: node, founders: nodes, config } = this;
     const incarnation = ++this.incarnation;
-    return multipaxos.init({ engine: ENGINE_VERSION, node, nodes, peers: nodes, clients: [], incarnation, config, seed: 10 * node + incarnation });
+    return multipaxos.init({
+      engine: ENGINE_VERSION,
+      node,
+      nodes,
+      peers: nodes,
+      clients: [],
+      incarnation,
+      config,
+      seed: 10 * node + incarnation,
+    });
   }
 
   private step(input: Parameters<typeof multipaxos.step>[1]): Effects {

@@ -16,8 +16,16 @@ export interface Hunt {
   readonly found: Found | null;
 }
 
-/** Runs of the fuzzer as for any protocol, one seed after the other, until a check fails or `most` are over. @param from the first that is tried */
-export function hunt({ protocol, name }: Pick<Mutant, 'protocol' | 'name'>, number: number, most: number, from = 1): Hunt {
+/**
+ * Runs of the fuzzer as for any protocol, one seed after the other, until a check fails or `most` are over.
+ * @param from the first that is tried
+ */
+export function hunt(
+  { protocol, name }: Pick<Mutant, 'protocol' | 'name'>,
+  number: number,
+  most: number,
+  from = 1,
+): Hunt {
   const first = number * SEEDS_APART;
   for (let runs = from; runs <= most; runs++) {
     const seed = first + runs - 1;

@@ -20,12 +20,15 @@ const CONTROL_RUNS = 150;
 /** The tests of all mutants of a protocol. */
 export function testMutants(protocol: string): void {
   const own = mutantsOf(protocol);
-  // Which run of each hunt caught a mutant last time. That run is executed first, and all others only if it no longer does.
+  // Which run of each hunt caught a mutant last time. That run is executed first, and all others only if it no longer
+  // does.
   const file = new URL(`../property/caught/${protocol}.json`, import.meta.url);
   const caught: Record<string, number[]> = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
 
   afterAll(() => {
-    const lines = own.flatMap(({ name }) => (caught[name] === undefined ? [] : [`  "${name}": [${caught[name].join(', ')}]`]));
+    const lines = own.flatMap(({ name }) =>
+      caught[name] === undefined ? [] : [`  "${name}": [${caught[name].join(', ')}]`],
+    );
     if (process.env.UPDATE_GOLDEN === '1') writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
   });
 

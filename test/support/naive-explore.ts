@@ -1,6 +1,6 @@
 /**
- * The exhaustive search once more, as plainly as can be: the nodes' states are cloned for every step, what was met is a set
- * of JSON. It shares no line with src/explore/search, which must count the same.
+ * The exhaustive search once more, as plainly as can be: the nodes' states are cloned for every step, what was met is a
+ * set of JSON. It shares no line with src/explore/search, which must count the same.
  */
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
 import type { PaxosConfig } from '../../src/protocols/paxos/machine/config.ts';
@@ -77,12 +77,14 @@ function* successors(scope: NaiveScope, nodes: readonly Node[]): Generator<reado
     for (const [from, { said }] of nodes.entries()) {
       for (const text of from === place ? [] : said) {
         const [type, to, message] = JSON.parse(text) as [string, NodeId, PaxosMessage];
-        if (type === 'message' && to === scope.nodes[place]) inputs.push({ type: 'message', from: scope.nodes[from]!, message });
+        if (type === 'message' && to === scope.nodes[place])
+          inputs.push({ type: 'message', from: scope.nodes[from]!, message });
       }
     }
     const free = !node.state.proposer.attempts.has(1) && !JSON.stringify(node.state.learner.missing).startsWith('[2');
     if (free && scope.proposers.includes(node.state.node)) {
-      for (const value of scope.values) inputs.push({ type: 'request', id: 1, request: { type: 'propose', instance: 1, value } });
+      for (const value of scope.values)
+        inputs.push({ type: 'request', id: 1, request: { type: 'propose', instance: 1, value } });
     }
     for (const input of inputs) yield* outcomes(scope, place, node, left, (copy, cut) => take(copy, input, cut));
     for (const name of node.timers) {
@@ -129,7 +131,9 @@ function restart(scope: NaiveScope, node: Node): void {
   node.crashes++;
   node.timers = [];
   node.state = up(scope, node.state.node, node.crashes + 1);
-  const stored: Saved[] = Object.keys(node.disk).sort().map((key) => ({ key, value: node.disk[key]! }));
+  const stored: Saved[] = Object.keys(node.disk)
+    .sort()
+    .map((key) => ({ key, value: node.disk[key]! }));
   const slot = node.disk['acceptor/1'] as { accepted: [number, number, string] | null } | undefined;
   if (slot?.accepted) say(node, ['found', ...slot.accepted]);
   take(node, { type: 'start', stored }, Infinity);
@@ -170,7 +174,8 @@ function keyOf(nodes: readonly Node[]): string {
     if (key === 'promises' || key === 'voters') return [...(value as number[])].sort();
     if (value instanceof Map) return [...value];
     // Tallies of an instance, in whatever order they were begun.
-    if (Array.isArray(value) && value.some((item) => item?.voters)) return value.toSorted((a, b) => a.ballot.round - b.ballot.round || a.ballot.node - b.ballot.node);
+    if (Array.isArray(value) && value.some((item) => item?.voters))
+      return value.toSorted((a, b) => a.ballot.round - b.ballot.round || a.ballot.node - b.ballot.node);
     return value;
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Paxos and Multi-Paxos once more, as plainly as can be: states are objects, messages texts, what was met is a set of JSON.
- * It shares no line with src/protocols/paxos-family/spec, which must count the same.
+ * Paxos and Multi-Paxos once more, as plainly as can be: states are objects, messages texts, what was met is a set of
+ * JSON. It shares no line with src/protocols/paxos-family/spec, which must count the same.
  */
 export interface NaiveScope {
   readonly acceptors: number;
@@ -17,7 +17,13 @@ type Message =
   | { readonly type: '1a'; readonly ballot: number }
   | { readonly type: '1b'; readonly from: number; readonly ballot: number; readonly votes: readonly Vote[] }
   | { readonly type: '2a'; readonly slot: number; readonly ballot: number; readonly value: number }
-  | { readonly type: '2b'; readonly from: number; readonly slot: number; readonly ballot: number; readonly value: number };
+  | {
+      readonly type: '2b';
+      readonly from: number;
+      readonly slot: number;
+      readonly ballot: number;
+      readonly value: number;
+    };
 
 interface State {
   readonly maxBal: readonly number[];
@@ -40,7 +46,8 @@ function sent(state: State, message: Message): State {
   return { ...state, msgs };
 }
 
-const replaced = <T>(list: readonly T[], at: number, by: T): T[] => list.map((each, index) => (index === at ? by : each));
+const replaced = <T>(list: readonly T[], at: number, by: T): T[] =>
+  list.map((each, index) => (index === at ? by : each));
 
 function* acceptorSteps({ slots }: NaiveScope, state: State, acceptor: number): Generator<State> {
   for (const message of state.msgs) {
@@ -51,7 +58,11 @@ function* acceptorSteps({ slots }: NaiveScope, state: State, acceptor: number): 
     if (message.type === '2a' && message.ballot >= state.maxBal[acceptor]!) {
       const { slot, ballot, value } = message;
       const own: Vote[] = upTo(slots).map((at) => (at === slot ? [ballot, value] : state.votes[acceptor]![at]!));
-      const voted = { ...state, maxBal: replaced(state.maxBal, acceptor, ballot), votes: replaced(state.votes, acceptor, own) };
+      const voted = {
+        ...state,
+        maxBal: replaced(state.maxBal, acceptor, ballot),
+        votes: replaced(state.votes, acceptor, own),
+      };
       yield sent(voted, { type: '2b', from: acceptor, slot, ballot, value });
     }
   }
@@ -61,7 +72,9 @@ function* proposals({ quorums, values }: NaiveScope, state: State, slot: number,
   if (state.msgs.some((m) => m.type === '2a' && m.slot === slot && m.ballot === ballot)) return;
   for (const value of upTo(values)) {
     for (const quorum of quorums) {
-      const answers = state.msgs.flatMap((m) => (m.type === '1b' && m.ballot === ballot && quorum.includes(m.from) ? [m] : []));
+      const answers = state.msgs.flatMap((m) =>
+        m.type === '1b' && m.ballot === ballot && quorum.includes(m.from) ? [m] : [],
+      );
       if (!quorum.every((acceptor) => answers.some(({ from }) => from === acceptor))) continue;
       const reports = answers.map(({ votes }) => votes[slot]!).filter((vote) => vote !== null);
       if (reports.length === 0) yield sent(state, { type: '2a', slot, ballot, value });

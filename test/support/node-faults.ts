@@ -1,4 +1,7 @@
-/** Random commands about nodes: their faults, crashes at every point, restarts with every disk, safe or not, and their timers. */
+/**
+ * Random commands about nodes: their faults, crashes at every point, restarts with every disk, safe or not, and their
+ * timers.
+ */
 import { crashPoints, restartDisks } from '../../src/cluster/events.ts';
 import type { Command } from '../../src/cluster/commands.ts';
 import type { RunHeader } from '../../src/cluster/run.ts';

@@ -3,7 +3,11 @@ import { createHeader, type RunHeader } from '../../src/cluster/run.ts';
 import { completeNetwork, defaultNetwork } from '../../src/network/settings.ts';
 import type { AnyProtocol } from '../../src/protocol/protocol.ts';
 
-export function headerOfEngine(engine: number, protocol: AnyProtocol, choices: Parameters<typeof createHeader>[1]): RunHeader {
+export function headerOfEngine(
+  engine: number,
+  protocol: AnyProtocol,
+  choices: Parameters<typeof createHeader>[1],
+): RunHeader {
   const header = createHeader(protocol, choices);
   const config: unknown = protocol.config(choices.config ?? {}, header.nodes);
   return { ...header, engine, config, network: completeNetwork(choices.network ?? {}, defaultNetwork(engine)) };

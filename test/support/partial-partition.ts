@@ -1,4 +1,6 @@
-/** Multi-Paxos in a network in which some servers hear others, and are not heard by them: who leads, and whether it can. */
+/**
+ * Multi-Paxos in a network in which some servers hear others, and are not heard by them: who leads, and whether it can.
+ */
 import { createHeader } from '../../src/cluster/run.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { completeNetwork } from '../../src/network/settings.ts';
@@ -39,7 +41,9 @@ const TIMEOUTS = 10;
 /** @param reaches whether one server reaches another; asked in order */
 export function reachOf(servers: number, reaches: (from: NodeId, to: NodeId) => boolean): Reach {
   const nodes = nodesOf(servers);
-  return nodes.map((from) => nodes.reduce((bits, to) => (from === to || reaches(from, to) ? bits | bitOf(to) : bits), 0));
+  return nodes.map((from) =>
+    nodes.reduce((bits, to) => (from === to || reaches(from, to) ? bits | bitOf(to) : bits), 0),
+  );
 }
 
 /** The servers that can lead: they and quorums of both phases reach each other. */

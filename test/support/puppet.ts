@@ -160,7 +160,15 @@ function one(state: PuppetState, action: Action, id: number): Effect<PuppetMessa
     case 'sendBroken':
       return [{ type: 'send', to: action[1], message: { actions: [], broken: true } }];
     case 'saveBroken':
-      return [{ type: 'save', records: [{ key: action[1], value: 1 }, { key: 'circle', value: circle() }] }];
+      return [
+        {
+          type: 'save',
+          records: [
+            { key: action[1], value: 1 },
+            { key: 'circle', value: circle() },
+          ],
+        },
+      ];
     case 'allocate':
       return allocate();
     case 'exit':

@@ -96,11 +96,19 @@ export class HeldRun {
   }
 
   puts(server: NodeId, value: string): this {
-    return this.does({ type: 'request', node: CLIENT_FIRST, request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server } });
+    return this.does({
+      type: 'request',
+      node: CLIENT_FIRST,
+      request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server },
+    });
   }
 
   gets(server: NodeId, reads: ReadMode): this {
-    return this.does({ type: 'request', node: CLIENT_FIRST, request: { type: 'operate', operation: { type: 'get', key: 'x' }, server, reads } });
+    return this.does({
+      type: 'request',
+      node: CLIENT_FIRST,
+      request: { type: 'operate', operation: { type: 'get', key: 'x' }, server, reads },
+    });
   }
 
   crashes(node: NodeId, point: CrashPoint = 'now'): this {
@@ -121,11 +129,14 @@ export class HeldRun {
 
   /** Who began to lead, in which term: `n1 1`. */
   get leaders(): string[] {
-    return eventsOf(this.cluster.scheduler.log).flatMap((event) => (event.type === 'lead' && event.on ? [`n${event.node} ${event.rank.round}`] : []));
+    return eventsOf(this.cluster.scheduler.log).flatMap((event) =>
+      event.type === 'lead' && event.on ? [`n${event.node} ${event.rank.round}`] : [],
+    );
   }
 
   private carries(which: (packet: Packet) => boolean): this {
-    for (let at = this.packets.findIndex(which); at >= 0; at = this.packets.findIndex(which)) this.lets(this.packets.splice(at, 1)[0]!);
+    for (let at = this.packets.findIndex(which); at >= 0; at = this.packets.findIndex(which))
+      this.lets(this.packets.splice(at, 1)[0]!);
     return this;
   }
 

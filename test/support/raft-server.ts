@@ -1,6 +1,15 @@
-/** Servers of Raft moved by hand: one alone, with the test as the others; or a cluster, in which every fact is checked. */
+/**
+ * Servers of Raft moved by hand: one alone, with the test as the others; or a cluster, in which every fact is checked.
+ */
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
-import { CLIENT_FIRST, isClient, type Effect, type Input, type NodeId, type Saved } from '../../src/protocol/protocol.ts';
+import {
+  CLIENT_FIRST,
+  isClient,
+  type Effect,
+  type Input,
+  type NodeId,
+  type Saved,
+} from '../../src/protocol/protocol.ts';
 import { raftInvariants } from '../../src/protocols/raft/checks/invariants.ts';
 import type { RaftConfig, RaftRequest } from '../../src/protocols/raft/machine/config.ts';
 import { termAt } from '../../src/protocols/raft/machine/log.ts';
@@ -53,7 +62,15 @@ export class Server {
 
   /** A client asks for it, in its session 1. */
   clientAsks(operation: Operation, sequence = 1, reads: ReadMode | null = null): Effects {
-    return this.receives(CLIENT_FIRST, { type: 'request', client: CLIENT_FIRST, session: 1, sequence, operation, reads, hops: 0 });
+    return this.receives(CLIENT_FIRST, {
+      type: 'request',
+      client: CLIENT_FIRST,
+      session: 1,
+      sequence,
+      operation,
+      reads,
+      hops: 0,
+    });
   }
 
   /** A crash, and a restart with what was saved; `erased`: with nothing. */
@@ -74,7 +91,8 @@ export class Server {
     const [question] = sent(this.fires('election'), 'pre-vote');
     if (question !== undefined) {
       const { term } = question.message;
-      for (const voter of voters) this.receives(voter, { type: 'pre-voted', term, epoch: 1, granted: true, own: term - 1 });
+      for (const voter of voters)
+        this.receives(voter, { type: 'pre-voted', term, epoch: 1, granted: true, own: term - 1 });
     }
     const { term } = this.state;
     return voters.flatMap((voter) => this.receives(voter, vote(term)));
@@ -94,7 +112,16 @@ export class Server {
     const { id: node, founders: nodes, config } = this;
     const incarnation = ++this.incarnation;
     const peers = [...new Set([...nodes, node])];
-    return raft.init({ engine: ENGINE_VERSION, node, nodes, peers, clients: [], incarnation, config, seed: 10 * node + incarnation }) as ServerState;
+    return raft.init({
+      engine: ENGINE_VERSION,
+      node,
+      nodes,
+      peers,
+      clients: [],
+      incarnation,
+      config,
+      seed: 10 * node + incarnation,
+    }) as ServerState;
   }
 
   private step(input: RaftInput): Effects {
@@ -181,7 +208,8 @@ export class Cluster {
   }
 
   private carry(among: readonly NodeId[], types: readonly RaftMessage['type'][] | null): this {
-    const isCarried = ({ from, to, message }: Packet): boolean => among.includes(from) && among.includes(to) && (types?.includes(message.type) ?? true);
+    const isCarried = ({ from, to, message }: Packet): boolean =>
+      among.includes(from) && among.includes(to) && (types?.includes(message.type) ?? true);
     for (let at = this.packets.findIndex(isCarried); at >= 0; at = this.packets.findIndex(isCarried)) {
       const [{ from, to, message }] = this.packets.splice(at, 1) as [Packet];
       this.n(to).receives(from, message);
@@ -192,7 +220,10 @@ export class Cluster {
   private witness(node: NodeId, input: RaftInput, effects: Effects): void {
     if (input.type === 'message' && input.message.type === 'request' && isClient(input.from)) {
       const { session, sequence, operation } = input.message;
-      this.observe({ node: input.from, effect: { type: 'invoke', session, sequence, operation: JSON.stringify(operation) } });
+      this.observe({
+        node: input.from,
+        effect: { type: 'invoke', session, sequence, operation: JSON.stringify(operation) },
+      });
     }
     this.observe({ node, input });
     for (const effect of effects) {
@@ -203,7 +234,11 @@ export class Cluster {
     }
   }
 
-  private observe(fact: { readonly node: NodeId; readonly input: RaftInput } | { readonly node: NodeId; readonly effect: Effects[number] }): void {
+  private observe(
+    fact:
+      | { readonly node: NodeId; readonly input: RaftInput }
+      | { readonly node: NodeId; readonly effect: Effects[number] },
+  ): void {
     const violation = raftInvariants.observe(this.facts, { seq: ++this.seq, ...fact });
     if (violation !== null) throw new Error(`${violation.check}: ${violation.text}`);
   }

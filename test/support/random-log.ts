@@ -1,4 +1,7 @@
-/** The part of the random runs (random-run.ts) that is about a replicated log: its clients, and servers that come and go. */
+/**
+ * The part of the random runs (random-run.ts) that is about a replicated log: its clients, and servers that come and
+ * go.
+ */
 import type { Command } from '../../src/cluster/commands.ts';
 import { actorsOf, createHeader, type RunHeader } from '../../src/cluster/run.ts';
 import type { NetworkSettings } from '../../src/network/settings.ts';
@@ -44,7 +47,11 @@ export function randomLogCommand(random: Random, header: RunHeader): Command {
     case 8:
       return { type: 'retire', node, replace: nextFloat(random) < 0.5, cancel: nextFloat(random) < 0.2 };
     default:
-      return { type: 'request', node: client, request: { type: 'operate', operation: randomOperation(random), server: node } };
+      return {
+        type: 'request',
+        node: client,
+        request: { type: 'operate', operation: randomOperation(random), server: node },
+      };
   }
 }
 

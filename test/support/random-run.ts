@@ -4,7 +4,15 @@ import type { TimedCommand } from '../../src/cluster/scripted.ts';
 import { restartDisks, crashPoints } from '../../src/cluster/events.ts';
 import type { Command } from '../../src/cluster/commands.ts';
 import { isLog, randomActor, randomServer } from '../../src/explore/fuzz/draw-log.ts';
-import { randomCut, randomHand, randomIslands, randomLink, randomMend, randomNetwork, randomPattern } from '../../src/explore/fuzz/draw-network.ts';
+import {
+  randomCut,
+  randomHand,
+  randomIslands,
+  randomLink,
+  randomMend,
+  randomNetwork,
+  randomPattern,
+} from '../../src/explore/fuzz/draw-network.ts';
 import { randomFault, randomFire } from '../../src/explore/fuzz/draw-node.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/protocol/random.ts';
@@ -47,7 +55,11 @@ function randomPaxosHeader(seed: number, random: Random): RunHeader {
   return createHeader(protocolNamed('paxos'), {
     nodes: nextInteger(random, 1, 7),
     seed,
-    config: { backoff: nextFloat(random) < 0.8, nacks: nextFloat(random) < 0.8, learnEvery: nextInteger(random, 200_000, 4_000_000) },
+    config: {
+      backoff: nextFloat(random) < 0.8,
+      nacks: nextFloat(random) < 0.8,
+      learnEvery: nextInteger(random, 200_000, 4_000_000),
+    },
     network: randomNetwork(random),
     client: { enabled: nextFloat(random) < 0.8, interval: nextInteger(random, 50_000, 3_000_000), proposers: [] },
   });
@@ -74,7 +86,10 @@ export function randomCommand(random: Random, header: RunHeader, { unsafe = fals
     case 6:
       return { type: 'client', settings: { interval: nextInteger(random, 20_000, 2_000_000) } };
     case 7:
-      return { type: 'configure', config: isLog(header) ? randomLogConfig(random) : { backoff: nextFloat(random) < 0.7 } };
+      return {
+        type: 'configure',
+        config: isLog(header) ? randomLogConfig(random) : { backoff: nextFloat(random) < 0.7 },
+      };
     case 8:
       return { type: 'propose', node: randomServer(random, header) };
     case 9:

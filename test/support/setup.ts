@@ -2,6 +2,11 @@
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
 import type { NodeId, NodeSetup } from '../../src/protocol/protocol.ts';
 
-export function setupOf<Config>(node: NodeId, nodes: readonly NodeId[], config: Config, seed: number): NodeSetup<Config> {
+export function setupOf<Config>(
+  node: NodeId,
+  nodes: readonly NodeId[],
+  config: Config,
+  seed: number,
+): NodeSetup<Config> {
   return { engine: ENGINE_VERSION, node, nodes, peers: nodes, clients: [], incarnation: 1, config, seed };
 }

@@ -1,4 +1,6 @@
-/** Linearizable histories from a seed: each operation takes effect at a moment between its invocation and its response. */
+/**
+ * Linearizable histories from a seed: each operation takes effect at a moment between its invocation and its response.
+ */
 import type { Call, History } from '../../src/check/linearizability/history.ts';
 import type { Operation, OperationResult } from '../../src/service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/protocol/random.ts';
@@ -8,7 +10,9 @@ export interface Simulated {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** Share of the operations that are never answered, of which half take effect; their clients go on in another session. */
+  /**
+   * Share of the operations that are never answered, of which half take effect; their clients go on in another session.
+   */
   readonly unanswered: number;
   /** Share of what is not in a transaction that begins one. @default 0.3 */
   readonly transactions?: number;
@@ -36,7 +40,12 @@ export function simulatedHistory(seed: number, given: Simulated): History {
   const random = createRandom(seed, 0x115);
   const service = createService();
   const calls: Call[] = [];
-  const idle = Array.from({ length: clients }, (_, i): Client => ({ name: `c${i + 1}`, session: 0, transaction: 0, writes: 0 }));
+  const idle = Array.from({ length: clients }, (_, i): Client => ({
+    name: `c${i + 1}`,
+    session: 0,
+    transaction: 0,
+    writes: 0,
+  }));
   let under: Under[] = [];
   const waiting = new Set<Under>();
   for (let now = 0; calls.length < operations; now++) {
@@ -76,7 +85,8 @@ export function simulatedHistory(seed: number, given: Simulated): History {
 function drawOperation(random: Random, client: Client, keys: number, transactions: number, value: string): Operation {
   const key = `x${nextInteger(random, 1, keys)}`;
   const { transaction } = client;
-  if (transaction > 0) return client.writes > 0 ? { type: 'write', transaction, key, value } : { type: 'commit', transaction };
+  if (transaction > 0)
+    return client.writes > 0 ? { type: 'write', transaction, key, value } : { type: 'commit', transaction };
   if (nextFloat(random) < transactions) return { type: 'begin' };
   const type = nextItem(random, ['get', 'get', 'put', 'cas'] as const);
   return type === 'get' ? { type, key } : type === 'put' ? { type, key, value } : { type, key, expected: null, value };

@@ -40,7 +40,11 @@ export function traced({ protocol: name = 'paxos', nodes = 5, seed = 1, commands
 }
 
 /** The world that the events of a cluster lead to, and their trace. */
-export function replayed(header: RunHeader, cluster: InlineCluster, begin: LogMark = BEGINNING): Pick<Traced, 'trace' | 'world'> {
+export function replayed(
+  header: RunHeader,
+  cluster: InlineCluster,
+  begin: LogMark = BEGINNING,
+): Pick<Traced, 'trace' | 'world'> {
   const protocol = protocolNamed(header.protocol);
   const world = createWorld(header);
   const trace = new Trace(protocol, faceOf(protocol));

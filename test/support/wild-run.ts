@@ -8,7 +8,10 @@ import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../
 import { randomNodeCommand } from './node-faults.ts';
 import { randomCommand, randomRun, type RandomRun } from './random-run.ts';
 
-/** A run of up to `seconds` virtual seconds with 1 to 7 servers, of Paxos or Multi-Paxos; the same seed gives the same run. */
+/**
+ * A run of up to `seconds` virtual seconds with 1 to 7 servers, of Paxos or Multi-Paxos; the same seed gives the same
+ * run.
+ */
 export function wildRun(seed: number, seconds: number): RandomRun {
   const { header } = randomRun(seed, 1, { protocol: 'mixed' });
   const random = createRandom(seed, 0x317d);
@@ -23,9 +26,13 @@ export function wildRun(seed: number, seconds: number): RandomRun {
 /** Any command; it may or may not be possible when its time comes. */
 export function wildCommand(random: Random, header: RunHeader): Command {
   const nodes = actorsOf(header);
-  if (nodes.length < 2) return nextFloat(random) < 0.5 ? randomNodeCommand(random, header) : randomCommand(random, header);
+  if (nodes.length < 2)
+    return nextFloat(random) < 0.5 ? randomNodeCommand(random, header) : randomCommand(random, header);
   const from = nextItem(random, nodes);
-  const to = nextItem(random, nodes.filter((node) => node !== from));
+  const to = nextItem(
+    random,
+    nodes.filter((node) => node !== from),
+  );
   switch (nextInteger(random, 0, 11)) {
     case 0:
       return { type: 'cut', links: [{ from, to }] };

@@ -1,6 +1,17 @@
-/** Servers of ZAB moved by hand, with connections that keep the order or break. Every fact is checked: what does not hold fails the test. */
+/**
+ * Servers of ZAB moved by hand, with connections that keep the order or break. Every fact is checked: what does not
+ * hold fails the test.
+ */
 import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
-import { CLIENT_FIRST, isClient, type AnyProtocol, type Effect, type Input, type NodeId, type Saved } from '../../src/protocol/protocol.ts';
+import {
+  CLIENT_FIRST,
+  isClient,
+  type AnyProtocol,
+  type Effect,
+  type Input,
+  type NodeId,
+  type Saved,
+} from '../../src/protocol/protocol.ts';
 import { mutantNamed } from '../../src/protocols/kits.ts';
 import { zabConformance } from '../../src/protocols/zab/checks/conformance.ts';
 import { zabInvariants } from '../../src/protocols/zab/checks/invariants.ts';
@@ -12,7 +23,9 @@ import { zab } from '../../src/protocols/zab/machine/zab.ts';
 import type { ReadMode } from '../../src/service/operation.ts';
 
 type ZabInput = Input<ZabMessage, ZabRequest>;
-type Fact = { readonly node: NodeId; readonly input: ZabInput } | { readonly node: NodeId; readonly effect: Effect<ZabMessage> };
+type Fact =
+  | { readonly node: NodeId; readonly input: ZabInput }
+  | { readonly node: NodeId; readonly effect: Effect<ZabMessage> };
 type Kind = ZabMessage['type'];
 
 interface Packet {
@@ -46,7 +59,10 @@ export class Cluster {
     this.founders = Array.from({ length: count }, (_, i) => i + 1);
     this.protocol = mutant === undefined ? zab : mutantNamed('zab', mutant).change(zab);
     this.config = zab.config(config, this.founders);
-    this.checkers = [zabInvariants, zabConformance].map((checker) => ({ checker, facts: checker.create(this.founders, this.config as never, ENGINE_VERSION) as never }));
+    this.checkers = [zabInvariants, zabConformance].map((checker) => ({
+      checker,
+      facts: checker.create(this.founders, this.config as never, ENGINE_VERSION) as never,
+    }));
     for (const node of this.founders) this.servers.set(node, { state: null, disk: new Map(), incarnation: 0 });
     for (const node of this.founders) this.restarts(node);
   }
@@ -91,7 +107,10 @@ export class Cluster {
     return this.nodes.filter((node) => this.servers.get(node)!.state !== null && zab.view(this.state(node)).leading);
   }
 
-  /** Everything between these servers arrives, by default between all, and what comes of it; elections settle. Others stay in flight. */
+  /**
+   * Everything between these servers arrives, by default between all, and what comes of it; elections settle. Others
+   * stay in flight.
+   */
   settles(...among: readonly NodeId[]): this {
     const those = among.length > 0 ? among : this.nodes;
     let repeated = false;
@@ -121,7 +140,11 @@ export class Cluster {
   /** The connection breaks: what is in flight on it is lost, and both ends hear of that. */
   breaks(a: NodeId, b: NodeId): this {
     this.packets = this.packets.filter(({ from, to }) => !((from === a && to === b) || (from === b && to === a)));
-    for (const [node, peer] of [[a, b], [b, a]] as const) if (this.servers.get(node)!.state !== null) this.steps(node, { type: 'broken', peer });
+    for (const [node, peer] of [
+      [a, b],
+      [b, a],
+    ] as const)
+      if (this.servers.get(node)!.state !== null) this.steps(node, { type: 'broken', peer });
     return this;
   }
 
@@ -140,7 +163,16 @@ export class Cluster {
     const server = this.servers.get(node)!;
     const incarnation = ++server.incarnation;
     const { nodes: peers, founders: nodes, config } = this;
-    server.state = zab.init({ engine: ENGINE_VERSION, node, nodes, peers, clients: [], incarnation, config: config as never, seed: 10 * node + incarnation }) as ServerState;
+    server.state = zab.init({
+      engine: ENGINE_VERSION,
+      node,
+      nodes,
+      peers,
+      clients: [],
+      incarnation,
+      config: config as never,
+      seed: 10 * node + incarnation,
+    }) as ServerState;
     this.steps(node, { type: 'start', stored: [...server.disk.values()] });
     return this;
   }
@@ -157,10 +189,18 @@ export class Cluster {
 
   /** c1 has a server put `x`, each time in another session; or get it, with `value` null. */
   puts(node: NodeId, value: string | null, reads: ReadMode | null = null): this {
-    const operation = value === null ? ({ type: 'get', key: 'x' } as const) : ({ type: 'put', key: 'x', value } as const);
+    const operation =
+      value === null ? ({ type: 'get', key: 'x' } as const) : ({ type: 'put', key: 'x', value } as const);
     const session = 1000 + ++this.requests;
-    this.observe({ node: CLIENT_FIRST, effect: { type: 'invoke', session, sequence: 1, operation: JSON.stringify(operation) } });
-    this.steps(node, { type: 'message', from: CLIENT_FIRST, message: { type: 'request', client: CLIENT_FIRST, session, sequence: 1, operation, reads, hops: 0 } });
+    this.observe({
+      node: CLIENT_FIRST,
+      effect: { type: 'invoke', session, sequence: 1, operation: JSON.stringify(operation) },
+    });
+    this.steps(node, {
+      type: 'message',
+      from: CLIENT_FIRST,
+      message: { type: 'request', client: CLIENT_FIRST, session, sequence: 1, operation, reads, hops: 0 },
+    });
     return this;
   }
 

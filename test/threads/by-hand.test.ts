@@ -15,7 +15,11 @@ import { realWorkers } from '../support/workers.ts';
 
 const SECOND = 1_000_000;
 
-it.each([['paxos', 1], ['paxos', 2], ['multipaxos', 3]])('%s, seed %i', async (protocol, seed) => {
+it.each([
+  ['paxos', 1],
+  ['paxos', 2],
+  ['multipaxos', 3],
+])('%s, seed %i', async (protocol, seed) => {
   const cluster = new InlineCluster(createHeader(protocolNamed(protocol), { nodes: 3, seed }));
   const { scheduler } = cluster;
   const world = createWorld(scheduler.header);
@@ -26,7 +30,9 @@ it.each([['paxos', 1], ['paxos', 2], ['multipaxos', 3]])('%s, seed %i', async (p
     for (const event of readEvents(scheduler.log.since(mark)!)) applyEvent(world, event);
     mark = scheduler.log.mark();
     const packets = [...world.packets.values()].filter(({ from, to }) => from !== to);
-    const timers = [...world.nodes.values()].flatMap(({ node, timers }) => [...timers.keys()].map((timer) => ({ node, timer })));
+    const timers = [...world.nodes.values()].flatMap(({ node, timers }) =>
+      [...timers.keys()].map((timer) => ({ node, timer })),
+    );
     const choices: Command[] = [
       ...packets.map(({ packet }): Command => ({ type: 'packet', packet, action: 'deliver', by: 1 })),
       ...timers.map(({ node, timer }): Command => ({ type: 'fire', node, timer })),

@@ -21,7 +21,8 @@ function scratch(): string {
   return folder;
 }
 
-const quoted = (words: readonly string[]): string => words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(' ');
+const quoted = (words: readonly string[]): string =>
+  words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(' ');
 
 /** Runs a program in a terminal of its own (util-linux). */
 function inTerminal(words: readonly string[]): ChildProcess {
@@ -69,7 +70,10 @@ describe('in a terminal', () => {
 });
 
 function start(args: readonly string[], options: { readonly env?: NodeJS.ProcessEnv; readonly stdout?: number } = {}) {
-  const child = spawn(process.execPath, [cli, ...args], { env: options.env ?? process.env, stdio: ['ignore', options.stdout ?? 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [cli, ...args], {
+    env: options.env ?? process.env,
+    stdio: ['ignore', options.stdout ?? 'pipe', 'pipe'],
+  });
   let error = '';
   child.stderr!.on('data', (chunk: Buffer) => (error += chunk.toString()));
   return { child, ended: once(child, 'close').then(([code]) => ({ code: code as number | null, error })) };

@@ -48,7 +48,11 @@ describe('a node whose thread ends by itself', () => {
   it('because its protocol throws is down with the exception; what it did before it stays done', async () => {
     const { cluster } = await startCluster(puppetHeader(2), { workers: puppetWorkers, observe: true });
     const watcher = await watch(cluster, puppetHeader(2));
-    await cluster.command({ type: 'propose', node: 1, value: told(['timer', 'later', 5 * MS, [['throw', 'on purpose']]]) });
+    await cluster.command({
+      type: 'propose',
+      node: 1,
+      value: told(['timer', 'later', 5 * MS, [['throw', 'on purpose']]]),
+    });
     await cluster.runUntil(20 * MS);
     const world = await watcher.world();
     expect(world.nodes.get(1)).toMatchObject({ up: false, error: 'TypeError: on purpose' });

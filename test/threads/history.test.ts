@@ -1,4 +1,7 @@
-/** The history beside a live run on threads: it follows, finds it exact, shows its past; and finds out a run that is not. */
+/**
+ * The history beside a live run on threads: it follows, finds it exact, shows its past; and finds out a run that is
+ * not.
+ */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { CommandError } from '../../src/cluster/commands.ts';
 import { readEvents } from '../../src/cluster/event-log.ts';
@@ -53,7 +56,9 @@ async function stir(cluster: ThreadCluster, seed: number, header: Run['header'],
   for (let i = 0; i < times; i++) {
     await cluster.runUntil((await cluster.status()).now + nextInteger(random, 0, 500_000));
     if (i % 3 === 0) await cluster.step();
-    await cluster.command(wildCommand(random, header)).catch((error: unknown) => expect(error).toBeInstanceOf(CommandError));
+    await cluster
+      .command(wildCommand(random, header))
+      .catch((error: unknown) => expect(error).toBeInstanceOf(CommandError));
   }
 }
 
@@ -66,7 +71,9 @@ describe('a live run', () => {
       const { cluster, problems } = await startCluster(header, { history: history.port() });
       await stir(cluster, seed, header, 25);
       const { events } = await cluster.status();
-      const last = await news(({ run, exactness }) => run === seed && exactness.state === 'exact' && exactness.checked === events);
+      const last = await news(
+        ({ run, exactness }) => run === seed && exactness.state === 'exact' && exactness.checked === events,
+      );
       expect(last).toMatchObject({ run: seed, seq: events, exactness: { divergence: null } });
       const { run } = await cluster.snapshot();
       const commands = run.journal.filter(({ command }) => command.type === 'propose').length;
@@ -110,7 +117,13 @@ describe('a live run', () => {
     expect([moment.run, moment.events.count, moment.ahead.count]).toEqual([1, 20, 20]);
     expect([...readEvents(moment.events)].at(-1)!.seq).toBe(seq - 1);
     const stepped = new InlineCluster(header);
-    finish(replayTo(stepped, was.run.journal.filter((entry) => entry.seq < seq), { at: moment.at, seq }));
+    finish(
+      replayTo(
+        stepped,
+        was.run.journal.filter((entry) => entry.seq < seq),
+        { at: moment.at, seq },
+      ),
+    );
     expect(await history.inspect(seq, 1)).toEqual(stepped.inspect(1));
 
     const fork = await history.checkpointAt(seq);
@@ -121,15 +134,24 @@ describe('a live run', () => {
     await cluster.command({ type: 'network', settings: { loss: { probability: 0.4 } } });
     await stir(cluster, 7, header, 15);
     const now = await cluster.snapshot();
-    const last = await news(({ run, exactness }) => run === 2 && exactness.state === 'exact' && exactness.checked === now.end.seq);
+    const last = await news(
+      ({ run, exactness }) => run === 2 && exactness.state === 'exact' && exactness.checked === now.end.seq,
+    );
     expect(last.exactness.divergence).toBeNull();
     expect(replay(now.run, now.end.at).digest.length).toBe(now.digest.length);
 
     const shares: number[] = [];
     const options = { onProgress: (share: number) => shares.push(share) };
-    const branches = [{ id: 1, run: was.run, end: was.end }, { id: 2, run: now.run, end: now.end }] as const;
+    const branches = [
+      { id: 1, run: was.run, end: was.end },
+      { id: 2, run: now.run, end: now.end },
+    ] as const;
     const compared = await history.compare(...branches, options);
-    expect(compared).toMatchObject({ a: 1, b: 2, first: { a: expect.any(String), b: expect.stringContaining('network') } });
+    expect(compared).toMatchObject({
+      a: 1,
+      b: 2,
+      first: { a: expect.any(String), b: expect.stringContaining('network') },
+    });
     expect(compared.common).toBe(fork.end.seq);
 
     // Back to the first, as if the fork had been undone.
@@ -149,7 +171,9 @@ describe('a live run', () => {
     cluster.follow(history.port());
     await stir(cluster, 10, header, 5);
     const { events } = await cluster.status();
-    const last = await news(({ run, exactness }) => run === 1 && exactness.checked === events && exactness.state !== 'checking');
+    const last = await news(
+      ({ run, exactness }) => run === 1 && exactness.checked === events && exactness.state !== 'checking',
+    );
     expect(last.exactness).toEqual({ state: 'exact', checked: events, divergence: null });
   });
 });

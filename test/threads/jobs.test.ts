@@ -7,7 +7,14 @@ import { runJob, type JobPlan } from '../../src/host/jobs/run-job.ts';
 import { done } from '../support/jobs.ts';
 import { jobWorker, testEntry } from '../support/workers.ts';
 
-const request: FuzzRequest = { type: 'fuzz', protocol: 'paxos', mutant: 'disk-lost-at-restart', runs: 60, seed: 1, shrink: true };
+const request: FuzzRequest = {
+  type: 'fuzz',
+  protocol: 'paxos',
+  mutant: 'disk-lost-at-restart',
+  runs: 60,
+  seed: 1,
+  shrink: true,
+};
 
 interface Outcome {
   readonly findings: readonly Finding[];
@@ -47,7 +54,9 @@ describe('the fuzzer', () => {
 });
 
 /** A plan of these pieces, all at once. */
-function planFor(pieces: readonly string[]): JobPlan<string, { readonly type: string; readonly text: string }, string> & { readonly over: string[] } {
+function planFor(
+  pieces: readonly string[],
+): JobPlan<string, { readonly type: string; readonly text: string }, string> & { readonly over: string[] } {
   const rest = [...pieces];
   const over: string[] = [];
   return {
@@ -77,17 +86,23 @@ describe('any job', () => {
     const onNews = ({ text }: { readonly text: string }): void => {
       if (text === 'forever') controller.abort();
     };
-    expect(await runJob(planFor(['short', 'forever', 'forever']), { worker, threads: 1, onNews, signal: controller.signal })).toBe('short');
+    expect(
+      await runJob(planFor(['short', 'forever', 'forever']), { worker, threads: 1, onNews, signal: controller.signal }),
+    ).toBe('short');
   });
 
   it('does nothing when it was told so before it began', async () => {
-    expect(await runJob(planFor(['short']), { worker, threads: 1, onNews: () => {}, signal: AbortSignal.abort() })).toBe('');
+    expect(
+      await runJob(planFor(['short']), { worker, threads: 1, onNews: () => {}, signal: AbortSignal.abort() }),
+    ).toBe('');
   });
 
   it.each([
     ['throws', 'a thread of the job failed: Error: a piece that fails'],
     ['dies', 'a thread of the job ended by itself, with code 3'],
   ])('fails when a piece %s', async (piece, message) => {
-    await expect(runJob(planFor(['short', piece, 'forever']), { worker, threads: 2, onNews: () => {} })).rejects.toThrow(message);
+    await expect(
+      runJob(planFor(['short', piece, 'forever']), { worker, threads: 2, onNews: () => {} }),
+    ).rejects.toThrow(message);
   });
 });

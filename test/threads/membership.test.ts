@@ -21,7 +21,13 @@ const header = createHeader(protocolNamed('multipaxos'), {
   nodes: 3,
   clients: 2,
   seed: 4,
-  config: { load: { pause: 300_000 }, heartbeat: 200_000, electionMin: 800_000, electionMax: 1_600_000, snapshotEvery: 10 },
+  config: {
+    load: { pause: 300_000 },
+    heartbeat: 200_000,
+    electionMin: 800_000,
+    electionMax: 1_600_000,
+    snapshotEvery: 10,
+  },
 });
 
 /** A run in which a server is added, another crashes, one is taken away, and its number comes back. */
@@ -69,21 +75,29 @@ describe('on threads', () => {
     expect(again).toMatchObject({ divergence: null, digest, events: end.seq });
   });
 
-  it.each([4.2, 5.5, 6.5, 7.5, 8.5, 9.5, 11])('the run goes on from its state after %d s on fresh threads', async (seconds) => {
-    const before = inline(seconds * SECOND);
-    const whole = inline();
-    const resume = { run: before.run(), end: endOf(before), checkpoint: before.checkpoint(), world: createWorld(header) };
-    const { cluster, problems } = await startCluster(header, { resume });
-    // Of one that is down, its disk: of one that was added since, too.
-    for (const node of before.scheduler.actors) expect(await cluster.inspect(node)).toEqual(before.inspect(node));
-    for (const [at, command] of deeds.filter(([at]) => at > seconds * SECOND)) {
-      await cluster.runUntil(at);
-      await cluster.command(command);
-    }
-    await cluster.runUntil(END);
-    expect(await cluster.snapshot()).toMatchObject({ digest: whole.digest, run: whole.run() });
-    expect(problems).toEqual([]);
-  });
+  it.each([4.2, 5.5, 6.5, 7.5, 8.5, 9.5, 11])(
+    'the run goes on from its state after %d s on fresh threads',
+    async (seconds) => {
+      const before = inline(seconds * SECOND);
+      const whole = inline();
+      const resume = {
+        run: before.run(),
+        end: endOf(before),
+        checkpoint: before.checkpoint(),
+        world: createWorld(header),
+      };
+      const { cluster, problems } = await startCluster(header, { resume });
+      // Of one that is down, its disk: of one that was added since, too.
+      for (const node of before.scheduler.actors) expect(await cluster.inspect(node)).toEqual(before.inspect(node));
+      for (const [at, command] of deeds.filter(([at]) => at > seconds * SECOND)) {
+        await cluster.runUntil(at);
+        await cluster.command(command);
+      }
+      await cluster.runUntil(END);
+      expect(await cluster.snapshot()).toMatchObject({ digest: whole.digest, run: whole.run() });
+      expect(problems).toEqual([]);
+    },
+  );
 
   it('whoever watches sees who is there, and nothing of who had the number before', async () => {
     const { cluster } = await startCluster(header, { observe: true });
@@ -128,7 +142,11 @@ describe('on threads', () => {
     await cluster.command({ type: 'add' });
     await cluster.runUntil(5000);
     const { run } = await cluster.snapshot();
-    expect(run.journal.map(({ command }) => command.type).filter((type) => type !== 'died')).toEqual(['propose', 'remove', 'add']);
+    expect(run.journal.map(({ command }) => command.type).filter((type) => type !== 'died')).toEqual([
+      'propose',
+      'remove',
+      'add',
+    ]);
     expect(problems).toEqual([]);
   });
 });
@@ -166,7 +184,10 @@ describe('the history', () => {
     const branch: Run = fork.run();
     expect(finish(history.load(branch, endOf(fork), 2, null))).toMatchObject({ digest: fork.digest, divergence: null });
     expect([...history.checkpointAt(end.seq + 1).world.nodes.keys()]).toContain(7);
-    expect(finish(history.load(whole.run(), endOf(whole), 3, null))).toMatchObject({ digest: whole.digest, divergence: null });
+    expect(finish(history.load(whole.run(), endOf(whole), 3, null))).toMatchObject({
+      digest: whole.digest,
+      divergence: null,
+    });
     expect(replay(branch, END).digest).toBe(fork.digest);
   });
 

@@ -12,7 +12,16 @@ const SECOND = 1_000_000;
 const END = 6 * SECOND;
 
 const deeds: readonly (readonly [at: number, command: Command])[] = [
-  [1 * SECOND, { type: 'partition', groups: [[1, 16], [2, 3]] }],
+  [
+    1 * SECOND,
+    {
+      type: 'partition',
+      groups: [
+        [1, 16],
+        [2, 3],
+      ],
+    },
+  ],
   [3 * SECOND, { type: 'crash', node: 2, point: 'after-save' }],
   [4 * SECOND, { type: 'restart', node: 2, disk: 'kept' }],
   [4 * SECOND, { type: 'partition', groups: [[1, 2, 3, 16]] }],
@@ -20,8 +29,19 @@ const deeds: readonly (readonly [at: number, command: Command])[] = [
 
 const quick = { heartbeat: 200_000, electionMin: 600_000, electionMax: 1_200_000, load: { pause: 100_000 } };
 const headers = [
-  createHeader(protocolNamed('paxos'), { nodes: 3, seed: 5, client: { interval: 200_000 }, mutant: 'promise-not-saved' }),
-  createHeader(protocolNamed('multipaxos'), { nodes: 3, clients: 1, seed: 5, config: { ...quick, checkQuorum: false, preVote: false }, mutant: 'chosen-before-quorum' }),
+  createHeader(protocolNamed('paxos'), {
+    nodes: 3,
+    seed: 5,
+    client: { interval: 200_000 },
+    mutant: 'promise-not-saved',
+  }),
+  createHeader(protocolNamed('multipaxos'), {
+    nodes: 3,
+    clients: 1,
+    seed: 5,
+    config: { ...quick, checkQuorum: false, preVote: false },
+    mutant: 'chosen-before-quorum',
+  }),
 ];
 
 describe.each(headers)('$protocol with $mutant', (header) => {

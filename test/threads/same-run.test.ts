@@ -52,7 +52,10 @@ describe('a run on threads', () => {
         else if (event.type === 'crash' && event.error !== '') sometimes.add(event.error.split(':')[0]!);
       }
 
-      const { cluster, problems } = await startCluster({ ...header, script }, { directory: join(folder, String(seed)) });
+      const { cluster, problems } = await startCluster(
+        { ...header, script },
+        { directory: join(folder, String(seed)) },
+      );
       const status = await cluster.runUntil(until);
       const { journal } = await cluster.run();
       await cluster.close();
@@ -71,7 +74,18 @@ describe('a run on threads', () => {
 
   it('had losses, copies, cuts, crashes at every point and restarts in it', () => {
     const wanted = [
-      ...['loss', 'cut', 'dead', 'corrupt', 'duplicate', 'partition', 'chosen', 'synced', 'violation', 'its disk is full'],
+      ...[
+        'loss',
+        'cut',
+        'dead',
+        'corrupt',
+        'duplicate',
+        'partition',
+        'chosen',
+        'synced',
+        'violation',
+        'its disk is full',
+      ],
       ...['now', 'before-step', 'after-save', 'after-step', 'kept', 'last-lost', 'last-torn', 'erased'],
       ...['freeze', 'clock', 'slow-disk', 'full-disk', 'lying-disk'],
     ];
@@ -92,8 +106,12 @@ describe('a live run on threads', () => {
       });
       for (let i = 0; i < 25; i++) {
         // What comes now, and where, is up to the machine: the journal says it.
-        if (nextInteger(random, 0, 3) > 0) await new Promise((resume) => setTimeout(resume, nextInteger(random, 0, 15)));
-        const answers = [cluster.command(randomCommand(random, header)), cluster.command(randomNodeCommand(random, header))];
+        if (nextInteger(random, 0, 3) > 0)
+          await new Promise((resume) => setTimeout(resume, nextInteger(random, 0, 15)));
+        const answers = [
+          cluster.command(randomCommand(random, header)),
+          cluster.command(randomNodeCommand(random, header)),
+        ];
         for (const answer of await Promise.allSettled(answers)) {
           if (answer.status === 'rejected') expect(answer.reason).toBeInstanceOf(CommandError);
         }
@@ -122,7 +140,7 @@ describe('a live run on threads', () => {
     let before = (await cluster.status()).now;
     // However slow the machine is, time goes on.
     for (let i = 0; i < 3; i++) {
-      for (let now = before; now <= before; ) ({ now } = await cluster.status());
+      for (let now = before; now <= before;) ({ now } = await cluster.status());
       before = (await cluster.status()).now;
     }
     await cluster.setTransport({ playing: false });

@@ -60,7 +60,12 @@ async function liveAndDie(folder: string, seed: number, events: number, ms: numb
   return { commands, seq };
 }
 
-async function killOnce(folder: string, seed: number, least: number, ms: number): Promise<{ commands: number; events: number }> {
+async function killOnce(
+  folder: string,
+  seed: number,
+  least: number,
+  ms: number,
+): Promise<{ commands: number; events: number }> {
   const life = await liveAndDie(folder, seed, least, ms);
   const autosave = join(folder, 'autosave');
   const [found, ...more] = await recentRuns(autosave);

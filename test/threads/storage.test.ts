@@ -43,7 +43,10 @@ describe('a crash and a restart', () => {
     expect(before.up).toBe(true);
     await cluster.command({ type: 'crash', node: 1, point: 'now' });
     const promised = await onDisk(directory, 1);
-    expect(promised).toHaveProperty('acceptor/1', { promised: [expect.any(Number), expect.any(Number)], accepted: expect.anything() });
+    expect(promised).toHaveProperty('acceptor/1', {
+      promised: [expect.any(Number), expect.any(Number)],
+      accepted: expect.anything(),
+    });
     expect(promised).toHaveProperty('proposer/round');
     expect(await cluster.inspect(1)).toEqual({ up: false, memory: null, disk: before.disk });
 
@@ -106,7 +109,10 @@ describe('a thread that is ended while it writes', () => {
       const watcher = await watch(cluster, puppetHeader(2));
       // n1 saves a number and tells it to n2, over and over, by a timer of its own.
       const count = (n: number): Parameters<typeof told>[0] => [
-        'timer', `t${n}`, 1000, n === 0 ? [] : [['save', 'count', n], ['send', 2, [['note', String(n)]]], count(n - 1)],
+        'timer',
+        `t${n}`,
+        1000,
+        n === 0 ? [] : [['save', 'count', n], ['send', 2, [['note', String(n)]]], count(n - 1)],
       ];
       await cluster.command({ type: 'propose', node: 1, value: told(count(60)) });
       const wanted = nextInteger(random, 1, 50);
@@ -165,7 +171,10 @@ describe('the storage of one node', () => {
     const storage = await LevelStorage.open(directory, 'new');
     await storage.commit([save(['b', '1'], ['a', '2']), save(['b', '3'], ['c', '4'])]);
     await storage.commit([save(['c', '5'], ['c', null]), save(['d', null])]);
-    expect(await storage.load()).toEqual([{ key: 'a', value: 2 }, { key: 'b', value: 3 }]);
+    expect(await storage.load()).toEqual([
+      { key: 'a', value: 2 },
+      { key: 'b', value: 3 },
+    ]);
     await expect(LevelStorage.open(directory, 'kept')).rejects.toThrow();
     await storage.close();
     const erased = await LevelStorage.open(directory, 'erased');
@@ -232,7 +241,8 @@ describe('the storage of one node', () => {
 
 describe('closing a cluster', () => {
   it('leaves no thread, refuses what was asked, and can be done twice', async () => {
-    const ends = () => process.getActiveResourcesInfo().filter((name) => name === 'Worker' || name === 'MessagePort').length;
+    const ends = () =>
+      process.getActiveResourcesInfo().filter((name) => name === 'Worker' || name === 'MessagePort').length;
     const before = ends();
     const { cluster } = await startCluster(header, { transport: { playing: true, speed: 'max' } });
     await cluster.command({ type: 'crash', node: 1, point: 'now' });
@@ -257,7 +267,18 @@ describe('closing a cluster', () => {
 
 describe('a thread that is started in the state of a node', () => {
   it('goes on from there, on a disk that holds what the node’s held', async () => {
-    const word = told(['save', 'a', 1], ['timer', 't', 5000, [['save', 'b', 2], ['note', 'went on']]]);
+    const word = told(
+      ['save', 'a', 1],
+      [
+        'timer',
+        't',
+        5000,
+        [
+          ['save', 'b', 2],
+          ['note', 'went on'],
+        ],
+      ],
+    );
     const scheduler = new Scheduler(puppetHeader(1), puppet);
     const setup = nodeSetup(scheduler.header, scheduler.config, 1, 1);
     const runner = new NodeRunner({ protocol: puppet, setup, stored: [], observe: false });
@@ -281,7 +302,14 @@ describe('a thread that is started in the state of a node', () => {
     const { port1, port2 } = new MessageChannel();
     const heard = () => new Promise<FromNode>((resolve) => port2.once('message', resolve));
     const resume = { runner: runner.save(), disk: disk.save() };
-    const workerData: NodeWorkerData = { run: { protocol: 'puppet' }, setup, disk: 'new', directory, resume, port: port1 };
+    const workerData: NodeWorkerData = {
+      run: { protocol: 'puppet' },
+      setup,
+      disk: 'new',
+      directory,
+      resume,
+      port: port1,
+    };
     const worker = new Worker(puppetWorkers.node, { workerData, transferList: [port1] });
     expect(await heard()).toEqual({ type: 'ready' });
     await windows(10_000, async (batch) => {

@@ -80,7 +80,9 @@ describe('a run that goes on from a checkpoint on fresh threads', () => {
         expect(await cluster.inspect(node), `seed ${seed}, ${nameOf(node)}`).toEqual(before.inspect(node));
       }
       for (let i = 0; i < 8; i++) {
-        await cluster.command(wildCommand(random, header)).catch((error: unknown) => expect(error).toBeInstanceOf(CommandError));
+        await cluster
+          .command(wildCommand(random, header))
+          .catch((error: unknown) => expect(error).toBeInstanceOf(CommandError));
         await cluster.runUntil((await cluster.status()).now + nextInteger(random, 0, 800_000));
       }
       const after = await cluster.snapshot();
@@ -106,7 +108,11 @@ describe('a run with a script', () => {
       const { run, end, digest } = await live.cluster.snapshot();
       await live.cluster.close();
       const options = { directory: join(folder, `${seed}-again`), workers: realWorkers };
-      expect(await replayOnThreads(run, end, options), `seed ${seed}`).toMatchObject({ divergence: null, digest, events: end.seq });
+      expect(await replayOnThreads(run, end, options), `seed ${seed}`).toMatchObject({
+        divergence: null,
+        digest,
+        events: end.seq,
+      });
 
       const loaded = new InlineCluster(header);
       expect(finish(replayTo(loaded, run.journal, end)), `seed ${seed}`).toBeNull();

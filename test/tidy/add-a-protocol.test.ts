@@ -1,4 +1,7 @@
-/** Does what docs/add-a-protocol.md says, word for word: what comes of it must be the protocol that every other test runs. */
+/**
+ * Does what docs/add-a-protocol.md says, word for word: what comes of it must be the protocol that every other test
+ * runs.
+ */
 import { expect, it } from 'vitest';
 import { folder, partNames } from '../manual/source-parts.ts';
 import { read, repositoryFiles } from './files.ts';
@@ -19,9 +22,18 @@ it('adds lines to the two registries, and nothing else names the protocol', () =
   const registries = [...page.matchAll(/^`(src\/protocols\/\w+\.ts)`:\n\n```diff\n([\s\S]*?)\n```$/gm)];
   expect(registries.map(([, file]) => file)).toEqual(['src/protocols/kits.ts', 'src/protocols/proofs.ts']);
   for (const [, file, diff] of registries) {
-    const added = diff!.split('\n').filter((line) => line.startsWith('+')).map((line) => line.slice(1));
-    expect(read(file!).split('\n').filter((line) => line.toLowerCase().includes('twophase'))).toEqual(added);
+    const added = diff!
+      .split('\n')
+      .filter((line) => line.startsWith('+'))
+      .map((line) => line.slice(1));
+    expect(
+      read(file!)
+        .split('\n')
+        .filter((line) => line.toLowerCase().includes('twophase')),
+    ).toEqual(added);
   }
-  const others = repositoryFiles(/^(src|electron|renderer|build)\/.*\.(ts|vue|mjs|css)$/).filter((name) => !name.startsWith(folder));
+  const others = repositoryFiles(/^(src|electron|renderer|build)\/.*\.(ts|vue|mjs|css)$/).filter(
+    (name) => !name.startsWith(folder),
+  );
   expect(others.filter((name) => /two-?phase/i.test(read(name)))).toEqual(registries.map(([, file]) => file));
 });

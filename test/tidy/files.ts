@@ -25,6 +25,8 @@ export function read(name: string): string {
  * @param text the file's text
  */
 export function importsOf(text: string): string[] {
-  const matches = text.matchAll(/(?:^|[\s;{}])(?:import|export)\s[^'"`;]*?from\s*['"]([^'"]+)['"]|\bimport\s*\(?\s*['"]([^'"]+)['"]/g);
+  const matches = text.matchAll(
+    /(?:^|[\s;{}])(?:import|export)\s[^'"`;]*?from\s*['"]([^'"]+)['"]|\bimport\s*\(?\s*['"]([^'"]+)['"]/g,
+  );
   return [...matches].map((match) => match[1] ?? match[2] ?? '');
 }

@@ -36,7 +36,12 @@ function understandNpx(rest: readonly string[]): void {
 }
 
 function understandSynod(rest: readonly string[]): void {
-  if (rest[0] === WINDOW_COMMAND) return void readStartOptions(rest.slice(1).filter((word) => !example.test(word)), root, APP);
+  if (rest[0] === WINDOW_COMMAND)
+    return void readStartOptions(
+      rest.slice(1).filter((word) => !example.test(word)),
+      root,
+      APP,
+    );
   if (!commandNames.includes(rest[0]!)) return void readAppOptions(rest);
   // Named in a sentence: `synod spec`.
   if (rest.length === 1) return;
@@ -49,7 +54,11 @@ function understandNpm([command, ...rest]: readonly string[]): void {
   const [script, ...more] = command === 'run' ? rest : [command!, ...rest];
   if (scripts[script!] === undefined) throw new Error(`there is no npm script ${script}`);
   const options = more[0] === '--' ? more.slice(1) : more;
-  if (script === 'start') readStartOptions(options.filter((word) => !example.test(word)), root);
+  if (script === 'start')
+    readStartOptions(
+      options.filter((word) => !example.test(word)),
+      root,
+    );
 }
 
 function mustBeThere(path: string): void {
@@ -60,7 +69,8 @@ const typed = pages.flatMap((page) => commandsOf(page).map((line) => ({ page: pa
 
 test('every stage of the tests is explained', () => {
   const guide = read('CONTRIBUTING.md');
-  for (const stage of ['types', 'lint', ...VITEST_PROJECTS, 'packaging', 'e2e']) expect(guide).toMatch(new RegExp(`^\\| .*\`${stage}\``, 'm'));
+  for (const stage of ['types', 'lint', ...VITEST_PROJECTS, 'packaging', 'e2e'])
+    expect(guide).toMatch(new RegExp(`^\\| .*\`${stage}\``, 'm'));
 });
 
 test('there are commands to read', () => expect(typed.length).toBeGreaterThan(40));

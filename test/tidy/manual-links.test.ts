@@ -20,6 +20,12 @@ test('the README leads to every page', () => {
 });
 
 test('every picture is shown', () => {
-  const shown = new Set(pages.flatMap((page) => linksOf(page).filter(({ picture }) => picture).map(({ file }) => file)));
+  const shown = new Set(
+    pages.flatMap((page) =>
+      linksOf(page)
+        .filter(({ picture }) => picture)
+        .map(({ file }) => file),
+    ),
+  );
   expect(repositoryFiles(/^docs\/pictures\//).filter((name) => !shown.has(name))).toEqual([]);
 });

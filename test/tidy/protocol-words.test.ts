@@ -1,8 +1,13 @@
-/** One protocol, one folder: outside src/protocols, no source names a protocol or uses the words that only Paxos has. */
+/**
+ * One protocol, one folder: outside src/protocols, no source names a protocol or uses the words that only Paxos has.
+ */
 import { expect, it } from 'vitest';
 import { read, repositoryFiles } from './files.ts';
 
-/** Also inside longer names. Shared code says rank and voter; a majority is a kind of quorum that several protocols have. */
+/**
+ * Also inside longer names. Shared code says rank and voter; a majority is a kind of quorum that several protocols
+ * have.
+ */
 const WORDS = /ballot|acceptor|paxos|(?<!d)raft|zab(?!le|ility)|two-?phase/i;
 
 /** The texts that have to stay, each as often as it is listed. */
@@ -23,7 +28,9 @@ const COMPARISONS = /^src\/atlas\/stories\/[\w-]+\.yaml$/;
 const RELEASED = /^src\/scenario\/library\/[\w-]+\.yaml$/;
 
 it('the names of protocols and the words of Paxos stay in src/protocols', () => {
-  const files = repositoryFiles(/^(?:src(?!\/protocols\/)|electron|renderer)\/.*\.(?:ts|vue|css|html|json|yaml)$/).filter((name) => !COMPARISONS.test(name) && !RELEASED.test(name));
+  const files = repositoryFiles(
+    /^(?:src(?!\/protocols\/)|electron|renderer)\/.*\.(?:ts|vue|css|html|json|yaml)$/,
+  ).filter((name) => !COMPARISONS.test(name) && !RELEASED.test(name));
   expect(files.length).toBeGreaterThan(500);
   expect(files.filter((name) => WORDS.test(name))).toEqual([]);
   const found = files.flatMap((name) => {
@@ -38,6 +45,10 @@ it('every exception is still needed', () => {
 });
 
 it('the words are found inside names, and not inside other words', () => {
-  expect(['maxBallot', 'ACCEPTORS_MAX', 'multipaxos', 'isRaft', "'zab'", 'Two-phase commit'].filter((text) => !WORDS.test(text))).toEqual([]);
+  expect(
+    ['maxBallot', 'ACCEPTORS_MAX', 'multipaxos', 'isRaft', "'zab'", 'Two-phase commit'].filter(
+      (text) => !WORDS.test(text),
+    ),
+  ).toEqual([]);
   expect(['draft', 'linearizable', 'fuzzable', 'majority'].filter((text) => WORDS.test(text))).toEqual([]);
 });

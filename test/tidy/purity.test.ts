@@ -4,9 +4,19 @@ import { read, repositoryFiles } from './files.ts';
 
 const PURE = /^src\/(?!host\/|cli\/).*\.ts$/;
 const FORBIDDEN = [
-  /\bDate\.now\b/, /\bnew Date\(\)/, /\bperformance\.now\b/, /\bMath\.random\b/, /\bcrypto\b/,
-  /\bset(?:Timeout|Interval|Immediate)\s*\(/, /\bqueueMicrotask\b/, /\bprocess\./, /\bconsole\./, /\bfetch\s*\(/,
-  /\bstructuredClone\b/, /\bglobalThis\b/, /\brequire\s*\(/,
+  /\bDate\.now\b/,
+  /\bnew Date\(\)/,
+  /\bperformance\.now\b/,
+  /\bMath\.random\b/,
+  /\bcrypto\b/,
+  /\bset(?:Timeout|Interval|Immediate)\s*\(/,
+  /\bqueueMicrotask\b/,
+  /\bprocess\./,
+  /\bconsole\./,
+  /\bfetch\s*\(/,
+  /\bstructuredClone\b/,
+  /\bglobalThis\b/,
+  /\brequire\s*\(/,
 ];
 // Also when the compiler does not see it: these silence it.
 const SILENCERS = /@ts-(?:ignore|expect-error|nocheck)|\bdeclare (?:const|function|global|var)\b/;
@@ -19,9 +29,11 @@ describe('purity', () => {
   });
 
   it('finds no clock, randomness or I/O', () => {
-    const found = files.flatMap((name) => code(read(name)).flatMap((line, index) => {
-      return FORBIDDEN.some((pattern) => pattern.test(line)) ? [`${name}:${index + 1} ${line.trim()}`] : [];
-    }));
+    const found = files.flatMap((name) =>
+      code(read(name)).flatMap((line, index) => {
+        return FORBIDDEN.some((pattern) => pattern.test(line)) ? [`${name}:${index + 1} ${line.trim()}`] : [];
+      }),
+    );
     expect(found).toEqual([]);
   });
 
@@ -33,5 +45,8 @@ describe('purity', () => {
 // Lines with comments blanked, so that line numbers stay true.
 function code(text: string): string[] {
   const blank = (comment: string) => comment.replace(/[^\n]/g, ' ');
-  return text.replace(/\/\*[\s\S]*?\*\//g, blank).replace(/(^|\s)\/\/.*$/gm, blank).split('\n');
+  return text
+    .replace(/\/\*[\s\S]*?\*\//g, blank)
+    .replace(/(^|\s)\/\/.*$/gm, blank)
+    .split('\n');
 }

@@ -4,8 +4,12 @@ import { read, repositoryFiles } from './files.ts';
 
 const TEXT = /\.(ts|vue|mjs|cjs|js|json|md|css|html|yaml|yml|svg)$|^\.ci\/run$|^\.npmrc$|^\.gitignore$/;
 // Spelt in pieces, or this file would break its own rule.
-const REGISTRY_HOSTS = [['npmjs', 'org'], ['yarnpkg', 'com'], ['deb.debian', 'org'], ['npmmirror', 'com']]
-  .map((parts) => parts.join('.'));
+const REGISTRY_HOSTS = [
+  ['npmjs', 'org'],
+  ['yarnpkg', 'com'],
+  ['deb.debian', 'org'],
+  ['npmmirror', 'com'],
+].map((parts) => parts.join('.'));
 const MACHINE_PATHS = ['work', 'root', 'home'].map((folder) => `/${folder}/`);
 
 interface Manifest {
@@ -29,7 +33,9 @@ describe('repository', () => {
 
   it('leaves no test out and nothing for later', () => {
     const tests = repositoryFiles(/^test\/(?!tidy\/).*\.ts$/);
-    const left = tests.filter((name) => /\b(?:it|test|describe|suite)\.(?:only|skip|todo|fixme|fails)\b/.test(read(name)));
+    const left = tests.filter((name) =>
+      /\b(?:it|test|describe|suite)\.(?:only|skip|todo|fixme|fails)\b/.test(read(name)),
+    );
     expect(left).toEqual([]);
     const sources = repositoryFiles(/^(src|electron|renderer|build)\/.*\.(ts|vue|mjs|cjs|css)$/);
     expect(sources.filter((name) => /\b(?:TODO|FIXME|XXX|HACK)\b/.test(read(name)))).toEqual([]);
@@ -37,7 +43,9 @@ describe('repository', () => {
 
   it('has no test with a time limit of its own, which a busy machine would exceed', () => {
     const tests = repositoryFiles(/^test\/(?!tidy\/).*\.test\.ts$/);
-    expect(tests.filter((name) => /vi\.wait(For|Until)|\{ timeout: |^\s*\}, (\d+_000|\w+_MS)\);/m.test(read(name)))).toEqual([]);
+    expect(
+      tests.filter((name) => /vi\.wait(For|Until)|\{ timeout: |^\s*\}, (\d+_000|\w+_MS)\);/m.test(read(name))),
+    ).toEqual([]);
   });
 
   it('has the same examples of every property each time', () => {
@@ -51,7 +59,9 @@ describe('repository', () => {
   });
 
   it('has a lock file that says what package.json says', () => {
-    const lock = JSON.parse(read('package-lock.json')) as { packages: Record<string, Manifest & { resolved?: string }> };
+    const lock = JSON.parse(read('package-lock.json')) as {
+      packages: Record<string, Manifest & { resolved?: string }>;
+    };
     const self = lock.packages['']!;
     expect(self.dependencies).toEqual(manifest.dependencies);
     expect(self.devDependencies).toEqual(manifest.devDependencies);
@@ -61,7 +71,9 @@ describe('repository', () => {
   it('mentions only npm scripts that exist', () => {
     const wrong = repositoryFiles(/\.md$/).flatMap((name) => {
       const mentioned = [...read(name).matchAll(/\bnpm (?:run ([a-z][\w:-]*)|(start|test)\b)/g)];
-      return mentioned.map((match) => match[1] ?? match[2] ?? '').filter((script) => !(script in manifest.scripts))
+      return mentioned
+        .map((match) => match[1] ?? match[2] ?? '')
+        .filter((script) => !(script in manifest.scripts))
         .map((script) => `${name}: ${script}`);
     });
     expect(wrong).toEqual([]);
@@ -75,7 +87,9 @@ describe('repository', () => {
 
   it('keeps set-up free of packages at its top, for it runs before they are there', () => {
     const starters = ['build/build.mjs', 'build/dist.mjs', 'build/options.mjs', 'build/deb.mjs', 'build/bench.mjs'];
-    const setUp = repositoryFiles(/^build\/(?:setup|check)\/[\w-]+\.mjs$|^build\/(?:start|test|synod|screenshots)\.mjs$/);
+    const setUp = repositoryFiles(
+      /^build\/(?:setup|check)\/[\w-]+\.mjs$|^build\/(?:start|test|synod|screenshots)\.mjs$/,
+    );
     const outside = [...setUp, ...starters].flatMap((name) => {
       return [...read(name).matchAll(/^import\s.*?from '([^']+)'|^\} from '([^']+)'/gm)]
         .map((match) => match[1] ?? match[2] ?? '')

@@ -20,7 +20,15 @@ const walls: Record<string, readonly string[]> = {
   'src/compare': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/picture', 'src/contract/format.ts'],
   'src/explore': [...ENGINE, 'src/check', 'src/scenario', 'src/host'],
   'src/atlas': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/explore'],
-  'src/contract': [...ENGINE, 'src/check', 'src/compare', 'src/explore', 'src/picture', 'src/scenario/compared.ts', 'zod'],
+  'src/contract': [
+    ...ENGINE,
+    'src/check',
+    'src/compare',
+    'src/explore',
+    'src/picture',
+    'src/scenario/compared.ts',
+    'zod',
+  ],
   'src/cli': ['src', 'package.json', 'node', 'zod'],
   'electron/main': ['src', 'node', 'electron', 'zod'],
   'electron/preload': ['src/contract', 'electron'],
@@ -42,7 +50,10 @@ interface Import {
 
 function importsIn(from: string): Import[] {
   const own = importsOf(read(from)).filter((name) => !name.endsWith('.css') && !name.startsWith('@fontsource'));
-  return own.map((name) => ({ from, to: name.startsWith('.') ? posix.join(posix.dirname(from), name) : name.replace(/^node:.*/, 'node') }));
+  return own.map((name) => ({
+    from,
+    to: name.startsWith('.') ? posix.join(posix.dirname(from), name) : name.replace(/^node:.*/, 'node'),
+  }));
 }
 
 const roomOf = (path: string) => Object.keys(walls).find((room) => path.startsWith(`${room}/`));
@@ -58,8 +69,11 @@ function isAllowed({ from, to }: Import): boolean {
 
 describe('walls', () => {
   it('are read as imports of every form', () => {
-    expect(importsOf("import x, { type Y } from './a.ts';\nexport * from './b.ts';\nawait import('./c.ts');\nimport './d.css';"))
-      .toEqual(['./a.ts', './b.ts', './c.ts', './d.css']);
+    expect(
+      importsOf(
+        "import x, { type Y } from './a.ts';\nexport * from './b.ts';\nawait import('./c.ts');\nimport './d.css';",
+      ),
+    ).toEqual(['./a.ts', './b.ts', './c.ts', './d.css']);
     expect(isAllowed({ from: 'src/protocol/x.ts', to: 'src/cluster/y.ts' })).toBe(false);
     expect(isAllowed({ from: 'src/cluster/x.ts', to: 'node' })).toBe(false);
     expect(isAllowed({ from: 'renderer/App.vue', to: 'src/cluster/run.ts' })).toBe(false);

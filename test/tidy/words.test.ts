@@ -1,4 +1,6 @@
-/** The texts of the product and its manual are plain English: none has a phrase that nobody would say to a colleague. */
+/**
+ * The texts of the product and its manual are plain English: none has a phrase that nobody would say to a colleague.
+ */
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { read, repositoryFiles } from './files.ts';
@@ -29,17 +31,23 @@ interface Text {
   readonly text: string;
 }
 
-/** What a file shows or prints: its strings of more than one word. A single word can be a name in files, such as `parted`. */
+/**
+ * What a file shows or prints: its strings of more than one word. A single word can be a name in files, such as
+ * `parted`.
+ */
 function textsOf(name: string): Text[] {
   const whole = read(name);
   if (name.endsWith('.yaml')) return linesOf(whole);
   // Code and the names of files are not prose.
-  if (name.endsWith('.md')) return linesOf(whole.replace(/```[^]*?```|`[^`\n]*`|\]\([^)]*\)/g, (cut) => cut.replace(/[^\n]/g, '')));
+  if (name.endsWith('.md'))
+    return linesOf(whole.replace(/```[^]*?```|`[^`\n]*`|\]\([^)]*\)/g, (cut) => cut.replace(/[^\n]/g, '')));
   if (!name.endsWith('.vue')) return stringsOf(name, whole);
   const template = /^<template>$[^]*^<\/template>$/m.exec(whole)?.[0] ?? '';
   const script = /^<script[^>]*>$([^]*?)^<\/script>$/m.exec(whole)?.[1] ?? '';
   // Comments, expressions and names of classes are not read by anybody who uses the program.
-  const shown = template.replace(/<!--[^]*?-->|(?:[:@#]|\bv-)[\w.:-]+="[^"]*"|\bclass="[^"]*"/g, (cut) => cut.replace(/[^\n]/g, ''));
+  const shown = template.replace(/<!--[^]*?-->|(?:[:@#]|\bv-)[\w.:-]+="[^"]*"|\bclass="[^"]*"/g, (cut) =>
+    cut.replace(/[^\n]/g, ''),
+  );
   return [...linesOf(shown), ...stringsOf(name, script)];
 }
 
@@ -53,7 +61,8 @@ function stringsOf(name: string, code: string): Text[] {
   const visit = (node: ts.Node): void => {
     if (ts.isImportDeclaration(node) || (ts.isVariableDeclaration(node) && node.name.getText(file) === KEPT)) return;
     const isText = ts.isStringLiteralLike(node) || ts.isTemplateHead(node) || ts.isTemplateMiddleOrTemplateTail(node);
-    if (isText && /\S\s|\s\S/.test(node.text)) texts.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, text: node.text });
+    if (isText && /\S\s|\s\S/.test(node.text))
+      texts.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, text: node.text });
     ts.forEachChild(node, visit);
   };
   visit(file);
@@ -64,14 +73,32 @@ it('the texts of the product and its manual are plain English', () => {
   const files = repositoryFiles(/^(?:(?:src|renderer|electron|build)\/.*\.(?:ts|vue|yaml|mjs)|(?:docs\/)?[\w-]+\.md)$/);
   const found = files.flatMap((name) => {
     return textsOf(name).flatMap(({ line, text }) => {
-      return phrases.filter(([, refused]) => refused.test(text)).map(([instead]) => `${name}:${line}: write "${instead}" in: ${text}`);
+      return phrases
+        .filter(([, refused]) => refused.test(text))
+        .map(([instead]) => `${name}:${line}: write "${instead}" in: ${text}`);
     });
   });
   expect(found).toEqual([]);
 });
 
 it('each phrase is refused, and what to write instead is not', () => {
-  const samples = ['it can be had again', 'the run goes on', 'stands still', 'begin a new one', 'configured anew', 'the network doubled it', 'is not to be had'];
-  for (const sample of samples) expect(phrases.some(([, refused]) => refused.test(sample)), sample).toBe(true);
-  for (const [instead] of phrases) expect(phrases.filter(([, refused]) => refused.test(instead)), instead).toEqual([]);
+  const samples = [
+    'it can be had again',
+    'the run goes on',
+    'stands still',
+    'begin a new one',
+    'configured anew',
+    'the network doubled it',
+    'is not to be had',
+  ];
+  for (const sample of samples)
+    expect(
+      phrases.some(([, refused]) => refused.test(sample)),
+      sample,
+    ).toBe(true);
+  for (const [instead] of phrases)
+    expect(
+      phrases.filter(([, refused]) => refused.test(instead)),
+      instead,
+    ).toEqual([]);
 });

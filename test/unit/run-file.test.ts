@@ -33,8 +33,7 @@ function edited(from: string | RegExp, to: string): string {
 }
 
 /** The line on which a piece of text stands, counted from 1. */
-const lineWith = (given: string, piece: string): number =>
-  given.slice(0, given.indexOf(piece)).split('\n').length;
+const lineWith = (given: string, piece: string): number => given.slice(0, given.indexOf(piece)).split('\n').length;
 
 test('what is written is read, and written again it is the same text', () => {
   const file = shortRunFile();
@@ -84,26 +83,101 @@ test.each([
 
 describe('what is wrong is named with its line and field', () => {
   test.each([
-    ['a node that is none', '"type":"crash","node":2', '"type":"crash","node":4', 'commands[1].command.node: there is no n4: the cluster has 3 nodes'],
-    ['a number out of range', '"type":"crash","node":2', '"type":"crash","node":99', 'commands[1].command.node must be a whole number from 1 to 23, not 99'],
-    ['a strange type', '"type":"crash"', '"type":"explode"', 'commands[1].command.type must be one of propose, request, '],
-    ['a time that goes back', '"at":300000', '"at":1001', 'commands[1].at must be at least 100000, as before it, not 1001'],
-    ['a time that is none', '"at":300000', '"at":"soon"', 'commands[1].at must be a whole number from 0 to 1000000000000000, not "soon"'],
+    [
+      'a node that is none',
+      '"type":"crash","node":2',
+      '"type":"crash","node":4',
+      'commands[1].command.node: there is no n4: the cluster has 3 nodes',
+    ],
+    [
+      'a number out of range',
+      '"type":"crash","node":2',
+      '"type":"crash","node":99',
+      'commands[1].command.node must be a whole number from 1 to 23, not 99',
+    ],
+    [
+      'a strange type',
+      '"type":"crash"',
+      '"type":"explode"',
+      'commands[1].command.type must be one of propose, request, ',
+    ],
+    [
+      'a time that goes back',
+      '"at":300000',
+      '"at":1001',
+      'commands[1].at must be at least 100000, as before it, not 1001',
+    ],
+    [
+      'a time that is none',
+      '"at":300000',
+      '"at":"soon"',
+      'commands[1].at must be a whole number from 0 to 1000000000000000, not "soon"',
+    ],
     ['a huge time', '"at":300000', '"at":1e300', 'commands[1].at must be a whole number'],
     ['a fraction', '"at":300000', '"at":300000.5', 'commands[1].at must be a whole number'],
-    ['a field that is none', '"type":"crash",', '"type":"crash","colour":"red",', 'commands[1].command: there is no field "colour" here; there are type, node, point'],
-    ['a setting out of range', '"probability":0.05', '"probability":5', 'commands[4].command.settings network.loss.probability: must be a share from 0 % to 100 %, not 5'],
-    ['a seed that is none', '"seed": 7', '"seed": -7', 'header.seed must be a whole number from 0 to 4294967295, not -7'],
+    [
+      'a field that is none',
+      '"type":"crash",',
+      '"type":"crash","colour":"red",',
+      'commands[1].command: there is no field "colour" here; there are type, node, point',
+    ],
+    [
+      'a setting out of range',
+      '"probability":0.05',
+      '"probability":5',
+      'commands[4].command.settings network.loss.probability: must be a share from 0 % to 100 %, not 5',
+    ],
+    [
+      'a seed that is none',
+      '"seed": 7',
+      '"seed": -7',
+      'header.seed must be a whole number from 0 to 4294967295, not -7',
+    ],
     ['a strange protocol', '"protocol": "paxos"', '"protocol": "viewstamped"', 'header.protocol must be '],
-    ['nodes that do not count from 1', '"nodes": [1,2,3]', '"nodes": [1,3,2]', 'header.nodes[1] must be 2: nodes count from 1'],
-    ['too many nodes', '"nodes": [1,2,3]', `"nodes": [${'1,'.repeat(5000)}1]`, 'header.nodes must be a list of at most 15 entries'],
-    ['a configuration the protocol refuses', '"backoff":true', '"backoff":"maybe"', 'header.config.backoff must be true or false'],
+    [
+      'nodes that do not count from 1',
+      '"nodes": [1,2,3]',
+      '"nodes": [1,3,2]',
+      'header.nodes[1] must be 2: nodes count from 1',
+    ],
+    [
+      'too many nodes',
+      '"nodes": [1,2,3]',
+      `"nodes": [${'1,'.repeat(5000)}1]`,
+      'header.nodes must be a list of at most 15 entries',
+    ],
+    [
+      'a configuration the protocol refuses',
+      '"backoff":true',
+      '"backoff":"maybe"',
+      'header.config.backoff must be true or false',
+    ],
     ['a network that cannot be', '"min":2000', '"min":-2000', 'header.network.latency.min must be a time from 0 s'],
-    ['a digest that is none', /"digest": "[0-9a-f]{16}"/, '"digest": "xyz"', 'digest must be 16 hexadecimal digits, or nothing, not "xyz"'],
-    ['a mark that goes back', /\{"seq":\d+,"digest"/, '{"seq":0,"digest"', 'marks[0].seq must be above 0, as before it, and at most '],
-    ['a mark after the end', /\{"seq":\d+,"digest"/, '{"seq":9007199254740991,"digest"', 'as the end, not 9007199254740991'],
+    [
+      'a digest that is none',
+      /"digest": "[0-9a-f]{16}"/,
+      '"digest": "xyz"',
+      'digest must be 16 hexadecimal digits, or nothing, not "xyz"',
+    ],
+    [
+      'a mark that goes back',
+      /\{"seq":\d+,"digest"/,
+      '{"seq":0,"digest"',
+      'marks[0].seq must be above 0, as before it, and at most ',
+    ],
+    [
+      'a mark after the end',
+      /\{"seq":\d+,"digest"/,
+      '{"seq":9007199254740991,"digest"',
+      'as the end, not 9007199254740991',
+    ],
     ['an end before the last command', '"end": {"at":60000000', '"end": {"at":3', 'end.at must be at least 600000'],
-    ['a list that is none', '"expect": {', '"expect": "x", "expct": {', 'there is no field "expct" here; there are expect, …'],
+    [
+      'a list that is none',
+      '"expect": {',
+      '"expect": "x", "expct": {',
+      'there is no field "expct" here; there are expect, …',
+    ],
   ])('%s', (_case, from, to, message) => {
     const given = edited(from, to);
     const error = refusalOf(given);
@@ -165,7 +239,9 @@ describe('versions', () => {
     expect(parseRunFile(first, 'a.json', { format })).toEqual(parseRunFile(now, 'a.json', { format }));
     const second = first.replace('"version": 1', '"version": 2').replace('"name"', '"heading"');
     expect(parseRunFile(second, 'a.json', { format }).title).toBe('A short run');
-    expect(() => parseRunFile(text.replace('"version": 2', '"version": 4'), 'a.json', { format })).toThrow('up to version 3');
+    expect(() => parseRunFile(text.replace('"version": 2', '"version": 4'), 'a.json', { format })).toThrow(
+      'up to version 3',
+    );
   });
 
   test('a run of another engine can only be looked at', () => {
@@ -175,7 +251,10 @@ describe('versions', () => {
   });
 
   test('a run of a newer engine with something unknown in it says that Synod must be updated', () => {
-    const given = edited(`"engine": ${ENGINE_VERSION}`, '"engine": 77').replace('"config": {', '"config": {"telepathy":true,');
+    const given = edited(`"engine": ${ENGINE_VERSION}`, '"engine": 77').replace(
+      '"config": {',
+      '"config": {"telepathy":true,',
+    );
     expect(refusalOf(given).message).toBe(
       `a.json: the run was made by engine 77 of a newer Synod; this Synod has engine ${ENGINE_VERSION}: update it to open the file`,
     );
@@ -228,13 +307,23 @@ describe('a run of a log', () => {
 
   test('is read as it was written: its clients, and servers that are not there yet', () => {
     expect(whole).toContain('"clients": 1');
-    expect(parseRunFile(whole, 'a.json')).toEqual({ ...file, tree: loneBranch(file.run, file.end, file.digest), readOnly: '' });
+    expect(parseRunFile(whole, 'a.json')).toEqual({
+      ...file,
+      tree: loneBranch(file.run, file.end, file.digest),
+      readOnly: '',
+    });
   });
 
   test('names no client that is not there, and no more than there can be', () => {
-    expect(refusal('"node":16,"request"', '"node":17,"request"')).toContain('commands[3].command.node: there is no c2: the cluster has 1 client');
-    expect(refusal('"beside":16', '"beside":18')).toContain('commands[1].command.beside: there is no c3: the cluster has 1 client');
-    expect(refusal('"clients": 1', '"clients": 9')).toContain('header.clients must be a whole number from 0 to 8, not 9');
+    expect(refusal('"node":16,"request"', '"node":17,"request"')).toContain(
+      'commands[3].command.node: there is no c2: the cluster has 1 client',
+    );
+    expect(refusal('"beside":16', '"beside":18')).toContain(
+      'commands[1].command.beside: there is no c3: the cluster has 1 client',
+    );
+    expect(refusal('"clients": 1', '"clients": 9')).toContain(
+      'header.clients must be a whole number from 0 to 8, not 9',
+    );
     expect(refusal('"clients": 1', '"clients": 0')).toContain('there is no c1: the cluster has 0 clients');
   });
 
@@ -242,7 +331,9 @@ describe('a run of a log', () => {
     const proposing = whole.replace('"enabled":false', '"enabled":true');
     expect(proposing).not.toBe(whole);
     expect(parseRunFile(proposing, 'a.json').run.header.client.enabled).toBe(false);
-    expect(refusalOf(edited('"clients": 0', '"clients": 2')).message).toContain('header.clients must be 0: servers of Single-decree Paxos are asked directly');
+    expect(refusalOf(edited('"clients": 0', '"clients": 2')).message).toContain(
+      'header.clients must be 0: servers of Single-decree Paxos are asked directly',
+    );
     expect(() => createHeader(protocolNamed('paxos'), { nodes: 3, clients: 1, seed: 1 })).toThrow('clients: must be 0');
   });
 });
@@ -257,18 +348,24 @@ describe('what is meant to harm', () => {
   });
 
   test('a field that is there twice', () => {
-    expect(refusalOf(edited('"type":"crash"', '"type":"crash","type":"crash"')).message).toContain('"type" appears twice');
+    expect(refusalOf(edited('"type":"crash"', '"type":"crash","type":"crash"')).message).toContain(
+      '"type" appears twice',
+    );
   });
 
   test.each(['[', '{"a":', '[{"a":'])('nesting of %s', (open) => {
     expect(refusalOf(open.repeat(500_000)).message).toContain('nested more than 32 deep');
-    expect(refusalOf(edited('"expect": {', `"expect": {"x": ${'['.repeat(40)}${']'.repeat(40)},`)).message).toContain('32 deep');
+    expect(refusalOf(edited('"expect": {', `"expect": {"x": ${'['.repeat(40)}${']'.repeat(40)},`)).message).toContain(
+      '32 deep',
+    );
   });
 
   test('long lists and wide objects', () => {
     const commands = edited('"commands": [', `"commands": [${'0,'.repeat(RUN_COMMANDS_MAX)}`);
     expect(refusalOf(commands).message).toContain('there are more than 100,000 entries here');
-    expect(refusalOf(edited('"seed": 7', `"seed": [${'0,'.repeat(10_000)}0]`)).message).toContain('more than 10,000 entries');
+    expect(refusalOf(edited('"seed": 7', `"seed": [${'0,'.repeat(10_000)}0]`)).message).toContain(
+      'more than 10,000 entries',
+    );
     const wide = Array.from({ length: 10_001 }, (_, index) => `"k${index}":0`).join();
     expect(refusalOf(edited('"config": {', `"config": {${wide},`)).message).toContain('more than 10,000 fields');
   });
@@ -287,14 +384,19 @@ describe('what is meant to harm', () => {
     }
     expect(refusalOf(edited('"seed": 7', '"seed": 07')).message).toContain('line 10: ');
     expect(refusalOf(edited('"seed": 7', '"seed": 7,,')).message).toContain('line 10: ');
-    expect(refusalOf(edited('A short run', 'A short\trun')).message).toContain('a control character cannot stand in text');
+    expect(refusalOf(edited('A short run', 'A short\trun')).message).toContain(
+      'a control character cannot stand in text',
+    );
     expect(refusalOf(edited('"seed": 7', '"seed": 7\u00a0')).message).toContain('a.json');
   });
 });
 
 test('what is expected is read by the scenario, and named with its line', () => {
   const opened = openRunFile(text, 'a.json');
-  expect(opened.expected).toMatchObject({ until: 50_000_000, list: [{ text: 'never two values' }, { text: 'instance 1 chosen' }] });
+  expect(opened.expected).toMatchObject({
+    until: 50_000_000,
+    list: [{ text: 'never two values' }, { text: 'instance 1 chosen' }],
+  });
   expect(openRunFile(edited(/,\n {2}"expect": .*/, ''), 'a.json').expected).toBeNull();
   const strange = edited('instance 1 chosen', 'n7 learns');
   const message = `a.json, line ${lineWith(strange, 'n7 learns')}: expect.list[1]: there is no n7: the cluster has 3 nodes`;
@@ -307,9 +409,17 @@ test('the example in the documentation is a run file, and exact', () => {
   const page = readFileSync(join(import.meta.dirname, '../../docs/run-files.md'), 'utf8');
   const example = /```json\n([^]*?)```/.exec(page)![1]!;
   const opened = openRunFile(example, 'docs/run-files.md');
-  expect(opened).toMatchObject({ title: 'Majority and minority', readOnly: '', expected: { list: [{ text: 'never minority chosen' }] } });
+  expect(opened).toMatchObject({
+    title: 'Majority and minority',
+    readOnly: '',
+    expected: { list: [{ text: 'never minority chosen' }] },
+  });
   const again = replay(opened.run, opened.end.at);
-  expect([again.run().journal, again.scheduler.log.seq, again.digest]).toEqual([opened.run.journal, opened.end.seq, opened.digest]);
+  expect([again.run().journal, again.scheduler.log.seq, again.digest]).toEqual([
+    opened.run.journal,
+    opened.end.seq,
+    opened.digest,
+  ]);
 });
 
 test('a run with more commands than a file holds is not written', () => {
@@ -321,7 +431,10 @@ test('a run with more commands than a file holds is not written', () => {
 describe('a script', () => {
   const script = [
     { at: 500_000, command: { type: 'propose', node: 1, value: 'red' } },
-    { when: { pattern: { type: 'message', kind: 1, happens: 'delivered', from: null, to: 2 }, count: 3, plus: 0 }, command: { type: 'mend' } },
+    {
+      when: { pattern: { type: 'message', kind: 1, happens: 'delivered', from: null, to: 2 }, count: 3, plus: 0 },
+      command: { type: 'mend' },
+    },
   ];
   const scripted = (list: unknown, more: object = {}): string => {
     return JSON.stringify({ ...(JSON.parse(shortText) as object), script: list, ...more });
@@ -332,7 +445,9 @@ describe('a script', () => {
     const read = parseRunFile(scripted(script), 'a.json');
     expect(read.run.header.script).toEqual(script);
     const written = runFileText(read);
-    expect(written.split('\n').map((one) => one.trim().replace(/,$/, ''))).toEqual(expect.arrayContaining(script.map((one) => JSON.stringify(one))));
+    expect(written.split('\n').map((one) => one.trim().replace(/,$/, ''))).toEqual(
+      expect.arrayContaining(script.map((one) => JSON.stringify(one))),
+    );
     expect(parseRunFile(written, 'a.json')).toEqual(read);
     expect(parseRunFile(scripted([]), 'a.json').run.header).not.toHaveProperty('script');
   });
@@ -344,18 +459,42 @@ describe('a script', () => {
     ['that is no list', 5, 'script must be a list of at most 100,000 entries'],
     ['with neither a time nor a condition', [{ command }], 'script[0].at '],
     ['with both', [{ at: 1, when, command }], 'script[0]: there is no field "at" here'],
-    ['with a strange pattern', [{ when: { ...when, pattern: { type: 'x' } }, command }], 'script[0].when.pattern.type must be'],
+    [
+      'with a strange pattern',
+      [{ when: { ...when, pattern: { type: 'x' } }, command }],
+      'script[0].when.pattern.type must be',
+    ],
     ['with a count of none', [{ when: { ...when, count: 0 }, command }], 'script[0].when.count must be'],
-    ['with a node that is not there', [{ when: { ...when, pattern: { type: 'crashes', node: 4 } }, command }], 'script[0].when.pattern.node: there is no n4'],
-    ['with a message that is none', [{ when: { ...when, pattern: { ...script[1]!.when!.pattern, kind: 99 } }, command }], 'script[0].when.pattern.kind must be at most'],
-    ['with a command to a node that is not there', [{ at: 1, command: { type: 'crash', node: 9 } }], 'script[0].command.node: there is no n9'],
+    [
+      'with a node that is not there',
+      [{ when: { ...when, pattern: { type: 'crashes', node: 4 } }, command }],
+      'script[0].when.pattern.node: there is no n4',
+    ],
+    [
+      'with a message that is none',
+      [{ when: { ...when, pattern: { ...script[1]!.when!.pattern, kind: 99 } }, command }],
+      'script[0].when.pattern.kind must be at most',
+    ],
+    [
+      'with a command to a node that is not there',
+      [{ at: 1, command: { type: 'crash', node: 9 } }],
+      'script[0].command.node: there is no n9',
+    ],
   ])('%s is refused', (_case, list, message) => {
     expect(refusalOf(scripted(list)).message).toContain(message);
   });
 
   test.each<[string, object, string]>([
-    ['that the script does not have', { ...entry, scripted: 2 }, 'commands[0].scripted: there is no such command: the script has 2'],
-    ['refused, but not of the script', { ...entry, refused: true }, 'commands[0].refused: only a command of the script'],
+    [
+      'that the script does not have',
+      { ...entry, scripted: 2 },
+      'commands[0].scripted: there is no such command: the script has 2',
+    ],
+    [
+      'refused, but not of the script',
+      { ...entry, refused: true },
+      'commands[0].refused: only a command of the script',
+    ],
     ['half refused', { ...entry, scripted: 0, refused: 'yes' }, 'commands[0].refused must be'],
   ])('a command %s is refused', (_case, wrong, message) => {
     expect(refusalOf(scripted(script, { commands: [wrong] })).message).toContain(message);

@@ -7,12 +7,18 @@ import { isAppAddress } from './asset.ts';
 const LOCAL_SCHEMES = new Set(['app:', 'blob:', 'data:', 'devtools:']);
 
 /** Switches of Chromium that let another program steer the window. */
-const DEBUGGING = ['remote-debugging-port', 'remote-debugging-pipe', 'remote-debugging-address', 'remote-allow-origins'];
+const DEBUGGING = [
+  'remote-debugging-port',
+  'remote-debugging-pipe',
+  'remote-debugging-address',
+  'remote-allow-origins',
+];
 
 /**
  * Closes what Chromium opens before there is a session; to be called before the app is ready. No name is looked up, for
- * the page, a link in it, or WebRTC. A release takes no debugger of the page either, as its fuses take none of Node: only
- * a program in which Node has one open (the development tree, the packaged program for tests) leaves the page's open.
+ * the page, a link in it, or WebRTC. A release takes no debugger of the page either, as its fuses take none of Node:
+ * only a program in which Node has one open (the development tree, the packaged program for tests) leaves the page's
+ * open.
  */
 export function lockCommandLine(app: App): void {
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ~NOTFOUND');

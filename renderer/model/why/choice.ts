@@ -1,8 +1,21 @@
 /**
- * Why a value is chosen, from the votes and packets of the run: who voted last, who had asked for it, and what bound the
- * proposer. A protocol without votes is told by what its nodes said to one another. Pure.
+ * Why a value is chosen, from the votes and packets of the run: who voted last, who had asked for it, and what bound
+ * the proposer. A protocol without votes is told by what its nodes said to one another. Pure.
  */
-import { causesOf, compareRanks, coneOf, nameOf, sameRank, type AnyProtocol, type Rank, type ChosenWorld, type Flight, type Sign, type Trace, type World } from '../../../src/contract/index.ts';
+import {
+  causesOf,
+  compareRanks,
+  coneOf,
+  nameOf,
+  sameRank,
+  type AnyProtocol,
+  type Rank,
+  type ChosenWorld,
+  type Flight,
+  type Sign,
+  type Trace,
+  type World,
+} from '../../../src/contract/index.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isDecided } from '../chosen.ts';
 import { votersOf } from '../voters.ts';
@@ -27,10 +40,28 @@ export function whyChosen(known: Known): Explanation {
   const { value, fate } = fateOf(face, readable(face, chosen.value));
   const title = `Why is ${value} ${fate}?`;
   const none = { title, reasons: [], remedies: [] };
-  if (!isDecided(chosen)) return { ...none, title: `Is ${value} ${words.chosen}?`, summary: `No: no quorum has ${words.held} it. ${namesOf(chosen.knownTo.keys())} only took it to be.` };
-  const decided = trace.signs.find((sign) => sign.seq === chosen.seq && (sign.type === 'voted' || sign.type === 'knows'));
-  if (decided === undefined) return { ...none, summary: 'It was so long ago that its packets are no longer kept here. Go to its moment to see them.' };
-  if (chosen.rank === null) return { ...none, summary: face.whyDecided?.(clusterOf(world), chosen.value, chosen.learnedFirst) ?? `Because ${nameOf(decided.node)} had heard all that it takes.`, reasons: heard(known, decided) };
+  if (!isDecided(chosen))
+    return {
+      ...none,
+      title: `Is ${value} ${words.chosen}?`,
+      summary: `No: no quorum has ${words.held} it. ${namesOf(chosen.knownTo.keys())} only took it to be.`,
+    };
+  const decided = trace.signs.find(
+    (sign) => sign.seq === chosen.seq && (sign.type === 'voted' || sign.type === 'knows'),
+  );
+  if (decided === undefined)
+    return {
+      ...none,
+      summary: 'It was so long ago that its packets are no longer kept here. Go to its moment to see them.',
+    };
+  if (chosen.rank === null)
+    return {
+      ...none,
+      summary:
+        face.whyDecided?.(clusterOf(world), chosen.value, chosen.learnedFirst) ??
+        `Because ${nameOf(decided.node)} had heard all that it takes.`,
+      reasons: heard(known, decided),
+    };
   if (face.entries !== undefined) return { ...none, ...whyEntry(known, value) };
   const all = votersOf(world).length;
   const summary = `Because ${numberText(chosen.quorum.length)} of ${numberText(all)} ${words.held} it at one ${words.rank}.`;
@@ -47,50 +78,127 @@ function voted(known: Known, last: Sign, rank: Rank): Reason[] {
   const asked = quorum.flatMap(({ step }) => step?.took ?? []);
   const after = others.length === 0 ? '' : `, after ${namesOf(others)}`;
   const decision = `${nameOf(last.node)} ${words.held} ${value} at ${shown(rank).text}${after}: that made ${numberText(chosen.quorum.length)}.`;
-  const reasons = [reasonOf(last, decision, quorum.map(({ step }) => step), asked)];
+  const reasons = [
+    reasonOf(
+      last,
+      decision,
+      quorum.map(({ step }) => step),
+      asked,
+    ),
+  ];
 
   const call = asked.find(({ sentBy }) => sentBy !== null)?.sentBy ?? null;
   if (call === null) return reasons;
   const proposer = nameOf(rank.node);
-  const wish = latest(trace.signs.filter((sign) => sign.type === 'asked' && sign.node === rank.node && sign.seq < call.seq && (sign.slot === 0 || sign.slot === chosen.slot) && sign.text !== ''));
+  const wish = latest(
+    trace.signs.filter(
+      (sign) =>
+        sign.type === 'asked' &&
+        sign.node === rank.node &&
+        sign.seq < call.seq &&
+        (sign.slot === 0 || sign.slot === chosen.slot) &&
+        sign.text !== '',
+    ),
+  );
   const gaveUp = wish !== null && wish.text !== chosen.value;
   const earlier = votes.filter((sign) => compareRanks(sign.rank!, rank) < 0 && sign.seq < call.seq);
   const promises = causesOf(call);
-  const told = earlier.filter((sign) => sign.text === chosen.value && (promises.some(({ from, sentBy }) => from === sign.node && sign.seq < (sentBy?.seq ?? Infinity)) || sign.node === rank.node));
-  const bound = told.length === 0 ? null : told.reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) > 0 ? sign : best));
-  reasons.push(reasonOf(call, `${proposer} had asked for these votes${gaveUp ? `, though it wanted ${wish.text}` : wish === null ? '' : `: it wanted ${wish.text}`}.`, [call, wish?.step], promises));
+  const told = earlier.filter(
+    (sign) =>
+      sign.text === chosen.value &&
+      (promises.some(({ from, sentBy }) => from === sign.node && sign.seq < (sentBy?.seq ?? Infinity)) ||
+        sign.node === rank.node),
+  );
+  const bound =
+    told.length === 0 ? null : told.reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) > 0 ? sign : best));
+  reasons.push(
+    reasonOf(
+      call,
+      `${proposer} had asked for these votes${gaveUp ? `, though it wanted ${wish.text}` : wish === null ? '' : `: it wanted ${wish.text}`}.`,
+      [call, wish?.step],
+      promises,
+    ),
+  );
 
   if (bound !== null) {
     const own = bound.node === rank.node;
     const said = own ? 'it' : nameOf(bound.node);
     const why = `${gaveUp ? 'it had to' : 'it could ask for nothing else'}: ${said} had ${words.held} ${value} at ${shown(bound.rank!).text}${own ? '' : ', and said so in its answer'}.`;
     reasons.push(reasonOf(bound, why, [bound.step, ...promises.map(({ sentBy }) => sentBy)], promises));
-    const first = earlier.filter(({ text }) => text === chosen.value).reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) < 0 ? sign : best));
-    const origin = latest(trace.signs.filter((sign) => sign.type === 'asked' && sign.node === first.rank!.node && sign.seq < first.seq && sign.text === chosen.value));
+    const first = earlier
+      .filter(({ text }) => text === chosen.value)
+      .reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) < 0 ? sign : best));
+    const origin = latest(
+      trace.signs.filter(
+        (sign) =>
+          sign.type === 'asked' && sign.node === first.rank!.node && sign.seq < first.seq && sign.text === chosen.value,
+      ),
+    );
     if (origin !== null && votes.every((sign) => sign.text === chosen.value || sign.seq > first.seq)) {
-      reasons.push(reasonOf(origin, `${nameOf(origin.node)} was free to ask for ${value}: nobody had ${words.held} anything before.`, [origin.step]));
+      reasons.push(
+        reasonOf(
+          origin,
+          `${nameOf(origin.node)} was free to ask for ${value}: nobody had ${words.held} anything before.`,
+          [origin.step],
+        ),
+      );
     }
     return reasons;
   }
-  const office = trace.spans.findLast(({ type, node, from }) => type === 'leads' && node === rank.node && from <= call.at);
-  if (office !== undefined) reasons.push(reasonOf({ seq: office.seq, at: office.from }, `${proposer} leads with ${shown(rank).text}: what it was promised then holds for every ${known.protocol.slotName} since.`, []));
-  else if (promises.length > 0) reasons.push(reasonOf(latestOf(promises), `It was free to: ${namesOf(promises.map(({ from }) => from))} had ${words.held} nothing before.`, promises.map(({ sentBy }) => sentBy), promises));
+  const office = trace.spans.findLast(
+    ({ type, node, from }) => type === 'leads' && node === rank.node && from <= call.at,
+  );
+  if (office !== undefined)
+    reasons.push(
+      reasonOf(
+        { seq: office.seq, at: office.from },
+        `${proposer} leads with ${shown(rank).text}: what it was promised then holds for every ${known.protocol.slotName} since.`,
+        [],
+      ),
+    );
+  else if (promises.length > 0)
+    reasons.push(
+      reasonOf(
+        latestOf(promises),
+        `It was free to: ${namesOf(promises.map(({ from }) => from))} had ${words.held} nothing before.`,
+        promises.map(({ sentBy }) => sentBy),
+        promises,
+      ),
+    );
   return reasons;
 }
 
 /** What led to it, step by step: who had said what to whom. */
 function heard({ protocol, trace, chosen }: Known, decided: Sign): Reason[] {
-  const isTimeout = decided.step !== null && trace.signs.some(({ type, step }) => type === 'timer' && step === decided.step);
-  const reasons = [reasonOf(decided, `${nameOf(decided.node)} ${isTimeout ? 'timed out, and decided' : 'knew it first'}: ${chosen.value}.`, [decided.step])];
+  const isTimeout =
+    decided.step !== null && trace.signs.some(({ type, step }) => type === 'timer' && step === decided.step);
+  const reasons = [
+    reasonOf(
+      decided,
+      `${nameOf(decided.node)} ${isTimeout ? 'timed out, and decided' : 'knew it first'}: ${chosen.value}.`,
+      [decided.step],
+    ),
+  ];
   if (decided.step === null) return reasons;
   for (const flights of coneOf(decided.step, 'causes', TOLD_MAX)) {
     const { kind } = flights[0]!;
     const same = flights.filter((flight) => flight.kind === kind);
     const text = `${namesOf(same.map(({ from }) => from))} had said ${protocol.messages[kind]!.name} to ${namesOf(same.map(({ to }) => to))}.`;
-    reasons.push(reasonOf(latestOf(same), text, same.flatMap(({ sentBy }) => sentBy ?? []), same));
+    reasons.push(
+      reasonOf(
+        latestOf(same),
+        text,
+        same.flatMap(({ sentBy }) => sentBy ?? []),
+        same,
+      ),
+    );
   }
-  const wish = latest(trace.signs.filter((sign) => sign.type === 'asked' && sign.seq < decided.seq && sign.slot === chosen.slot));
-  return wish === null ? reasons : [...reasons, reasonOf(wish, `${nameOf(wish.node)} was asked for ${wish.text}.`, [wish.step])];
+  const wish = latest(
+    trace.signs.filter((sign) => sign.type === 'asked' && sign.seq < decided.seq && sign.slot === chosen.slot),
+  );
+  return wish === null
+    ? reasons
+    : [...reasons, reasonOf(wish, `${nameOf(wish.node)} was asked for ${wish.text}.`, [wish.step])];
 }
 
 function latest(signs: readonly Sign[]): Sign | null {

@@ -38,6 +38,18 @@ export function numberText(number: number): string {
 }
 
 /** @param steps those that are lit with it, the one it is about first */
-export function reasonOf({ seq, at }: { readonly seq: number; readonly at: number }, text: string, steps: readonly (Step | null | undefined)[], flights: readonly Flight[] = []): Reason {
-  return { text: capital(text), seq, at, node: steps.find((step) => step?.seq === seq || step?.at === at)?.node ?? steps[0]?.node ?? null, steps: steps.filter((step) => step !== null && step !== undefined), flights };
+export function reasonOf(
+  { seq, at }: { readonly seq: number; readonly at: number },
+  text: string,
+  steps: readonly (Step | null | undefined)[],
+  flights: readonly Flight[] = [],
+): Reason {
+  return {
+    text: capital(text),
+    seq,
+    at,
+    node: steps.find((step) => step?.seq === seq || step?.at === at)?.node ?? steps[0]?.node ?? null,
+    steps: steps.filter((step) => step !== null && step !== undefined),
+    flights,
+  };
 }

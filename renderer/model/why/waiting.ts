@@ -1,8 +1,19 @@
 /**
- * What somebody waits for, and since when: whom it has asked, who has answered, and what keeps the others from it, with what
- * a person can do about that. Found in the packets of its last question, so it holds for every protocol. Pure.
+ * What somebody waits for, and since when: whom it has asked, who has answered, and what keeps the others from it, with
+ * what a person can do about that. Found in the packets of its last question, so it holds for every protocol. Pure.
  */
-import { connected, isClient, nameOf, type AnyProtocol, type Flight, type NodeId, type NodeWorld, type Step, type Trace, type World } from '../../../src/contract/index.ts';
+import {
+  connected,
+  isClient,
+  nameOf,
+  type AnyProtocol,
+  type Flight,
+  type NodeId,
+  type NodeWorld,
+  type Step,
+  type Trace,
+  type World,
+} from '../../../src/contract/index.ts';
 import { capital } from '../../moment-text.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isFrozen } from '../freeze.ts';
@@ -18,7 +29,18 @@ export interface Known {
 }
 
 /** What has become of a question at one of those who were asked. */
-export type State = 'answered' | 'refused' | 'down' | 'frozen' | 'saving' | 'cut off' | 'all lost' | 'lost' | 'under way' | 'answer under way' | 'answer lost';
+export type State =
+  | 'answered'
+  | 'refused'
+  | 'down'
+  | 'frozen'
+  | 'saving'
+  | 'cut off'
+  | 'all lost'
+  | 'lost'
+  | 'under way'
+  | 'answer under way'
+  | 'answer lost';
 
 /** Everybody who is trying to have something decided in a slot, and what each waits for. */
 export function whyWaiting(known: Known, slot: number): Explanation {
@@ -32,15 +54,29 @@ export function whyWaiting(known: Known, slot: number): Explanation {
     if (view === null || face.trying(view) === null) continue;
     const attempt = face.attempt(cluster, view)!;
     const question = questionOf(known, shown.node);
-    const since = question ?? trace.signs.findLast((sign) => sign.type === 'asked' && sign.node === shown.node && sign.seq < world.seq);
+    const since =
+      question ??
+      trace.signs.findLast((sign) => sign.type === 'asked' && sign.node === shown.node && sign.seq < world.seq);
     const states = question === null ? new Map<NodeId, State>() : statesOf(world, protocol, question);
     const text = `${nameOf(shown.node)} ${attempt.text}${states.size === 0 ? '' : `. ${statesText(states)}`}.`;
     const flights = question?.sent ?? [];
-    reasons.push({ text, seq: since?.seq ?? null, at: since?.at ?? null, node: shown.node, steps: question === null ? [] : [question], flights: [...flights, ...flights.flatMap((flight) => answersTo(flight, protocol))].filter((flight) => isSent(world, flight)) });
+    reasons.push({
+      text,
+      seq: since?.seq ?? null,
+      at: since?.at ?? null,
+      node: shown.node,
+      steps: question === null ? [] : [question],
+      flights: [...flights, ...flights.flatMap((flight) => answersTo(flight, protocol))].filter((flight) =>
+        isSent(world, flight),
+      ),
+    });
     remedies.push(...remediesFor(world, states));
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
-  const summary = reasons.length > 0 ? `Nothing is ${face.words.chosen} in it yet.` : `Nobody is trying to have anything ${face.words.chosen} in it.`;
+  const summary =
+    reasons.length > 0
+      ? `Nothing is ${face.words.chosen} in it yet.`
+      : `Nobody is trying to have anything ${face.words.chosen} in it.`;
   if (reasons.length === 0) reasons.push(...clientsWait(known, remedies));
   const down = serversDown(world);
   return { title, summary: `${summary}${down.text}`, reasons, remedies: unique([...remedies, ...down.remedies]) };
@@ -49,7 +85,10 @@ export function whyWaiting(known: Known, slot: number): Explanation {
 /** @returns a sentence to follow another, or none */
 export function serversDown(world: World): { readonly text: string; readonly remedies: readonly Remedy[] } {
   const down = [...world.nodes.values()].filter(({ node, up }) => !up && !isClient(node)).map(({ node }) => node);
-  return { text: down.length === 0 ? '' : ` ${namesOf(down)} ${down.length === 1 ? 'is' : 'are'} down.`, remedies: down.map((node) => ({ action: 'restart', node })) };
+  return {
+    text: down.length === 0 ? '' : ` ${namesOf(down)} ${down.length === 1 ? 'is' : 'are'} down.`,
+    remedies: down.map((node) => ({ action: 'restart', node })),
+  };
 }
 
 export function clientsWait(known: Known, remedies: Remedy[]): Reason[] {
@@ -61,7 +100,11 @@ function clientWaits({ trace, world }: Known, { node, view }: NodeWorld, remedie
   const [oldest] = view?.client?.waiting ?? [];
   const last = oldest && trace.flights.findLast((flight) => flight.from === node && isSent(world, flight));
   if (oldest === undefined || last === undefined) return null;
-  const isSame = ({ from, kind, body }: Flight): boolean => from === node && kind === last.kind && body.length === last.body.length && body.every((byte, at) => byte === last.body[at]);
+  const isSame = ({ from, kind, body }: Flight): boolean =>
+    from === node &&
+    kind === last.kind &&
+    body.length === last.body.length &&
+    body.every((byte, at) => byte === last.body[at]);
   const first = trace.flights.find(isSame)!;
   const often = oldest.attempts > 1 ? `, and has asked ${oldest.attempts} times` : '';
   const leader = leaderOf(world)?.node;
@@ -85,7 +128,9 @@ export function fateOf(world: World, { fate, endSeq }: Flight): Flight['fate'] {
 function questionOf({ trace, world, protocol: { messages } }: Known, node: NodeId): Step | null {
   // Of each phase, the first kind of message is the question.
   const questions = ['phase1', 'phase2'].map((phase) => messages.findIndex(({ family }) => family === phase));
-  const asks = trace.flights.findLast((flight) => flight.from === node && flight.to !== node && isSent(world, flight) && questions.includes(flight.kind));
+  const asks = trace.flights.findLast(
+    (flight) => flight.from === node && flight.to !== node && isSent(world, flight) && questions.includes(flight.kind),
+  );
   return asks?.sentBy ?? null;
 }
 
@@ -96,7 +141,8 @@ function answersTo({ takenBy, from }: Flight, { messages }: AnyProtocol): readon
 function statesOf(world: World, protocol: AnyProtocol, question: Step): Map<NodeId, State> {
   const states = new Map<NodeId, State>();
   for (const flight of question.sent) {
-    if (flight.kind === question.sent[0]!.kind && flight.to !== question.node && world.nodes.has(flight.to)) states.set(flight.to, stateOf(world, protocol, flight));
+    if (flight.kind === question.sent[0]!.kind && flight.to !== question.node && world.nodes.has(flight.to))
+      states.set(flight.to, stateOf(world, protocol, flight));
   }
   return states;
 }
@@ -114,7 +160,8 @@ export function obstacleOf(world: World, flight: Flight, answers: readonly Fligh
   if (other?.up !== true) return 'down';
   if (isFrozen(other, world.at)) return 'frozen';
   const { reaches } = clusterOf(world);
-  const isLinked = (lossless: boolean): boolean => reaches(flight.from, flight.to, lossless) && reaches(flight.to, flight.from, lossless);
+  const isLinked = (lossless: boolean): boolean =>
+    reaches(flight.from, flight.to, lossless) && reaches(flight.to, flight.from, lossless);
   if (!connected(world.groups, flight.from, flight.to) || !isLinked(true)) return 'cut off';
   if (!isLinked(false)) return 'all lost';
   const sent = answers.filter((one) => isSent(world, one));
@@ -129,7 +176,8 @@ export function statesText(states: ReadonlyMap<NodeId, State>): string {
     answered: (one) => (one ? 'has answered' : 'have answered'),
     refused: (one) => (one ? 'has refused' : 'have refused'),
     'answer under way': (one) => (one ? 'has an answer on its way' : 'have answers on their way'),
-    'answer lost': (one) => (one ? 'has answered, but the packet was lost' : 'have answered, but the packets were lost'),
+    'answer lost': (one) =>
+      one ? 'has answered, but the packet was lost' : 'have answered, but the packets were lost',
     'under way': (one) => (one ? 'has not answered yet' : 'have not answered yet'),
     saving: (one) => (one ? 'waits for its disk' : 'wait for their disks'),
     'cut off': (one) => (one ? 'is cut off from it' : 'are cut off from it'),
@@ -156,5 +204,7 @@ export function remediesFor(world: World, states: ReadonlyMap<NodeId, State>): R
 }
 
 export function unique(remedies: readonly Remedy[]): readonly Remedy[] {
-  return remedies.filter((one, i) => remedies.findIndex(({ action, node }) => action === one.action && node === one.node) === i);
+  return remedies.filter(
+    (one, i) => remedies.findIndex(({ action, node }) => action === one.action && node === one.node) === i,
+  );
 }

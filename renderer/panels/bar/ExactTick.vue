@@ -25,14 +25,21 @@ const looks = {
 const look = computed(() => looks[state.value]);
 const tip = computed(() => {
   if (state.value === 'diverged') return 'Replayed, this run gives other events. Click to see where.';
-  const meaning = 'Synod replays everything from the seed and your commands alone, and compares every event byte by byte.';
+  const meaning =
+    'Synod replays everything from the seed and your commands alone, and compares every event byte by byte.';
   return `${state.value === 'exact' ? 'This run replays exactly.' : 'Catching up.'} ${meaning} Click to see how many.`;
 });
 </script>
 
 <template>
   <UiTip :text="tip">
-    <button type="button" class="tick" :class="state" :aria-label="`This run is ${look.label}`" @click="ui.open({ name: 'exactness' })">
+    <button
+      type="button"
+      class="tick"
+      :class="state"
+      :aria-label="`This run is ${look.label}`"
+      @click="ui.open({ name: 'exactness' })"
+    >
       <component :is="look.icon" aria-hidden="true" /><span class="word">{{ look.label }}</span>
     </button>
   </UiTip>

@@ -28,7 +28,13 @@ const text = computed(() => {
       <ListChecks aria-hidden="true" />{{ text }}
     </PopoverTrigger>
     <PopoverPortal>
-      <PopoverContent class="menu" align="end" :side-offset="4" :collision-padding="8" aria-label="Expectations of the scenario">
+      <PopoverContent
+        class="menu"
+        align="end"
+        :side-offset="4"
+        :collision-padding="8"
+        aria-label="Expectations of the scenario"
+      >
         <div class="expectations">
           <h2>This scenario expects</h2>
           <ul>

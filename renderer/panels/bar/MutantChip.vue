@@ -9,13 +9,20 @@ import { useRun } from '../../stores/run.ts';
 const run = useRun();
 const mutant = computed(() => (run.session === null ? null : mutantOf(run.session.header)));
 const tip = computed(() =>
-  mutant.value === null ? '' : `${mutant.value.meaning} This run uses a changed ${run.protocol.title} (${mutant.value.name}) to test the checks.`,
+  mutant.value === null
+    ? ''
+    : `${mutant.value.meaning} This run uses a changed ${run.protocol.title} (${mutant.value.name}) to test the checks.`,
 );
 </script>
 
 <template>
   <UiTip v-if="mutant !== null" :text="tip">
-    <p class="bar-chip mutant" tabindex="0"><Unplug aria-hidden="true" /><span class="truncate"><strong>{{ mutant.control === true ? 'Changed' : 'Broken' }} on purpose</strong><span class="meaning">: {{ mutant.meaning }}</span></span></p>
+    <p class="bar-chip mutant" tabindex="0">
+      <Unplug aria-hidden="true" /><span class="truncate"
+        ><strong>{{ mutant.control === true ? 'Changed' : 'Broken' }} on purpose</strong
+        ><span class="meaning">: {{ mutant.meaning }}</span></span
+      >
+    </p>
   </UiTip>
 </template>
 

@@ -1,7 +1,13 @@
 <script setup lang="ts">
 /** The runs that somebody worked on, as a menu within the menu of the run. */
 import { ChevronRight, History } from '@lucide/vue';
-import { DropdownMenuItem, DropdownMenuPortal, DropdownMenuSub, DropdownMenuSubContent, DropdownMenuSubTrigger } from 'reka-ui';
+import {
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuSub,
+  DropdownMenuSubContent,
+  DropdownMenuSubTrigger,
+} from 'reka-ui';
 import { dateText, recentText } from '../../../src/contract/index.ts';
 import { useFiles } from '../../stores/files.ts';
 
@@ -15,7 +21,14 @@ const files = useFiles();
     </DropdownMenuSubTrigger>
     <DropdownMenuPortal>
       <DropdownMenuSubContent class="menu recent" :collision-padding="8" aria-label="Recent runs">
-        <DropdownMenuItem v-for="found in files.recent" :key="found.id" class="menu-item" :title="found.lost" :disabled="found.branches === 0" @select="files.openRecent(found)">
+        <DropdownMenuItem
+          v-for="found in files.recent"
+          :key="found.id"
+          class="menu-item"
+          :title="found.lost"
+          :disabled="found.branches === 0"
+          @select="files.openRecent(found)"
+        >
           <span class="text">
             <span class="truncate">{{ found.name }}</span>
             <span class="about truncate">{{ recentText(found) }}{{ found.lost === '' ? '' : ', damaged' }}</span>

@@ -1,7 +1,14 @@
 <script setup lang="ts">
 /** Which run this is, and all that can be done with runs and files. */
 import { ChevronDown } from '@lucide/vue';
-import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuTrigger } from 'reka-ui';
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuSeparator,
+  DropdownMenuTrigger,
+} from 'reka-ui';
 import { computed } from 'vue';
 import { useActions } from '../../actions.ts';
 import UiKeys from '../../components/UiKeys.vue';
@@ -33,7 +40,10 @@ const title = computed(() => {
 <template>
   <DropdownMenuRoot>
     <h1 class="heading">
-      <DropdownMenuTrigger class="button ghost title" :title="files.name === '' ? title : `${title}, ${files.name}${files.edited ? ', edited' : ''}`">
+      <DropdownMenuTrigger
+        class="button ghost title"
+        :title="files.name === '' ? title : `${title}, ${files.name}${files.edited ? ', edited' : ''}`"
+      >
         <span v-if="!ui.narrow || files.name === ''" class="truncate">{{ title }}</span>
         <span v-if="files.name !== ''" class="file truncate">{{ files.name }}</span>
         <span v-if="files.edited" class="edited" role="img" aria-label="edited" />
@@ -44,7 +54,14 @@ const title = computed(() => {
       <DropdownMenuContent class="menu" align="start" :side-offset="4" :collision-padding="8">
         <template v-for="(group, i) in entries" :key="i">
           <DropdownMenuSeparator v-if="i > 0" class="menu-line" />
-          <DropdownMenuItem v-for="entry in group" :key="entry.action.id" class="menu-item" :title="entry.blocked ?? entry.action.meaning" :disabled="entry.blocked !== null" @select="entry.perform()">
+          <DropdownMenuItem
+            v-for="entry in group"
+            :key="entry.action.id"
+            class="menu-item"
+            :title="entry.blocked ?? entry.action.meaning"
+            :disabled="entry.blocked !== null"
+            @select="entry.perform()"
+          >
             <component :is="entry.action.icon" aria-hidden="true" />{{ entry.title }}
             <span v-if="entry.action.chords" class="hint"><UiKeys :chord="entry.action.chords[0]!" /></span>
           </DropdownMenuItem>

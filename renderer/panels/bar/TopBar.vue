@@ -29,7 +29,9 @@ const isChanged = computed(() => run.session?.header.mutant !== undefined);
 /** The views have a row of their own. */
 const stacked = computed(() => tight.value || (isChanged.value && !roomy.value));
 /** Chips take the room of the buttons' words, and not that of the run's name. */
-const bare = computed(() => ui.narrow || (isChanged.value ? !wide.value : history.expectations.length > 0 && !roomy.value));
+const bare = computed(
+  () => ui.narrow || (isChanged.value ? !wide.value : history.expectations.length > 0 && !roomy.value),
+);
 
 const themes: readonly { value: Theme; label: string; icon: typeof Sun }[] = [
   { value: 'system', label: 'System', icon: Monitor },
@@ -45,7 +47,10 @@ const themeIcon = computed(() => themes.find(({ value }) => value === ui.theme)!
       <WordMark />
       <span class="rule" aria-hidden="true" />
       <RunMenu />
-      <UiTip v-if="run.session !== null" text="The seed of this run: the same seed and the same commands give the same run.">
+      <UiTip
+        v-if="run.session !== null"
+        text="The seed of this run: the same seed and the same commands give the same run."
+      >
         <span class="seed mono selectable" tabindex="0">seed {{ run.session.header.seed }}</span>
       </UiTip>
       <ActionButton class="new" name="new-run" look="ghost" :square="bare" />
@@ -65,7 +70,8 @@ const themeIcon = computed(() => themes.find(({ value }) => value === ui.theme)!
         <template #icon><component :is="themeIcon" aria-hidden="true" /></template>
         <DropdownMenuRadioGroup v-model="ui.theme">
           <DropdownMenuRadioItem v-for="{ value, label, icon } in themes" :key="value" class="menu-item" :value="value">
-            <component :is="icon" aria-hidden="true" />{{ label }}<Check v-if="ui.theme === value" class="check" aria-hidden="true" />
+            <component :is="icon" aria-hidden="true" />{{ label
+            }}<Check v-if="ui.theme === value" class="check" aria-hidden="true" />
           </DropdownMenuRadioItem>
         </DropdownMenuRadioGroup>
       </MenuButton>

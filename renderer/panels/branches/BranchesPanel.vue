@@ -29,13 +29,16 @@ const field = ref<HTMLInputElement[]>([]);
 const rows = computed(() => treeRows(branches.list));
 const columns = computed(() => Math.min(COLUMNS_MAX, Math.max(0, ...rows.value.map(({ column }) => column))) + 1);
 const graphWidth = computed(() => columns.value * COLUMN + 12);
-const dots = computed(() => rows.value.map(({ branch, column }, row) => ({ branch, x: xOf(column), y: row * ROW_HEIGHT + DOT_Y })));
+const dots = computed(() =>
+  rows.value.map(({ branch, column }, row) => ({ branch, x: xOf(column), y: row * ROW_HEIGHT + DOT_Y })),
+);
 const lines = computed(() =>
   rows.value.flatMap(({ branch, column, parentRow }, row) => {
     if (parentRow === null) return [];
     const from = { x: xOf(rows.value[parentRow]!.column), y: parentRow * ROW_HEIGHT + DOT_Y };
     const to = { x: xOf(column), y: row * ROW_HEIGHT + DOT_Y };
-    const path = to.x === from.x ? `M${from.x} ${from.y}V${to.y}` : `M${from.x} ${from.y}V${to.y - 10}q0 10 10 10H${to.x}`;
+    const path =
+      to.x === from.x ? `M${from.x} ${from.y}V${to.y}` : `M${from.x} ${from.y}V${to.y - 10}q0 10 10 10H${to.x}`;
     return [{ id: branch.id, path }];
   }),
 );
@@ -51,7 +54,9 @@ function facts(branch: Branch): string {
 }
 
 function left(branch: Branch): string {
-  return branch.forkedAt === null ? 'from the beginning' : `left at ${preciseTime(branch.forkedAt.at)}, event ${countText(branch.forkedAt.seq)}`;
+  return branch.forkedAt === null
+    ? 'from the beginning'
+    : `left at ${preciseTime(branch.forkedAt.at)}, event ${countText(branch.forkedAt.seq)}`;
 }
 
 async function edit(branch: Branch): Promise<void> {
@@ -68,7 +73,9 @@ async function commit(branch: Branch): Promise<void> {
 }
 
 function compare(branch: Branch): void {
-  const other = branch.current ? branches.list.find(({ id }) => id === branch.parent) ?? branches.list.find(({ id }) => id !== branch.id) : branches.current;
+  const other = branch.current
+    ? (branches.list.find(({ id }) => id === branch.parent) ?? branches.list.find(({ id }) => id !== branch.id))
+    : branches.current;
   if (other != null) ui.open({ name: 'compare', a: other.id, b: branch.id });
 }
 </script>
@@ -82,11 +89,30 @@ function compare(branch: Branch): void {
       <ActionButton name="fork" look="plain" />
     </header>
     <ul class="tree" aria-label="Branches" :style="{ '--graph': `${graphWidth}px` }">
-      <svg v-if="rows.length > 0" class="graph" :width="graphWidth" :height="rows.length * ROW_HEIGHT" aria-hidden="true">
+      <svg
+        v-if="rows.length > 0"
+        class="graph"
+        :width="graphWidth"
+        :height="rows.length * ROW_HEIGHT"
+        aria-hidden="true"
+      >
         <path v-for="line in lines" :key="line.id" :d="line.path" />
-        <circle v-for="dot in dots" :key="dot.branch.id" :class="{ current: dot.branch.current }" :cx="dot.x" :cy="dot.y" :r="dot.branch.current ? 5.5 : 4.5" />
+        <circle
+          v-for="dot in dots"
+          :key="dot.branch.id"
+          :class="{ current: dot.branch.current }"
+          :cx="dot.x"
+          :cy="dot.y"
+          :r="dot.branch.current ? 5.5 : 4.5"
+        />
       </svg>
-      <li v-for="{ branch } in rows" :key="branch.id" class="branch" :class="{ current: branch.current }" :style="{ height: `${ROW_HEIGHT}px` }">
+      <li
+        v-for="{ branch } in rows"
+        :key="branch.id"
+        class="branch"
+        :class="{ current: branch.current }"
+        :style="{ height: `${ROW_HEIGHT}px` }"
+      >
         <input
           v-if="editing === branch.id"
           ref="field"
@@ -115,13 +141,38 @@ function compare(branch: Branch): void {
         </button>
         <div v-if="editing !== branch.id" class="tools">
           <UiTip text="Rename it" side="left">
-            <button type="button" class="button ghost square" :aria-label="`Rename ${branch.name}`" @click="edit(branch)"><Pencil aria-hidden="true" /></button>
+            <button
+              type="button"
+              class="button ghost square"
+              :aria-label="`Rename ${branch.name}`"
+              @click="edit(branch)"
+            >
+              <Pencil aria-hidden="true" />
+            </button>
           </UiTip>
-          <UiTip v-if="branches.list.length > 1" :text="branch.current ? 'Compare it with another branch' : 'Compare it with the current branch'" side="left">
-            <button type="button" class="button ghost square" :aria-label="`Compare ${branch.name}`" @click="compare(branch)"><GitCompareArrows aria-hidden="true" /></button>
+          <UiTip
+            v-if="branches.list.length > 1"
+            :text="branch.current ? 'Compare it with another branch' : 'Compare it with the current branch'"
+            side="left"
+          >
+            <button
+              type="button"
+              class="button ghost square"
+              :aria-label="`Compare ${branch.name}`"
+              @click="compare(branch)"
+            >
+              <GitCompareArrows aria-hidden="true" />
+            </button>
           </UiTip>
           <UiTip v-if="!branch.current" text="Delete it. Undo brings it back." side="left">
-            <button type="button" class="button ghost square" :aria-label="`Delete ${branch.name}`" @click="branches.remove(branch)"><Trash2 aria-hidden="true" /></button>
+            <button
+              type="button"
+              class="button ghost square"
+              :aria-label="`Delete ${branch.name}`"
+              @click="branches.remove(branch)"
+            >
+              <Trash2 aria-hidden="true" />
+            </button>
           </UiTip>
         </div>
       </li>

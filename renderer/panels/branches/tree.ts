@@ -24,7 +24,9 @@ export function treeRows(branches: readonly Branch[]): TreeRow[] {
   const place = (branch: Branch, column: number, parentRow: number | null): void => {
     const row = rows.length;
     rows.push({ branch, column, parentRow });
-    const below = [...(children.get(branch.id) ?? [])].sort((a, b) => (b.forkedAt?.seq ?? 0) - (a.forkedAt?.seq ?? 0) || b.id - a.id);
+    const below = [...(children.get(branch.id) ?? [])].sort(
+      (a, b) => (b.forkedAt?.seq ?? 0) - (a.forkedAt?.seq ?? 0) || b.id - a.id,
+    );
     for (const child of below) place(child, column + 1, row);
   };
   for (const root of children.get(null) ?? []) place(root, 0, null);

@@ -35,12 +35,21 @@ watch(
 
 <template>
   <li ref="row" class="check" :class="[state, { open }]" :data-check="check.name">
-    <component :is="check.known.length > 0 ? 'button' : 'div'" class="head" v-bind="check.known.length > 0 ? { type: 'button', 'aria-expanded': open } : {}" @click="check.known.length > 0 && $emit('toggle')">
+    <component
+      :is="check.known.length > 0 ? 'button' : 'div'"
+      class="head"
+      v-bind="check.known.length > 0 ? { type: 'button', 'aria-expanded': open } : {}"
+      @click="check.known.length > 0 && $emit('toggle')"
+    >
       <component :is="looks[state].icon" class="icon" aria-hidden="true" />
       <span class="what">
-        <span class="line"><span class="name">{{ check.name }}</span><span class="state">{{ looks[state].word }}</span></span>
+        <span class="line"
+          ><span class="name">{{ check.name }}</span><span class="state">{{ looks[state].word }}</span></span
+        >
         <span class="meaning">{{ check.meaning }}</span>
-        <span v-if="since !== ''" class="since">{{ since }}<template v-if="check.known.length > 1"> · {{ check.known.length }} times</template></span>
+        <span v-if="since !== ''" class="since"
+          >{{ since }}<template v-if="check.known.length > 1"> · {{ check.known.length }} times</template></span
+        >
       </span>
       <ChevronRight v-if="check.known.length > 0" class="turn" aria-hidden="true" />
     </component>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** What is checked while the run goes on, how each check stands at the moment that is shown, and what contradicts it. */
+/**
+ * What is checked while the run goes on, how each check stands at the moment that is shown, and what contradicts it.
+ */
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed } from 'vue';
 import { groupsOfChecks, VIOLATIONS_KEPT_MAX, type CheckGroup } from '../../../src/contract/index.ts';
@@ -8,7 +10,10 @@ import { useChecks, type CheckState } from '../../stores/checks.ts';
 import CheckRow from './CheckRow.vue';
 
 const labels: Readonly<Record<CheckGroup, { readonly title: string; readonly meaning: string }>> = {
-  invariant: { title: 'Invariants', meaning: 'Properties that must hold for everything that nodes send, save and learn.' },
+  invariant: {
+    title: 'Invariants',
+    meaning: 'Properties that must hold for everything that nodes send, save and learn.',
+  },
   conformance: { title: 'Specification', meaning: 'The specification must allow every step of every node.' },
 };
 
@@ -17,17 +22,23 @@ const total = computed(() => checks.states.length);
 /** Violated in this run stands first, and stays there whichever moment is shown. */
 const sections = computed(() => {
   const failed = checks.states.filter(({ known }) => known.length > 0);
-  const groups = groupsOfChecks.map((group) => ({ ...labels[group], name: group, checks: checks.states.filter((check) => check.group === group && check.known.length === 0) }));
+  const groups = groupsOfChecks.map((group) => ({
+    ...labels[group],
+    name: group,
+    checks: checks.states.filter((check) => check.group === group && check.known.length === 0),
+  }));
   const violated = { name: 'violated', title: 'Violated in this run', meaning: '', checks: failed };
   return [violated, ...groups].filter((section) => section.checks.length > 0);
 });
 const later = computed(() => checks.states.filter(({ now, known }) => now.length === 0 && known.length > 0).length);
 const summary = computed(() => {
-  if (checks.violated > 0) return `${checks.violated} of ${total.value} checks ${checks.violated === 1 ? 'is' : 'are'} violated`;
+  if (checks.violated > 0)
+    return `${checks.violated} of ${total.value} checks ${checks.violated === 1 ? 'is' : 'are'} violated`;
   return `All ${total.value} checks hold`;
 });
 const aside = computed(() => {
-  if (later.value > 0) return `At this moment. Later in this run ${later.value === 1 ? 'one more is' : `${later.value} more are`} violated.`;
+  if (later.value > 0)
+    return `At this moment. Later in this run ${later.value === 1 ? 'one more is' : `${later.value} more are`} violated.`;
   if (checks.violated > 0) return 'A violated check stays violated for the rest of the run.';
   return 'Checked after every step of every node.';
 });
@@ -52,10 +63,18 @@ function toggle({ name }: CheckState): void {
         <h3>{{ section.title }}<span class="count">{{ section.checks.length }}</span></h3>
         <p v-if="section.meaning !== ''" class="about">{{ section.meaning }}</p>
         <ul>
-          <CheckRow v-for="check in section.checks" :key="check.name" :check="check" :open="checks.open === check.name && check.known.length > 0" @toggle="toggle(check)" />
+          <CheckRow
+            v-for="check in section.checks"
+            :key="check.name"
+            :check="check"
+            :open="checks.open === check.name && check.known.length > 0"
+            @toggle="toggle(check)"
+          />
         </ul>
       </section>
-      <p v-if="checks.known.length >= VIOLATIONS_KEPT_MAX" class="note">The first {{ VIOLATIONS_KEPT_MAX }} violations are kept; there may be more.</p>
+      <p v-if="checks.known.length >= VIOLATIONS_KEPT_MAX" class="note">
+        The first {{ VIOLATIONS_KEPT_MAX }} violations are kept; there may be more.
+      </p>
     </template>
   </section>
 </template>

@@ -19,7 +19,12 @@ const told = useEventSentences(() => props.violation.events);
 const rows = computed(() =>
   props.violation.events.map((seq) => {
     const found = told.get(seq) ?? null;
-    return { seq, found, parts: found === null ? [] : stretches(run.face, found.text), shown: history.position === seq + 1 };
+    return {
+      seq,
+      found,
+      parts: found === null ? [] : stretches(run.face, found.text),
+      shown: history.position === seq + 1,
+    };
   }),
 );
 
@@ -49,7 +54,9 @@ function look(seq: number): void {
         <span class="sentence"
           ><template v-if="found === null">event {{ countText(seq + 1) }}</template
           ><template v-for="(part, i) in parts" :key="i"
-            ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{ part.text }}</span
+            ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{
+              part.text
+            }}</span
             ><span v-else-if="part.value" class="word">{{ part.text }}</span
             ><template v-else>{{ part.text }}</template></template
           ></span

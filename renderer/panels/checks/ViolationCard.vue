@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * A check has failed and the run stands still: which, what it means, which two facts contradict each other, and what can
- * be done now. Beside the stage and not on it, for the stage shows how it came about. Once closed it stays away until
- * there is something new.
+ * A check has failed and the run stands still: which, what it means, which two facts contradict each other, and what
+ * can be done now. Beside the stage and not on it, for the stage shows how it came about. Once closed it stays away
+ * until there is something new.
  */
 import { ChevronRight, Play, TriangleAlert, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
@@ -61,25 +61,38 @@ function goOn(): void {
       <TriangleAlert class="icon" aria-hidden="true" />
       <h2>{{ consequence === '' ? `${violation.check} is violated` : consequence }}</h2>
       <UiTip text="Close. The violation stays listed in Checks.">
-        <button type="button" class="button ghost square" aria-label="Close" @click="checks.close()"><X aria-hidden="true" /></button>
+        <button type="button" class="button ghost square" aria-label="Close" @click="checks.close()">
+          <X aria-hidden="true" />
+        </button>
       </UiTip>
     </header>
     <div class="body">
-      <p class="meaning"><template v-if="consequence !== ''">{{ violation.check }} is violated. </template>{{ meaning }}</p>
+      <p class="meaning">
+        <template v-if="consequence !== ''">{{ violation.check }} is violated. </template>{{ meaning }}
+      </p>
       <p class="text selectable">{{ factsText(violation) }}</p>
       <p class="place">{{ placeText(violation) }}<template v-if="more > 0"> · and {{ more }} more</template></p>
       <div class="buttons">
         <button type="button" class="button primary" @click="history.seek(violation.seq + 1)">Show the moment</button>
-        <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which it comes to that."><button type="button" class="button" @click="why.play(' disaster')">Show how</button></UiTip>
-        <UiTip v-if="(run.session?.readOnly ?? '') === ''" text="Continues the run. It pauses again at the next violation.">
+        <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which it comes to that."
+          ><button type="button" class="button" @click="why.play(' disaster')">Show how</button></UiTip
+        >
+        <UiTip
+          v-if="(run.session?.readOnly ?? '') === ''"
+          text="Continues the run. It pauses again at the next violation."
+        >
           <button type="button" class="button" @click="goOn"><Play aria-hidden="true" />Continue</button>
         </UiTip>
-        <button v-if="ui.tab !== 'checks'" type="button" class="button" @click="checks.show(violation.check)">Open Checks</button>
+        <button v-if="ui.tab !== 'checks'" type="button" class="button" @click="checks.show(violation.check)">
+          Open Checks
+        </button>
         <UiTip text="Saves a file that replays to the same violation.">
           <button type="button" class="button" @click="files.save(false)">Save this run</button>
         </UiTip>
       </div>
-      <button type="button" class="button ghost behind" :aria-expanded="isOpen" @click="isOpen = !isOpen"><ChevronRight aria-hidden="true" />Events that led to it</button>
+      <button type="button" class="button ghost behind" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+        <ChevronRight aria-hidden="true" />Events that led to it
+      </button>
       <EventsBehind v-if="isOpen" :violation="violation" />
     </div>
   </section>

@@ -37,11 +37,27 @@ onUnmounted(() => (checks.marked = []));
   <div class="details">
     <div v-if="violations.length > 1" class="pager" role="group" aria-label="Violations of this check">
       <UiTip text="Previous violation">
-        <button type="button" class="button ghost square" aria-label="Previous violation" :aria-disabled="at === 0" @click="go(-1)"><ChevronLeft aria-hidden="true" /></button>
+        <button
+          type="button"
+          class="button ghost square"
+          aria-label="Previous violation"
+          :aria-disabled="at === 0"
+          @click="go(-1)"
+        >
+          <ChevronLeft aria-hidden="true" />
+        </button>
       </UiTip>
       <span aria-live="polite">{{ at + 1 }} of {{ violations.length }}</span>
       <UiTip text="Next violation">
-        <button type="button" class="button ghost square" aria-label="Next violation" :aria-disabled="at === violations.length - 1" @click="go(1)"><ChevronRight aria-hidden="true" /></button>
+        <button
+          type="button"
+          class="button ghost square"
+          aria-label="Next violation"
+          :aria-disabled="at === violations.length - 1"
+          @click="go(1)"
+        >
+          <ChevronRight aria-hidden="true" />
+        </button>
       </UiTip>
     </div>
     <p class="text selectable">{{ factsText(violation) }}</p>

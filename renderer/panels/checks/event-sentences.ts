@@ -30,12 +30,22 @@ export function useEventSentences(events: () => readonly number[]): ReadonlyMap<
 
   function take(row: LogRow): void {
     const { event, nodes } = row;
-    told.set(event.seq, { at: event.at, text: sentence(run.protocol, row), node: 'node' in event ? event.node : (nodes[0] ?? null) });
+    told.set(event.seq, {
+      at: event.at,
+      text: sentence(run.protocol, row),
+      node: 'node' in event ? event.node : (nodes[0] ?? null),
+    });
   }
 
   async function ask(of: number, seq: number): Promise<void> {
     asked.add(seq);
-    const answer = await window.synod.request('history:seek', { run: of, seq: seq + 1, before: 1, after: 0, pause: false });
+    const answer = await window.synod.request('history:seek', {
+      run: of,
+      seq: seq + 1,
+      before: 1,
+      after: 0,
+      pause: false,
+    });
     if (!answer.ok || run.session?.run !== of) return;
     const { rows } = pastOf(answer.value, 0, null);
     const row = rows.at(rows.end - 1);

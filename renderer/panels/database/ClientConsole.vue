@@ -16,7 +16,11 @@ import TransactionForm from './TransactionForm.vue';
 import { waitOf } from './waiting.ts';
 
 const forms: readonly { readonly value: Form; readonly label: string; readonly meaning: string }[] = [
-  { value: 'transaction', label: 'Transaction', meaning: 'Begin a transaction, add writes, then commit them all at once.' },
+  {
+    value: 'transaction',
+    label: 'Transaction',
+    meaning: 'Begin a transaction, add writes, then commit them all at once.',
+  },
   { value: 'get', label: 'Get', meaning: 'Reads the value of a key.' },
   { value: 'put', label: 'Put', meaning: 'Writes the value of a key outside a transaction.' },
   { value: 'cas', label: 'Swap', meaning: 'Compare and swap: writes a value if the key still has the one you expect.' },
@@ -44,18 +48,43 @@ function show(next: unknown): void {
 
 <template>
   <section class="console" aria-label="Send a request">
-    <ToggleGroupRoot class="segments" type="single" aria-label="Kind of request" :model-value="database.form" @update:model-value="show">
+    <ToggleGroupRoot
+      class="segments"
+      type="single"
+      aria-label="Kind of request"
+      :model-value="database.form"
+      @update:model-value="show"
+    >
       <UiTip v-for="form in forms" :key="form.value" :text="form.meaning">
-        <ToggleGroupItem class="segment" :value="form.value" :data-state="database.form === form.value ? 'on' : 'off'">{{ form.label }}</ToggleGroupItem>
+        <ToggleGroupItem
+          class="segment"
+          :value="form.value"
+          :data-state="database.form === form.value ? 'on' : 'off'"
+          >{{ form.label }}</ToggleGroupItem
+        >
       </UiTip>
     </ToggleGroupRoot>
     <RunFieldset>
       <TransactionForm v-if="database.form === 'transaction'" :down="isDown" />
       <RegisterForm v-else :down="isDown" />
     </RunFieldset>
-    <OperationRow v-if="latest !== null" class="latest" role="status" :asked="latest.asked" :wait="latest.wait" :missed="latest.missed" :start="latest.asked.from" :end="run.frameNow" full />
-    <p v-if="isDown && database.client !== null" class="note" role="status">{{ nameOf(database.client) }} has crashed. Restart it, or use another client.</p>
-    <p v-else-if="!run.playing && run.locked === null" class="note paused">The run is paused. The client sends your request when you press Play.</p>
+    <OperationRow
+      v-if="latest !== null"
+      class="latest"
+      role="status"
+      :asked="latest.asked"
+      :wait="latest.wait"
+      :missed="latest.missed"
+      :start="latest.asked.from"
+      :end="run.frameNow"
+      full
+    />
+    <p v-if="isDown && database.client !== null" class="note" role="status">
+      {{ nameOf(database.client) }} has crashed. Restart it, or use another client.
+    </p>
+    <p v-else-if="!run.playing && run.locked === null" class="note paused">
+      The run is paused. The client sends your request when you press Play.
+    </p>
   </section>
 </template>
 

@@ -35,8 +35,16 @@ function choose(next: unknown): void {
       <LowerTools v-if="shown">
         <div class="tools">
           <WhoAsks />
-          <ToggleGroupRoot class="segments views" type="single" aria-label="What is shown" :model-value="database.view" @update:model-value="choose">
-            <ToggleGroupItem v-for="view in views" :key="view.value" class="segment" :value="view.value">{{ view.label }}</ToggleGroupItem>
+          <ToggleGroupRoot
+            class="segments views"
+            type="single"
+            aria-label="What is shown"
+            :model-value="database.view"
+            @update:model-value="choose"
+          >
+            <ToggleGroupItem v-for="view in views" :key="view.value" class="segment" :value="view.value">{{
+              view.label
+            }}</ToggleGroupItem>
           </ToggleGroupRoot>
         </div>
       </LowerTools>

@@ -57,11 +57,15 @@ function tip(server: ServerState): string {
   const { node, up, seen, lag, standing, leads, deposed, applied } = server;
   const name = nameOf(node);
   const slots = `${lag} ${slotWord(run.protocol, lag)}`;
-  const parts = [seen ? `${name} has applied the log up to ${slotWord(run.protocol)} ${applied}` : `${name} has not reported yet`];
+  const parts = [
+    seen ? `${name} has applied the log up to ${slotWord(run.protocol)} ${applied}` : `${name} has not reported yet`,
+  ];
   if (lag > 0) parts.push(`${slots} behind the most advanced server`);
   if (leads) parts.push('it leads');
-  if (deposed) parts.push(`it believes that it leads, but a server with a higher ${run.face.words.rank} has taken over`);
-  if (standing !== 'member') parts.push(standing === 'removed' ? 'it was removed from the cluster' : `it is ${standing} and does not vote yet`);
+  if (deposed)
+    parts.push(`it believes that it leads, but a server with a higher ${run.face.words.rank} has taken over`);
+  if (standing !== 'member')
+    parts.push(standing === 'removed' ? 'it was removed from the cluster' : `it is ${standing} and does not vote yet`);
   if (!up) parts.push('it is down, and this is what its disk holds');
   return `${parts.join('; ')}.`;
 }
@@ -80,19 +84,40 @@ function spoken(cell: Cell): string {
             <th scope="col" class="corner">
               <span class="fact">{{ summary }}</span>
             </th>
-            <UiTip :text="`The last ${slotWord(run.protocol)} of the log that the server has applied.`"><th scope="col">Applied</th></UiTip>
+            <UiTip :text="`The last ${slotWord(run.protocol)} of the log that the server has applied.`"
+              ><th scope="col">Applied</th></UiTip
+            >
             <UiTip v-for="field in tables.counters" :key="field.name" :text="field.meaning">
               <th scope="col">{{ field.label }}</th>
             </UiTip>
-            <th v-for="(field, i) in tables.keys" :key="field.name" scope="col" class="mono key" :class="{ first: i === 0 }" :title="`The key ${field.label}`">{{ field.label }}</th>
+            <th
+              v-for="(field, i) in tables.keys"
+              :key="field.name"
+              scope="col"
+              class="mono key"
+              :class="{ first: i === 0 }"
+              :title="`The key ${field.label}`"
+            >
+              {{ field.label }}
+            </th>
             <th class="rest" aria-hidden="true" />
           </tr>
         </thead>
         <tbody>
-          <tr v-for="(server, i) in tables.servers" :key="server.node" :class="{ down: !server.up, late: server.seen && server.late }">
+          <tr
+            v-for="(server, i) in tables.servers"
+            :key="server.node"
+            :class="{ down: !server.up, late: server.seen && server.late }"
+          >
             <th scope="row">
               <UiTip :text="tip(server)">
-                <button type="button" class="server" :aria-label="tip(server)" :aria-pressed="selection.node === server.node" @click="selection.selectNode(server.node)">
+                <button
+                  type="button"
+                  class="server"
+                  :aria-label="tip(server)"
+                  :aria-pressed="selection.node === server.node"
+                  @click="selection.selectNode(server.node)"
+                >
                   <NodeDot :node="server.node" :hollow="!server.up" small />
                   <Crown v-if="server.leads" class="icon" aria-hidden="true" />
                   <span class="state truncate">{{ stateText(server) }}</span>
@@ -100,14 +125,31 @@ function spoken(cell: Cell): string {
               </UiTip>
             </th>
             <td :class="{ different: server.seen && server.lag > 0 }">{{ server.seen ? server.applied : '' }}</td>
-            <td v-for="field in tables.counters" :key="field.name" :class="field.cells[i]!.state" :title="spoken(field.cells[i]!)">{{ field.cells[i]!.text }}</td>
-            <td v-for="(field, k) in tables.keys" :key="field.name" class="mono key" :class="[field.cells[i]!.state, { first: k === 0 }]" :title="spoken(field.cells[i]!)">{{ field.cells[i]!.text }}</td>
+            <td
+              v-for="field in tables.counters"
+              :key="field.name"
+              :class="field.cells[i]!.state"
+              :title="spoken(field.cells[i]!)"
+            >
+              {{ field.cells[i]!.text }}
+            </td>
+            <td
+              v-for="(field, k) in tables.keys"
+              :key="field.name"
+              class="mono key"
+              :class="[field.cells[i]!.state, { first: k === 0 }]"
+              :title="spoken(field.cells[i]!)"
+            >
+              {{ field.cells[i]!.text }}
+            </td>
             <td class="rest" aria-hidden="true" />
           </tr>
         </tbody>
       </table>
       <p v-if="tables.keys.length === 0" class="nothing">No key has a value yet. Put one, or commit a transaction.</p>
-      <p v-else-if="tables.hidden > 0" class="nothing">and {{ tables.hidden }} more {{ tables.hidden === 1 ? 'key' : 'keys' }}, written earlier</p>
+      <p v-else-if="tables.hidden > 0" class="nothing">
+        and {{ tables.hidden }} more {{ tables.hidden === 1 ? 'key' : 'keys' }}, written earlier
+      </p>
     </div>
   </section>
 </template>

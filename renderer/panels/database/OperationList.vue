@@ -24,7 +24,12 @@ const count = computed(() => (everybody.value ? all.value.length : 0));
 const { first, last, total, onScroll } = useFixedRows(list, ROW_HEIGHT, () => count.value);
 const rows = computed(() => {
   const shown = everybody.value ? all.value.slice(first.value, last.value) : mine.value.slice(0, MINE_MAX);
-  return shown.map((asked, i) => ({ asked, top: everybody.value ? (first.value + i) * ROW_HEIGHT : 0, wait: waiting(asked), missed: missedBy(asked, all.value) }));
+  return shown.map((asked, i) => ({
+    asked,
+    top: everybody.value ? (first.value + i) * ROW_HEIGHT : 0,
+    wait: waiting(asked),
+    missed: missedBy(asked, all.value),
+  }));
 });
 const start = computed(() => rows.value.reduce((least, { asked }) => Math.min(least, asked.from), run.frameNow));
 
@@ -35,17 +40,44 @@ function waiting(asked: Asked) {
 
 <template>
   <section class="operations" aria-label="Operations">
-    <div ref="list" class="list" tabindex="0" :role="rows.length === 0 ? 'group' : 'list'" :aria-label="everybody ? 'All operations, newest first' : 'Your operations, newest first'" @scroll="onScroll">
+    <div
+      ref="list"
+      class="list"
+      tabindex="0"
+      :role="rows.length === 0 ? 'group' : 'list'"
+      :aria-label="everybody ? 'All operations, newest first' : 'Your operations, newest first'"
+      @scroll="onScroll"
+    >
       <div v-if="everybody" role="presentation" class="sizer" :style="{ height: `${total}px` }">
-        <div v-for="{ asked, top, wait, missed } in rows" :key="asked.key" role="listitem" class="place" :style="{ transform: `translateY(${top}px)` }">
+        <div
+          v-for="{ asked, top, wait, missed } in rows"
+          :key="asked.key"
+          role="listitem"
+          class="place"
+          :style="{ transform: `translateY(${top}px)` }"
+        >
           <OperationRow :asked="asked" :wait="wait" :missed="missed" :start="start" :end="run.frameNow" :full="false" />
         </div>
       </div>
       <template v-else>
-        <OperationRow v-for="{ asked, wait, missed } in rows" :key="asked.key" role="listitem" :asked="asked" :wait="wait" :missed="missed" :start="start" :end="run.frameNow" full />
+        <OperationRow
+          v-for="{ asked, wait, missed } in rows"
+          :key="asked.key"
+          role="listitem"
+          :asked="asked"
+          :wait="wait"
+          :missed="missed"
+          :start="start"
+          :end="run.frameNow"
+          full
+        />
       </template>
       <p v-if="rows.length === 0" class="nothing">
-        {{ everybody ? 'Operations of all clients appear here with their results.' : 'Your operations appear here with their results.' }}
+        {{
+          everybody
+            ? 'Operations of all clients appear here with their results.'
+            : 'Your operations appear here with their results.'
+        }}
       </p>
     </div>
   </section>

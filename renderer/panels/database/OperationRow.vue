@@ -29,11 +29,13 @@ const times = computed(() => {
   const { from, until, lost, client } = props.asked;
   if (until !== null) return `${preciseTime(from)} – ${preciseTime(until)} · ${latencyText(until - from)}`;
   if (lost) return `${preciseTime(from)} – ? · ${nameOf(client)} crashed`;
-  const asked = props.wait?.server == null ? '' : ` · ${nameOf(props.wait.server)} asked${timesText(props.wait.attempts)}`;
+  const asked =
+    props.wait?.server == null ? '' : ` · ${nameOf(props.wait.server)} asked${timesText(props.wait.attempts)}`;
   return `${preciseTime(from)} – …${asked}`;
 });
 const why = computed(() => {
-  if (props.asked.lost) return 'The client crashed before it got a reply. Whether the operation took effect is unknown.';
+  if (props.asked.lost)
+    return 'The client crashed before it got a reply. Whether the operation took effect is unknown.';
   if (props.missed !== null) return `Stale: ${props.missed} had been written and confirmed before this read began.`;
   return props.wait?.why ?? '';
 });
@@ -51,11 +53,24 @@ function timesText(attempts: number): string {
 </script>
 
 <template>
-  <div class="row" :class="{ waits, lost: asked.lost, refused: asked.result?.type === 'refused', old: missed !== null, stuck: wait?.stuck }">
+  <div
+    class="row"
+    :class="{
+      waits,
+      lost: asked.lost,
+      refused: asked.result?.type === 'refused',
+      old: missed !== null,
+      stuck: wait?.stuck,
+    }"
+  >
     <div class="line">
       <span class="client">{{ nameOf(asked.client) }}</span>
-      <span class="asked truncate selectable" :title="describeOperation(asked.operation)">{{ describeOperation(asked.operation) }}</span>
-      <span class="answer truncate selectable" :title="answer"><span v-if="missed !== null" class="tag">stale</span>{{ answer }}</span>
+      <span class="asked truncate selectable" :title="describeOperation(asked.operation)">{{
+        describeOperation(asked.operation)
+      }}</span>
+      <span class="answer truncate selectable" :title="answer"
+        ><span v-if="missed !== null" class="tag">stale</span>{{ answer }}</span
+      >
     </div>
     <p class="times truncate" :title="times">{{ times }}</p>
     <p v-if="full && why !== ''" class="why">{{ why }}</p>

@@ -2,7 +2,13 @@
 /** get, put and compare-and-swap. */
 import { TriangleAlert } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';
-import { KEY_LENGTH_MAX, readModes, VALUE_LENGTH_MAX, type Operation, type ReadMode } from '../../../src/contract/index.ts';
+import {
+  KEY_LENGTH_MAX,
+  readModes,
+  VALUE_LENGTH_MAX,
+  type Operation,
+  type ReadMode,
+} from '../../../src/contract/index.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
@@ -26,17 +32,31 @@ const readsSetting = computed(() => {
 const configured = computed(() => (run.world?.config as { readonly reads?: ReadMode } | undefined)?.reads ?? 'log');
 const modes = computed(() => [
   { value: 'config' as const, label: `as configured (${configured.value})` },
-  ...readModes.map((mode) => ({ value: mode, label: `by ${readTexts[mode]}`, ...(warningOf(mode) !== '' && { hint: mode === 'lease' && configured.value !== 'lease' ? 'none granted' : 'can be wrong' }) })),
+  ...readModes.map((mode) => ({
+    value: mode,
+    label: `by ${readTexts[mode]}`,
+    ...(warningOf(mode) !== '' && {
+      hint: mode === 'lease' && configured.value !== 'lease' ? 'none granted' : 'can be wrong',
+    }),
+  })),
 ]);
 const mode = computed(() => (database.reads === 'config' ? configured.value : database.reads));
 const button = computed(() => ({ get: 'Get', put: 'Put', cas: 'Swap', transaction: '' })[database.form]);
-const isComplete = computed(() => !down && /^\S+$/u.test(key.value.trim()) && (database.form === 'get' || value.value !== ''));
+const isComplete = computed(
+  () => !down && /^\S+$/u.test(key.value.trim()) && (database.form === 'get' || value.value !== ''),
+);
 
-const readTexts: Record<ReadMode, string> = { log: 'the log', quorum: 'a quorum', lease: 'lease', local: 'its own table' };
+const readTexts: Record<ReadMode, string> = {
+  log: 'the log',
+  quorum: 'a quorum',
+  lease: 'lease',
+  local: 'its own table',
+};
 
 /** What to know before one relies on it. */
 function warningOf(of: ReadMode): string {
-  if (of === 'lease' && configured.value !== 'lease') return 'The servers grant no leases now (see Reads in the settings), so a quorum is asked.';
+  if (of === 'lease' && configured.value !== 'lease')
+    return 'The servers grant no leases now (see Reads in the settings), so a quorum is asked.';
   return (readsSetting.value && choiceOf(readsSetting.value, of)?.unsafe) ?? '';
 }
 
@@ -64,18 +84,47 @@ onMounted(takeFocus);
 <template>
   <form @submit.prevent="ask">
     <div class="line">
-      <input ref="field" v-model="key" class="field mono key" aria-label="Key" placeholder="key" autocomplete="off" spellcheck="false" :maxlength="KEY_LENGTH_MAX" :aria-invalid="/\s/.test(key.trim())" />
+      <input
+        ref="field"
+        v-model="key"
+        class="field mono key"
+        aria-label="Key"
+        placeholder="key"
+        autocomplete="off"
+        spellcheck="false"
+        :maxlength="KEY_LENGTH_MAX"
+        :aria-invalid="/\s/.test(key.trim())"
+      />
       <template v-if="database.form === 'cas'">
         <span aria-hidden="true">:</span>
-        <input v-model="expected" class="field mono" aria-label="Expected value; empty for none" placeholder="nothing" autocomplete="off" spellcheck="false" :maxlength="VALUE_LENGTH_MAX" />
+        <input
+          v-model="expected"
+          class="field mono"
+          aria-label="Expected value; empty for none"
+          placeholder="nothing"
+          autocomplete="off"
+          spellcheck="false"
+          :maxlength="VALUE_LENGTH_MAX"
+        />
         <span aria-hidden="true">→</span>
       </template>
       <span v-else-if="database.form === 'put'" aria-hidden="true">=</span>
-      <input v-if="database.form !== 'get'" v-model="value" class="field mono" aria-label="Value" placeholder="value" autocomplete="off" spellcheck="false" :maxlength="VALUE_LENGTH_MAX" />
+      <input
+        v-if="database.form !== 'get'"
+        v-model="value"
+        class="field mono"
+        aria-label="Value"
+        placeholder="value"
+        autocomplete="off"
+        spellcheck="false"
+        :maxlength="VALUE_LENGTH_MAX"
+      />
       <UiSelect v-else v-model="database.reads" class="modes" label="How it is answered" :choices="modes" />
       <button type="submit" class="button primary" :aria-disabled="!isComplete">{{ button }}</button>
     </div>
-    <p v-if="database.form === 'get' && warningOf(mode) !== ''" class="warning"><TriangleAlert class="icon" aria-hidden="true" />{{ warningOf(mode) }}</p>
+    <p v-if="database.form === 'get' && warningOf(mode) !== ''" class="warning">
+      <TriangleAlert class="icon" aria-hidden="true" />{{ warningOf(mode) }}
+    </p>
   </form>
 </template>
 

@@ -20,15 +20,20 @@ const begin = ref<HTMLButtonElement | null>(null);
 
 const open = stableList<OpenTransaction>(
   () => (run.world === null || database.client === null ? [] : openTransactions(run.world, database.client)),
-  (a, b) => a.transaction === b.transaction && a.writes === b.writes && a.underWay === b.underWay && a.ending === b.ending,
+  (a, b) =>
+    a.transaction === b.transaction && a.writes === b.writes && a.underWay === b.underWay && a.ending === b.ending,
 );
 /** Transactions that have been asked for and have no ID yet. */
 const beginning = computed(() =>
   run.world === null
     ? 0
-    : operationsOf(run.world).filter((one) => one.mine && one.client === database.client && one.operation.type === 'begin' && isWaiting(one)).length,
+    : operationsOf(run.world).filter(
+        (one) => one.mine && one.client === database.client && one.operation.type === 'begin' && isWaiting(one),
+      ).length,
 );
-const current = computed(() => open.value.find(({ transaction }) => transaction === database.transaction) ?? open.value[0] ?? null);
+const current = computed(
+  () => open.value.find(({ transaction }) => transaction === database.transaction) ?? open.value[0] ?? null,
+);
 const canEnd = computed(() => !down && current.value !== null && current.value.ending === null);
 const canWrite = computed(() => canEnd.value && /^\S+$/u.test(key.value.trim()) && value.value !== '');
 
@@ -70,9 +75,22 @@ onMounted(takeFocus);
 <template>
   <div class="transactions">
     <div class="line">
-      <ToggleGroupRoot v-if="open.length > 0" class="chips" type="single" aria-label="Open transactions" :model-value="String(current?.transaction)" @update:model-value="choose">
+      <ToggleGroupRoot
+        v-if="open.length > 0"
+        class="chips"
+        type="single"
+        aria-label="Open transactions"
+        :model-value="String(current?.transaction)"
+        @update:model-value="choose"
+      >
         <UiTip v-for="one in open" :key="one.transaction" :text="tip(one)">
-          <ToggleGroupItem class="chip" :class="{ ending: one.ending !== null }" :value="String(one.transaction)" :data-state="one === current ? 'on' : 'off'" :aria-label="tip(one)">
+          <ToggleGroupItem
+            class="chip"
+            :class="{ ending: one.ending !== null }"
+            :value="String(one.transaction)"
+            :data-state="one === current ? 'on' : 'off'"
+            :aria-label="tip(one)"
+          >
             #{{ one.transaction }}<span class="writes">{{ one.writes }}</span>
           </ToggleGroupItem>
         </UiTip>
@@ -80,17 +98,53 @@ onMounted(takeFocus);
       <p v-if="beginning > 0" class="none truncate" role="status">Waiting for its ID…</p>
       <p v-else-if="open.length === 0" class="none truncate">No open transaction</p>
       <UiTip text="Makes all writes of the transaction visible at once.">
-        <button type="button" class="button" :class="{ primary: open.length > 0 }" :aria-disabled="!canEnd" @click="end('commit')">Commit</button>
+        <button
+          type="button"
+          class="button"
+          :class="{ primary: open.length > 0 }"
+          :aria-disabled="!canEnd"
+          @click="end('commit')"
+        >
+          Commit
+        </button>
       </UiTip>
       <UiTip text="Abort: discards all writes of the transaction.">
-        <button type="button" class="button square" aria-label="Abort" :aria-disabled="!canEnd" @click="end('abort')"><X aria-hidden="true" /></button>
+        <button type="button" class="button square" aria-label="Abort" :aria-disabled="!canEnd" @click="end('abort')">
+          <X aria-hidden="true" />
+        </button>
       </UiTip>
-      <button ref="begin" type="button" class="button" :class="{ primary: open.length === 0 }" :aria-disabled="down" @click="beginOne">Begin</button>
+      <button
+        ref="begin"
+        type="button"
+        class="button"
+        :class="{ primary: open.length === 0 }"
+        :aria-disabled="down"
+        @click="beginOne"
+      >
+        Begin
+      </button>
     </div>
     <form class="line" @submit.prevent="write">
-      <input v-model="key" class="field mono key" aria-label="Key to write" placeholder="key" autocomplete="off" spellcheck="false" :maxlength="KEY_LENGTH_MAX" :aria-invalid="/\s/.test(key.trim())" />
+      <input
+        v-model="key"
+        class="field mono key"
+        aria-label="Key to write"
+        placeholder="key"
+        autocomplete="off"
+        spellcheck="false"
+        :maxlength="KEY_LENGTH_MAX"
+        :aria-invalid="/\s/.test(key.trim())"
+      />
       <span aria-hidden="true">=</span>
-      <input v-model="value" class="field mono" aria-label="Value to write" placeholder="value" autocomplete="off" spellcheck="false" :maxlength="VALUE_LENGTH_MAX" />
+      <input
+        v-model="value"
+        class="field mono"
+        aria-label="Value to write"
+        placeholder="value"
+        autocomplete="off"
+        spellcheck="false"
+        :maxlength="VALUE_LENGTH_MAX"
+      />
       <UiTip text="Adds a write to the transaction. It becomes visible with the commit.">
         <button type="submit" class="button" :aria-disabled="!canWrite">Write</button>
       </UiTip>

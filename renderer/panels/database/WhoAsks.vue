@@ -37,8 +37,22 @@ function choose(next: unknown): void {
 
 <template>
   <div class="who">
-    <ToggleGroupRoot v-if="clients.length <= SEGMENTS_MAX" class="segments" type="single" aria-label="Client" :model-value="client" @update:model-value="choose">
-      <ToggleGroupItem v-for="node in run.clients" :key="node" class="segment" :class="{ down: isDown(node) }" :value="String(node)">{{ nameOf(node) }}</ToggleGroupItem>
+    <ToggleGroupRoot
+      v-if="clients.length <= SEGMENTS_MAX"
+      class="segments"
+      type="single"
+      aria-label="Client"
+      :model-value="client"
+      @update:model-value="choose"
+    >
+      <ToggleGroupItem
+        v-for="node in run.clients"
+        :key="node"
+        class="segment"
+        :class="{ down: isDown(node) }"
+        :value="String(node)"
+        >{{ nameOf(node) }}</ToggleGroupItem
+      >
     </ToggleGroupRoot>
     <UiSelect v-else v-model="client" label="Client" :choices="clients" />
     <span class="label">asks</span>

@@ -75,8 +75,9 @@ export interface OpenTransaction {
 }
 
 /**
- * A person's open transactions at a client, the latest first: those begun by one of the operations that the world keeps,
- * and those that the furthest server still has open, begun before all of them. The load leaves none open for so long.
+ * A person's open transactions at a client, the latest first: those begun by one of the operations that the world
+ * keeps, and those that the furthest server still has open, begun before all of them. The load leaves none open for so
+ * long.
  */
 export function openTransactions(world: World, client: NodeId): OpenTransaction[] {
   const open = new Map<number, { -readonly [K in keyof OpenTransaction]: OpenTransaction[K] }>();
@@ -105,9 +106,12 @@ export function openTransactions(world: World, client: NodeId): OpenTransaction[
     }
   }
   for (const { transaction, client: by, writes } of furthest(world)?.view?.replica?.database.open ?? []) {
-    if (by === client && transaction < firstKept && firstKept < Infinity) open.set(transaction, { transaction, writes, underWay: 0, ending: null });
+    if (by === client && transaction < firstKept && firstKept < Infinity)
+      open.set(transaction, { transaction, writes, underWay: 0, ending: null });
   }
-  return [...open.values()].filter(({ transaction }) => !over.has(transaction)).sort((a, b) => b.transaction - a.transaction);
+  return [...open.values()]
+    .filter(({ transaction }) => !over.has(transaction))
+    .sort((a, b) => b.transaction - a.transaction);
 }
 
 /** How many answers came per second of virtual time, lately, and how many operations have none yet. */

@@ -53,7 +53,10 @@ function writesOf(key: string, all: readonly Asked[]): Write[] {
 function committedTo(key: string, transaction: number, all: readonly Asked[]): string[] {
   const last = all.find(
     ({ operation, result }) =>
-      operation.type === 'write' && operation.transaction === transaction && operation.key === key && result?.type === 'done',
+      operation.type === 'write' &&
+      operation.transaction === transaction &&
+      operation.key === key &&
+      result?.type === 'done',
   );
   return last?.operation.type === 'write' ? [last.operation.value] : [];
 }

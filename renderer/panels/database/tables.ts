@@ -1,5 +1,12 @@
 /** What each server's database holds, one beside the other. Pure. */
-import { isClient, type DatabaseView, type NodeId, type NodeWorld, type Standing, type World } from '../../../src/contract/index.ts';
+import {
+  isClient,
+  type DatabaseView,
+  type NodeId,
+  type NodeWorld,
+  type Standing,
+  type World,
+} from '../../../src/contract/index.ts';
 import { leadingOf } from '../../model/leader.ts';
 
 /** A server, as it stands to the others. */
@@ -21,7 +28,9 @@ export interface ServerState {
 
 export interface Cell {
   readonly text: string;
-  /** `same` as at the server that is furthest, `different`, `none` there, or `unseen`: not among what a server shows. */
+  /**
+   * `same` as at the server that is furthest, `different`, `none` there, or `unseen`: not among what a server shows.
+   */
   readonly state: 'same' | 'different' | 'unseen';
   /** What it is, in a sentence, for those who point at it. */
   readonly title: string;
@@ -115,7 +124,13 @@ function isLate(world: World, slot: number): boolean {
 }
 
 function countersOf(databases: readonly (DatabaseView | null)[], ours: DatabaseView | null): Field[] {
-  const field = (name: string, label: string, meaning: string, text: (database: DatabaseView) => string, title = text): Field => ({
+  const field = (
+    name: string,
+    label: string,
+    meaning: string,
+    text: (database: DatabaseView) => string,
+    title = text,
+  ): Field => ({
     name,
     label,
     meaning,
@@ -127,7 +142,13 @@ function countersOf(databases: readonly (DatabaseView | null)[], ours: DatabaseV
   });
   return [
     field('next', 'Next ID', 'The number that the next transaction will get.', ({ next }) => `#${next}`),
-    field('open', 'Open', 'Transactions that are neither committed nor aborted.', ({ openCount }) => String(openCount), openText),
+    field(
+      'open',
+      'Open',
+      'Transactions that are neither committed nor aborted.',
+      ({ openCount }) => String(openCount),
+      openText,
+    ),
     field('committed', 'Done', 'Transactions that were committed.', ({ committed }) => String(committed)),
   ];
 }
@@ -135,7 +156,9 @@ function countersOf(databases: readonly (DatabaseView | null)[], ours: DatabaseV
 /** `#7 with 2 writes, #9 with 1 write`. */
 function openText({ open, openCount }: DatabaseView): string {
   if (openCount === 0) return 'No transaction is open.';
-  const some = open.map(({ transaction, writes }) => `#${transaction} with ${writes} ${writes === 1 ? 'write' : 'writes'}`);
+  const some = open.map(
+    ({ transaction, writes }) => `#${transaction} with ${writes} ${writes === 1 ? 'write' : 'writes'}`,
+  );
   return `${some.join(', ')}${openCount > open.length ? ` and ${openCount - open.length} more` : ''}`;
 }
 
@@ -153,7 +176,8 @@ function keyField(key: string, databases: readonly (DatabaseView | null)[], ours
     cells: databases.map((database): Cell => {
       if (database === null) return { text: '', state: 'unseen', title: '' };
       const found = valueIn(database, key);
-      if (found === undefined) return { text: UNSEEN, state: 'unseen', title: `${key} is not among the keys written last on this server.` };
+      if (found === undefined)
+        return { text: UNSEEN, state: 'unseen', title: `${key} is not among the keys written last on this server.` };
       const state = reference === undefined || found?.value === reference?.value ? 'same' : 'different';
       if (found === null) return { text: NOTHING, state, title: `${key} has no value here.` };
       const by = found.transaction === 0 ? 'outside a transaction' : `by transaction #${found.transaction}`;

@@ -26,28 +26,48 @@ export function waitOf(world: World, asked: Asked): Wait {
   return { attempts, server, ...reasonOf(world, client, server, attempts, shown?.pinned ?? false) };
 }
 
-function reasonOf(world: World, client: NodeId, server: NodeId | null, attempts: number, isPinned: boolean): Pick<Wait, 'why' | 'stuck'> {
+function reasonOf(
+  world: World,
+  client: NodeId,
+  server: NodeId | null,
+  attempts: number,
+  isPinned: boolean,
+): Pick<Wait, 'why' | 'stuck'> {
   const name = nodeList([client]);
   const reached = reachOf(world, client);
   if (reached.length === 0) return { stuck: true, why: `${name} cannot reach a running server. It keeps retrying.` };
   // Whatever the others could answer, they are not asked.
-  if (server !== null && isPinned && !reached.includes(server)) return { stuck: true, why: goneText(world, client, server) };
+  if (server !== null && isPinned && !reached.includes(server))
+    return { stuck: true, why: goneText(world, client, server) };
   const members = votersOf(world);
   const quorums = quorumsOf(world);
   const here = reached.filter((node) => members.includes(node));
   if (!isQuorum(quorums, 1, members, here) && !isQuorum(quorums, 2, members, here)) {
     const who = here.length === 0 ? 'no member of the cluster' : `only ${nodeList(here)}`;
-    return { stuck: true, why: `${name} reaches ${who}: no quorum, so nothing can be ${faceIn(world).words.chosen} on this side. It keeps retrying.` };
+    return {
+      stuck: true,
+      why: `${name} reaches ${who}: no quorum, so nothing can be ${faceIn(world).words.chosen} on this side. It keeps retrying.`,
+    };
   }
   const leader = leaderOf(world)?.node ?? null;
   if (leader === null || !reached.includes(leader)) {
-    return { stuck: false, why: `No leader among ${nodeList(here)} yet. One of them starts an election after its timeout.` };
+    return {
+      stuck: false,
+      why: `No leader among ${nodeList(here)} yet. One of them starts an election after its timeout.`,
+    };
   }
   const followers = [leader, ...reachOf(world, leader)].filter((node) => members.includes(node));
   if (!isQuorum(quorums, 2, members, followers)) {
-    return { stuck: true, why: `${nodeList([leader])} leads, but cannot reach a quorum, so nothing can be ${faceIn(world).words.chosen}.` };
+    return {
+      stuck: true,
+      why: `${nodeList([leader])} leads, but cannot reach a quorum, so nothing can be ${faceIn(world).words.chosen}.`,
+    };
   }
-  if (attempts > 1) return { stuck: false, why: 'The request timed out and was sent again with the same number: it takes effect only once.' };
+  if (attempts > 1)
+    return {
+      stuck: false,
+      why: 'The request timed out and was sent again with the same number: it takes effect only once.',
+    };
   return { stuck: false, why: '' };
 }
 

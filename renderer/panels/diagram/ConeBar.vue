@@ -16,19 +16,46 @@ const text = computed(() => {
 <template>
   <div v-if="cone.step !== null" class="cone">
     <div class="choice" role="group" aria-label="What is lit">
-      <button type="button" :aria-pressed="cone.direction === 'causes'" @click="cone.direction = 'causes'">Causes</button>
-      <button type="button" :aria-pressed="cone.direction === 'effects'" @click="cone.direction = 'effects'">Effects</button>
+      <button type="button" :aria-pressed="cone.direction === 'causes'" @click="cone.direction = 'causes'">
+        Causes
+      </button>
+      <button type="button" :aria-pressed="cone.direction === 'effects'" @click="cone.direction = 'effects'">
+        Effects
+      </button>
     </div>
     <UiTip text="One step less" side="top">
-      <button type="button" class="button ghost square" aria-label="One step less" :disabled="cone.depth === 1" @click="cone.grow(-1)"><Minus aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button ghost square"
+        aria-label="One step less"
+        :disabled="cone.depth === 1"
+        @click="cone.grow(-1)"
+      >
+        <Minus aria-hidden="true" />
+      </button>
     </UiTip>
     <span class="steps">{{ cone.levels.length }} {{ cone.levels.length === 1 ? 'step' : 'steps' }}</span>
     <UiTip text="One step more" side="top">
-      <button type="button" class="button ghost square" aria-label="One step more" :disabled="!cone.canGrow" @click="cone.grow(1)"><Plus aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button ghost square"
+        aria-label="One step more"
+        :disabled="!cone.canGrow"
+        @click="cone.grow(1)"
+      >
+        <Plus aria-hidden="true" />
+      </button>
     </UiTip>
     <span class="text truncate" role="status">{{ text }}</span>
     <UiTip text="Show everything alike" side="top">
-      <button type="button" class="button ghost square" aria-label="Show everything alike" @click="cone.look(null, null)"><X aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button ghost square"
+        aria-label="Show everything alike"
+        @click="cone.look(null, null)"
+      >
+        <X aria-hidden="true" />
+      </button>
     </UiTip>
   </div>
 </template>

@@ -1,11 +1,20 @@
 <script setup lang="ts">
 /**
- * The run as it is drawn on a blackboard: a lane for each node, packets as slanted arrows. Drawn on a canvas; what is drawn
- * can be had with the keyboard and in words as well.
+ * The run as it is drawn on a blackboard: a lane for each node, packets as slanted arrows. Drawn on a canvas; what is
+ * drawn can be had with the keyboard and in words as well.
  */
 import { ArrowRightToLine, Maximize2, Minus, Plus } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { drawDiagram, isClient, latencyText, packetText, sentence, svgOf, tickText, type NodeId } from '../../../src/contract/index.ts';
+import {
+  drawDiagram,
+  isClient,
+  latencyText,
+  packetText,
+  sentence,
+  svgOf,
+  tickText,
+  type NodeId,
+} from '../../../src/contract/index.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import PictureMenu from '../../components/PictureMenu.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
@@ -48,14 +57,22 @@ const cursor = shallowRef<Target | null>(null);
 let request: number | null = null;
 
 /** Servers, and the clients that are there. */
-const lanes = computed<readonly NodeId[]>(() => [...run.actors].sort((a, b) => Number(isClient(a)) - Number(isClient(b)) || a - b));
+const lanes = computed<readonly NodeId[]>(() =>
+  [...run.actors].sort((a, b) => Number(isClient(a)) - Number(isClient(b)) || a - b),
+);
 /** Changed in place, with a new version each time. */
 const latest = () => (kept.version, kept.trace);
 /** Events that the window no longer keeps, loaded again from the history. */
 const traceNow = () => {
   const known = latest();
   const { from, until } = seenNow();
-  return known !== null && kept.far !== null && from < (known.from ?? 0) && kept.far.from < until && kept.far.until > from ? kept.far.trace : known;
+  return known !== null &&
+    kept.far !== null &&
+    from < (known.from ?? 0) &&
+    kept.far.from < until &&
+    kept.far.until > from
+    ? kept.far.trace
+    : known;
 };
 const look = useDiagramView({ trace: latest, lanes: () => lanes.value, now: () => now.value });
 const { view, unseen, following } = look;
@@ -84,7 +101,11 @@ const tipAt = computed(() => {
   const { x, y } = pointer.value;
   const left = x + TIP_GAP + TIP_WIDTH < view.value.width ? x + TIP_GAP : x - TIP_GAP - TIP_WIDTH;
   const top = y < view.value.height / 2;
-  return { left: `${Math.max(0, left)}px`, width: `${TIP_WIDTH}px`, ...(top ? { top: `${y + TIP_GAP}px` } : { bottom: `${view.value.height - y + TIP_GAP}px` }) };
+  return {
+    left: `${Math.max(0, left)}px`,
+    width: `${TIP_WIDTH}px`,
+    ...(top ? { top: `${y + TIP_GAP}px` } : { bottom: `${view.value.height - y + TIP_GAP}px` }),
+  };
 });
 
 /** What the log says of it; of a packet that is on its way, what is in it. */
@@ -102,7 +123,12 @@ function pick(target: Target | null): void {
   if (target === null || target.seq === cone.seq) return cone.look(null, null);
   cursor.value = target;
   if (target.flight?.fate === 'lost') why.ask({ type: 'lost', flight: target.flight });
-  else if (target.sign !== null && target.sign.slot > 0 && (target.sign.type === 'voted' || target.sign.type === 'knows')) why.ask({ type: 'slot', slot: target.sign.slot });
+  else if (
+    target.sign !== null &&
+    target.sign.slot > 0 &&
+    (target.sign.type === 'voted' || target.sign.type === 'knows')
+  )
+    why.ask({ type: 'slot', slot: target.sign.slot });
   cone.look(target.step, target.seq);
   selection.selectNode(target.node);
   history.seek(target.seq + 1);
@@ -123,7 +149,12 @@ function act(key: string): boolean {
   } else {
     const all = targetsOf(known, node, kinds.hidden);
     const index = all.findIndex(({ seq }) => seq === cursor.value?.seq);
-    const next = { ArrowLeft: index < 0 ? all.length - 1 : index - 1, ArrowRight: index + 1, Home: 0, End: all.length - 1 }[key];
+    const next = {
+      ArrowLeft: index < 0 ? all.length - 1 : index - 1,
+      ArrowRight: index + 1,
+      Home: 0,
+      End: all.length - 1,
+    }[key];
     if (next === undefined) return false;
     goTo(all[Math.max(0, Math.min(all.length - 1, next))]);
   }
@@ -171,7 +202,10 @@ function shapes() {
     node: selection.node,
     now: now.value,
     moment: run.past?.at ?? null,
-    pointed: pointed.value === null ? null : { seq: pointed.value.sign === null ? null : pointed.value.seq, flight: pointed.value.flight },
+    pointed:
+      pointed.value === null
+        ? null
+        : { seq: pointed.value.sign === null ? null : pointed.value.seq, flight: pointed.value.flight },
     timeText: tickText,
     overview: kept.overview,
   });
@@ -179,7 +213,13 @@ function shapes() {
 
 function svg(): string {
   const { width, height } = view.value;
-  return svgOf(shapes(), { width, height, title: `${run.protocol.title}: who sent what to whom`, ink: colour, ground: false });
+  return svgOf(shapes(), {
+    width,
+    height,
+    title: `${run.protocol.title}: who sent what to whom`,
+    ink: colour,
+    ground: false,
+  });
 }
 
 function paintSoon(): void {
@@ -208,7 +248,19 @@ onUnmounted(() => {
   if (request !== null) cancelAnimationFrame(request);
   cone.look(null, null);
 });
-watch([() => kept.version, view, pointed, () => kinds.hidden, () => cone.lit, () => selection.node, () => run.playing, () => run.past], paintSoon);
+watch(
+  [
+    () => kept.version,
+    view,
+    pointed,
+    () => kinds.hidden,
+    () => cone.lit,
+    () => selection.node,
+    () => run.playing,
+    () => run.past,
+  ],
+  paintSoon,
+);
 watch(() => run.session?.run, look.reset);
 watch(seenNow, (seen, before) => (seen.from !== before?.from || seen.until !== before.until) && kept.lookBack(seen));
 // A moment that was chosen elsewhere is to be seen here, also when the panel or the events around it come later.
@@ -219,28 +271,52 @@ watch([() => run.past?.at, now, () => look.width.value > 0], ([at]) => at !== un
   <section ref="panel" class="diagram" aria-label="Diagram">
     <LowerTools>
       <div class="tools">
-        <UiTip v-if="unseen > 0 && !ui.lowerFull" text="Gives the diagram the room of the stage. Dragging it up and down shows them too." side="top">
-          <button type="button" class="button" @click="ui.lowerFull = true">Show {{ unseen }} more {{ unseen === 1 ? 'node' : 'nodes' }}</button>
+        <UiTip
+          v-if="unseen > 0 && !ui.lowerFull"
+          text="Gives the diagram the room of the stage. Dragging it up and down shows them too."
+          side="top"
+        >
+          <button type="button" class="button" @click="ui.lowerFull = true">
+            Show {{ unseen }} more {{ unseen === 1 ? 'node' : 'nodes' }}
+          </button>
         </UiTip>
         <ConeBar />
         <PictureMenu name="diagram" :svg="svg" :canvas="() => canvas" :disabled="isEmpty" />
         <div class="zoom" role="group" aria-label="What is in sight">
           <UiTip text="Zoom out" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom out" @click="look.zoom(1 / 1.6)"><Minus aria-hidden="true" /></button>
+            <button type="button" class="button ghost square" aria-label="Zoom out" @click="look.zoom(1 / 1.6)">
+              <Minus aria-hidden="true" />
+            </button>
           </UiTip>
           <UiTip text="Zoom in" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom in" @click="look.zoom(1.6)"><Plus aria-hidden="true" /></button>
+            <button type="button" class="button ghost square" aria-label="Zoom in" @click="look.zoom(1.6)">
+              <Plus aria-hidden="true" />
+            </button>
           </UiTip>
           <UiTip text="Show all" side="top">
-            <button type="button" class="button ghost square" aria-label="Show all" @click="look.fit"><Maximize2 aria-hidden="true" /></button>
+            <button type="button" class="button ghost square" aria-label="Show all" @click="look.fit">
+              <Maximize2 aria-hidden="true" />
+            </button>
           </UiTip>
           <UiTip text="Follow the latest" side="top">
-            <button type="button" class="button ghost square" aria-label="Follow the latest" :aria-pressed="following" @click="look.follow"><ArrowRightToLine aria-hidden="true" /></button>
+            <button
+              type="button"
+              class="button ghost square"
+              aria-label="Follow the latest"
+              :aria-pressed="following"
+              @click="look.follow"
+            >
+              <ArrowRightToLine aria-hidden="true" />
+            </button>
           </UiTip>
         </div>
       </div>
     </LowerTools>
-    <UiEmpty v-if="isEmpty" title="Nothing has happened yet" text="Each node has a line here, and each packet is an arrow from one to another." />
+    <UiEmpty
+      v-if="isEmpty"
+      title="Nothing has happened yet"
+      text="Each node has a line here, and each packet is an arrow from one to another."
+    />
     <div
       v-else
       ref="field"

@@ -1,5 +1,13 @@
 /** What can be pointed at in the diagram: signs on the lanes, and packets. Pure. */
-import { diagramView, flightsIn, type Flight, type NodeId, type Sign, type Step, type Trace } from '../../../src/contract/index.ts';
+import {
+  diagramView,
+  flightsIn,
+  type Flight,
+  type NodeId,
+  type Sign,
+  type Step,
+  type Trace,
+} from '../../../src/contract/index.ts';
 
 /** So far beside something it still counts, px. */
 const SLACK = 8;
@@ -24,11 +32,24 @@ function ofSign(sign: Sign): Target {
 function ofFlight(flight: Flight): Target {
   const { endSeq, sentBy, takenBy, until, sentAt, from, to } = flight;
   const hasArrived = flight.fate === 'arrived';
-  return { seq: endSeq ?? sentBy?.seq ?? 0, at: endSeq === null ? sentAt : until, node: hasArrived ? to : from, step: takenBy ?? sentBy, flight, sign: null };
+  return {
+    seq: endSeq ?? sentBy?.seq ?? 0,
+    at: endSeq === null ? sentAt : until,
+    node: hasArrived ? to : from,
+    step: takenBy ?? sentBy,
+    flight,
+    sign: null,
+  };
 }
 
 /** What is nearest to a point; `null`: nothing is near. @param now virtual time, µs */
-export function targetAt(trace: Trace, view: diagramView.DiagramView, hidden: ReadonlySet<number>, now: number, point: diagramView.Point): Target | null {
+export function targetAt(
+  trace: Trace,
+  view: diagramView.DiagramView,
+  hidden: ReadonlySet<number>,
+  now: number,
+  point: diagramView.Point,
+): Target | null {
   let best: Target | null = null;
   let least = SLACK;
   for (const sign of trace.signs) {
@@ -53,7 +74,18 @@ export function targetAt(trace: Trace, view: diagramView.DiagramView, hidden: Re
 
 /** All that happened to a node, in order, for the keyboard. */
 export function targetsOf(trace: Trace, node: NodeId, hidden: ReadonlySet<number>): readonly Target[] {
-  const signs = trace.signs.filter((sign) => sign.node === node && sign.type !== 'saved' && sign.type !== 'timer').map(ofSign);
-  const flights = trace.flights.filter((flight) => flight.to === node && flight.from !== node && flight.fate !== 'flying' && flight.fate !== 'unknown' && !hidden.has(flight.kind)).map(ofFlight);
+  const signs = trace.signs
+    .filter((sign) => sign.node === node && sign.type !== 'saved' && sign.type !== 'timer')
+    .map(ofSign);
+  const flights = trace.flights
+    .filter(
+      (flight) =>
+        flight.to === node &&
+        flight.from !== node &&
+        flight.fate !== 'flying' &&
+        flight.fate !== 'unknown' &&
+        !hidden.has(flight.kind),
+    )
+    .map(ofFlight);
   return [...signs, ...flights].sort((a, b) => a.seq - b.seq);
 }

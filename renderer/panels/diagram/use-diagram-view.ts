@@ -35,12 +35,22 @@ export function useDiagramView({ trace, lanes, now }: Options) {
     if (from === null || width.value === 0) return null;
     const span = Math.max(1, now());
     const scaleMin = Math.min(SCALE_MAX, (room.value * (1 - AHEAD)) / span);
-    return { first: Math.min(from, 0), end: (one) => now() + (AHEAD * room.value) / one, scaleMin, scaleMax: SCALE_MAX, room: room.value };
+    return {
+      first: Math.min(from, 0),
+      end: (one) => now() + (AHEAD * room.value) / one,
+      scaleMin,
+      scaleMax: SCALE_MAX,
+      room: room.value,
+    };
   });
 
   function scaleFirst(): number {
     const known = trace();
-    const lengths = (known?.flights ?? []).slice(0, 4 * MEASURED).filter(({ fate, from, to }) => fate === 'arrived' && from !== to).slice(0, MEASURED).map(({ sentAt, until }) => until - sentAt);
+    const lengths = (known?.flights ?? [])
+      .slice(0, 4 * MEASURED)
+      .filter(({ fate, from, to }) => fate === 'arrived' && from !== to)
+      .slice(0, MEASURED)
+      .map(({ sentAt, until }) => until - sentAt);
     const median = lengths.sort((a, b) => a - b)[Math.floor(lengths.length / 2)] ?? 0;
     if (median <= 0) return room.value / TIME_FIRST;
     // What a person sees does not change its scale by itself.
@@ -48,15 +58,27 @@ export function useDiagramView({ trace, lanes, now }: Options) {
     return PACKET_FIRST / median;
   }
 
-  const { stretch, following, go, pan: panTime, zoom: zoomTime, fit, follow } = useStretch({
+  const {
+    stretch,
+    following,
+    go,
+    pan: panTime,
+    zoom: zoomTime,
+    fit,
+    follow,
+  } = useStretch({
     bounds: () => bounds.value,
     scale: () => scale.value ?? scaleFirst(),
     setScale: (wanted) => (scale.value = wanted),
     slack: 2,
   });
 
-  const laneHeight = computed(() => Math.max(LANE.min, Math.min(LANE.max, (height.value - diagramView.AXIS - 6) / Math.max(1, lanes().length))));
-  const scrollMax = computed(() => Math.max(0, diagramView.AXIS + lanes().length * laneHeight.value + 6 - height.value));
+  const laneHeight = computed(() =>
+    Math.max(LANE.min, Math.min(LANE.max, (height.value - diagramView.AXIS - 6) / Math.max(1, lanes().length))),
+  );
+  const scrollMax = computed(() =>
+    Math.max(0, diagramView.AXIS + lanes().length * laneHeight.value + 6 - height.value),
+  );
   const view = computed<diagramView.DiagramView>(() => ({
     ...stretch.value,
     width: width.value,

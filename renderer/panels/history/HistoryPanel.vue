@@ -1,12 +1,21 @@
 <script setup lang="ts">
 /**
- * What clients asked and were answered, as bars in time, with the order that explains it. Drawn on a canvas when something
- * has changed; what is drawn can be had with the keyboard and in words as well.
+ * What clients asked and were answered, as bars in time, with the order that explains it. Drawn on a canvas when
+ * something has changed; what is drawn can be had with the keyboard and in words as well.
  */
 import { ArrowRightToLine, FileDown, Maximize2, Minus, Plus } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue';
-import { drawPicture, historyBefore, historyText, pictureView, placeOrder, svgOf, tickText, type Bar } from '../../../src/contract/index.ts';
+import {
+  drawPicture,
+  historyBefore,
+  historyText,
+  pictureView,
+  placeOrder,
+  svgOf,
+  tickText,
+  type Bar,
+} from '../../../src/contract/index.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import MenuButton from '../../components/MenuButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
@@ -50,7 +59,12 @@ const isEmpty = computed(() => picture.value === null || picture.value.bars.leng
 const isComing = computed(() => picture.value === null && (judged.value === null || judged.value.checked > 0));
 const look = useHistoryView(() => picture.value);
 const { view, following } = look;
-const { pointer, pointed, focused, ...pointing } = usePointing({ field, history: look, picture: () => picture.value, jump });
+const { pointer, pointed, focused, ...pointing } = usePointing({
+  field,
+  history: look,
+  picture: () => picture.value,
+  jump,
+});
 
 const failure = computed(() => (judged.value?.verdict.type === 'violation' ? judged.value.verdict.failure : null));
 const partial = computed(() => failure.value?.longest[which.value] ?? failure.value?.longest[0] ?? null);
@@ -60,17 +74,30 @@ const order = computed(() => {
   if (picture.value === null || verdict === undefined) return null;
   const calls = verdict.type === 'linearizable' ? verdict.order : (partial.value?.order ?? []);
   const { bars } = picture.value;
-  return placeOrder(picture.value, calls.filter((index) => bars[index] !== undefined));
+  return placeOrder(
+    picture.value,
+    calls.filter((index) => bars[index] !== undefined),
+  );
 });
 const concerned = computed(() => {
-  return failure.value === null || partial.value === null ? null : { calls: new Set(failure.value.calls), blocked: partial.value.blocked };
+  return failure.value === null || partial.value === null
+    ? null
+    : { calls: new Set(failure.value.calls), blocked: partial.value.blocked };
 });
 const moment = computed(() => run.past?.at ?? null);
-const why = computed(() => (partial.value === null || picture.value?.bars[partial.value.blocked] === undefined ? '' : blockedText(callsNow(), partial.value)));
+const why = computed(() =>
+  partial.value === null || picture.value?.bars[partial.value.blocked] === undefined
+    ? ''
+    : blockedText(callsNow(), partial.value),
+);
 const summary = computed(() => summaryText(judged.value, callsNow(), why.value === '' ? null : partial.value));
-const placeOfPointed = computed(() => (pointed.value === null ? null : (order.value?.positions.get(pointed.value.index) ?? null)));
+const placeOfPointed = computed(() =>
+  pointed.value === null ? null : (order.value?.positions.get(pointed.value.index) ?? null),
+);
 const isBlocked = computed(() => pointed.value !== null && pointed.value.index === concerned.value?.blocked);
-const spoken = computed(() => (pointed.value === null ? '' : spokenText(pointed.value, placeOfPointed.value, isBlocked.value)));
+const spoken = computed(() =>
+  pointed.value === null ? '' : spokenText(pointed.value, placeOfPointed.value, isBlocked.value),
+);
 /** Above or below the bar, where there is room. */
 const tipAt = computed(() => {
   if (pointed.value === null || field.value === null) return null;
@@ -127,7 +154,10 @@ async function save(kind: 'svg' | 'json'): Promise<void> {
 }
 
 function copyPicture(): void {
-  canvas.value?.toBlob((blob) => void blob?.arrayBuffer().then((png) => files.copyPicture(new Uint8Array(png))), 'image/png');
+  canvas.value?.toBlob(
+    (blob) => void blob?.arrayBuffer().then((png) => files.copyPicture(new Uint8Array(png))),
+    'image/png',
+  );
 }
 
 function measure(): void {
@@ -186,19 +216,37 @@ watch(failure, (now, before) => {
         <div class="tools">
           <div class="zoom" role="group" aria-label="What is in sight">
             <UiTip text="Zoom out" side="top">
-              <button type="button" class="button ghost square" aria-label="Zoom out" @click="look.zoom(1 / 1.6)"><Minus aria-hidden="true" /></button>
+              <button type="button" class="button ghost square" aria-label="Zoom out" @click="look.zoom(1 / 1.6)">
+                <Minus aria-hidden="true" />
+              </button>
             </UiTip>
             <UiTip text="Zoom in" side="top">
-              <button type="button" class="button ghost square" aria-label="Zoom in" @click="look.zoom(1.6)"><Plus aria-hidden="true" /></button>
+              <button type="button" class="button ghost square" aria-label="Zoom in" @click="look.zoom(1.6)">
+                <Plus aria-hidden="true" />
+              </button>
             </UiTip>
             <UiTip text="Show all" side="top">
-              <button type="button" class="button ghost square" aria-label="Show all" @click="look.fit"><Maximize2 aria-hidden="true" /></button>
+              <button type="button" class="button ghost square" aria-label="Show all" @click="look.fit">
+                <Maximize2 aria-hidden="true" />
+              </button>
             </UiTip>
             <UiTip text="Follow the latest" side="top">
-              <button type="button" class="button ghost square" aria-label="Follow the latest" :aria-pressed="following" @click="look.follow"><ArrowRightToLine aria-hidden="true" /></button>
+              <button
+                type="button"
+                class="button ghost square"
+                aria-label="Follow the latest"
+                :aria-pressed="following"
+                @click="look.follow"
+              >
+                <ArrowRightToLine aria-hidden="true" />
+              </button>
             </UiTip>
           </div>
-          <MenuButton :label="isEmpty ? 'There is no history to save yet' : 'Save the history'" look="ghost square" :disabled="isEmpty">
+          <MenuButton
+            :label="isEmpty ? 'There is no history to save yet' : 'Save the history'"
+            look="ghost square"
+            :disabled="isEmpty"
+          >
             <template #icon><FileDown aria-hidden="true" /></template>
             <DropdownMenuItem class="menu-item" @select="save('svg')">Picture as shown (SVG)…</DropdownMenuItem>
             <DropdownMenuItem class="menu-item" @select="copyPicture">Copy picture</DropdownMenuItem>

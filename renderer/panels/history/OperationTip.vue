@@ -20,12 +20,19 @@ const role = computed(() => {
 
 <template>
   <div class="picture-tip">
-    <p class="head">
-      <strong>{{ call.client }}</strong><span :class="{ blocked }">{{ role }}</span>
+    <p class="head"><strong>{{ call.client }}</strong><span :class="{ blocked }">{{ role }}</span></p>
+    <p class="what">
+      {{ describeOperation(call.operation) }} <span class="arrow">→</span>
+      {{ call.result === null ? 'no answer' : describeResult(call.result) }}
     </p>
-    <p class="what">{{ describeOperation(call.operation) }} <span class="arrow">→</span> {{ call.result === null ? 'no answer' : describeResult(call.result) }}</p>
     <p class="when">{{ timesText(call) }}</p>
-    <p class="when">{{ bar.open ? 'Click: the moment it was asked' : 'Click its first half: the moment it was asked; its second: answered' }}</p>
+    <p class="when">
+      {{
+        bar.open
+          ? 'Click: the moment it was asked'
+          : 'Click its first half: the moment it was asked; its second: answered'
+      }}
+    </p>
   </div>
 </template>
 

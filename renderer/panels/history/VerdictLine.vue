@@ -18,7 +18,9 @@ const { judged, why, which, partials, canSearchOn } = defineProps<{
 defineEmits<{ which: [index: number]; searchOn: [] }>();
 
 const state = computed(() => (judged === null || judged.checked === 0 ? 'none' : judged.verdict.type));
-const icon = computed(() => ({ none: Hourglass, linearizable: CircleCheck, violation: CircleX, unknown: CircleHelp })[state.value]);
+const icon = computed(
+  () => ({ none: Hourglass, linearizable: CircleCheck, violation: CircleX, unknown: CircleHelp })[state.value],
+);
 </script>
 
 <template>
@@ -26,17 +28,40 @@ const icon = computed(() => ({ none: Hourglass, linearizable: CircleCheck, viola
     <component :is="icon" class="icon" aria-hidden="true" />
     <strong role="status">{{ judged === null ? 'Checking…' : headline(judged) }}</strong>
     <template v-if="judged !== null && judged.checked > 0">
-      <span class="why" :title="why === '' ? reasonText(judged.verdict) : why">{{ why === '' ? reasonText(judged.verdict) : why }}</span>
+      <span class="why" :title="why === '' ? reasonText(judged.verdict) : why">{{
+        why === '' ? reasonText(judged.verdict) : why
+      }}</span>
       <div v-if="partials > 1" class="which" role="group" aria-label="Longest partial orders">
         <UiTip text="Previous partial order" side="top">
-          <button type="button" class="button ghost square" aria-label="Previous partial order" @click="$emit('which', (which + partials - 1) % partials)"><ChevronLeft aria-hidden="true" /></button>
+          <button
+            type="button"
+            class="button ghost square"
+            aria-label="Previous partial order"
+            @click="$emit('which', (which + partials - 1) % partials)"
+          >
+            <ChevronLeft aria-hidden="true" />
+          </button>
         </UiTip>
         <span aria-live="polite">{{ which + 1 }} of {{ partials }}</span>
         <UiTip text="Next partial order" side="top">
-          <button type="button" class="button ghost square" aria-label="Next partial order" @click="$emit('which', (which + 1) % partials)"><ChevronRight aria-hidden="true" /></button>
+          <button
+            type="button"
+            class="button ghost square"
+            aria-label="Next partial order"
+            @click="$emit('which', (which + 1) % partials)"
+          >
+            <ChevronRight aria-hidden="true" />
+          </button>
         </UiTip>
       </div>
-      <button v-if="judged.verdict.type === 'unknown' && canSearchOn" type="button" class="button ghost" @click="$emit('searchOn')">Keep searching</button>
+      <button
+        v-if="judged.verdict.type === 'unknown' && canSearchOn"
+        type="button"
+        class="button ghost"
+        @click="$emit('searchOn')"
+      >
+        Keep searching
+      </button>
       <span class="scope">{{ scopeText(judged) }}</span>
     </template>
   </div>

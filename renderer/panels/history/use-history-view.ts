@@ -23,7 +23,9 @@ export function useHistoryView(picture: () => Picture | null) {
     slack: 1,
   });
 
-  const laneHeight = computed(() => laneHeightIn(picture() ?? { axis: 'time', from: 0, to: 1, lanes: [], bars: [], faults: [] }, height.value));
+  const laneHeight = computed(() =>
+    laneHeightIn(picture() ?? { axis: 'time', from: 0, to: 1, lanes: [], bars: [], faults: [] }, height.value),
+  );
   const scrollMax = computed(() => {
     const shown = picture();
     return shown === null ? 0 : Math.max(0, pictureView.fullHeight(shown, laneHeight.value) - height.value);
@@ -38,7 +40,8 @@ export function useHistoryView(picture: () => Picture | null) {
 
   // What a person sees does not change its scale by itself, once there is an answer to measure it by.
   watch([picture, width], ([shown, wide]) => {
-    if (scale.value === null && wide > 0 && shown !== null && shown.bars.some(({ open }) => !open)) scale.value = scaleFirst(shown, wide);
+    if (scale.value === null && wide > 0 && shown !== null && shown.bars.some(({ open }) => !open))
+      scale.value = scaleFirst(shown, wide);
   });
 
   /** Moves by pixels; to later places with positive ones, to lower lanes with `down`. */

@@ -29,7 +29,10 @@ export function usePointing({ field, history, picture, jump }: Options) {
       const bar = pointed.value;
       if (bar === null) return;
       cursor.value = bar.index;
-      const [left, right] = [bar.from, bar.to].map((place) => pictureView.xOf(history.view.value, place)) as [number, number];
+      const [left, right] = [bar.from, bar.to].map((place) => pictureView.xOf(history.view.value, place)) as [
+        number,
+        number,
+      ];
       const second = !bar.open && right - left >= HALVES_FROM && x > (left + right) / 2;
       jump(bar, second ? 'returned' : 'invoked');
     },
@@ -53,7 +56,8 @@ export function usePointing({ field, history, picture, jump }: Options) {
   function focus(): void {
     focused.value = true;
     const shown = picture();
-    if (shown !== null && (cursor.value === null || cursor.value >= shown.bars.length)) cursor.value = shown.bars.length === 0 ? null : shown.bars.length - 1;
+    if (shown !== null && (cursor.value === null || cursor.value >= shown.bars.length))
+      cursor.value = shown.bars.length === 0 ? null : shown.bars.length - 1;
   }
 
   function blur(): void {
@@ -76,7 +80,9 @@ export function usePointing({ field, history, picture, jump }: Options) {
   /** The bar of the next lane that begins at about the same time. */
   function nearest({ lanes }: Picture, bar: Bar, by: number): Bar | undefined {
     const lane = lanes[Math.max(0, Math.min(lanes.length - 1, bar.lane + by))]!;
-    return lane.bars.reduce((best, one) => (Math.abs(one.from - bar.from) < Math.abs(best.from - bar.from) ? one : best));
+    return lane.bars.reduce((best, one) =>
+      Math.abs(one.from - bar.from) < Math.abs(best.from - bar.from) ? one : best,
+    );
   }
 
   function to(bar: Bar | undefined): boolean {

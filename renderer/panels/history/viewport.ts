@@ -15,12 +15,21 @@ export function boundsOf({ from, to, axis }: Picture, width: number): Bounds {
   const room = Math.max(1, width - pictureView.NAMES);
   // All of it fits.
   const scaleMin = (room * (1 - AHEAD)) / Math.max(1, to - from);
-  return { first: from, end: (scale) => to + (AHEAD * room) / scale, scaleMin, scaleMax: Math.max(scaleMin, SCALE_MAX[axis]), room };
+  return {
+    first: from,
+    end: (scale) => to + (AHEAD * room) / scale,
+    scaleMin,
+    scaleMax: Math.max(scaleMin, SCALE_MAX[axis]),
+    room,
+  };
 }
 
 /** The scale to begin with. */
 export function scaleFirst(picture: Picture, width: number): number {
-  const lengths = picture.bars.filter(({ open }) => !open).map(({ from, to }) => to - from).sort((a, b) => a - b);
+  const lengths = picture.bars
+    .filter(({ open }) => !open)
+    .map(({ from, to }) => to - from)
+    .sort((a, b) => a - b);
   const median = lengths[Math.floor(lengths.length / 2)] ?? 0;
   return scaleWithin(boundsOf(picture, width), median <= 0 ? 0 : BAR_FIRST / median);
 }

@@ -1,5 +1,14 @@
 /** The history in words. */
-import { countOf, describeOperation, describeResult, latencyText, type Bar, type Call, type PartialOrder, type Verdict } from '../../../src/contract/index.ts';
+import {
+  countOf,
+  describeOperation,
+  describeResult,
+  latencyText,
+  type Bar,
+  type Call,
+  type PartialOrder,
+  type Verdict,
+} from '../../../src/contract/index.ts';
 import { countText, preciseTime } from '../../moment-text.ts';
 import type { Judged } from '../../stores/linearizability.ts';
 
@@ -10,7 +19,8 @@ export function shortText({ client, operation, result }: Call): string {
 
 /** Why the operation fits nowhere. */
 export function blockedText(calls: readonly Call[], { order, blocked, answer }: PartialOrder): string {
-  const before = order.length === 0 ? 'first of all' : `after ${order.length === 1 ? 'number 1' : `numbers 1 to ${order.length}`}`;
+  const before =
+    order.length === 0 ? 'first of all' : `after ${order.length === 1 ? 'number 1' : `numbers 1 to ${order.length}`}`;
   return `${shortText(calls[blocked]!)} fits nowhere: ${before} it would be answered ${describeResult(answer)}`;
 }
 
@@ -29,7 +39,8 @@ export function scopeText({ checked, full }: Judged): string {
 /** Why, where that needs no operation to be named. */
 export function reasonText(verdict: Verdict): string {
   if (verdict.type === 'linearizable') return 'the numbers are an order that explains every answer';
-  if (verdict.type === 'unknown') return `the search gave up after ${countText(verdict.states)} states: not all orders were tried`;
+  if (verdict.type === 'unknown')
+    return `the search gave up after ${countText(verdict.states)} states: not all orders were tried`;
   return '';
 }
 

@@ -27,16 +27,39 @@ function begin(): void {
   <form :id="id" @submit.prevent="begin">
     <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
     <LabWanted v-model="wanted" :wishes="wishes" />
-    <LabNumber label="Runs" meaning="Number of simulated clusters, each with its own nodes, commands and faults." :field="runs" />
+    <LabNumber
+      label="Runs"
+      meaning="Number of simulated clusters, each with its own nodes, commands and faults."
+      :field="runs"
+    />
     <div class="line">
-      <UiTip text="The seed of the first run; the others follow it. The same seeds give the same runs." side="right"><label for="lab-seed">First seed</label></UiTip>
+      <UiTip text="The seed of the first run; the others follow it. The same seeds give the same runs." side="right"
+        ><label for="lab-seed">First seed</label></UiTip
+      >
       <UiTip text="Another seed">
-        <button type="button" class="button ghost square" aria-label="Another seed" @click="drawSeed"><Dices aria-hidden="true" /></button>
+        <button type="button" class="button ghost square" aria-label="Another seed" @click="drawSeed">
+          <Dices aria-hidden="true" />
+        </button>
       </UiTip>
-      <input id="lab-seed" v-model="seed" class="field" inputmode="numeric" autocomplete="off" spellcheck="false" :aria-invalid="seedNumber === null" aria-describedby="lab-seed-error" />
-      <p id="lab-seed-error" class="wrong" role="status">{{ seedNumber === null ? 'A whole number from 0 to 4294967295.' : '' }}</p>
+      <input
+        id="lab-seed"
+        v-model="seed"
+        class="field"
+        inputmode="numeric"
+        autocomplete="off"
+        spellcheck="false"
+        :aria-invalid="seedNumber === null"
+        aria-describedby="lab-seed-error"
+      />
+      <p id="lab-seed-error" class="wrong" role="status">
+        {{ seedNumber === null ? 'A whole number from 0 to 4294967295.' : '' }}
+      </p>
     </div>
-    <UiSwitch v-model="shrink" label="Shrink findings" meaning="Removes nodes, commands, faults and packets as long as the violation remains." />
+    <UiSwitch
+      v-model="shrink"
+      label="Shrink findings"
+      meaning="Removes nodes, commands, faults and packets as long as the violation remains."
+    />
   </form>
 </template>
 

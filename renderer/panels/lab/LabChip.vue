@@ -24,7 +24,13 @@ const tip = computed(() => {
 
 <template>
   <UiTip v-if="job !== null" :text="tip" chord="Mod+E">
-    <button type="button" class="bar-chip" :class="{ alarm: job.found > 0 }" :aria-label="`Lab: ${text}`" @click="lab.show(job.kind)">
+    <button
+      type="button"
+      class="bar-chip"
+      :class="{ alarm: job.found > 0 }"
+      :aria-label="`Lab: ${text}`"
+      @click="lab.show(job.kind)"
+    >
       <FlaskConical aria-hidden="true" />{{ text }}
     </button>
   </UiTip>

@@ -36,22 +36,40 @@ const blocked = computed(() => {
     <TabsRoot v-model="lab.tab" class="lab">
       <TabsList class="tabs" aria-label="Kind of job">
         <!-- No tooltip: the first of them has the focus when the dialog opens. -->
-        <TabsTrigger v-for="tab in tabs" :key="tab.value" class="tab" :value="tab.value" :title="tab.meaning">{{ tab.label }}</TabsTrigger>
+        <TabsTrigger v-for="tab in tabs" :key="tab.value" class="tab" :value="tab.value" :title="tab.meaning">{{
+          tab.label
+        }}</TabsTrigger>
       </TabsList>
       <TabsContent class="halves" value="fuzz" tabindex="-1">
         <div class="form"><FuzzForm :id="FORM" :form="fuzz" /></div>
-        <div class="outcome" tabindex="0" role="region" aria-label="Results"><LabResults kind="fuzz" @opened="emit('close')" /></div>
+        <div class="outcome" tabindex="0" role="region" aria-label="Results">
+          <LabResults kind="fuzz" @opened="emit('close')" />
+        </div>
       </TabsContent>
       <TabsContent class="halves" value="explore" tabindex="-1">
         <div class="form"><SearchForm :id="FORM" :form="search" /></div>
-        <div class="outcome" tabindex="0" role="region" aria-label="Results"><LabResults kind="explore" @opened="emit('close')" /></div>
+        <div class="outcome" tabindex="0" role="region" aria-label="Results">
+          <LabResults kind="explore" @opened="emit('close')" />
+        </div>
       </TabsContent>
     </TabsRoot>
     <template #buttons>
-      <p class="note" role="status">{{ lab.running === null ? '' : own ? 'Keeps running when you close this dialog. Starting another run ends it.' : blocked }}</p>
+      <p class="note" role="status">
+        {{
+          lab.running === null
+            ? ''
+            : own
+              ? 'Keeps running when you close this dialog. Starting another run ends it.'
+              : blocked
+        }}
+      </p>
       <button type="button" class="button" @click="emit('close')">Close</button>
-      <button v-if="own" type="button" class="button danger" @click="lab.cancel()">Cancel {{ lab.tab === 'fuzz' ? 'fuzzing' : 'the search' }}</button>
-      <button v-else type="submit" :form="FORM" class="button primary" :aria-disabled="blocked !== ''" :title="blocked">{{ lab.tab === 'fuzz' ? 'Start fuzzing' : 'Start search' }}</button>
+      <button v-if="own" type="button" class="button danger" @click="lab.cancel()">
+        Cancel {{ lab.tab === 'fuzz' ? 'fuzzing' : 'the search' }}
+      </button>
+      <button v-else type="submit" :form="FORM" class="button primary" :aria-disabled="blocked !== ''" :title="blocked">
+        {{ lab.tab === 'fuzz' ? 'Start fuzzing' : 'Start search' }}
+      </button>
     </template>
   </UiDialog>
 </template>

@@ -31,7 +31,11 @@ function name({ violation, seed }: LabFinding): string {
   <ol class="findings" aria-label="Findings">
     <li v-for="finding in job.findings" :key="finding.id" :data-finding="finding.id">
       <p class="head">
-        <strong>{{ finding.violation.check === disasterOf(job.request.protocol) ? `${disasterTitle(protocolNamed(job.request.protocol))} (${finding.violation.check})` : finding.violation.check }}</strong>
+        <strong>{{
+          finding.violation.check === disasterOf(job.request.protocol)
+            ? `${disasterTitle(protocolNamed(job.request.protocol))} (${finding.violation.check})`
+            : finding.violation.check
+        }}</strong>
         <span v-if="finding.seed !== null" class="seed mono selectable">seed {{ finding.seed }}</span>
       </p>
       <p class="text selectable">{{ finding.violation.text }}</p>
@@ -41,19 +45,40 @@ function name({ violation, seed }: LabFinding): string {
         <span class="now">{{ sizeText(finding.size) }}</span>
       </p>
       <div class="buttons">
-        <button type="button" class="button" :aria-disabled="opening !== 0" :aria-label="`Open: ${name(finding)}`" title="Ends the current run and opens this one, paused at the violation." @click="open(finding)">
+        <button
+          type="button"
+          class="button"
+          :aria-disabled="opening !== 0"
+          :aria-label="`Open: ${name(finding)}`"
+          title="Ends the current run and opens this one, paused at the violation."
+          @click="open(finding)"
+        >
           <FolderOpen aria-hidden="true" />Open
         </button>
-        <button type="button" class="button ghost" :aria-label="`Save the run: ${name(finding)}`" title="A run file, which opens in Synod and can be replayed." @click="lab.save(finding)">
+        <button
+          type="button"
+          class="button ghost"
+          :aria-label="`Save the run: ${name(finding)}`"
+          title="A run file, which opens in Synod and can be replayed."
+          @click="lab.save(finding)"
+        >
           <Save aria-hidden="true" />Save run…
         </button>
-        <button v-if="finding.testable" type="button" class="button ghost" :aria-label="`Save as a test: ${name(finding)}`" title="A scenario with what it expects, which can be run on the command line." @click="lab.saveScenario(finding)">
+        <button
+          v-if="finding.testable"
+          type="button"
+          class="button ghost"
+          :aria-label="`Save as a test: ${name(finding)}`"
+          title="A scenario with what it expects, which can be run on the command line."
+          @click="lab.saveScenario(finding)"
+        >
           <FilePen aria-hidden="true" />Save as test…
         </button>
       </div>
     </li>
     <li v-if="job.found > job.findings.length" class="more">
-      And {{ counted(job.found - job.findings.length, 'more that was', 'more that were') }} not kept: after {{ countText(job.findings.length) }} they are only counted.
+      And {{ counted(job.found - job.findings.length, 'more that was', 'more that were') }} not kept: after
+      {{ countText(job.findings.length) }} they are only counted.
     </li>
   </ol>
 </template>

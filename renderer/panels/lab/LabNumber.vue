@@ -24,7 +24,16 @@ const wrong = computed(() => {
 <template>
   <div class="number">
     <UiTip :text="meaning" side="right"><label :for="id">{{ label }}</label></UiTip>
-    <input :id="id" v-model="text" class="field" inputmode="numeric" autocomplete="off" spellcheck="false" :aria-invalid="wrong !== ''" :aria-describedby="wrong === '' ? undefined : `${id}-wrong`" />
+    <input
+      :id="id"
+      v-model="text"
+      class="field"
+      inputmode="numeric"
+      autocomplete="off"
+      spellcheck="false"
+      :aria-invalid="wrong !== ''"
+      :aria-describedby="wrong === '' ? undefined : `${id}-wrong`"
+    />
     <p v-if="wrong !== ''" :id="`${id}-wrong`" class="wrong" role="status">{{ wrong }}</p>
   </div>
 </template>

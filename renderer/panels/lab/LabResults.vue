@@ -20,8 +20,23 @@ const verdict = computed(() => (job.value === null ? null : verdictOf(job.value)
 const counts = computed(() => {
   if (job.value === null) return [];
   const { progress, rate } = job.value;
-  const all = progress.counts.map(({ name, value }) => ({ name, label: labelOf(name), text: name === 'bytes' ? memoryText(value) : shortCount(value), all: `${countText(value)} ${name}` }));
-  const perSecond = rate === null || all.length === 0 ? [] : [{ name: 'rate', label: 'Per second', text: shortCount(rate), all: `${countText(Math.round(rate))} ${all[0]!.name} a second` }];
+  const all = progress.counts.map(({ name, value }) => ({
+    name,
+    label: labelOf(name),
+    text: name === 'bytes' ? memoryText(value) : shortCount(value),
+    all: `${countText(value)} ${name}`,
+  }));
+  const perSecond =
+    rate === null || all.length === 0
+      ? []
+      : [
+          {
+            name: 'rate',
+            label: 'Per second',
+            text: shortCount(rate),
+            all: `${countText(Math.round(rate))} ${all[0]!.name} a second`,
+          },
+        ];
   return [...all.slice(0, 1), ...perSecond, ...all.slice(1)];
 });
 const icons = { ok: CircleCheck, danger: TriangleAlert, warn: TriangleAlert, plain: CircleCheck } as const;
@@ -50,7 +65,15 @@ const empty = {
       <p class="asked">{{ requestText(job.request) }}</p>
       <p class="elapsed">{{ elapsedText(job.elapsed) }}</p>
     </div>
-    <div class="track" :class="{ endless: running && percent === null, over: !running }" role="progressbar" :aria-label="kind === 'fuzz' ? 'Runs done' : 'The search so far'" aria-valuemin="0" aria-valuemax="100" :aria-valuenow="percent ?? undefined">
+    <div
+      class="track"
+      :class="{ endless: running && percent === null, over: !running }"
+      role="progressbar"
+      :aria-label="kind === 'fuzz' ? 'Runs done' : 'The search so far'"
+      aria-valuemin="0"
+      aria-valuemax="100"
+      :aria-valuenow="percent ?? undefined"
+    >
       <div class="done" :style="{ transform: `scaleX(${running ? (done ?? 0) : (done ?? 1)})` }" />
     </div>
     <dl class="counts">

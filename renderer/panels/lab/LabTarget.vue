@@ -12,7 +12,11 @@ const mutant = defineModel<string>('mutant', { required: true });
 
 const choices = computed(() => [
   { value: NO_MUTANT, label: 'Not broken' },
-  ...props.mutants.map(({ name, control }) => ({ value: name, label: name, ...(control === true && { hint: 'control' }) })),
+  ...props.mutants.map(({ name, control }) => ({
+    value: name,
+    label: name,
+    ...(control === true && { hint: 'control' }),
+  })),
 ]);
 const meaning = computed(() => {
   const chosen = props.mutants.find(({ name }) => name === mutant.value);
@@ -23,8 +27,17 @@ const meaning = computed(() => {
 
 <template>
   <div class="target">
-    <ToggleGroupRoot v-if="protocols.length > 1" class="segments" type="single" aria-label="Protocol" :model-value="protocol" @update:model-value="(next) => typeof next === 'string' && next !== '' && (protocol = next)">
-      <ToggleGroupItem v-for="each in protocols" :key="each.name" class="segment" :value="each.name">{{ each.title }}</ToggleGroupItem>
+    <ToggleGroupRoot
+      v-if="protocols.length > 1"
+      class="segments"
+      type="single"
+      aria-label="Protocol"
+      :model-value="protocol"
+      @update:model-value="(next) => typeof next === 'string' && next !== '' && (protocol = next)"
+    >
+      <ToggleGroupItem v-for="each in protocols" :key="each.name" class="segment" :value="each.name">{{
+        each.title
+      }}</ToggleGroupItem>
     </ToggleGroupRoot>
     <p v-else>{{ protocols[0]!.title }}</p>
     <UiSelect v-model="mutant" label="How it is broken" :choices="choices" />

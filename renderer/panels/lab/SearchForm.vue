@@ -21,7 +21,8 @@ const words = computed(() => faceOf({ name: here.value ? run.protocol.name : pro
 const canBeHere = computed(() => explorableHere.includes(run.protocol.name));
 const tooMany = computed(() => (props.form.tooMany.value ? 'No more than there are nodes.' : undefined));
 const where = computed(
-  () => `${run.protocol.title} with ${counted(run.nodes.length, 'node')}, after the ${countText(run.liveSeq)} events of this run so far. Crashed nodes and packets in flight stay as they are now.`,
+  () =>
+    `${run.protocol.title} with ${counted(run.nodes.length, 'node')}, after the ${countText(run.liveSeq)} events of this run so far. Crashed nodes and packets in flight stay as they are now.`,
 );
 
 function begin(): void {
@@ -31,20 +32,50 @@ function begin(): void {
 
 <template>
   <form :id="id" @submit.prevent="begin">
-    <UiSwitch v-if="canBeHere" v-model="lab.here" label="From the current state" meaning="Starts from the current state of the run on the stage." />
+    <UiSwitch
+      v-if="canBeHere"
+      v-model="lab.here"
+      label="From the current state"
+      meaning="Starts from the current state of the run on the stage."
+    />
     <p v-if="here" class="where">{{ where }}</p>
     <template v-else>
       <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
       <LabNumber label="Nodes" meaning="How many servers there are." :field="form.nodes" />
     </template>
     <LabWanted v-model="wanted" :wishes="wishes" />
-    <LabNumber :label="`${capital(words.proposer)}s`" meaning="How many of the nodes propose." :field="form.proposers" :complaint="tooMany" />
+    <LabNumber
+      :label="`${capital(words.proposer)}s`"
+      meaning="How many of the nodes propose."
+      :field="form.proposers"
+      :complaint="tooMany"
+    />
     <LabNumber label="Values" meaning="How many different values they can propose." :field="form.values" />
-    <LabNumber label="Highest round" :meaning="`The highest round of any ${words.rank}. This keeps the search finite.`" :field="form.rounds" />
-    <LabNumber label="Crashes" meaning="Total number of crashes. Nodes keep what they have saved." :field="form.crashes" />
-    <LabNumber label="Maximum states" meaning="The search stops after this many distinct states." :field="form.statesMax" />
-    <UiSwitch v-model="symmetry" label="Symmetry" meaning="Searches states that differ only in swapped nodes or values once." />
-    <UiSwitch v-model="reduction" label="Reduction" meaning="Tries only one order of independent steps. The result is the same, and the search is shorter." />
+    <LabNumber
+      label="Highest round"
+      :meaning="`The highest round of any ${words.rank}. This keeps the search finite.`"
+      :field="form.rounds"
+    />
+    <LabNumber
+      label="Crashes"
+      meaning="Total number of crashes. Nodes keep what they have saved."
+      :field="form.crashes"
+    />
+    <LabNumber
+      label="Maximum states"
+      meaning="The search stops after this many distinct states."
+      :field="form.statesMax"
+    />
+    <UiSwitch
+      v-model="symmetry"
+      label="Symmetry"
+      meaning="Searches states that differ only in swapped nodes or values once."
+    />
+    <UiSwitch
+      v-model="reduction"
+      label="Reduction"
+      meaning="Tries only one order of independent steps. The result is the same, and the search is shorter."
+    />
   </form>
 </template>
 

@@ -1,6 +1,18 @@
 /** What is filled in to begin a job; it is remembered from one time to the next. */
 import { computed, type ComputedRef, type Ref } from 'vue';
-import { disasterOf, explorable, explorableHere, fuzzable, labRanges, mutantsOf, protocolNamed, protocols, searchedChecks, type AnyProtocol, type WindowArgument } from '../../../src/contract/index.ts';
+import {
+  disasterOf,
+  explorable,
+  explorableHere,
+  fuzzable,
+  labRanges,
+  mutantsOf,
+  protocolNamed,
+  protocols,
+  searchedChecks,
+  type AnyProtocol,
+  type WindowArgument,
+} from '../../../src/contract/index.ts';
 import { countText } from '../../moment-text.ts';
 import { seedFrom } from '../../dialogs/seed.ts';
 import { disasterTitle } from '../../model/disaster.ts';
@@ -57,14 +69,19 @@ function useTarget(kind: string, protocols: readonly AnyProtocol[]) {
     set: (next) => (broken.value = next),
   });
   /** As a request has it. */
-  const target = computed(() => ({ protocol: protocol.value, mutant: mutant.value === NO_MUTANT ? null : mutant.value }));
+  const target = computed(() => ({
+    protocol: protocol.value,
+    mutant: mutant.value === NO_MUTANT ? null : mutant.value,
+  }));
   return { protocols, protocol, choices, mutant, target };
 }
 
 const ANY = 'any';
 const DISASTER = 'disaster';
 
-/** What is looked for: whichever rule is broken first, what all of them are there to prevent, or one of these checks. */
+/**
+ * What is looked for: whichever rule is broken first, what all of them are there to prevent, or one of these checks.
+ */
 function useWanted(kind: string, protocol: () => string, checks: () => readonly string[]) {
   const remember = remembered<string>(`lab.${kind}.wanted`, ANY, isText);
   const others = computed(() => checks().filter((name) => name !== disasterOf(protocol())));
@@ -77,13 +94,19 @@ function useWanted(kind: string, protocol: () => string, checks: () => readonly 
     { value: DISASTER, label: disasterTitle(protocolNamed(protocol())) },
     ...others.value.map((name) => ({ value: name, label: name })),
   ]);
-  const only = computed(() => (wanted.value === ANY ? {} : { only: [wanted.value === DISASTER ? disasterOf(protocol()) : wanted.value] }));
+  const only = computed(() =>
+    wanted.value === ANY ? {} : { only: [wanted.value === DISASTER ? disasterOf(protocol()) : wanted.value] },
+  );
   return { wanted, wishes, only };
 }
 
 export function useFuzzForm() {
   const { target, ...fields } = useTarget('fuzz', fuzzed);
-  const { only, ...looked } = useWanted('fuzz', () => fields.protocol.value, () => []);
+  const { only, ...looked } = useWanted(
+    'fuzz',
+    () => fields.protocol.value,
+    () => [],
+  );
   const runs = numberField('runs', labRanges.runs);
   const seed = remembered<string>('lab.seed', '1', isText);
   const seedNumber = computed(() => seedFrom(seed.value));
@@ -111,16 +134,39 @@ export function useSearchForm() {
   const protocol = (): string => (here.value ? run.protocol.name : fields.protocol.value);
   const { only, ...looked } = useWanted('search', protocol, () => searchedChecks(protocol()));
   /** More than there are nodes cannot propose; of a run that has fewer, all do. */
-  const tooMany = computed(() => !here.value && (proposers.value.value ?? 0) > (nodes.value.value ?? labRanges.nodes.max));
+  const tooMany = computed(
+    () => !here.value && (proposers.value.value ?? 0) > (nodes.value.value ?? labRanges.nodes.max),
+  );
   const request = computed<WindowArgument<'lab:explore'> | null>(() => {
     // In a search from here, main takes protocol and nodes from the run.
     const count = here.value ? labRanges.nodes.first : nodes.value.value;
     const [p, v, b, c, s] = [proposers, values, rounds, crashes, statesMax].map(({ value }) => value.value);
     if (count === null || p == null || v == null || b == null || c == null || s == null || tooMany.value) return null;
     const scope = { nodes: count, proposers: p, values: v, rounds: b, crashes: c, statesMax: s };
-    return { ...target.value, ...scope, symmetry: symmetry.value, reduction: reduction.value, here: here.value, ...only.value };
+    return {
+      ...target.value,
+      ...scope,
+      symmetry: symmetry.value,
+      reduction: reduction.value,
+      here: here.value,
+      ...only.value,
+    };
   });
-  return { ...fields, ...looked, nodes, proposers, values, rounds, crashes, statesMax, symmetry, reduction, here, tooMany, request };
+  return {
+    ...fields,
+    ...looked,
+    nodes,
+    proposers,
+    values,
+    rounds,
+    crashes,
+    statesMax,
+    symmetry,
+    reduction,
+    here,
+    tooMany,
+    request,
+  };
 }
 
 export type FuzzForm = ReturnType<typeof useFuzzForm>;

@@ -35,11 +35,19 @@ function scopeText(request: LabRequest & { readonly type: 'explore' }): string {
 export function verdictOf(job: LabJob): Verdict {
   if (job.state === 'failed') return { tone: 'warn', title: 'It failed', text: `${job.why} ${covered(job)}`.trim() };
   if (job.found > 0) {
-    return { tone: 'danger', title: `${counted(job.found, 'check')} violated`, text: `${violated(job)} ${job.state === 'running' ? '' : covered(job)}`.trim() };
+    return {
+      tone: 'danger',
+      title: `${counted(job.found, 'check')} violated`,
+      text: `${violated(job)} ${job.state === 'running' ? '' : covered(job)}`.trim(),
+    };
   }
   if (job.state === 'running') return { tone: 'plain', title: 'No violation so far', text: '' };
   if (job.state === 'cancelled') {
-    return { tone: 'plain', title: 'Cancelled', text: `${job.why} ${covered(job)} No violation in what was searched.`.trim() };
+    return {
+      tone: 'plain',
+      title: 'Cancelled',
+      text: `${job.why} ${covered(job)} No violation in what was searched.`.trim(),
+    };
   }
   return job.request.type === 'fuzz' ? fuzzed(job) : searched(job, job.request);
 }
@@ -74,7 +82,8 @@ function violated({ progress, request }: LabJob): string {
 function covered(job: LabJob): string {
   const { request, complete } = job;
   if (job.progress.counts.length === 0) return 'Nothing was searched yet.';
-  if (request.type === 'explore') return complete ? `All ${statesOf(job)} within this scope were searched.` : `${statesOf(job)} were searched.`;
+  if (request.type === 'explore')
+    return complete ? `All ${statesOf(job)} within this scope were searched.` : `${statesOf(job)} were searched.`;
   const runs = job.progress.counts[0]!.value;
   return runs >= request.runs ? `${tally(job)}.` : `${countText(runs)} of ${counted(request.runs, 'run')} were done.`;
 }

@@ -16,7 +16,13 @@ const groups = computed(() => logGroups.map((group) => ({ group, ...groupLooks[g
 const run = useRun();
 const routine = computed(() => routineKinds(run.protocol));
 const hasRoutine = computed(() => filter.value.silent.size === 0);
-const routineTip = computed(() => `Heartbeats: ${run.protocol.messages.filter(({ routine }) => routine).map(({ name }) => name).join(' and ')}, which servers send to show that they are running.`);
+const routineTip = computed(
+  () =>
+    `Heartbeats: ${run.protocol.messages
+      .filter(({ routine }) => routine)
+      .map(({ name }) => name)
+      .join(' and ')}, which servers send to show that they are running.`,
+);
 
 /** A chip for each actor needs so much room, and all the rest so much, px. */
 const CHIP = 24;
@@ -27,10 +33,14 @@ const isCrowded = computed(() => width.value < REST + CHIP * run.actors.length);
 const observer = new ResizeObserver(([entry]) => {
   if (entry !== undefined) width.value = entry.contentRect.width;
 });
-watch(bar, (element) => {
-  observer.disconnect();
-  if (element !== null) observer.observe(element);
-}, { immediate: true });
+watch(
+  bar,
+  (element) => {
+    observer.disconnect();
+    if (element !== null) observer.observe(element);
+  },
+  { immediate: true },
+);
 onUnmounted(() => observer.disconnect());
 
 function toggleRoutine(): void {
@@ -48,18 +58,35 @@ function toggle(group: LogGroup): void {
   <div ref="bar" class="bar">
     <div class="chips" role="group" aria-label="Kinds of events">
       <UiTip v-for="{ group, icon, label, meaning } in groups" :key="group" :text="`${label}: ${meaning}`" side="top">
-        <button type="button" class="chip" :aria-label="label" :aria-pressed="filter.groups.has(group)" @click="toggle(group)">
+        <button
+          type="button"
+          class="chip"
+          :aria-label="label"
+          :aria-pressed="filter.groups.has(group)"
+          @click="toggle(group)"
+        >
           <component :is="icon" aria-hidden="true" /><span class="word" aria-hidden="true">{{ label }}</span>
         </button>
       </UiTip>
       <UiTip v-if="routine.size > 0" :text="routineTip" side="top">
-        <button type="button" class="chip" aria-label="Heartbeats" :aria-pressed="hasRoutine" :aria-disabled="!filter.groups.has('messages')" @click="toggleRoutine">
+        <button
+          type="button"
+          class="chip"
+          aria-label="Heartbeats"
+          :aria-pressed="hasRoutine"
+          :aria-disabled="!filter.groups.has('messages')"
+          @click="toggleRoutine"
+        >
           <HeartPulse aria-hidden="true" /><span class="word" aria-hidden="true">Heartbeats</span>
         </button>
       </UiTip>
     </div>
     <span class="line" aria-hidden="true" />
-    <LogNodeFilter :crowded="isCrowded" :model-value="filter.nodes" @update:model-value="(nodes) => (filter = { ...filter, nodes })" />
+    <LogNodeFilter
+      :crowded="isCrowded"
+      :model-value="filter.nodes"
+      @update:model-value="(nodes) => (filter = { ...filter, nodes })"
+    />
     <label class="search" :class="{ wrong: error !== null }">
       <Search class="icon" aria-hidden="true" />
       <input
@@ -75,7 +102,13 @@ function toggle(group: LogGroup): void {
         @input="filter = { ...filter, text: ($event.target as HTMLInputElement).value }"
         @keydown.esc="filter = { ...filter, text: '' }"
       />
-      <button v-if="filter.text !== ''" type="button" class="clear" aria-label="Clear the text" @click="filter = { ...filter, text: '' }">
+      <button
+        v-if="filter.text !== ''"
+        type="button"
+        class="clear"
+        aria-label="Clear the text"
+        @click="filter = { ...filter, text: '' }"
+      >
         <X aria-hidden="true" />
       </button>
       <span v-show="error !== null" id="log-filter-error" class="error" role="status">{{ error }}</span>

@@ -1,7 +1,13 @@
 <script setup lang="ts">
 /** Which nodes the log is about: a chip each, or a menu when there are too many for chips. */
 import { Check, ChevronDown } from '@lucide/vue';
-import { DropdownMenuCheckboxItem, DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui';
+import {
+  DropdownMenuCheckboxItem,
+  DropdownMenuContent,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuTrigger,
+} from 'reka-ui';
 import { computed } from 'vue';
 import { isClient, nameOf, type NodeId } from '../../../src/contract/index.ts';
 import NodeDot from '../../components/NodeDot.vue';
@@ -34,7 +40,12 @@ function toggle(node: NodeId): void {
 
 <template>
   <div v-if="!crowded && run.actors.length <= CHIPS_MAX" class="chips" role="group" aria-label="Nodes">
-    <UiTip v-for="node in run.actors" :key="node" :text="picked.has(node) ? `Events of ${nameOf(node)} are shown.` : `Show only events of ${nameOf(node)}`" side="top">
+    <UiTip
+      v-for="node in run.actors"
+      :key="node"
+      :text="picked.has(node) ? `Events of ${nameOf(node)} are shown.` : `Show only events of ${nameOf(node)}`"
+      side="top"
+    >
       <button
         type="button"
         class="chip"
@@ -48,7 +59,10 @@ function toggle(node: NodeId): void {
     </UiTip>
   </div>
   <DropdownMenuRoot v-else>
-    <DropdownMenuTrigger class="button ghost picked" :aria-label="summary"><span>{{ summary.replace(' nodes', '') }}<span v-if="summary.endsWith(' nodes')" class="word"> nodes</span></span><ChevronDown aria-hidden="true" /></DropdownMenuTrigger>
+    <DropdownMenuTrigger class="button ghost picked" :aria-label="summary"
+      ><span>{{ summary.replace(' nodes', '') }}<span v-if="summary.endsWith(' nodes')" class="word"> nodes</span></span
+      ><ChevronDown aria-hidden="true"
+    /></DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent class="menu" :side-offset="4">
         <DropdownMenuCheckboxItem
@@ -59,7 +73,8 @@ function toggle(node: NodeId): void {
           @update:model-value="toggle(node)"
           @select.prevent
         >
-          <NodeDot :node="node" small />{{ nameOf(node) }}<span class="hint"><Check v-if="picked.has(node)" aria-hidden="true" /></span>
+          <NodeDot :node="node" small />{{ nameOf(node)
+          }}<span class="hint"><Check v-if="picked.has(node)" aria-hidden="true" /></span>
         </DropdownMenuCheckboxItem>
       </DropdownMenuContent>
     </DropdownMenuPortal>

@@ -49,7 +49,11 @@ const following = ref(true);
 /** While held: the end is out of sight, so that coming back to it means following again. */
 let leftEnd = false;
 const unseen = ref(0);
-const { first, last, total, top, height, onScroll, drawAt, drawEnd } = useFixedRows(list, ROW_HEIGHT, () => count.value);
+const { first, last, total, top, height, onScroll, drawAt, drawEnd } = useFixedRows(
+  list,
+  ROW_HEIGHT,
+  () => count.value,
+);
 let request: number | null = null;
 let shownAt = 0;
 /** In the past: how many rows stand before the moment. */
@@ -67,7 +71,13 @@ const visible = computed(() => {
     const position = index.at(at);
     const row = position === undefined ? undefined : run.rows.at(position);
     if (position !== undefined && row !== undefined) {
-      rows.push({ at, position, row, skipped: skippedBefore(at, position, row), place: placeOf(row.event.seq, moment) });
+      rows.push({
+        at,
+        position,
+        row,
+        skipped: skippedBefore(at, position, row),
+        place: placeOf(row.event.seq, moment),
+      });
     }
   }
   return rows;
@@ -182,7 +192,10 @@ function markMore(by: -1 | 1): void {
   const at = marked.markMore(by, last.value - 1);
   const element = list.value;
   if (at === null || element === null) return;
-  element.scrollTop = Math.max((at + 1) * ROW_HEIGHT - element.clientHeight, Math.min(at * ROW_HEIGHT, element.scrollTop));
+  element.scrollTop = Math.max(
+    (at + 1) * ROW_HEIGHT - element.clientHeight,
+    Math.min(at * ROW_HEIGHT, element.scrollTop),
+  );
 }
 
 function key(event: KeyboardEvent): void {
@@ -241,16 +254,14 @@ watch(filter, () => {
   follow();
   advanceSoon();
 });
-watch(
-  [() => run.past, () => run.session?.run],
-  ([past], [before]) => {
-    if (past === null) showLive();
-    else showMoment(past.seq, past.seq === before?.seq);
-  },
-);
+watch([() => run.past, () => run.session?.run], ([past], [before]) => {
+  if (past === null) showLive();
+  else showMoment(past.seq, past.seq === before?.seq);
+});
 // Out of sight it reads nothing; once it is seen again it reads what it has missed.
 watch([() => run.world?.seq, () => run.filled, () => shown], () => shown && run.past === null && advanceSoon());
-// A list that is not laid out cannot be scrolled: what came meanwhile is gone to as soon as it is. One that shrinks keeps its end.
+// A list that is not laid out cannot be scrolled: what came meanwhile is gone to as soon as it is. One that shrinks
+// keeps its end.
 watch(height, (now, before) => {
   if (now === 0 || (before > 0 && !following.value)) return;
   if (run.past !== null) return showMoment(run.past.seq, false);
@@ -267,18 +278,41 @@ onUnmounted(() => request !== null && cancelAnimationFrame(request));
     <LowerTools
       ><template v-if="shown"
         ><LogFilterBar v-model="filter" :error="text.error" /><UiTip :text="copyLabel" side="top"
-          ><button type="button" class="button ghost square" :aria-label="copyLabel" @click="marked.copyRows"><Copy aria-hidden="true" /></button></UiTip></template
+          ><button type="button" class="button ghost square" :aria-label="copyLabel" @click="marked.copyRows">
+            <Copy aria-hidden="true" /></button></UiTip></template
     ></LowerTools>
     <div class="body">
-      <div ref="list" class="list" tabindex="0" role="list" aria-label="Events" @scroll="scrolled" @wheel.passive="wheel" @keydown="key" @copy="marked.copy" @pointerdown="press">
+      <div
+        ref="list"
+        class="list"
+        tabindex="0"
+        role="list"
+        aria-label="Events"
+        @scroll="scrolled"
+        @wheel.passive="wheel"
+        @keydown="key"
+        @copy="marked.copy"
+        @pointerdown="press"
+      >
         <div class="sizer" role="presentation" :style="{ height: `${total}px` }">
           <div
             v-for="{ at, position, row, skipped, place } in visible"
             :key="position"
             class="place"
             role="presentation"
-            :class="[place, { marked: markedRows !== null && at >= markedRows.from && at < markedRows.until, gap: skipped > 0, edge: run.past !== null && at === edge - 1 }]"
-            :title="skipped > 0 ? `${skipped.toLocaleString('en')} events before this one came too fast to be shown` : undefined"
+            :class="[
+              place,
+              {
+                marked: markedRows !== null && at >= markedRows.from && at < markedRows.until,
+                gap: skipped > 0,
+                edge: run.past !== null && at === edge - 1,
+              },
+            ]"
+            :title="
+              skipped > 0
+                ? `${skipped.toLocaleString('en')} events before this one came too fast to be shown`
+                : undefined
+            "
             :style="{ transform: `translateY(${at * ROW_HEIGHT}px)` }"
           >
             <LogRowView
@@ -294,7 +328,9 @@ onUnmounted(() => request !== null && cancelAnimationFrame(request));
       </div>
       <p v-if="count === 0" class="nothing">{{ nothingText }}</p>
       <button v-if="!following && run.past === null" type="button" class="pill" @click="follow">
-        <ArrowDown class="icon" aria-hidden="true" />Latest<span v-if="unseen > 0">· {{ unseen > 999 ? '999+' : unseen }} new</span>
+        <ArrowDown class="icon" aria-hidden="true" />Latest<span v-if="unseen > 0"
+          >· {{ unseen > 999 ? '999+' : unseen }} new</span
+        >
       </button>
     </div>
   </section>

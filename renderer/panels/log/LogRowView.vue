@@ -57,13 +57,23 @@ const tone = computed(() => {
     <component :is="icon" class="glyph" aria-hidden="true" />
     <span class="sentence truncate"
       ><template v-for="(part, i) in parts" :key="i"
-        ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{ part.text }}</span
+        ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{
+          part.text
+        }}</span
         ><span v-else-if="part.value" class="word">{{ part.text }}</span
         ><span v-else-if="part.meaning !== undefined" :data-explain="part.meaning">{{ part.text }}</span
         ><template v-else>{{ part.text }}</template></template
       ></span
     >
-    <button v-if="inFlight" type="button" class="more" tabindex="-1" aria-label="What can be done to this packet" title="Hold, deliver, drop, duplicate or delay this packet" @click.stop="$emit('packet', $event)">
+    <button
+      v-if="inFlight"
+      type="button"
+      class="more"
+      tabindex="-1"
+      aria-label="What can be done to this packet"
+      title="Hold, deliver, drop, duplicate or delay this packet"
+      @click.stop="$emit('packet', $event)"
+    >
       <Ellipsis aria-hidden="true" />
     </button>
   </div>

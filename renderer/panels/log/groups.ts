@@ -3,7 +3,9 @@ import { ArrowRightLeft, Check, HardDrive, MessageCircle, ShieldAlert, StickyNot
 import type { Component } from 'vue';
 import type { LogGroup } from '../../../src/contract/index.ts';
 
-export const groupLooks: Readonly<Record<LogGroup, { readonly icon: Component; readonly label: string; readonly meaning: string }>> = {
+export const groupLooks: Readonly<
+  Record<LogGroup, { readonly icon: Component; readonly label: string; readonly meaning: string }>
+> = {
   messages: { icon: ArrowRightLeft, label: 'Messages', meaning: 'Packets sent, delivered, duplicated and lost.' },
   decisions: { icon: Check, label: 'Decisions', meaning: 'A node learns what is decided.' },
   faults: { icon: Zap, label: 'Faults', meaning: 'Crashes, restarts, partitions, and changed settings.' },

@@ -40,11 +40,16 @@ export function textTest(text: string): { readonly test: TextTest | null; readon
     const pattern = new RegExp(expression[1]!, expression[2]!.replace(/[gy]/g, ''));
     return { test: (sentence) => pattern.test(sentence), error: null };
   } catch (error) {
-    return { test: null, error: `Not a regular expression: ${(error as Error).message.replace(/^Invalid regular expression: /, '')}` };
+    return {
+      test: null,
+      error: `Not a regular expression: ${(error as Error).message.replace(/^Invalid regular expression: /, '')}`,
+    };
   }
 }
 
-/** The kinds of packets of a protocol that only say, over and over, that somebody is there: left out unless asked for. */
+/**
+ * The kinds of packets of a protocol that only say, over and over, that somebody is there: left out unless asked for.
+ */
 export function routineKinds({ messages }: AnyProtocol): ReadonlySet<number> {
   return new Set(messages.flatMap(({ routine }, kind) => (routine === true ? [kind] : [])));
 }

@@ -26,7 +26,13 @@ export class LogIndex {
   /** Everything before this is still to be looked at, backwards. */
   private behind: number;
 
-  constructor(rows: Kept<LogRow>, sentenceOf: (row: LogRow) => string, filter: LogFilter, test: TextTest | null, always: number | null = null) {
+  constructor(
+    rows: Kept<LogRow>,
+    sentenceOf: (row: LogRow) => string,
+    filter: LogFilter,
+    test: TextTest | null,
+    always: number | null = null,
+  ) {
     this.always = always;
     this.rows = rows;
     this.sentenceOf = sentenceOf;

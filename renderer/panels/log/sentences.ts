@@ -25,7 +25,11 @@ export function stretches(face: Face, text: string): Stretch[] {
   let from = 0;
   for (const match of text.matchAll(/\bn(\d{1,2})\b|"[^"]*"/g)) {
     if (match.index > from) found.push(...plain(face, text.slice(from, match.index)));
-    found.push({ text: match[0], node: match[1] === undefined ? null : Number(match[1]), value: match[1] === undefined });
+    found.push({
+      text: match[0],
+      node: match[1] === undefined ? null : Number(match[1]),
+      value: match[1] === undefined,
+    });
     from = match.index + match[0].length;
   }
   if (from < text.length) found.push(...plain(face, text.slice(from)));

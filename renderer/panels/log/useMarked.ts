@@ -28,7 +28,10 @@ export function useMarked(index: () => LogIndex, version: Readonly<Ref<number>>,
     void version.value;
     if (marked.value === null) return null;
     const { begun, ended } = marked.value;
-    const [from, until] = [index().countBefore(Math.min(begun, ended)), index().countBefore(Math.max(begun, ended) + 1)];
+    const [from, until] = [
+      index().countBefore(Math.min(begun, ended)),
+      index().countBefore(Math.max(begun, ended) + 1),
+    ];
     // They may be filtered out, or no longer kept.
     return from === until ? null : { from, until };
   });
@@ -41,11 +44,18 @@ export function useMarked(index: () => LogIndex, version: Readonly<Ref<number>>,
 
   /** From the row that was pointed at before, or the moment that is shown, to this one. */
   function markTo(seq: number): void {
-    marked.value = { begun: marked.value?.begun ?? (run.past === null ? (clicked ?? seq) : run.past.seq - 1), ended: seq };
+    marked.value = {
+      begun: marked.value?.begun ?? (run.past === null ? (clicked ?? seq) : run.past.seq - 1),
+      ended: seq,
+    };
     getSelection()?.removeAllRanges();
   }
 
-  /** One row further up or down. @param end the row to begin with, if nothing was pointed at. @returns where it stands */
+  /**
+   * One row further up or down.
+   * @param end the row to begin with, if nothing was pointed at.
+   * @returns where it stands
+   */
   function markMore(by: -1 | 1, end: number): number | null {
     const from = marked.value?.ended ?? (run.past === null ? null : run.past.seq - 1);
     const at = from === null ? end : index().countBefore(from) + by;
@@ -79,8 +89,14 @@ export function useMarked(index: () => LogIndex, version: Readonly<Ref<number>>,
     copyRows();
   }
 
-  watch(() => run.session?.run, () => clear());
-  watch(() => run.past, () => (clicked = null));
+  watch(
+    () => run.session?.run,
+    () => clear(),
+  );
+  watch(
+    () => run.past,
+    () => (clicked = null),
+  );
 
   return { rows, label, markTo, markMore, clear, copyRows, copy };
 }

@@ -60,17 +60,34 @@ useFindable(() => [
       <h2>{{ title }}</h2>
       <div ref="tools" class="tools" />
       <UiTip :text="ui.lowerFull ? 'Show the stage again' : 'Give this panel the room of the stage'" side="top">
-        <button type="button" class="button ghost square" aria-label="Full height" :aria-pressed="ui.lowerFull" @click="ui.lowerFull = !ui.lowerFull">
+        <button
+          type="button"
+          class="button ghost square"
+          aria-label="Full height"
+          :aria-pressed="ui.lowerFull"
+          @click="ui.lowerFull = !ui.lowerFull"
+        >
           <ChevronsDown v-if="ui.lowerFull" aria-hidden="true" /><ChevronsUp v-else aria-hidden="true" />
         </button>
       </UiTip>
       <UiTip text="Hide this panel" chord="L" side="top">
-        <button type="button" class="button ghost square close" aria-label="Hide the lower panel" @click="ui.logOpen = false"><X aria-hidden="true" /></button>
+        <button
+          type="button"
+          class="button ghost square close"
+          aria-label="Hide the lower panel"
+          @click="ui.logOpen = false"
+        >
+          <X aria-hidden="true" />
+        </button>
       </UiTip>
     </header>
     <div class="body">
       <div v-for="view in views" v-show="isShown(view.value)" :key="view.value" class="content">
-        <component :is="view.panel" v-if="isShown(view.value) || (view.kept && seen.has(view.value))" :shown="isShown(view.value)" />
+        <component
+          :is="view.panel"
+          v-if="isShown(view.value) || (view.kept && seen.has(view.value))"
+          :shown="isShown(view.value)"
+        />
       </div>
     </div>
   </section>

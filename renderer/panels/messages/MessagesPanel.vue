@@ -51,12 +51,24 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
 
 <template>
   <div class="panel">
-    <UiEmpty v-if="none || counters === null" title="No messages yet" :text="`Messages are counted here by kind, and for each ${slotName} that is ${run.face.words.chosen}.`" />
+    <UiEmpty
+      v-if="none || counters === null"
+      title="No messages yet"
+      :text="`Messages are counted here by kind, and for each ${slotName} that is ${run.face.words.chosen}.`"
+    />
     <template v-else>
       <div class="figure">
         <p class="big"><strong>{{ eachText(agreement) }}</strong> messages per {{ slotName }}</p>
-        <p class="since" :data-explain="counters.term === null ? undefined : run.face.rank(counters.term.rank).meaning">{{ countText(counters.recentlyChosen) }} {{ run.face.words.chosen }} {{ since }}</p>
-        <RoundTrips :phase1="phases.phase1" :phase2="phases.phase2" :leaders="run.protocol.leaders" :lesson="run.face.costs.lesson" :labels="run.face.words.phases" />
+        <p class="since" :data-explain="counters.term === null ? undefined : run.face.rank(counters.term.rank).meaning">
+          {{ countText(counters.recentlyChosen) }} {{ run.face.words.chosen }} {{ since }}
+        </p>
+        <RoundTrips
+          :phase1="phases.phase1"
+          :phase2="phases.phase2"
+          :leaders="run.protocol.leaders"
+          :lesson="run.face.costs.lesson"
+          :labels="run.face.words.phases"
+        />
       </div>
       <table :aria-label="`Messages by kind, and for each ${slotName} that is ${run.face.words.chosen}`">
         <thead>
@@ -68,21 +80,34 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
           </tr>
         </thead>
         <tbody v-for="group in counters.purposes" :key="group.purpose">
-          <tr class="group" :title="group.purpose === 'agreement' ? run.face.costs.agreement : labels[group.purpose].meaning">
+          <tr
+            class="group"
+            :title="group.purpose === 'agreement' ? run.face.costs.agreement : labels[group.purpose].meaning"
+          >
             <th scope="rowgroup">{{ labels[group.purpose].title }}</th>
             <td>{{ packetsText(group.total) }}</td>
             <td v-if="counters.term !== null">{{ packetsText(group.recent) }}</td>
             <td>{{ eachText(group.each) }}</td>
           </tr>
-          <tr v-for="count in group.kinds" :key="count.kind.name" :class="{ zero: count.total === 0 }" :title="count.kind.meaning">
-            <th scope="row"><span class="kind"><KindGlyph :kind="count.kind" />{{ count.kind.name }}</span></th>
+          <tr
+            v-for="count in group.kinds"
+            :key="count.kind.name"
+            :class="{ zero: count.total === 0 }"
+            :title="count.kind.meaning"
+          >
+            <th scope="row">
+              <span class="kind"><KindGlyph :kind="count.kind" />{{ count.kind.name }}</span>
+            </th>
             <td>{{ packetsText(count.total) }}</td>
             <td v-if="counters.term !== null">{{ packetsText(count.recent) }}</td>
             <td>{{ eachText(count.each) }}</td>
           </tr>
         </tbody>
       </table>
-      <p class="note">Each: for one {{ slotName }} that was {{ run.face.words.chosen }}. Messages that a node sends to itself are included.</p>
+      <p class="note">
+        Each: for one {{ slotName }} that was {{ run.face.words.chosen }}. Messages that a node sends to itself are
+        included.
+      </p>
     </template>
   </div>
 </template>

@@ -31,8 +31,14 @@ const further = computed(() => (leaders ? [56, 84, 112] : []));
       </template>
     </svg>
     <dl>
-      <div><dt class="phase1">{{ labels[0].toLowerCase() }}</dt><dd>{{ eachText(phase1) }}</dd></div>
-      <div><dt class="phase2">{{ labels[1].toLowerCase() }}</dt><dd>{{ eachText(phase2) }}</dd></div>
+      <div>
+        <dt class="phase1">{{ labels[0].toLowerCase() }}</dt>
+        <dd>{{ eachText(phase1) }}</dd>
+      </div>
+      <div>
+        <dt class="phase2">{{ labels[1].toLowerCase() }}</dt>
+        <dd>{{ eachText(phase2) }}</dd>
+      </div>
     </dl>
     <p>{{ lesson }}</p>
   </div>

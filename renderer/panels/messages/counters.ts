@@ -44,7 +44,10 @@ export function countersOf(world: World, { messages }: Pick<AnyProtocol, 'messag
     const recent = total - before;
     return { total, recent, each: recentlyChosen === 0 ? null : recent / recentlyChosen };
   };
-  const all = messages.map((kind, index) => ({ kind, ...count(world.counters.byKind[index] ?? 0, base?.byKind[index] ?? 0) }));
+  const all = messages.map((kind, index) => ({
+    kind,
+    ...count(world.counters.byKind[index] ?? 0, base?.byKind[index] ?? 0),
+  }));
   return {
     term: base === null ? null : (world.terms.at(-1) ?? null),
     chosen: world.chosenCount,
@@ -60,7 +63,9 @@ export function countersOf(world: World, { messages }: Pick<AnyProtocol, 'messag
 
 /** Packets of a phase for each value chosen; `null` when none was. */
 export function eachOf({ purposes }: Counters, family: MessageKind['family']): number | null {
-  const kinds = purposes.flatMap((one) => one.kinds).filter(({ kind }) => kind.family === family && kind.ofClients !== true);
+  const kinds = purposes
+    .flatMap((one) => one.kinds)
+    .filter(({ kind }) => kind.family === family && kind.ofClients !== true);
   return kinds.some(({ each }) => each === null) ? null : sum(kinds, ({ each }) => each ?? 0);
 }
 

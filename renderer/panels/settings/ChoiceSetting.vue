@@ -22,7 +22,9 @@ function choose(next: unknown): void {
   </UiTip>
   <ToggleGroupRoot class="segments" type="single" :aria-label="label" :model-value="value" @update:model-value="choose">
     <UiTip v-for="choice in choices" :key="choice.value" :text="choice.meaning ?? choice.label">
-      <ToggleGroupItem class="segment" :value="choice.value" :data-state="value === choice.value ? 'on' : 'off'">{{ choice.label }}</ToggleGroupItem>
+      <ToggleGroupItem class="segment" :value="choice.value" :data-state="value === choice.value ? 'on' : 'off'">{{
+        choice.label
+      }}</ToggleGroupItem>
     </UiTip>
   </ToggleGroupRoot>
 </template>

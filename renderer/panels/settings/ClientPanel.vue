@@ -15,10 +15,13 @@ import { useDraft } from './use-draft.ts';
 const run = useRun();
 const settings = useDraft<ClientSettings>(
   () => run.world!.client,
-  (value) => run.command({ type: 'client', settings: { ...value, proposers: [...value.proposers] } }, 'Change of the client'),
+  (value) =>
+    run.command({ type: 'client', settings: { ...value, proposers: [...value.proposers] } }, 'Change of the client'),
 );
 
-const proposers = stableList(() => run.nodes.filter((node) => run.world?.nodes.get(node)?.view?.roles.includes(run.face.words.proposer) ?? true));
+const proposers = stableList(() =>
+  run.nodes.filter((node) => run.world?.nodes.get(node)?.view?.roles.includes(run.face.words.proposer) ?? true),
+);
 const asked = computed(() => (settings.value.proposers.length === 0 ? proposers.value : settings.value.proposers));
 
 /** An empty list means all of them, so the last one cannot be taken off. */
@@ -46,7 +49,11 @@ function toggle(node: NodeId): void {
       />
       <p id="asked-proposers" class="label">Asks</p>
       <div class="proposers" role="group" aria-labelledby="asked-proposers">
-        <UiTip v-for="node in proposers" :key="node" :text="asked.includes(node) ? `${nameOf(node)} gets proposals.` : `${nameOf(node)} gets no proposals.`">
+        <UiTip
+          v-for="node in proposers"
+          :key="node"
+          :text="asked.includes(node) ? `${nameOf(node)} gets proposals.` : `${nameOf(node)} gets no proposals.`"
+        >
           <button
             type="button"
             class="proposer"

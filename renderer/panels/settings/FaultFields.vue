@@ -24,7 +24,13 @@ function set(name: string, value: FieldValue): void {
   <RunFieldset class="fault" :data-fault="fault.name" :data-setting="fault.label">
     <template v-for="([name, field], i) in fields" :key="name">
       <template v-if="field.type === 'choice'">
-        <ChoiceSetting :label="field.label" :meaning="field.meaning" :choices="field.choices" :model-value="String(settings[name])" @update:model-value="(next) => set(name, next)" />
+        <ChoiceSetting
+          :label="field.label"
+          :meaning="field.meaning"
+          :choices="field.choices"
+          :model-value="String(settings[name])"
+          @update:model-value="(next) => set(name, next)"
+        />
         <LatencyCurve v-if="fault.name === 'latency' && i === lastChoice" :settings="settings" />
       </template>
       <NumberSetting

@@ -2,7 +2,13 @@
 /** Link faults, those that matter first; the rest behind a line that can be opened. */
 import { ChevronRight } from '@lucide/vue';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
-import { defaultNetwork, everyFault, presets, type LinkFault, type NetworkSettings } from '../../../src/contract/index.ts';
+import {
+  defaultNetwork,
+  everyFault,
+  presets,
+  type LinkFault,
+  type NetworkSettings,
+} from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { sameSettings } from './fault-fields.ts';
 
@@ -21,12 +27,17 @@ const isOpen = ref(false);
 const everyday = computed(() => {
   const defaults = everyFault(defaultNetwork());
   return props.faults.filter((fault) =>
-    presets.some(({ network }) => network[fault.name] !== undefined && !sameSettings(fault, network[fault.name]!, defaults[fault.name]!)),
+    presets.some(
+      ({ network }) =>
+        network[fault.name] !== undefined && !sameSettings(fault, network[fault.name]!, defaults[fault.name]!),
+    ),
   );
 });
 /** Others that were at work at some time; while the rest is in sight nothing is moved up under the pointer. */
 const promoted = shallowRef<ReadonlySet<string>>(new Set());
-const first = computed(() => props.faults.filter((fault) => everyday.value.includes(fault) || promoted.value.has(fault.name)));
+const first = computed(() =>
+  props.faults.filter((fault) => everyday.value.includes(fault) || promoted.value.has(fault.name)),
+);
 const more = computed(() => props.faults.filter((fault) => !first.value.includes(fault)));
 
 function promote(): void {

@@ -10,7 +10,11 @@ const run = useRun();
 
 const settings = useDraft<FaultSettings>(
   () => everyFault(run.world!.network)[props.fault.name]!,
-  (value) => run.command({ type: 'network', settings: { [props.fault.name]: value } }, `Change of ${props.fault.label.toLowerCase()}`),
+  (value) =>
+    run.command(
+      { type: 'network', settings: { [props.fault.name]: value } },
+      `Change of ${props.fault.label.toLowerCase()}`,
+    ),
 );
 </script>
 

@@ -36,7 +36,12 @@ const path = computed(() => {
 
 <template>
   <figure>
-    <svg :viewBox="`0 0 ${WIDTH} ${HEIGHT}`" preserveAspectRatio="none" role="img" :aria-label="`Latency: at least ${latencyText(least)}, half of the packets below ${latencyText(median)}`">
+    <svg
+      :viewBox="`0 0 ${WIDTH} ${HEIGHT}`"
+      preserveAspectRatio="none"
+      role="img"
+      :aria-label="`Latency: at least ${latencyText(least)}, half of the packets below ${latencyText(median)}`"
+    >
       <path :d="path" />
       <line class="median" :x1="x(median)" :x2="x(median)" y1="0" :y2="HEIGHT" />
       <line class="axis" x1="0" :x2="WIDTH" :y1="HEIGHT" :y2="HEIGHT" />

@@ -22,7 +22,9 @@ const ends = computed(() => {
 });
 const ways = computed(() => directionsOf([direction.value.from, direction.value.to], both.value));
 const choice = computed(() => (both.value ? 'both' : direction.value.from === ends.value[0] ? 'there' : 'back'));
-const shown = computed(() => linkFaults.filter(({ connections }) => connections !== true || run.protocol.channels === 'ordered'));
+const shown = computed(() =>
+  linkFaults.filter(({ connections }) => connections !== true || run.protocol.channels === 'ordered'),
+);
 const settings = computed(() => settingsOf(run.world!, direction.value.from, direction.value.to));
 const open = computed(() => uncut(run.world!, ways.value));
 const closed = computed(() => cutOf(run.world!, ways.value));
@@ -59,13 +61,20 @@ function choose(next: unknown): void {
 }
 
 async function reset(): Promise<void> {
-  for (const { from, to } of own.value) await run.command({ type: 'link', from, to, settings: null }, 'Reset of the link');
+  for (const { from, to } of own.value)
+    await run.command({ type: 'link', from, to, settings: null }, 'Reset of the link');
 }
 </script>
 
 <template>
   <div class="editor">
-    <ToggleGroupRoot class="segments" type="single" aria-label="Direction" :model-value="choice" @update:model-value="choose">
+    <ToggleGroupRoot
+      class="segments"
+      type="single"
+      aria-label="Direction"
+      :model-value="choice"
+      @update:model-value="choose"
+    >
       <ToggleGroupItem class="segment" value="both">Both ways</ToggleGroupItem>
       <ToggleGroupItem class="segment" value="there">{{ wayText(ends[0], ends[1]) }}</ToggleGroupItem>
       <ToggleGroupItem class="segment" value="back">{{ wayText(ends[1], ends[0]) }}</ToggleGroupItem>
@@ -85,7 +94,9 @@ async function reset(): Promise<void> {
     </FaultGroups>
     <div class="foot">
       <span class="note">
-        {{ own.length === 0 ? 'Same settings as the network.' : differs ? 'The two directions differ.' : 'Own settings.' }}
+        {{
+          own.length === 0 ? 'Same settings as the network.' : differs ? 'The two directions differ.' : 'Own settings.'
+        }}
       </span>
       <button v-if="own.length > 0" type="button" class="button ghost" :aria-disabled="locked" @click="reset">
         <RotateCcw aria-hidden="true" />Reset

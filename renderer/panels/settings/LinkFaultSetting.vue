@@ -1,6 +1,12 @@
 <script setup lang="ts">
 /** One link fault as it is set for some directions of one link. */
-import { nameOf, type CommandPlace, type Direction, type FaultSettings, type LinkFault } from '../../../src/contract/index.ts';
+import {
+  nameOf,
+  type CommandPlace,
+  type Direction,
+  type FaultSettings,
+  type LinkFault,
+} from '../../../src/contract/index.ts';
 import { settingsOf } from '../../model/links.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';

@@ -1,11 +1,26 @@
 <script setup lang="ts">
 /** All links in a table, from whom to whom, and beside it the particulars of the one that is chosen. */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
-import { drawLatency, latencyText, nameOf, nodeList, type Direction, type NodeId } from '../../../src/contract/index.ts';
+import {
+  drawLatency,
+  latencyText,
+  nameOf,
+  nodeList,
+  type Direction,
+  type NodeId,
+} from '../../../src/contract/index.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import UiDialog from '../../components/UiDialog.vue';
-import { directionState, directionTexts, hasOwn, isFlapping, isLinked, settingsOf, type DirectionState } from '../../model/links.ts';
+import {
+  directionState,
+  directionTexts,
+  hasOwn,
+  isFlapping,
+  isLinked,
+  settingsOf,
+  type DirectionState,
+} from '../../model/links.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import LinkEditor from './LinkEditor.vue';
@@ -129,18 +144,40 @@ const signs: Record<DirectionState, string> = { open: '', parted: '/', cut: '×'
 </script>
 
 <template>
-  <UiDialog title="Links" description="From the node on the left to the node at the top. You can cut each direction, or give it its own settings." width="880px" @close="stage.matrix = null">
+  <UiDialog
+    title="Links"
+    description="From the node on the left to the node at the top. You can cut each direction, or give it its own settings."
+    width="880px"
+    @close="stage.matrix = null"
+  >
     <div class="body">
       <div class="left">
-        <div ref="table" class="table" :class="{ roomy: isRoomy, many: run.actors.length > WIDE_MAX }" role="grid" aria-label="Links, from row to column" :aria-readonly="run.locked !== null" @keydown="key">
+        <div
+          ref="table"
+          class="table"
+          :class="{ roomy: isRoomy, many: run.actors.length > WIDE_MAX }"
+          role="grid"
+          aria-label="Links, from row to column"
+          :aria-readonly="run.locked !== null"
+          @keydown="key"
+        >
           <div class="row" role="row">
             <span class="corner" role="columnheader"><span class="sr-only">From</span></span>
-            <span v-for="to in run.actors" :key="to" class="head" role="columnheader" :aria-label="`to ${nameOf(to)}`"><NodeDot :node="to" /></span>
+            <span v-for="to in run.actors" :key="to" class="head" role="columnheader" :aria-label="`to ${nameOf(to)}`"
+              ><NodeDot :node="to"
+            /></span>
           </div>
           <div v-for="row in rows" :key="row.from" class="row" role="row">
-            <span class="head" role="rowheader" :aria-label="`from ${nameOf(row.from)}`"><NodeDot :node="row.from" /></span>
+            <span class="head" role="rowheader" :aria-label="`from ${nameOf(row.from)}`"
+              ><NodeDot :node="row.from"
+            /></span>
             <template v-for="{ to, cell } in row.cells" :key="to">
-              <span v-if="cell === null" class="none" role="gridcell" :aria-label="to === row.from ? 'itself' : 'no link: clients talk to servers only'" />
+              <span
+                v-if="cell === null"
+                class="none"
+                role="gridcell"
+                :aria-label="to === row.from ? 'itself' : 'no link: clients talk to servers only'"
+              />
               <button
                 v-else
                 type="button"

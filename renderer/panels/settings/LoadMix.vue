@@ -23,9 +23,23 @@ function spoken(thumb: number): string {
 
 <template>
   <div class="mix">
-    <SliderRoot class="slider" :model-value="bounds" :min="0" :max="100" :step="1" :disabled="disabled" @update:model-value="set">
+    <SliderRoot
+      class="slider"
+      :model-value="bounds"
+      :min="0"
+      :max="100"
+      :step="1"
+      :disabled="disabled"
+      @update:model-value="set"
+    >
       <SliderTrack class="track">
-        <span v-for="(part, i) in mixParts" :key="part.name" class="part" :class="part.name" :style="{ width: `${shares[i]}%` }" />
+        <span
+          v-for="(part, i) in mixParts"
+          :key="part.name"
+          class="part"
+          :class="part.name"
+          :style="{ width: `${shares[i]}%` }"
+        />
       </SliderTrack>
       <SliderThumb
         v-for="thumb in 3"

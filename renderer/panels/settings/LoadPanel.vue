@@ -42,12 +42,21 @@ function set(patch: Partial<LoadConfig>): void {
 <template>
   <UiSection title="Load">
     <RunFieldset>
-      <UiSwitch :label="LOAD_SWITCH" meaning="Each client keeps sending random requests, drawn from the seed of the run." :model-value="on" @update:model-value="turn" />
+      <UiSwitch
+        :label="LOAD_SWITCH"
+        meaning="Each client keeps sending random requests, drawn from the seed of the run."
+        :model-value="on"
+        @update:model-value="turn"
+      />
       <p v-if="facts !== null" class="facts" role="status" aria-live="off">
         <strong>{{ facts.perSecond }}</strong> replies per second <strong>{{ facts.underWay }}</strong> in progress
       </p>
       <template v-if="on">
-        <NumberSetting :field="sessionsField" :model-value="load.sessions" @update:model-value="(sessions) => set({ sessions })" />
+        <NumberSetting
+          :field="sessionsField"
+          :model-value="load.sessions"
+          @update:model-value="(sessions) => set({ sessions })"
+        />
         <NumberSetting :field="pauseField" :model-value="load.pause" @update:model-value="(pause) => set({ pause })" />
         <LoadMix :model-value="load" :disabled="run.locked !== null" @update:model-value="(mix: Mix) => set(mix)" />
         <NumberSetting :field="keysField" :model-value="load.keys" @update:model-value="(keys) => set({ keys })" />

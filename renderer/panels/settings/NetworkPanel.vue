@@ -41,7 +41,13 @@ function choose(name: unknown): void {
   <UiSection title="Network">
     <template #aside><ActionButton name="link-matrix" look="ghost">Links</ActionButton></template>
     <RunFieldset>
-      <ToggleGroupRoot class="segments" type="single" aria-label="Presets" :model-value="active" @update:model-value="choose">
+      <ToggleGroupRoot
+        class="segments"
+        type="single"
+        aria-label="Presets"
+        :model-value="active"
+        @update:model-value="choose"
+      >
         <UiTip v-for="preset in presets" :key="preset.name" :text="preset.meaning">
           <ToggleGroupItem class="segment" :value="preset.name" :data-state="active === preset.name ? 'on' : 'off'">
             {{ preset.label }}
@@ -49,7 +55,12 @@ function choose(name: unknown): void {
         </UiTip>
       </ToggleGroupRoot>
     </RunFieldset>
-    <FaultGroups v-slot="{ fault }" :faults="shown" :settings="everyFault(run.world!.network)" :of="String(run.session?.run)">
+    <FaultGroups
+      v-slot="{ fault }"
+      :faults="shown"
+      :settings="everyFault(run.world!.network)"
+      :of="String(run.session?.run)"
+    >
       <FaultSetting :fault="fault" />
     </FaultGroups>
   </UiSection>

@@ -1,7 +1,13 @@
 <script setup lang="ts">
 /** One fault of a node. Its settings act at once; a fault that strikes once waits for its button. */
 import { computed, shallowRef } from 'vue';
-import { nameOf, type CommandPlace, type FaultSettings, type NodeFault, type NodeId } from '../../../src/contract/index.ts';
+import {
+  nameOf,
+  type CommandPlace,
+  type FaultSettings,
+  type NodeFault,
+  type NodeId,
+} from '../../../src/contract/index.ts';
 import { defaultsOf, setFault } from '../../actions/fault-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';
@@ -10,12 +16,16 @@ import { useDraft } from './use-draft.ts';
 const props = defineProps<{ node: NodeId; fault: NodeFault }>();
 const run = useRun();
 
-const now = computed<FaultSettings>(() => run.world?.nodes.get(props.node)?.faults.get(props.fault.name) ?? defaultsOf(props.fault));
+const now = computed<FaultSettings>(
+  () => run.world?.nodes.get(props.node)?.faults.get(props.fault.name) ?? defaultsOf(props.fault),
+);
 const acting = useDraft<FaultSettings>(() => now.value, send);
 const prepared = shallowRef<FaultSettings>(now.value);
 const once = computed(() => props.fault.freeze !== undefined);
 const acts = computed(() => props.fault.active(acting.value));
-const blocked = computed(() => run.locked ?? (run.world?.nodes.get(props.node)?.up === true ? null : `${nameOf(props.node)} has crashed.`));
+const blocked = computed(
+  () => run.locked ?? (run.world?.nodes.get(props.node)?.up === true ? null : `${nameOf(props.node)} has crashed.`),
+);
 
 function send(value: FaultSettings): Promise<CommandPlace | null> {
   return setFault(props.node, props.fault, value);
@@ -30,7 +40,13 @@ function strike(): void {
   <div class="setting">
     <template v-if="once">
       <FaultFields v-model="prepared" :fault="fault" />
-      <button type="button" class="button" :aria-disabled="blocked !== null" :title="blocked ?? fault.meaning" @click="strike">
+      <button
+        type="button"
+        class="button"
+        :aria-disabled="blocked !== null"
+        :title="blocked ?? fault.meaning"
+        @click="strike"
+      >
         {{ fault.label }} n{{ node }} now
       </button>
     </template>

@@ -44,7 +44,9 @@ function commit(): void {
   <div class="setting" :class="{ fixed: fixed !== undefined }">
     <div class="line">
       <UiTip :text="fixed === undefined ? field.meaning : `${field.meaning} ${fixed}`" side="right">
-        <label :for="id">{{ field.label }}<LockKeyhole v-if="fixed !== undefined" class="lock" aria-hidden="true" /></label>
+        <label :for="id"
+          >{{ field.label }}<LockKeyhole v-if="fixed !== undefined" class="lock" aria-hidden="true"
+        /></label>
       </UiTip>
       <span class="number">
         <input

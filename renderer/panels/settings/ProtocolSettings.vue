@@ -24,7 +24,10 @@ const config = useDraft<Config>(
   () => {
     const sent = changed;
     changed = {};
-    return run.command({ type: 'configure', config: sent }, `Change of ${props.group.title === '' ? 'the protocol' : props.group.title.toLowerCase()}`);
+    return run.command(
+      { type: 'configure', config: sent },
+      `Change of ${props.group.title === '' ? 'the protocol' : props.group.title.toLowerCase()}`,
+    );
   },
 );
 const fields = computed(() => Object.entries(props.group.fields).filter(([, field]) => applies(field, config.value)));
@@ -47,21 +50,48 @@ function warning(field: Setting, name: string): string | undefined {
 
 <template>
   <div class="group">
-    <button v-if="group.title !== ''" type="button" class="more" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
+    <button
+      v-if="group.title !== ''"
+      type="button"
+      class="more"
+      :aria-expanded="isOpen"
+      :aria-controls="id"
+      @click="isOpen = !isOpen"
+    >
       <ChevronRight class="icon" aria-hidden="true" />{{ group.title }}
       <span v-if="!isOpen" class="which truncate">{{ briefly(group, config) }}</span>
     </button>
     <RunFieldset v-if="shown" :id="id" class="fields" :class="{ below: group.title !== '' }">
       <template v-for="[name, field] in fields" :key="name">
         <template v-if="field.type === 'choice'">
-          <ChoiceSetting :label="field.label" :meaning="field.meaning" :choices="field.choices" :model-value="String(config[name])" @update:model-value="(next) => set(name, next)" />
-          <p v-if="warning(field, name)" class="warning"><TriangleAlert class="icon" aria-hidden="true" />{{ warning(field, name) }}</p>
+          <ChoiceSetting
+            :label="field.label"
+            :meaning="field.meaning"
+            :choices="field.choices"
+            :model-value="String(config[name])"
+            @update:model-value="(next) => set(name, next)"
+          />
+          <p v-if="warning(field, name)" class="warning">
+            <TriangleAlert class="icon" aria-hidden="true" />{{ warning(field, name) }}
+          </p>
         </template>
         <template v-else-if="field.type === 'number'">
-          <NumberSetting :field="field" :model-value="Number(config[name])" @update:model-value="(next) => set(name, next)" />
-          <p v-if="caution?.field === name" class="warning"><TriangleAlert class="icon" aria-hidden="true" />{{ field.label }} {{ caution.text }}.</p>
+          <NumberSetting
+            :field="field"
+            :model-value="Number(config[name])"
+            @update:model-value="(next) => set(name, next)"
+          />
+          <p v-if="caution?.field === name" class="warning">
+            <TriangleAlert class="icon" aria-hidden="true" />{{ field.label }} {{ caution.text }}.
+          </p>
         </template>
-        <UiSwitch v-else :label="field.label" :meaning="field.meaning" :model-value="config[name] === true" @update:model-value="(next) => set(name, next)" />
+        <UiSwitch
+          v-else
+          :label="field.label"
+          :meaning="field.meaning"
+          :model-value="config[name] === true"
+          @update:model-value="(next) => set(name, next)"
+        />
       </template>
     </RunFieldset>
   </div>

@@ -29,7 +29,13 @@ const shown = computed(() => `(${counted.value.phase1}, ${counted.value.phase2})
     />
     <div class="segments presets" role="group" aria-label="Ready-made">
       <UiTip v-for="preset in presets" :key="preset.label" :text="preset.meaning">
-        <button type="button" class="segment" :data-state="shown === preset.label ? 'on' : 'off'" :aria-pressed="shown === preset.label" @click="system = preset.system">
+        <button
+          type="button"
+          class="segment"
+          :data-state="shown === preset.label ? 'on' : 'off'"
+          :aria-pressed="shown === preset.label"
+          @click="system = preset.system"
+        >
           {{ preset.label }}
         </button>
       </UiTip>

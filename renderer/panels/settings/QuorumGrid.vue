@@ -46,9 +46,28 @@ const nameOf = ({ rows, columns }: Grid) => `${rows} × ${columns}`;
         {{ nameOf(each) }}
       </button>
     </div>
-    <svg role="img" :aria-label="drawing" :viewBox="`0 0 ${grid.columns * CELL} ${grid.rows * CELL}`" :style="{ maxWidth: `${grid.columns * CELL}px` }">
-      <rect class="row" :x="row.at" :y="row.at" :width="grid.columns * CELL - 2 * row.at" :height="row.length" :rx="row.length / 2" />
-      <rect class="column" :x="column.at" :y="column.at" :width="column.length" :height="grid.rows * CELL - 2 * column.at" :rx="column.length / 2" />
+    <svg
+      role="img"
+      :aria-label="drawing"
+      :viewBox="`0 0 ${grid.columns * CELL} ${grid.rows * CELL}`"
+      :style="{ maxWidth: `${grid.columns * CELL}px` }"
+    >
+      <rect
+        class="row"
+        :x="row.at"
+        :y="row.at"
+        :width="grid.columns * CELL - 2 * row.at"
+        :height="row.length"
+        :rx="row.length / 2"
+      />
+      <rect
+        class="column"
+        :x="column.at"
+        :y="column.at"
+        :width="column.length"
+        :height="grid.rows * CELL - 2 * column.at"
+        :rx="column.length / 2"
+      />
       <g v-for="{ node, x, y } in places" :key="node" :style="{ color: `var(--node-${node})` }">
         <circle :cx="x" :cy="y" :r="RADIUS" />
         <text :x="x" :y="y">{{ node }}</text>

@@ -16,7 +16,9 @@ const meaning = computed(() => meaningOf(props.system, props.voters));
       <span>Phase {{ phase }}: {{ quorum }}<i>{{ survives }}</i></span>
     </p>
     <p v-if="meaning.safe" class="verdict">{{ meaning.verdict }}</p>
-    <p v-else class="verdict unsafe"><TriangleAlert class="icon" aria-hidden="true" /><span><b>Unsafe.</b> {{ meaning.verdict }}</span></p>
+    <p v-else class="verdict unsafe">
+      <TriangleAlert class="icon" aria-hidden="true" /><span><b>Unsafe.</b> {{ meaning.verdict }}</span>
+    </p>
   </div>
 </template>
 

@@ -2,7 +2,14 @@
 /** Quorums picked one by one: a row for each, a column for each voter. */
 import { Plus, X } from '@lucide/vue';
 import { computed } from 'vue';
-import { describeSet, nameOf, SETS_MAX, type NodeId, type Phase, type QuorumSystem } from '../../../src/contract/index.ts';
+import {
+  describeSet,
+  nameOf,
+  SETS_MAX,
+  type NodeId,
+  type Phase,
+  type QuorumSystem,
+} from '../../../src/contract/index.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import UiTip from '../../components/UiTip.vue';
 import { toggled, without, withOneMore, type Sets } from './quorum-kinds.ts';
@@ -26,14 +33,29 @@ function cellName(phase: Phase, index: number, node: NodeId): string {
     <section v-for="phase in phases" :key="phase" :class="`phase${phase}`" :aria-label="`Quorums of phase ${phase}`">
       <header>
         <span>Phase {{ phase }}</span>
-        <button type="button" class="add" :aria-disabled="setsOf(phase).length >= SETS_MAX" @click="system = withOneMore(sets, phase, voters)">
+        <button
+          type="button"
+          class="add"
+          :aria-disabled="setsOf(phase).length >= SETS_MAX"
+          @click="system = withOneMore(sets, phase, voters)"
+        >
           <Plus aria-hidden="true" />Add a quorum
         </button>
       </header>
       <div class="row head" aria-hidden="true">
-        <span v-for="node in voters" :key="node" class="cell"><NodeDot v-if="cell >= 17" :node="node" small /><i v-else :style="{ color: `var(--node-${node})` }">{{ node }}</i></span>
+        <span v-for="node in voters" :key="node" class="cell"
+          ><NodeDot v-if="cell >= 17" :node="node" small /><i v-else :style="{ color: `var(--node-${node})` }">{{
+            node
+          }}</i></span
+        >
       </div>
-      <div v-for="(set, index) in setsOf(phase)" :key="index" class="row" role="group" :aria-label="`Quorum ${index + 1} of phase ${phase}`">
+      <div
+        v-for="(set, index) in setsOf(phase)"
+        :key="index"
+        class="row"
+        role="group"
+        :aria-label="`Quorum ${index + 1} of phase ${phase}`"
+      >
         <button
           v-for="node in voters"
           :key="node"
@@ -48,7 +70,12 @@ function cellName(phase: Phase, index: number, node: NodeId): string {
           <span />
         </button>
         <UiTip v-if="setsOf(phase).length > 1" text="Removes this quorum.">
-          <button type="button" class="remove" :aria-label="`Remove quorum ${index + 1} of phase ${phase}`" @click="system = without(sets, phase, index)">
+          <button
+            type="button"
+            class="remove"
+            :aria-label="`Remove quorum ${index + 1} of phase ${phase}`"
+            @click="system = without(sets, phase, index)"
+          >
             <X aria-hidden="true" />
           </button>
         </UiTip>

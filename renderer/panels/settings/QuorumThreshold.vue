@@ -12,7 +12,15 @@ const text = computed(() => `${value.value} of ${props.max} ${props.unit}`);
 <template>
   <div class="threshold">
     <span class="label">Phase {{ phase }}</span>
-    <UiSlider v-model="value" :label="`Quorum of phase ${phase}`" :min="1" :max="max" :step="1" :text="text" :disabled="locked || max === 1" />
+    <UiSlider
+      v-model="value"
+      :label="`Quorum of phase ${phase}`"
+      :min="1"
+      :max="max"
+      :step="1"
+      :text="text"
+      :disabled="locked || max === 1"
+    />
     <output>{{ value }}<i> of {{ max }}</i></output>
   </div>
 </template>

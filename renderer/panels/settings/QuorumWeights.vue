@@ -43,9 +43,13 @@ function key(event: KeyboardEvent, node: NodeId): void {
           :aria-valuemax="WEIGHT_MAX"
           @keydown="key($event, node)"
         >
-          <button type="button" tabindex="-1" :aria-label="`${nameOf(node)} less`" @click="add(node, -1)"><Minus aria-hidden="true" /></button>
+          <button type="button" tabindex="-1" :aria-label="`${nameOf(node)} less`" @click="add(node, -1)">
+            <Minus aria-hidden="true" />
+          </button>
           <b>{{ weightAt(node) }}</b>
-          <button type="button" tabindex="-1" :aria-label="`${nameOf(node)} more`" @click="add(node, 1)"><Plus aria-hidden="true" /></button>
+          <button type="button" tabindex="-1" :aria-label="`${nameOf(node)} more`" @click="add(node, 1)">
+            <Plus aria-hidden="true" />
+          </button>
         </span>
       </li>
     </ul>

@@ -18,10 +18,25 @@ export const pauseField: NumberRange = {
   unit: 'µs',
   min: 0,
   max: 60_000_000,
-  meaning: 'Mean time between a reply and the next operation of the same session. Each pause varies between half of it and one and a half times as much.',
+  meaning:
+    'Mean time between a reply and the next operation of the same session. Each pause varies between half of it and one and a half times as much.',
 };
-export const keysField: NumberRange = { type: 'number', label: 'Keys', unit: 'count', min: 1, max: 64, meaning: 'How many keys there are: x1, x2 and so on.' };
-export const hotField: NumberRange = { type: 'number', label: 'Hot key', unit: 'percent', min: 0, max: 100, meaning: 'How many of 100 operations use the key x1.' };
+export const keysField: NumberRange = {
+  type: 'number',
+  label: 'Keys',
+  unit: 'count',
+  min: 1,
+  max: 64,
+  meaning: 'How many keys there are: x1, x2 and so on.',
+};
+export const hotField: NumberRange = {
+  type: 'number',
+  label: 'Hot key',
+  unit: 'percent',
+  min: 0,
+  max: 100,
+  meaning: 'How many of 100 operations use the key x1.',
+};
 
 const INTERVAL_MIN_US = 1000;
 const INTERVAL_MAX_US = 600_000_000;

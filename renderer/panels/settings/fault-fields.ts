@@ -1,5 +1,17 @@
-/** How the fields of a fault or a protocol are shown, typed and slid. Shares as per cent, times in milliseconds, the rest as they are. */
-import { countBelow, type Fault, type FaultSettings, type Field, type FieldValue, type ListField, type NumberRange, type Setting } from '../../../src/contract/index.ts';
+/**
+ * How the fields of a fault or a protocol are shown, typed and slid. Shares as per cent, times in milliseconds, the
+ * rest as they are.
+ */
+import {
+  countBelow,
+  type Fault,
+  type FaultSettings,
+  type Field,
+  type FieldValue,
+  type ListField,
+  type NumberRange,
+  type Setting,
+} from '../../../src/contract/index.ts';
 
 type Unit = NumberRange['unit'];
 
@@ -26,7 +38,16 @@ const scales: Record<Unit, Scale> = {
 };
 
 /** First time on a slider after zero, µs; the same for other units that go over many powers of ten. */
-const LEAST: Record<Unit, number> = { share: 0, µs: 100, '×': 0.01, 'bytes/s': 100, packets: 1, count: 1, percent: 1, '': 0.01 };
+const LEAST: Record<Unit, number> = {
+  share: 0,
+  µs: 100,
+  '×': 0.01,
+  'bytes/s': 100,
+  packets: 1,
+  count: 1,
+  percent: 1,
+  '': 0.01,
+};
 const SHARE_STEP = 0.005;
 /** A range of whole numbers no longer than this has a stop for each. */
 const EVERY_MAX = 200;
@@ -34,8 +55,8 @@ const EVERY_MAX = 200;
 const stopsOfField = new WeakMap<NumberRange, readonly number[]>();
 
 /**
- * The values a slider stops at, ascending. Shares go up evenly; the rest by the second digit (1.0, 1.1 … 9.9, 10, 11 …),
- * so that a tenth of a millisecond and ten seconds are set with the same care.
+ * The values a slider stops at, ascending. Shares go up evenly; the rest by the second digit (1.0, 1.1 … 9.9, 10, 11
+ * …), so that a tenth of a millisecond and ten seconds are set with the same care.
  */
 export function stopsOf(field: NumberRange): readonly number[] {
   let stops = stopsOfField.get(field);
@@ -73,8 +94,13 @@ export function listText(field: ListField, values: readonly number[]): string {
   return values.map((value) => toText(field, value)).join(', ');
 }
 
-/** What was typed as a list: its numbers, or what is wrong with it. Numbers are parted by commas, semicolons or spaces. */
-export function listFromText(field: ListField, text: string): { readonly values: readonly number[] } | { readonly error: string } {
+/**
+ * What was typed as a list: its numbers, or what is wrong with it. Numbers are parted by commas, semicolons or spaces.
+ */
+export function listFromText(
+  field: ListField,
+  text: string,
+): { readonly values: readonly number[] } | { readonly error: string } {
   const words = text.split(/[\s,;]+/).filter((word) => word !== '');
   if (words.length === 0) return { error: 'Enter at least one number.' };
   if (words.length > field.longest) return { error: `At most ${field.longest} numbers; these are ${words.length}.` };
@@ -83,7 +109,9 @@ export function listFromText(field: ListField, text: string): { readonly values:
     const value = numberIn(field.unit, word);
     if (value === null) return { error: `“${word}” is not a number.` };
     if (value < field.min || value > field.max) {
-      return { error: `Number ${i + 1}, ${word}, is not from ${toText(field, field.min)} to ${withUnit(field, field.max)}.` };
+      return {
+        error: `Number ${i + 1}, ${word}, is not from ${toText(field, field.min)} to ${withUnit(field, field.max)}.`,
+      };
     }
     values.push(value);
   }
@@ -106,8 +134,8 @@ export function shownFields({ fields }: Fault, settings: FaultSettings): [string
 }
 
 /**
- * The settings to send when one field of a fault changes. Of two fields that are the bounds of a range, moving one beyond
- * the other takes the other along; so does a choice that lets the upper one matter again.
+ * The settings to send when one field of a fault changes. Of two fields that are the bounds of a range, moving one
+ * beyond the other takes the other along; so does a choice that lets the upper one matter again.
  */
 export function patchOf(fault: Fault, settings: FaultSettings, name: string, value: FieldValue): FaultSettings {
   const patch: Record<string, FieldValue> = { [name]: value };
@@ -127,7 +155,9 @@ export function sameSettings(
   a: FaultSettings,
   b: FaultSettings,
 ): boolean {
-  return Object.entries(fault.fields).every(([name, field]) => !applies(field, a) || String(a[name]) === String(b[name]));
+  return Object.entries(fault.fields).every(
+    ([name, field]) => !applies(field, a) || String(a[name]) === String(b[name]),
+  );
 }
 
 /** A number with or without a unit behind it, in kept units; without one it is meant in the unit shown. */

@@ -12,7 +12,9 @@ export function choiceOf(field: Choice, value: unknown): Choice['choices'][numbe
 /** The numbers of a protocol that stay as they are for as long as a run lasts, by the names of their fields. */
 export function fixedFields({ settings = [] }: AnyProtocol): readonly (readonly [string, NumberRange])[] {
   return settings.flatMap(({ fields }) =>
-    Object.entries(fields).flatMap(([name, field]) => (field.type === 'number' && field.fixed !== undefined ? [[name, field] as const] : [])),
+    Object.entries(fields).flatMap(([name, field]) =>
+      field.type === 'number' && field.fixed !== undefined ? [[name, field] as const] : [],
+    ),
   );
 }
 
@@ -20,7 +22,12 @@ export function fixedFields({ settings = [] }: AnyProtocol): readonly (readonly 
  * What to configure when one field changes. Of two that are called `…Min` and `…Max`, moving one beyond the other takes
  * the other along.
  */
-export function patchOfConfig({ fields }: SettingGroup, config: Config, name: string, value: string | number | boolean): Config {
+export function patchOfConfig(
+  { fields }: SettingGroup,
+  config: Config,
+  name: string,
+  value: string | number | boolean,
+): Config {
   const patch: Record<string, unknown> = { [name]: value };
   const [, stem, end] = /^(.+)(Min|Max)$/.exec(name) ?? [];
   const other = `${stem}${end === 'Min' ? 'Max' : 'Min'}`;

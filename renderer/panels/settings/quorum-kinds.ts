@@ -77,13 +77,25 @@ export function gridsOf(voters: number): readonly Grid[] {
 }
 
 /** Counted systems worth trying, safe ones: how to name them, and why. */
-export function countedPresets(voters: number): readonly { readonly system: QuorumSystem; readonly label: string; readonly meaning: string }[] {
+export function countedPresets(
+  voters: number,
+): readonly { readonly system: QuorumSystem; readonly label: string; readonly meaning: string }[] {
   const presets = [
     { phase1: voters - 1, phase2: 2, meaning: 'Two votes choose a value; a new leader needs all nodes but one.' },
-    { phase1: 2, phase2: voters - 1, meaning: 'Two promises make a leader; a value needs the votes of all nodes but one.' },
+    {
+      phase1: 2,
+      phase2: voters - 1,
+      meaning: 'Two promises make a leader; a value needs the votes of all nodes but one.',
+    },
     { phase1: voters, phase2: 1, meaning: 'One vote chooses a value; a new leader needs every node.' },
     ...(voters % 2 === 0
-      ? [{ phase1: voters / 2 + 1, phase2: voters / 2, meaning: 'With an even number of nodes, half is enough for phase 2.' }]
+      ? [
+          {
+            phase1: voters / 2 + 1,
+            phase2: voters / 2,
+            meaning: 'With an even number of nodes, half is enough for phase 2.',
+          },
+        ]
       : []),
   ];
   const seen = new Set<string>();
@@ -112,7 +124,13 @@ export function withWeight(system: Weighted, voters: readonly NodeId[], node: No
 export function toggled(sets: Sets, phase: Phase, index: number, node: NodeId): Sets {
   const set = sets[`phase${phase}`][index]!;
   const next = set.includes(node) ? set.filter((one) => one !== node) : [...set, node].sort((a, b) => a - b);
-  return next.length === 0 ? sets : withSets(sets, phase, sets[`phase${phase}`].map((one, i) => (i === index ? next : one)));
+  return next.length === 0
+    ? sets
+    : withSets(
+        sets,
+        phase,
+        sets[`phase${phase}`].map((one, i) => (i === index ? next : one)),
+      );
 }
 
 /** One set more: all voters, which meets every other; none when there are as many as there may be. */
@@ -124,7 +142,13 @@ export function withOneMore(sets: Sets, phase: Phase, voters: readonly NodeId[])
 /** One set less; the last stays. */
 export function without(sets: Sets, phase: Phase, index: number): Sets {
   const before = sets[`phase${phase}`];
-  return before.length === 1 ? sets : withSets(sets, phase, before.filter((_, i) => i !== index));
+  return before.length === 1
+    ? sets
+    : withSets(
+        sets,
+        phase,
+        before.filter((_, i) => i !== index),
+      );
 }
 
 function withSets(sets: Sets, phase: Phase, next: readonly (readonly NodeId[])[]): Sets {

@@ -24,6 +24,7 @@ export async function reveal(column: HTMLElement, name: string, within?: string)
 function controlOf(column: HTMLElement, name: string): HTMLElement | undefined {
   const isNamed = (element: HTMLElement): boolean => (element.dataset.setting ?? element.textContent.trim()) === name;
   const label = [...column.querySelectorAll<HTMLElement>('[data-setting], label, h3')].find(isNamed);
-  const isAfter = (control: HTMLElement): boolean => (label!.compareDocumentPosition(control) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
+  const isAfter = (control: HTMLElement): boolean =>
+    (label!.compareDocumentPosition(control) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
   return label && [...column.querySelectorAll<HTMLElement>(CONTROLS)].find(isAfter);
 }

@@ -1,6 +1,25 @@
 /** The settings that the column has for a run, by the names that they bear there. */
-import { everyFault, hasQuorums, linkFaults, type AnyProtocol, type FaultSettings, type Field, type LinkFault, type LoadConfig, type NetworkSettings, type Setting } from '../../../src/contract/index.ts';
-import { CLIENT_SWITCH, hotField, intervalField, keysField, LOAD_SWITCH, pauseField, sessionsField } from './client-fields.ts';
+import {
+  everyFault,
+  hasQuorums,
+  linkFaults,
+  type AnyProtocol,
+  type FaultSettings,
+  type Field,
+  type LinkFault,
+  type LoadConfig,
+  type NetworkSettings,
+  type Setting,
+} from '../../../src/contract/index.ts';
+import {
+  CLIENT_SWITCH,
+  hotField,
+  intervalField,
+  keysField,
+  LOAD_SWITCH,
+  pauseField,
+  sessionsField,
+} from './client-fields.ts';
 import { applies, shownFields } from './fault-fields.ts';
 import type { Config } from './protocol-settings.ts';
 
@@ -18,12 +37,20 @@ interface SettingName {
 }
 
 export function settingNames(protocol: AnyProtocol, config: Config, network: NetworkSettings): SettingName[] {
-  const load = (config.load as LoadConfig | undefined)?.sessions === 0 ? [] : [sessionsField, pauseField, keysField, hotField];
-  const own = (protocol.settings ?? []).flatMap(({ fields }) => Object.values(fields).filter((field) => applies(field, config)));
+  const load =
+    (config.load as LoadConfig | undefined)?.sessions === 0 ? [] : [sessionsField, pauseField, keysField, hotField];
+  const own = (protocol.settings ?? []).flatMap(({ fields }) =>
+    Object.values(fields).filter((field) => applies(field, config)),
+  );
   const plain = (name: string): SettingName => ({ name, about: '' });
   return [
-    ...linkFaults.filter((fault) => isFaultOf(protocol, fault)).flatMap((fault) => namesOfFault(fault, everyFault(network)[fault.name]!)),
-    ...(protocol.propose === null ? [LOAD_SWITCH, ...load.map(({ label }) => label)] : [CLIENT_SWITCH, intervalField.label]).map(plain),
+    ...linkFaults
+      .filter((fault) => isFaultOf(protocol, fault))
+      .flatMap((fault) => namesOfFault(fault, everyFault(network)[fault.name]!)),
+    ...(protocol.propose === null
+      ? [LOAD_SWITCH, ...load.map(({ label }) => label)]
+      : [CLIENT_SWITCH, intervalField.label]
+    ).map(plain),
     ...own.map((field) => ({ name: field.label, about: choicesOf(field) })),
     ...(hasQuorums(config) ? [{ name: 'Quorums', about: 'majority counted grid weighted sets' }] : []),
   ];
@@ -31,9 +58,17 @@ export function settingNames(protocol: AnyProtocol, config: Config, network: Net
 
 /** The name of a fault leads to its first field, and is found by those that are not shown now, too. */
 function namesOfFault(fault: LinkFault, settings: FaultSettings): SettingName[] {
-  const others = shownFields(fault, settings).slice(1).map(([, field]) => field);
-  const about = Object.values(fault.fields).filter((field) => !others.includes(field)).map((field) => `${field.label} ${choicesOf(field)}`).join(' ');
-  return [{ name: fault.label, about }, ...others.map((field) => ({ name: field.label, within: fault.label, about: choicesOf(field) }))];
+  const others = shownFields(fault, settings)
+    .slice(1)
+    .map(([, field]) => field);
+  const about = Object.values(fault.fields)
+    .filter((field) => !others.includes(field))
+    .map((field) => `${field.label} ${choicesOf(field)}`)
+    .join(' ');
+  return [
+    { name: fault.label, about },
+    ...others.map((field) => ({ name: field.label, within: fault.label, about: choicesOf(field) })),
+  ];
 }
 
 function choicesOf(field: Field | Setting): string {

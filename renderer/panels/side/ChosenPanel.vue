@@ -31,7 +31,10 @@ const checks = useChecks();
 const why = useWhy();
 const list = ref<HTMLElement | null>(null);
 
-/** At most `CHOSEN_KEPT_MAX`, cheap enough to take anew with every frame. Oldest first; a log by slot, whoever learned it when. */
+/**
+ * At most `CHOSEN_KEPT_MAX`, cheap enough to take anew with every frame. Oldest first; a log by slot, whoever learned
+ * it when.
+ */
 const all = computed(() => {
   const chosen = [...(run.world?.chosen.values() ?? [])];
   return run.protocol.leaders ? chosen.sort((a, b) => a.slot - b.slot) : chosen;
@@ -58,7 +61,8 @@ const now = computed(() => current.value[0] ?? null);
 /** What is said while nothing is being decided: of the last value that is chosen, if nobody knows it. */
 const silence = computed(() => {
   const latest = all.value.at(-1);
-  if (latest === undefined || run.world === null || knownTo(run.world, latest).length > 0) return 'Nothing is being decided';
+  if (latest === undefined || run.world === null || knownTo(run.world, latest).length > 0)
+    return 'Nothing is being decided';
   return chosenText(run.world, latest);
 });
 /** The value that is selected, otherwise the latest. */
@@ -68,7 +72,9 @@ const written = (value: string): string => readable(run.face, value);
 const explainedName = computed(() => {
   if (explained.value === null) return '';
   const text = written(explained.value.value);
-  return text.length > NAME_MAX || (run.protocol.leaders && now.value !== null) ? `${slotWord(run.protocol)} ${explained.value.slot}` : text;
+  return text.length > NAME_MAX || (run.protocol.leaders && now.value !== null)
+    ? `${slotWord(run.protocol)} ${explained.value.slot}`
+    : text;
 });
 /** The card of a violation says above that two values are chosen. */
 const isTold = computed(() => checks.news.some(({ check }) => check === 'Agreement'));
@@ -88,7 +94,13 @@ const rows = stableList<Row>(
     const rows: Row[] = [];
     for (let index = first.value; index < last.value; index++) {
       const chosen = all.value[count.value - 1 - index];
-      if (chosen !== undefined) rows.push({ index, chosen, others: bitsOf(votersFor(run.world!, chosen)) & ~bitsOf(chosen.quorum), knownTo: bitsOf(knownTo(run.world!, chosen)) });
+      if (chosen !== undefined)
+        rows.push({
+          index,
+          chosen,
+          others: bitsOf(votersFor(run.world!, chosen)) & ~bitsOf(chosen.quorum),
+          knownTo: bitsOf(knownTo(run.world!, chosen)),
+        });
     }
     return rows;
   },
@@ -98,7 +110,9 @@ const recycled = recycledKeys<number>();
 const keys = computed(() => recycled(rows.value.map(({ chosen }) => chosen.slot)));
 /** `Slot`. */
 const title = computed(() => capital(slotWord(run.protocol)));
-const learners = stableList(() => run.nodes.filter((node) => learns(run.face, run.world?.nodes.get(node)?.view?.roles ?? [])));
+const learners = stableList(() =>
+  run.nodes.filter((node) => learns(run.face, run.world?.nodes.get(node)?.view?.roles ?? [])),
+);
 
 function bitsOf(nodes: Iterable<NodeId>): number {
   let bits = 0;
@@ -114,7 +128,8 @@ function spoken(chosen: ChosenWorld): string {
   const known = nodeList(knownTo(run.world!, chosen));
   const isDecided = chosen.quorum.length > 0;
   const { held } = run.face.words;
-  if (chosen.rank === null) return `${title.value} ${chosen.slot}: ${chosen.value} at ${latencyText(chosen.at)}; known to ${known === '' ? 'nobody' : known}`;
+  if (chosen.rank === null)
+    return `${title.value} ${chosen.slot}: ${chosen.value} at ${latencyText(chosen.at)}; known to ${known === '' ? 'nobody' : known}`;
   const by = isDecided ? `, ${held} by ${nodeList(votersFor(run.world!, chosen))}` : `, ${held} by no quorum`;
   const decided = isDecided ? `. Decided by ${nodeList(chosen.quorum)}` : '';
   return `${title.value} ${chosen.slot}: ${chosen.value} at ${latencyText(chosen.at)}${by}; known to ${known === '' ? 'nobody' : known}${decided}`;
@@ -126,9 +141,9 @@ function spoken(chosen: ChosenWorld): string {
     <div v-for="chosen in conflicts" :key="chosen.slot" class="conflict" role="alert">
       <TriangleAlert class="icon" aria-hidden="true" />
       <p>
-        <strong>Two values are {{ run.face.words.chosen }} in {{ slotWord(run.protocol) }} {{ chosen.slot }}:</strong> "{{ chosen.value }}" and, {{
-          chosen.conflict!.nodes.length > 0 ? `at ${nodeList(chosen.conflict!.nodes)}` : 'before'
-        }}, "{{
+        <strong>Two values are {{ run.face.words.chosen }} in {{ slotWord(run.protocol) }} {{ chosen.slot }}:</strong>
+        "{{ chosen.value }}" and,
+        {{ chosen.conflict!.nodes.length > 0 ? `at ${nodeList(chosen.conflict!.nodes)}` : 'before' }}, "{{
           chosen.conflict!.value
         }}". Agreement is broken.
       </p>
@@ -142,14 +157,35 @@ function spoken(chosen: ChosenWorld): string {
       </template>
       <template v-else><span class="slot">·</span><span class="silence">{{ silence }}</span></template>
       <UiTip v-if="explained !== null" :text="`Explains why it is ${run.face.words.chosen}.`">
-        <button type="button" class="button ghost why" :aria-label="`Why is ${explainedName} ${run.face.words.chosen}?`" @click="why.ask({ type: 'slot', slot: explained.slot })">Why {{ explainedName }}?</button>
+        <button
+          type="button"
+          class="button ghost why"
+          :aria-label="`Why is ${explainedName} ${run.face.words.chosen}?`"
+          @click="why.ask({ type: 'slot', slot: explained.slot })"
+        >
+          Why {{ explainedName }}?
+        </button>
       </UiTip>
     </div>
 
-    <UiEmpty v-if="count === 0" :title="`Nothing is ${run.face.words.chosen} yet`" :text="`Each ${chosenWord(run.protocol)} appears here with the quorum that decided and the nodes that know it.`" />
-    <div v-show="count > 0" ref="list" class="list" tabindex="0" role="list" :aria-label="`${decisionsText(run.protocol)}, newest first`" @scroll="onScroll">
+    <UiEmpty
+      v-if="count === 0"
+      :title="`Nothing is ${run.face.words.chosen} yet`"
+      :text="`Each ${chosenWord(run.protocol)} appears here with the quorum that decided and the nodes that know it.`"
+    />
+    <div
+      v-show="count > 0"
+      ref="list"
+      class="list"
+      tabindex="0"
+      role="list"
+      :aria-label="`${decisionsText(run.protocol)}, newest first`"
+      @scroll="onScroll"
+    >
       <div :style="{ height: `${total + (gone > 0 ? GONE_HEIGHT : 0)}px` }" role="presentation">
-        <p v-if="gone > 0" class="gone" :style="{ transform: `translateY(${total}px)` }">{{ countText(gone) }} older {{ chosenWord(run.protocol, 2) }} are no longer shown</p>
+        <p v-if="gone > 0" class="gone" :style="{ transform: `translateY(${total}px)` }">
+          {{ countText(gone) }} older {{ chosenWord(run.protocol, 2) }} are no longer shown
+        </p>
         <div
           v-for="{ index, chosen, others, knownTo } in rows"
           :key="keys.get(chosen.slot)"
@@ -166,7 +202,10 @@ function spoken(chosen: ChosenWorld): string {
             @click="selection.selectSlot(selection.slot === chosen.slot ? null : chosen.slot)"
           >
             <span class="slot" :data-explain="run.face.slotMeaning(chosen.slot)">{{ chosen.slot }}</span>
-            <span class="head"><span class="value chosen" dir="auto" :class="chosen.sort">{{ written(chosen.value) }}</span><RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" inside /></span>
+            <span class="head"
+              ><span class="value chosen" dir="auto" :class="chosen.sort">{{ written(chosen.value) }}</span
+              ><RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" inside
+            /></span>
             <span v-if="chosen.rank !== null" class="label">{{ run.face.words.held }} by</span>
             <span v-if="chosen.rank !== null" class="dots">
               <span v-if="chosen.quorum.length > 0" class="decided" data-explain="The quorum that decided">
@@ -177,9 +216,17 @@ function spoken(chosen: ChosenWorld): string {
             </span>
             <span class="label">known to</span>
             <span class="dots">
-              <span v-if="knownTo === 0" class="unseen">{{ chosen.learnedFirst === null ? 'nobody yet' : 'nobody that is up' }}</span>
+              <span v-if="knownTo === 0" class="unseen">{{
+                chosen.learnedFirst === null ? 'nobody yet' : 'nobody that is up'
+              }}</span>
               <template v-else>
-                <NodeDot v-for="node in learners" :key="node" :node="node" :hollow="(knownTo & (1 << node)) === 0" small />
+                <NodeDot
+                  v-for="node in learners"
+                  :key="node"
+                  :node="node"
+                  :hollow="(knownTo & (1 << node)) === 0"
+                  small
+                />
               </template>
             </span>
           </button>

@@ -15,7 +15,8 @@ const client = computed(() => run.world?.nodes.get(node)?.view?.client ?? null);
 <template>
   <div v-if="client !== null" class="client">
     <p class="count">
-      {{ countText(client.done) }} answered · {{ client.waitingCount === 0 ? 'no pending requests' : `${countText(client.waitingCount)} pending` }}
+      {{ countText(client.done) }} answered ·
+      {{ client.waitingCount === 0 ? 'no pending requests' : `${countText(client.waitingCount)} pending` }}
     </p>
     <ul v-if="client.waiting.length > 0" aria-label="Pending operations">
       <li v-for="{ session, sequence, text, server, attempts } in client.waiting" :key="`${session}.${sequence}`">
@@ -23,7 +24,9 @@ const client = computed(() => run.world?.nodes.get(node)?.view?.client ?? null);
         <span class="asked">asked<NodeDot :node="server" small />{{ attempts === 1 ? '' : `${attempts} times` }}</span>
       </li>
     </ul>
-    <p v-if="client.waitingCount > client.waiting.length" class="count">and {{ countText(client.waitingCount - client.waiting.length) }} more</p>
+    <p v-if="client.waitingCount > client.waiting.length" class="count">
+      and {{ countText(client.waitingCount - client.waiting.length) }} more
+    </p>
   </div>
 </template>
 

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The inspector: one server or client, what it does, what it remembers and what it has on disk, and what can be done to it. */
+/**
+ * The inspector: one server or client, what it does, what it remembers and what it has on disk, and what can be done to
+ * it.
+ */
 import { computed } from 'vue';
 import { isClient, nameOf } from '../../../src/contract/index.ts';
 import ActionButton from '../../components/ActionButton.vue';
@@ -30,10 +33,18 @@ const node = stableFacts(() => {
   const status = run.world!.saves.waiting.has(node) ? 'waits for its disk' : (view?.status ?? 'has not started');
   return { node, up, error, incarnation, disk, status, roles: hasRoles(world) ? (view?.roles.join(', ') ?? '') : '' };
 });
-const rolesMeaning = computed(() => (selection.node === null || run.world === null ? '' : rolesOf(run.world, selection.node).map((role) => run.face.roles[role]!.meaning).join('\n')));
+const rolesMeaning = computed(() =>
+  selection.node === null || run.world === null
+    ? ''
+    : rolesOf(run.world, selection.node)
+        .map((role) => run.face.roles[role]!.meaning)
+        .join('\n'),
+);
 /** A value can be proposed here: servers of a log are asked by clients only. */
 const proposes = computed(() => run.protocol.propose !== null && node.value !== null && !isClient(node.value.node));
-const alone = computed(() => run.world?.groups.some((group) => group.length === 1 && group[0] === selection.node) ?? false);
+const alone = computed(
+  () => run.world?.groups.some((group) => group.length === 1 && group[0] === selection.node) ?? false,
+);
 const timers = computed(() => {
   const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
   if (world === undefined || !world.up) return '';
@@ -56,9 +67,20 @@ const diskTexts = {
 
 <template>
   <div class="panel">
-    <UiEmpty v-if="node === null" title="No node is selected" text="Click a node, or press its number, to compare its memory with its disk.">
+    <UiEmpty
+      v-if="node === null"
+      title="No node is selected"
+      text="Click a node, or press its number, to compare its memory with its disk."
+    >
       <div class="choices">
-        <button v-for="id in run.actors" :key="id" type="button" class="choice" :aria-label="`Select ${nameOf(id)}`" @click="selection.selectNode(id)">
+        <button
+          v-for="id in run.actors"
+          :key="id"
+          type="button"
+          class="choice"
+          :aria-label="`Select ${nameOf(id)}`"
+          @click="selection.selectNode(id)"
+        >
           <NodeDot :node="id" />
         </button>
       </div>
@@ -69,7 +91,9 @@ const diskTexts = {
         <h2>{{ nameOf(node.node) }}</h2>
         <span class="state" :class="{ down: !node.up }">{{ node.up ? 'running' : 'crashed' }}</span>
         <span v-if="isClient(node.node)" class="roles truncate">client</span>
-        <span v-else-if="node.roles !== ''" class="roles truncate" tabindex="0" :data-explain="rolesMeaning">{{ node.roles }}</span>
+        <span v-else-if="node.roles !== ''" class="roles truncate" tabindex="0" :data-explain="rolesMeaning">{{
+          node.roles
+        }}</span>
       </header>
       <p class="status truncate">{{ node.error ?? (node.up ? node.status : 'only its disk remains') }}</p>
 

@@ -26,7 +26,9 @@ const lines = stableList<Line>(
   },
   (a, b) => a.what === b.what && a.rank?.text === b.rank?.text && a.text === b.text && a.more === b.more,
 );
-const members = computed<readonly NodeId[]>(() => (facts.value === null || facts.value.members === '' ? [] : facts.value.members.split(',').map(Number)));
+const members = computed<readonly NodeId[]>(() =>
+  facts.value === null || facts.value.members === '' ? [] : facts.value.members.split(',').map(Number),
+);
 
 const standings = {
   member: 'voting member',
@@ -41,7 +43,11 @@ const standings = {
     <dt>status</dt>
     <dd>{{ standings[facts.standing] }}</dd>
     <dt>leader</dt>
-    <dd><NodeDot v-if="facts.leader !== null" :node="facts.leader" small />{{ facts.leader === null ? 'unknown' : facts.leader === node ? 'itself' : '' }}</dd>
+    <dd>
+      <NodeDot v-if="facts.leader !== null" :node="facts.leader" small />{{
+        facts.leader === null ? 'unknown' : facts.leader === node ? 'itself' : ''
+      }}
+    </dd>
     <template v-for="{ what, rank, text, more } in lines" :key="what">
       <dt>{{ what }}</dt>
       <dd><RankTag v-if="text === ''" :rank="rank" />{{ text }}<span class="more">{{ more }}</span></dd>

@@ -24,8 +24,18 @@ const run = useRun();
 const ui = useUi();
 const checks = useChecks();
 const why = useWhy();
-const panels = { story: StoryPanel, chosen: ChosenPanel, slot: SlotPanel, node: NodePanel, messages: MessagesPanel, checks: ChecksPanel, branches: BranchesPanel };
-const tabs = computed(() => sideTabs.map((value) => ({ value, label: labelOfPanel(value, run.face), panel: panels[value] })));
+const panels = {
+  story: StoryPanel,
+  chosen: ChosenPanel,
+  slot: SlotPanel,
+  node: NodePanel,
+  messages: MessagesPanel,
+  checks: ChecksPanel,
+  branches: BranchesPanel,
+};
+const tabs = computed(() =>
+  sideTabs.map((value) => ({ value, label: labelOfPanel(value, run.face), panel: panels[value] })),
+);
 </script>
 
 <template>
@@ -33,9 +43,23 @@ const tabs = computed(() => sideTabs.map((value) => ({ value, label: labelOfPane
   <TabsRoot v-else v-model="ui.tab" class="side">
     <ViolationCard v-if="checks.news.length > 0" />
     <TabsList class="tabs" aria-label="Cluster state">
-      <TabsTrigger v-for="tab in tabs" :key="tab.value" class="tab" :class="tab.value" :value="tab.value" :aria-label="tab.label" :title="tab.value === 'branches' || tab.value === 'messages' ? tab.label : undefined">
-        <ArrowRightLeft v-if="tab.value === 'messages'" class="icon" aria-hidden="true" /><GitFork v-else-if="tab.value === 'branches'" class="icon" aria-hidden="true" /><span class="word">{{ tab.label }}</span
-        ><template v-if="tab.value === 'checks' && checks.violated > 0"><span class="badge" aria-hidden="true">{{ checks.violated }}</span></template>
+      <TabsTrigger
+        v-for="tab in tabs"
+        :key="tab.value"
+        class="tab"
+        :class="tab.value"
+        :value="tab.value"
+        :aria-label="tab.label"
+        :title="tab.value === 'branches' || tab.value === 'messages' ? tab.label : undefined"
+      >
+        <ArrowRightLeft v-if="tab.value === 'messages'" class="icon" aria-hidden="true" /><GitFork
+          v-else-if="tab.value === 'branches'"
+          class="icon"
+          aria-hidden="true"
+        /><span class="word">{{ tab.label }}</span
+        ><template v-if="tab.value === 'checks' && checks.violated > 0"
+          ><span class="badge" aria-hidden="true">{{ checks.violated }}</span></template
+        >
       </TabsTrigger>
     </TabsList>
     <TabsContent v-for="tab in tabs" :key="tab.value" class="content" :value="tab.value" tabindex="-1">

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One slot, server by server: what each holds there, and who is trying to have what decided. The columns are the protocol's. */
+/**
+ * One slot, server by server: what each holds there, and who is trying to have what decided. The columns are the
+ * protocol's.
+ */
 import { ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed } from 'vue';
 import { isClient, nameOf, pluralOf, type Fact, type NodeId } from '../../../src/contract/index.ts';
@@ -28,7 +31,9 @@ const slot = computed(() => selection.slot ?? latest.value);
 const chosen = computed(() => run.world?.chosen.get(slot.value) ?? null);
 const columns = computed(() => run.face.table.columns);
 /** Of an entry that keeps it: the rank with which it was appended. */
-const own = computed(() => (run.world === null || run.face.entries === undefined ? null : rankOf(run.face, chosenEntry(run.world, slot.value))));
+const own = computed(() =>
+  run.world === null || run.face.entries === undefined ? null : rankOf(run.face, chosenEntry(run.world, slot.value)),
+);
 
 interface Row {
   readonly node: NodeId;
@@ -41,8 +46,16 @@ const rows = stableList<Row>(
   () =>
     [...(run.world?.nodes.values() ?? [])]
       .filter(({ node }) => !isClient(node))
-      .map(({ node, up, view }) => ({ node, up, cells: columns.value.map((column) => column.cell({ view }, slot.value)) })),
-  (a, b) => a.node === b.node && a.up === b.up && a.cells.length === b.cells.length && a.cells.every((cell, i) => isSame(cell, b.cells[i]!)),
+      .map(({ node, up, view }) => ({
+        node,
+        up,
+        cells: columns.value.map((column) => column.cell({ view }, slot.value)),
+      })),
+  (a, b) =>
+    a.node === b.node &&
+    a.up === b.up &&
+    a.cells.length === b.cells.length &&
+    a.cells.every((cell, i) => isSame(cell, b.cells[i]!)),
 );
 
 function isSame(a: Row['cells'][number], b: Row['cells'][number]): boolean {
@@ -53,21 +66,32 @@ function isSame(a: Row['cells'][number], b: Row['cells'][number]): boolean {
 /** An entry is the chosen one only with its rank: two leaders can append the same. */
 function isChosen({ rank, text }: Pick<Fact, 'rank' | 'text'>): boolean {
   if (chosen.value === null || !isDecided(chosen.value)) return false;
-  return own.value === null ? text === chosen.value.value : rank?.order === own.value.order && text.endsWith(readable(run.face, chosen.value.value));
+  return own.value === null
+    ? text === chosen.value.value
+    : rank?.order === own.value.order && text.endsWith(readable(run.face, chosen.value.value));
 }
 
-const isShown = computed(() => [...(run.world?.nodes.values() ?? [])].some((node) => slotOf(node, slot.value) !== null));
+const isShown = computed(() =>
+  [...(run.world?.nodes.values() ?? [])].some((node) => slotOf(node, slot.value) !== null),
+);
 /** Values stand in the first column, too. */
 const isEven = computed(() => rows.value.some(({ cells: [first] }) => typeof first === 'object' && first.text !== ''));
 /** Columns in which there is nothing leave their room to the others. */
-const bare = computed(() => columns.value.map((_, i) => rows.value.every(({ cells }) => typeof cells[i] === 'object' && cells[i].rank === null && cells[i].text === '')));
+const bare = computed(() =>
+  columns.value.map((_, i) =>
+    rows.value.every(({ cells }) => typeof cells[i] === 'object' && cells[i].rank === null && cells[i].text === ''),
+  ),
+);
 /** The highest rank of each column: what somebody who comes after has to beat. */
 const highest = computed(() =>
   columns.value.map((_, i) =>
-    Math.max(0, ...rows.value.map(({ cells }) => {
-      const cell = cells[i]!;
-      return typeof cell === 'string' ? 0 : (cell.rank?.order ?? 0);
-    })),
+    Math.max(
+      0,
+      ...rows.value.map(({ cells }) => {
+        const cell = cells[i]!;
+        return typeof cell === 'string' ? 0 : (cell.rank?.order ?? 0);
+      }),
+    ),
   ),
 );
 
@@ -96,17 +120,38 @@ const attempts = stableList<Fact & { readonly node: NodeId }>(
   <div class="panel">
     <header>
       <UiTip :text="`Previous ${slotName}`">
-        <button type="button" class="button ghost square" :aria-label="`Previous ${slotName}`" :disabled="slot <= 1" @click="go(slot - 1)">
+        <button
+          type="button"
+          class="button ghost square"
+          :aria-label="`Previous ${slotName}`"
+          :disabled="slot <= 1"
+          @click="go(slot - 1)"
+        >
           <ChevronLeft aria-hidden="true" />
         </button>
       </UiTip>
-      <span class="which" tabindex="0" :data-explain="slot === 0 ? undefined : run.face.slotMeaning(slot)">{{ title }} {{ slot === 0 ? '–' : slot }}</span>
+      <span class="which" tabindex="0" :data-explain="slot === 0 ? undefined : run.face.slotMeaning(slot)"
+        >{{ title }} {{ slot === 0 ? '–' : slot }}</span
+      >
       <UiTip :text="`Next ${slotName}`">
-        <button type="button" class="button ghost square" :aria-label="`Next ${slotName}`" :disabled="slot >= latest" @click="go(slot + 1)">
+        <button
+          type="button"
+          class="button ghost square"
+          :aria-label="`Next ${slotName}`"
+          :disabled="slot >= latest"
+          @click="go(slot + 1)"
+        >
           <ChevronRight aria-hidden="true" />
         </button>
       </UiTip>
-      <button type="button" class="button ghost latest" :aria-pressed="selection.slot === null" @click="selection.selectSlot(null)">Latest</button>
+      <button
+        type="button"
+        class="button ghost latest"
+        :aria-pressed="selection.slot === null"
+        @click="selection.selectSlot(null)"
+      >
+        Latest
+      </button>
     </header>
 
     <UiEmpty v-if="latest === 0" :title="`No ${run.face.table.title.toLowerCase()} yet`" :text="run.face.table.none" />
@@ -115,19 +160,46 @@ const attempts = stableList<Fact & { readonly node: NodeId }>(
         <thead>
           <tr>
             <th scope="col">Node</th>
-            <th v-for="(column, i) in columns" :key="column.title" :class="{ bare: i > 0 && bare[i] }" scope="col" tabindex="0" :data-explain="column.meaning">{{ column.title }}</th>
+            <th
+              v-for="(column, i) in columns"
+              :key="column.title"
+              :class="{ bare: i > 0 && bare[i] }"
+              scope="col"
+              tabindex="0"
+              :data-explain="column.meaning"
+            >
+              {{ column.title }}
+            </th>
           </tr>
         </thead>
         <tbody>
-          <tr v-for="row in rows" :key="row.node" :class="{ down: !row.up, selected: selection.node === row.node }" @click="selection.selectNode(row.node)">
+          <tr
+            v-for="row in rows"
+            :key="row.node"
+            :class="{ down: !row.up, selected: selection.node === row.node }"
+            @click="selection.selectNode(row.node)"
+          >
             <th scope="row">
-              <button type="button" class="name" :aria-label="`Select ${nameOf(row.node)}`"><NodeDot :node="row.node" :hollow="!row.up" /></button>
+              <button type="button" class="name" :aria-label="`Select ${nameOf(row.node)}`">
+                <NodeDot :node="row.node" :hollow="!row.up" />
+              </button>
             </th>
             <td v-for="(cell, i) in row.cells" :key="i">
               <span v-if="typeof cell === 'string'" class="none">{{ cell }}</span>
-              <span v-else class="cell" :class="{ highest: columns[i]!.ranked && cell.rank !== null && cell.rank.order === highest[i] }">
+              <span
+                v-else
+                class="cell"
+                :class="{ highest: columns[i]!.ranked && cell.rank !== null && cell.rank.order === highest[i] }"
+              >
                 <RankTag v-if="cell.rank !== null || cell.text === ''" :rank="cell.rank" />
-                <span v-if="cell.text !== ''" class="value" dir="auto" :title="readable(run.face, cell.text)" :class="{ chosen: isChosen(cell) }">{{ readable(run.face, cell.text) }}</span>
+                <span
+                  v-if="cell.text !== ''"
+                  class="value"
+                  dir="auto"
+                  :title="readable(run.face, cell.text)"
+                  :class="{ chosen: isChosen(cell) }"
+                  >{{ readable(run.face, cell.text) }}</span
+                >
               </span>
             </td>
           </tr>
@@ -135,10 +207,14 @@ const attempts = stableList<Fact & { readonly node: NodeId }>(
       </table>
       <p class="outcome">
         <span v-if="chosen !== null && own !== null">
-          {{ capital(run.face.words.held) }} {{ beforeRank(own, 'in') }}<RankTag :rank="own" />, {{ run.face.words.chosen }}
-          {{ beforeRank(rankOf(run.face, chosen.rank)!, 'in') }}<RankTag :rank="rankOf(run.face, chosen.rank)" />. {{ knownText(run.world!, chosen) }}
+          {{ capital(run.face.words.held) }} {{ beforeRank(own, 'in') }}<RankTag :rank="own" />,
+          {{ run.face.words.chosen }} {{ beforeRank(rankOf(run.face, chosen.rank)!, 'in')
+          }}<RankTag :rank="rankOf(run.face, chosen.rank)" />. {{ knownText(run.world!, chosen) }}
         </span>
-        <template v-else-if="chosen !== null">{{ chosenText(run.world!, chosen) }} <RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)" /></template>
+        <template v-else-if="chosen !== null"
+          >{{ chosenText(run.world!, chosen) }}
+          <RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)"
+        /></template>
         <template v-else-if="!isShown">The servers no longer show {{ slotName }} {{ slot }}.</template>
         <template v-else>Nothing is {{ run.face.words.chosen }} yet.</template>
       </p>

@@ -21,9 +21,19 @@ const rows = computed(() => treeRows(props.inspection, (path) => touched.get(pat
       </tr>
     </thead>
     <tbody>
-      <tr v-for="row in rows" :key="row.path" :class="{ differs: row.differs && !row.open, changed: changed.has(row.path), open: row.open }">
+      <tr
+        v-for="row in rows"
+        :key="row.path"
+        :class="{ differs: row.differs && !row.open, changed: changed.has(row.path), open: row.open }"
+      >
         <th scope="row" :style="{ paddingLeft: `${6 + row.depth * 10}px` }">
-          <button v-if="row.branch" type="button" class="twist" :aria-expanded="row.open" @click="touched.set(row.path, !row.open)">
+          <button
+            v-if="row.branch"
+            type="button"
+            class="twist"
+            :aria-expanded="row.open"
+            @click="touched.set(row.path, !row.open)"
+          >
             <ChevronRight aria-hidden="true" :class="{ open: row.open }" />{{ row.name }}
           </button>
           <span v-else class="leaf">{{ row.name }}</span>

@@ -133,5 +133,9 @@ function leafText(value: Json): string {
 }
 
 function itemText(value: Json): string {
-  return isTree(value) ? Object.values(value).map((part) => leafText(part)).join(' by ') : leafText(value);
+  return isTree(value)
+    ? Object.values(value)
+        .map((part) => leafText(part))
+        .join(' by ')
+    : leafText(value);
 }

@@ -17,7 +17,13 @@ const leader = stableFacts(() => {
   if (world === null || leads === null) return null;
   const { node } = leads;
   const rank = run.face.rank(leads.rank);
-  return { node, rank: rank.text, how: beforeRank(rank, 'with'), meaning: rank.meaning, skipped: world.nodes.get(node)?.view?.replica?.skipped ?? 0 };
+  return {
+    node,
+    rank: rank.text,
+    how: beforeRank(rank, 'with'),
+    meaning: rank.meaning,
+    skipped: world.nodes.get(node)?.view?.replica?.skipped ?? 0,
+  };
 });
 const why = computed(() => (leader.value === null ? '' : `${leader.value.meaning} ${run.face.leader?.lesson ?? ''}`));
 </script>
@@ -28,8 +34,14 @@ const why = computed(() => (leader.value === null ? '' : `${leader.value.meaning
     <p class="line truncate" tabindex="0">
       <NodeDot :node="leader.node" small />
       <span class="truncate">
-        <span class="wide">{{ nameOf(leader.node) }} leads {{ leader.how }}</span>{{ leader.rank }}<span class="saved">
-          · {{ run.face.leader?.saves }}<template v-if="leader.skipped > 0">, for {{ countText(leader.skipped) }} <span class="wide">{{ slotWord(run.protocol, leader.skipped) }}</span></template></span>
+        <span class="wide">{{ nameOf(leader.node) }} leads {{ leader.how }}</span>{{ leader.rank
+        }}<span class="saved">
+          · {{ run.face.leader?.saves
+          }}<template v-if="leader.skipped > 0"
+            >, for {{ countText(leader.skipped) }}
+            <span class="wide">{{ slotWord(run.protocol, leader.skipped) }}</span></template
+          ></span
+        >
       </span>
       <svg class="why" viewBox="0 0 74 18" aria-hidden="true">
         <!-- One round trip of the first phase before many of the second. -->

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The whole log as one line, and the part of it in sight: drag it to go elsewhere. The slots themselves have the keys. */
+/**
+ * The whole log as one line, and the part of it in sight: drag it to go elsewhere. The slots themselves have the keys.
+ */
 import { computed, ref } from 'vue';
 import type { ServerRow } from '../../model/server-rows.ts';
 import { reach } from '../../model/server-rows.ts';
@@ -41,7 +43,15 @@ function press(event: PointerEvent): void {
 </script>
 
 <template>
-  <div ref="line" class="line" aria-hidden="true" @pointerdown="press" @pointermove="dragging && aim($event)" @pointerup="dragging = false" @lostpointercapture="dragging = false">
+  <div
+    ref="line"
+    class="line"
+    aria-hidden="true"
+    @pointerdown="press"
+    @pointermove="dragging && aim($event)"
+    @pointerup="dragging = false"
+    @lostpointercapture="dragging = false"
+  >
     <span class="bar" />
     <span class="bar most" :style="{ width: `${share(most + 1) * 100}%` }" />
     <span class="bar least" :style="{ width: `${share(least + 1) * 100}%` }" />

@@ -39,7 +39,9 @@ function stateOf({ up, standing }: ServerRow): string {
         <span v-else class="name">{{ nameOf(row.node) }}</span>
         <Crown v-if="row.leading !== null" class="crown" :class="row.leading" aria-hidden="true" />
         <span class="state">{{ stateOf(row) }}</span>
-        <span v-if="row.standing !== null && furthest > row.applied" class="lag">−{{ countText(furthest - row.applied) }}</span>
+        <span v-if="row.standing !== null && furthest > row.applied" class="lag"
+          >−{{ countText(furthest - row.applied) }}</span
+        >
         <span class="applied">{{ countText(row.standing === null ? row.highest : row.applied) }}</span>
       </button>
     </li>

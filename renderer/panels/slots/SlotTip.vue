@@ -30,16 +30,38 @@ const what = computed(() => {
   <div class="picture-tip">
     <p class="head">
       <strong>{{ slotName }} {{ facts.slot }}</strong>
-      <span v-if="facts.rank !== null">{{ facts.chosen ? face.words.chosen : face.words.held }} {{ beforeRank(facts.rank, 'in') }}<RankTag :rank="facts.rank" inside /></span>
+      <span v-if="facts.rank !== null"
+        >{{ facts.chosen ? face.words.chosen : face.words.held }} {{ beforeRank(facts.rank, 'in')
+        }}<RankTag :rank="facts.rank" inside
+      /></span>
     </p>
     <p><span :class="facts.value === null ? 'none' : 'value'">{{ what }}</span></p>
-    <p v-if="facts.own !== null && facts.chosen" class="none">{{ face.words.held }} {{ beforeRank(facts.own, 'in') }}<RankTag :rank="facts.own" inside /></p>
-    <p v-if="row !== undefined" class="here"><NodeDot :node="row.node" :hollow="!row.up" small />{{ stateText(face, state) }}{{ row.up ? '' : ' (on its disk)' }}</p>
-    <p v-for="{ label, rank, value } in entries" :key="label" class="entry"><span class="none">{{ label }}</span><RankTag :rank="rank" inside /><span class="value">{{ value }}</span></p>
+    <p v-if="facts.own !== null && facts.chosen" class="none">
+      {{ face.words.held }} {{ beforeRank(facts.own, 'in') }}<RankTag :rank="facts.own" inside />
+    </p>
+    <p v-if="row !== undefined" class="here">
+      <NodeDot :node="row.node" :hollow="!row.up" small />{{ stateText(face, state)
+      }}{{ row.up ? '' : ' (on its disk)' }}
+    </p>
+    <p v-for="{ label, rank, value } in entries" :key="label" class="entry">
+      <span class="none">{{ label }}</span><RankTag :rank="rank" inside /><span class="value">{{ value }}</span>
+    </p>
     <dl>
-      <template v-for="(nodes, label) in { [`${face.words.held} by`]: facts.voters, 'applied by': facts.applied }" :key="label">
+      <template
+        v-for="(nodes, label) in { [`${face.words.held} by`]: facts.voters, 'applied by': facts.applied }"
+        :key="label"
+      >
         <dt>{{ label }}</dt>
-        <dd><NodeDot v-for="node in servers" :key="node" :node="node" :hollow="!nodes.includes(node)" :aria-label="nameOf(node)" small /></dd>
+        <dd>
+          <NodeDot
+            v-for="node in servers"
+            :key="node"
+            :node="node"
+            :hollow="!nodes.includes(node)"
+            :aria-label="nameOf(node)"
+            small
+          />
+        </dd>
       </template>
     </dl>
   </div>

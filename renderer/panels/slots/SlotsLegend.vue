@@ -21,28 +21,56 @@ const own = computed(() => {
   if (entries === undefined) return [];
   return [
     { look: 'replaced', label: entries.replaced, meaning: entries.replacing },
-    { look: 'number', label: words.rank, meaning: `The ${words.rank} in which the entry was ${words.held}. The line above the columns has the colour of the one that ${words.chosen} it.` },
+    {
+      look: 'number',
+      label: words.rank,
+      meaning: `The ${words.rank} in which the entry was ${words.held}. The line above the columns has the colour of the one that ${words.chosen} it.`,
+    },
   ];
 });
-const empty = computed(() => (face.entries === undefined ? 'An empty command with which a new leader fills a gap.' : face.entries.empty));
+const empty = computed(() =>
+  face.entries === undefined ? 'An empty command with which a new leader fills a gap.' : face.entries.empty,
+);
 const entries = computed(() => [
   { look: 'held', label: face.words.held, meaning: face.words.holding },
-  { look: 'chosen', label: face.words.chosen, meaning: face.entries?.chosen ?? `The server knows that a value is ${face.words.chosen}. In a log, it has not applied it yet.` },
-  { look: 'applied', label: 'applied', meaning: `The server has applied this ${slotName} and every ${slotName} before it.` },
+  {
+    look: 'chosen',
+    label: face.words.chosen,
+    meaning:
+      face.entries?.chosen ??
+      `The server knows that a value is ${face.words.chosen}. In a log, it has not applied it yet.`,
+  },
+  {
+    look: 'applied',
+    label: 'applied',
+    meaning: `The server has applied this ${slotName} and every ${slotName} before it.`,
+  },
   ...own.value,
   { look: 'snapshot', label: 'snapshot only', meaning: 'Applied and removed from the log: only the snapshot has it.' },
   // Entries come one after the other where they can be overwritten.
-  ...(face.entries === undefined ? [{ look: 'hole', label: 'missed', meaning: 'The server knows later slots, but not this one: nothing after it can be applied.' }] : []),
+  ...(face.entries === undefined
+    ? [
+        {
+          look: 'hole',
+          label: 'missed',
+          meaning: 'The server knows later slots, but not this one: nothing after it can be applied.',
+        },
+      ]
+    : []),
   ...(empty.value === undefined ? [] : [{ look: 'no-op', label: 'no-op', meaning: empty.value }]),
   ...(members ? [{ look: 'members', label: 'members', meaning: 'A change of the members.' }] : []),
-  ...(window ? [{ look: 'window', label: 'leader’s window', meaning: 'The slots in which the leader may propose now.' }] : []),
+  ...(window
+    ? [{ look: 'window', label: 'leader’s window', meaning: 'The slots in which the leader may propose now.' }]
+    : []),
 ]);
 const shown = computed(() => (log ? entries.value : entries.value.slice(0, 2)));
 </script>
 
 <template>
   <ul class="legend" aria-label="Legend">
-    <li v-for="{ look, label, meaning } in shown" :key="look" :title="meaning"><i :class="look" aria-hidden="true" />{{ label }}</li>
+    <li v-for="{ look, label, meaning } in shown" :key="look" :title="meaning">
+      <i :class="look" aria-hidden="true" />{{ label }}
+    </li>
   </ul>
 </template>
 
@@ -120,7 +148,11 @@ i {
 }
 
 .snapshot {
-  background: repeating-linear-gradient(-45deg, color-mix(in srgb, var(--text-3) 14%, transparent) 0 3px, var(--text-3) 3px 4px);
+  background: repeating-linear-gradient(
+    -45deg,
+    color-mix(in srgb, var(--text-3) 14%, transparent) 0 3px,
+    var(--text-3) 3px 4px
+  );
 }
 
 .hole {

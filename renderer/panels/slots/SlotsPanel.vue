@@ -75,13 +75,29 @@ const rowHeight = computed(() => {
 });
 const fieldHeight = computed(() => AXIS_HEIGHT + rows.value.length * rowHeight.value);
 
-const pointing = usePointing({ field, slots, rowHeight: () => rowHeight.value, rows: () => rows.value, latest: () => extent.value.latest });
+const pointing = usePointing({
+  field,
+  slots,
+  rowHeight: () => rowHeight.value,
+  rows: () => rows.value,
+  latest: () => extent.value.latest,
+});
 const { pointed, focused } = pointing;
-const facts = computed(() => (pointed.value === null || run.world === null ? null : factsOf(run.world, rows.value, pointed.value.slot)));
+const facts = computed(() =>
+  pointed.value === null || run.world === null ? null : factsOf(run.world, rows.value, pointed.value.slot),
+);
 const pointedRow = computed(() => (pointed.value === null ? undefined : rows.value[pointed.value.row]));
-const pointedState = computed(() => (run.world === null ? 'unknown' : stateAt(run.world, pointedRow.value, pointed.value?.slot ?? 0)));
-const entries = computed(() => (run.world === null ? [] : entryFacts(run.world, pointedRow.value, pointed.value?.slot ?? 0)));
-const spoken = computed(() => (facts.value === null ? '' : factsText(run.face, facts.value, SlotName.value, pointedRow.value, pointedState.value, entries.value)));
+const pointedState = computed(() =>
+  run.world === null ? 'unknown' : stateAt(run.world, pointedRow.value, pointed.value?.slot ?? 0),
+);
+const entries = computed(() =>
+  run.world === null ? [] : entryFacts(run.world, pointedRow.value, pointed.value?.slot ?? 0),
+);
+const spoken = computed(() =>
+  facts.value === null
+    ? ''
+    : factsText(run.face, facts.value, SlotName.value, pointedRow.value, pointedState.value, entries.value),
+);
 /** Beside the column that is pointed at, where there is more room: neither that column nor the time line is hidden. */
 const tipAt = computed(() => {
   if (pointed.value === null || field.value === null) return null;
@@ -163,16 +179,28 @@ watch(() => run.session?.run, slots.follow);
         <PictureMenu :name="slotNames" :svg="svg" :canvas="() => canvas" :disabled="extent.latest === 0" />
         <div class="zoom" role="group" aria-label="What is in sight">
           <UiTip text="Zoom out" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom out" @click="slots.zoom(1 / 1.6)"><Minus aria-hidden="true" /></button>
+            <button type="button" class="button ghost square" aria-label="Zoom out" @click="slots.zoom(1 / 1.6)">
+              <Minus aria-hidden="true" />
+            </button>
           </UiTip>
           <UiTip text="Zoom in" side="top">
-            <button type="button" class="button ghost square" aria-label="Zoom in" @click="slots.zoom(1.6)"><Plus aria-hidden="true" /></button>
+            <button type="button" class="button ghost square" aria-label="Zoom in" @click="slots.zoom(1.6)">
+              <Plus aria-hidden="true" />
+            </button>
           </UiTip>
           <UiTip text="Show all" side="top">
-            <button type="button" class="button ghost square" aria-label="Show all" @click="slots.fit"><Maximize2 aria-hidden="true" /></button>
+            <button type="button" class="button ghost square" aria-label="Show all" @click="slots.fit">
+              <Maximize2 aria-hidden="true" />
+            </button>
           </UiTip>
           <UiTip text="Follow the latest" side="top">
-            <button type="button" class="button ghost square" aria-label="Follow the latest" :aria-pressed="following" @click="slots.follow">
+            <button
+              type="button"
+              class="button ghost square"
+              aria-label="Follow the latest"
+              :aria-pressed="following"
+              @click="slots.follow"
+            >
               <ArrowRightToLine aria-hidden="true" />
             </button>
           </UiTip>
@@ -187,7 +215,14 @@ watch(() => run.session?.run, slots.follow);
     />
     <template v-else>
       <div class="scroller">
-        <ServerLabels class="names" :style="{ paddingTop: `${AXIS_HEIGHT}px` }" :rows="rows" :row-height="rowHeight" :furthest="furthest.applied" :slot-name="slotName" />
+        <ServerLabels
+          class="names"
+          :style="{ paddingTop: `${AXIS_HEIGHT}px` }"
+          :rows="rows"
+          :row-height="rowHeight"
+          :furthest="furthest.applied"
+          :slot-name="slotName"
+        />
         <div
           ref="field"
           class="field-of-slots"
@@ -210,16 +245,36 @@ watch(() => run.session?.run, slots.follow);
         >
           <canvas ref="canvas" class="canvas" aria-hidden="true" />
           <div role="row" class="sr-only" :aria-rowindex="(pointed?.row ?? 0) + 1">
-            <span id="slot-in-focus" role="gridcell" :aria-colindex="pointed?.slot ?? 1" :aria-selected="selection.slot === (pointed?.slot ?? null)">{{
-              focused ? spoken : ''
-            }}</span>
+            <span
+              id="slot-in-focus"
+              role="gridcell"
+              :aria-colindex="pointed?.slot ?? 1"
+              :aria-selected="selection.slot === (pointed?.slot ?? null)"
+              >{{ focused ? spoken : '' }}</span
+            >
           </div>
         </div>
       </div>
       <LogOverview class="overview" :view="view" :latest="extent.latest" :rows="rows" @centre="slots.centre" />
-      <SlotsLegend v-if="legend" class="legend" :face="run.face" :slot-name="slotName" :log="run.protocol.leaders" :members="run.protocol.membership" :window="leaderWindow !== null || run.face.entries === undefined" />
+      <SlotsLegend
+        v-if="legend"
+        class="legend"
+        :face="run.face"
+        :slot-name="slotName"
+        :log="run.protocol.leaders"
+        :members="run.protocol.membership"
+        :window="leaderWindow !== null || run.face.entries === undefined"
+      />
       <div v-if="facts !== null && tipAt !== null" class="tip" :style="tipAt" aria-hidden="true">
-        <SlotTip :face="run.face" :facts="facts" :row="pointedRow" :state="pointedState" :entries="entries" :slot-name="SlotName" :servers="servers" />
+        <SlotTip
+          :face="run.face"
+          :facts="facts"
+          :row="pointedRow"
+          :state="pointedState"
+          :entries="entries"
+          :slot-name="SlotName"
+          :servers="servers"
+        />
       </div>
     </template>
   </section>

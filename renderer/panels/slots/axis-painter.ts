@@ -48,7 +48,11 @@ function rankStretches({ world }: Pick<SlotsPicture, 'world'>, first: number, la
   return stretches;
 }
 
-function paintStretch(context: Context, { view, colour, rows, rowHeight }: SlotsPicture, { first, last, rank }: Stretch): void {
+function paintStretch(
+  context: Context,
+  { view, colour, rows, rowHeight }: SlotsPicture,
+  { first, last, rank }: Stretch,
+): void {
   const left = Math.max(0, xOf(view, first));
   const right = xOf(view, last + 1);
   context.fillStyle = colour(`--node-${rank.node}`);

@@ -1,6 +1,6 @@
 /**
- * What is drawn on the slots of a log whose entries can be overwritten: the rank with which each was appended, as a number
- * and in the colour of whose it is, and below it, struck out, that of an entry which stood there before.
+ * What is drawn on the slots of a log whose entries can be overwritten: the rank with which each was appended, as a
+ * number and in the colour of whose it is, and below it, struck out, that of an entry which stood there before.
  */
 import type { Rank } from '../../../src/contract/index.ts';
 import { faceIn, rankOf } from '../../model/cluster.ts';
@@ -49,7 +49,8 @@ export function paintEntries(context: Context, picture: SlotsPicture, row: Serve
     if (before === null) continue;
     const middle = top + high - STRUCK;
     let [from, to] = [x + 1, x + view.scale - 2];
-    if (values && high >= TWO_LINES) to = paintWhole(context, picture, before.rank, briefly(world, before.value), 9.5, x, middle - 1);
+    if (values && high >= TWO_LINES)
+      to = paintWhole(context, picture, before.rank, briefly(world, before.value), 9.5, x, middle - 1);
     else if (numbers) {
       if (values) from = to - NUMBER.width;
       paintNumber(context, picture, before.rank, 9, (from + to) / 2, middle + 0.5);
@@ -63,7 +64,15 @@ export function paintEntries(context: Context, picture: SlotsPicture, row: Serve
 }
 
 /** The number, and what stands there. @returns where that ends */
-function paintWhole(context: Context, picture: SlotsPicture, rank: Rank, value: string, size: number, x: number, middle: number): number {
+function paintWhole(
+  context: Context,
+  picture: SlotsPicture,
+  rank: Rank,
+  value: string,
+  size: number,
+  x: number,
+  middle: number,
+): number {
   const { text } = rankOf(faceIn(picture.world), rank)!;
   const width = text.length * NUMBER.digit;
   paintNumber(context, picture, rank, size, x + 3 + width / 2, middle);
@@ -72,7 +81,14 @@ function paintWhole(context: Context, picture: SlotsPicture, rank: Rank, value: 
   return end;
 }
 
-function paintNumber(context: Context, { world, view, colour }: SlotsPicture, rank: Rank, size: number, x: number, y: number): void {
+function paintNumber(
+  context: Context,
+  { world, view, colour }: SlotsPicture,
+  rank: Rank,
+  size: number,
+  x: number,
+  y: number,
+): void {
   const { text } = rankOf(faceIn(world), rank)!;
   if (text.length * NUMBER.digit > view.scale) return;
   context.font = `600 ${size}px ${colour('--font-sans')}`;

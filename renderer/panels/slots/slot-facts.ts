@@ -55,9 +55,11 @@ export function factsOf(world: World, rows: readonly ServerRow[], slot: number):
     const view = row.slots.get(slot);
     const shown = view === undefined ? null : face.held(view);
     // Another entry than the chosen one is about to be overwritten.
-    if (shown === null || (face.entries !== undefined && chosenOne !== null && !isChosenEntry(world, shown.rank, slot))) continue;
+    if (shown === null || (face.entries !== undefined && chosenOne !== null && !isChosenEntry(world, shown.rank, slot)))
+      continue;
     voters.add(row.node);
-    if (vote === null || (vote.rank !== null && shown.rank !== null && compareRanks(shown.rank, vote.rank) > 0)) vote = shown;
+    if (vote === null || (vote.rank !== null && shown.rank !== null && compareRanks(shown.rank, vote.rank) > 0))
+      vote = shown;
   }
   if (face.entries !== undefined) for (const node of applied) voters.add(node);
   const value = known?.value ?? vote?.value;
@@ -95,10 +97,20 @@ export function entryFacts(world: World, row: ServerRow | undefined, slot: numbe
 }
 
 /** All of it in one sentence, and what it is at one server. */
-export function factsText(face: Face, facts: SlotFacts, slotName: string, row: ServerRow | undefined, state: SlotState, entries: readonly EntryFacts[]): string {
+export function factsText(
+  face: Face,
+  facts: SlotFacts,
+  slotName: string,
+  row: ServerRow | undefined,
+  state: SlotState,
+  entries: readonly EntryFacts[],
+): string {
   const { slot, value, rank, own, chosen, voters, applied } = facts;
   const { words } = face;
-  const at = row === undefined ? '' : `${nameOf(row.node)}${row.up ? '' : ' (down)'}: ${[stateText(face, state), ...entries.map((one) => `${one.label}: ${one.value} ${rankPhrase(one.rank, 'at')}`)].join(', ')}. `;
+  const at =
+    row === undefined
+      ? ''
+      : `${nameOf(row.node)}${row.up ? '' : ' (down)'}: ${[stateText(face, state), ...entries.map((one) => `${one.label}: ${one.value} ${rankPhrase(one.rank, 'at')}`)].join(', ')}. `;
   const what = value === null ? (chosen ? 'value no longer kept' : `nothing ${words.held}`) : value;
   const first = own === null || !chosen ? '' : `, ${words.held} ${rankPhrase(own, 'at')}`;
   const how = rank === null ? '' : `${first}, ${chosen ? words.chosen : words.held} in ${words.rank} ${rank.text}`;

@@ -1,7 +1,8 @@
 /**
- * Draws the log, a row a server. How high a slot is filled says how far it has got, at any width of the columns: a third
- * for a vote, two for chosen, all of it for applied; what is in the snapshot only is hatched. Work is bounded by what
- * is in sight, not by the length of the log: stretches of applied slots are one rectangle where columns are narrow.
+ * Draws the log, a row a server. How high a slot is filled says how far it has got, at any width of the columns: a
+ * third for a vote, two for chosen, all of it for applied; what is in the snapshot only is hatched. Work is bounded by
+ * what is in sight, not by the length of the log: stretches of applied slots are one rectangle where columns are
+ * narrow.
  */
 import { paintAxis, AXIS_HEIGHT } from './axis-painter.ts';
 import { hasNumbers, paintEntries } from './entries-painter.ts';
@@ -37,7 +38,13 @@ export function paintSlots(context: Context, picture: SlotsPicture): void {
   paintFrame(context, picture);
 }
 
-function paintColumn(context: Context, { view }: SlotsPicture, slot: number | null, colour: string, height: number): void {
+function paintColumn(
+  context: Context,
+  { view }: SlotsPicture,
+  slot: number | null,
+  colour: string,
+  height: number,
+): void {
   if (slot === null) return;
   context.fillStyle = colour;
   const width = Math.max(3, view.scale);
@@ -70,7 +77,14 @@ function paintRow(context: Context, picture: SlotsPicture, row: ServerRow, y: nu
   else if (faceIn(world).entries === undefined) paintValues(context, picture, row, top + high / 2);
 }
 
-function paintSnapshot(context: Context, { view, colour }: SlotsPicture, first: number, last: number, top: number, high: number): void {
+function paintSnapshot(
+  context: Context,
+  { view, colour }: SlotsPicture,
+  first: number,
+  last: number,
+  top: number,
+  high: number,
+): void {
   const left = Math.max(0, xOf(view, first));
   const right = xOf(view, last + 1);
   const alpha = context.globalAlpha;
@@ -95,7 +109,14 @@ function paintSnapshot(context: Context, { view, colour }: SlotsPicture, first: 
   context.restore();
 }
 
-function paintApplied(context: Context, { view, colour }: SlotsPicture, first: number, last: number, top: number, high: number): void {
+function paintApplied(
+  context: Context,
+  { view, colour }: SlotsPicture,
+  first: number,
+  last: number,
+  top: number,
+  high: number,
+): void {
   const alpha = context.globalAlpha;
   context.globalAlpha = alpha * 0.5;
   context.fillStyle = colour('--chosen');
@@ -110,7 +131,13 @@ function paintApplied(context: Context, { view, colour }: SlotsPicture, first: n
 }
 
 /** A slot that is not applied yet. */
-function paintOpen(context: Context, { world, view, colour }: SlotsPicture, { first, state }: Stretch, top: number, high: number): void {
+function paintOpen(
+  context: Context,
+  { world, view, colour }: SlotsPicture,
+  { first, state }: Stretch,
+  top: number,
+  high: number,
+): void {
   const gap = view.scale < APART ? 0 : 0.5;
   const x = xOf(view, first) + gap;
   const width = Math.max(1, view.scale - 2 * gap);
@@ -118,7 +145,8 @@ function paintOpen(context: Context, { world, view, colour }: SlotsPicture, { fi
   context.fillStyle = context.strokeStyle = colour(state === 'chosen' ? '--chosen' : '--family-phase2');
   const alpha = context.globalAlpha;
   // A value or a number stands on it.
-  if (hasValues({ view }, high) || (state === 'chosen' && faceIn(world).entries !== undefined)) context.globalAlpha = alpha * 0.5;
+  if (hasValues({ view }, high) || (state === 'chosen' && faceIn(world).entries !== undefined))
+    context.globalAlpha = alpha * 0.5;
   context.fillRect(x, top + high * (1 - share), width, high * share);
   context.globalAlpha = alpha;
   if (width < APART) return;
@@ -134,7 +162,13 @@ function paintValues(context: Context, picture: SlotsPicture, row: ServerRow, mi
 }
 
 /** Slots that the server has missed: nothing after them can be applied. */
-function paintHole(context: Context, { view, colour }: SlotsPicture, { first, last }: Stretch, top: number, high: number): void {
+function paintHole(
+  context: Context,
+  { view, colour }: SlotsPicture,
+  { first, last }: Stretch,
+  top: number,
+  high: number,
+): void {
   context.strokeStyle = colour('--danger');
   context.lineWidth = 1.25;
   context.setLineDash([2, 2]);
@@ -158,7 +192,8 @@ function paintSpecial(context: Context, picture: SlotsPicture, row: ServerRow, t
     const state = stateOf(world, row, slot);
     if (state === 'unknown' || state === 'hole') continue;
     // It may have something else there, or something to say of what it had.
-    if (faceIn(world).entries !== undefined && (state === 'held' || (isBelow && replacedAt(world, row, slot) !== null))) continue;
+    if (faceIn(world).entries !== undefined && (state === 'held' || (isBelow && replacedAt(world, row, slot) !== null)))
+      continue;
     const x = xOf(view, slot + 0.5);
     const r = Math.min(isBelow ? BELOW : high / 2, view.scale / 2) - 1;
     if (sort === 'no-op') {
@@ -221,7 +256,12 @@ function paintFrame(context: Context, { rows, view, rowHeight, selected, pointed
   const width = Math.max(3, view.scale);
   context.strokeStyle = colour('--focus');
   context.lineWidth = 1.5;
-  context.strokeRect(xOf(view, pointed.slot + 0.5) - width / 2, AXIS_HEIGHT + pointed.row * rowHeight + 0.75, width, rowHeight - 2.5);
+  context.strokeRect(
+    xOf(view, pointed.slot + 0.5) - width / 2,
+    AXIS_HEIGHT + pointed.row * rowHeight + 0.75,
+    width,
+    rowHeight - 2.5,
+  );
 }
 
 function line(context: Context, x1: number, y1: number, x2: number, y2: number): void {

@@ -41,7 +41,10 @@ export function usePointing({ field, slots, rowHeight, rows, latest }: Options) 
   const pointed = computed<Pointed | null>(() => {
     const at = pointer.value;
     if (at === null) return focused.value ? cursor.value : null;
-    return within({ row: Math.max(-1, Math.floor((at.y - AXIS_HEIGHT) / rowHeight())), slot: slotAt(slots.view.value, at.x) });
+    return within({
+      row: Math.max(-1, Math.floor((at.y - AXIS_HEIGHT) / rowHeight())),
+      slot: slotAt(slots.view.value, at.x),
+    });
   });
 
   /** The same, if there is such a slot. */

@@ -10,7 +10,11 @@ const OWN = -1;
 /** @param extent called inside computeds and handlers */
 export function useSlotsView(extent: () => Extent) {
   /** Pixels per slot that were asked for; 0: as many as it takes to see all. */
-  const scale = remembered<number>('slots-scale', OWN, (given) => typeof given === 'number' && given >= OWN && given <= SCALE_MAX);
+  const scale = remembered<number>(
+    'slots-scale',
+    OWN,
+    (given) => typeof given === 'number' && given >= OWN && given <= SCALE_MAX,
+  );
   const width = ref(0);
   const { stretch, following, go, pan, zoom, fit, follow } = useStretch({
     bounds: () => boundsOf(extent(), width.value),
@@ -33,5 +37,15 @@ export function useSlotsView(extent: () => Extent) {
     go(slot + 0.5 - width.value / view.value.scale / 2);
   }
 
-  return { view, width, following, pan, zoom: (factor: number, x = width.value / 2) => zoom(factor, x), fit, reveal, centre, follow };
+  return {
+    view,
+    width,
+    following,
+    pan,
+    zoom: (factor: number, x = width.value / 2) => zoom(factor, x),
+    fit,
+    reveal,
+    centre,
+    follow,
+  };
 }

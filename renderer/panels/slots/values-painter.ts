@@ -24,7 +24,10 @@ export function hasValues({ view }: { readonly view: Pick<Viewport, 'scale'> }, 
 export function valueAt(world: World, row: ServerRow, slot: number): string {
   const view = row.slots.get(slot);
   const isKnown = slot <= row.applied || world.chosen.get(slot)?.knownTo.has(row.node) === true;
-  return briefly(world, view === undefined ? (isKnown ? world.chosen.get(slot)?.value : undefined) : valueIn(world, view));
+  return briefly(
+    world,
+    view === undefined ? (isKnown ? world.chosen.get(slot)?.value : undefined) : valueIn(world, view),
+  );
 }
 
 function valueIn(world: World, view: SlotView): string | undefined {
@@ -36,8 +39,19 @@ export function briefly(world: World, value = ''): string {
   return withoutClient(faceIn(world), value).replace(/^members /, '◆ ');
 }
 
-/** @param x of the column; `middle` of the line; `size` of the letters, px; `before`: room that is taken. @returns where it ends, about */
-export function paintValue(context: Context, { view, colour }: SlotsPicture, text: string, x: number, middle: number, size: number, before = 0): number {
+/**
+ * @param x of the column; `middle` of the line; `size` of the letters, px; `before`: room that is taken.
+ * @returns where it ends, about
+ */
+export function paintValue(
+  context: Context,
+  { view, colour }: SlotsPicture,
+  text: string,
+  x: number,
+  middle: number,
+  size: number,
+  before = 0,
+): number {
   const most = Math.floor((view.scale - 2 * PAD - before) / (size * CHARACTER));
   context.textAlign = 'left';
   context.textBaseline = 'middle';

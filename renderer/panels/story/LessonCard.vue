@@ -2,7 +2,13 @@
 /** What the scenario is about, what happens next in it, and what it expects: beside the stage, as long as it runs. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
-import { commandText, latencyText, patternText, type LibraryEntry, type ScriptedCommand } from '../../../src/contract/index.ts';
+import {
+  commandText,
+  latencyText,
+  patternText,
+  type LibraryEntry,
+  type ScriptedCommand,
+} from '../../../src/contract/index.ts';
 import NodeText from '../../components/NodeText.vue';
 import { capital, preciseTime } from '../../moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
@@ -33,18 +39,26 @@ const now = computed(() => Math.floor(run.frameNow / 100_000) * 100_000);
 const done = computed(() => history.conditioned.filter((seq) => run.past === null || seq < run.past.seq).length);
 const next = computed(() => {
   let [latest, conditional] = [0, 0];
-  const waiting = (run.session?.header.script ?? []).flatMap((one): { readonly one: ScriptedCommand; readonly at: number }[] => {
-    // One that waits for a condition stands behind the commands that are written before it.
-    if (!('at' in one)) return conditional++ < done.value ? [] : [{ one, at: latest }];
-    latest = Math.max(latest, one.at);
-    return one.at > now.value ? [{ one, at: one.at }] : [];
-  });
-  return waiting.sort((a, b) => a.at - b.at).slice(0, NEXT_MAX).map(({ one }) => {
-    const text = capital(commandText(one.command));
-    if ('at' in one) return { text, time: preciseTime(one.at) };
-    const { pattern, count, plus } = one.when;
-    return { text: `${text}, ${plus === 0 ? '' : `${latencyText(plus)} `}after “${patternText(pattern, run.protocol, count)}”`, time: '' };
-  });
+  const waiting = (run.session?.header.script ?? []).flatMap(
+    (one): { readonly one: ScriptedCommand; readonly at: number }[] => {
+      // One that waits for a condition stands behind the commands that are written before it.
+      if (!('at' in one)) return conditional++ < done.value ? [] : [{ one, at: latest }];
+      latest = Math.max(latest, one.at);
+      return one.at > now.value ? [{ one, at: one.at }] : [];
+    },
+  );
+  return waiting
+    .sort((a, b) => a.at - b.at)
+    .slice(0, NEXT_MAX)
+    .map(({ one }) => {
+      const text = capital(commandText(one.command));
+      if ('at' in one) return { text, time: preciseTime(one.at) };
+      const { pattern, count, plus } = one.when;
+      return {
+        text: `${text}, ${plus === 0 ? '' : `${latencyText(plus)} `}after “${patternText(pattern, run.protocol, count)}”`,
+        time: '',
+      };
+    });
 });
 
 // Only when it is needed: the main process reads every scenario for it, and passes on no frame meanwhile.
@@ -63,14 +77,18 @@ watch(
     <template v-if="next.length > 0">
       <h4>Next</h4>
       <ul>
-        <li v-for="({ text, time }, i) in next" :key="i"><NodeText :text="text" /><time v-if="time !== ''" class="mono">{{ time }}</time></li>
+        <li v-for="({ text, time }, i) in next" :key="i">
+          <NodeText :text="text" /><time v-if="time !== ''" class="mono">{{ time }}</time>
+        </li>
       </ul>
     </template>
     <template v-if="history.expectations.length > 0">
       <h4>Expected</h4>
       <ul>
         <li v-for="{ text, state } in history.expectations" :key="text" :class="state">
-          <component :is="icons[state]" class="icon" aria-hidden="true" /><span><span class="sr-only">{{ state }}: </span>{{ text }}</span>
+          <component :is="icons[state]" class="icon" aria-hidden="true" /><span
+            ><span class="sr-only">{{ state }}: </span>{{ text }}</span
+          >
         </li>
       </ul>
     </template>

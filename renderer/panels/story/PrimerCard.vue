@@ -11,7 +11,9 @@ const run = useRun();
 const ui = useUi();
 /** The servers of a log wear no letters. */
 const roles = computed(() => (run.protocol.leaders ? [] : Object.entries(run.face.roles)));
-const crown = computed(() => run.face.words.crown ?? (run.protocol.leaders ? 'It leads, or believes that it does.' : undefined));
+const crown = computed(
+  () => run.face.words.crown ?? (run.protocol.leaders ? 'It leads, or believes that it does.' : undefined),
+);
 const terms = computed(() => run.face.words.primer ?? [run.face.slotMeaning(1)]);
 </script>
 
@@ -19,10 +21,19 @@ const terms = computed(() => run.face.words.primer ?? [run.face.slotMeaning(1)])
   <section class="primer" aria-label="How to read the stage">
     <h3>How to read the stage</h3>
     <UiTip text="Close. “Reset Layout” shows it again.">
-      <button type="button" class="button ghost square" aria-label="Close the key to the stage" @click="ui.primerOpen = false"><X aria-hidden="true" /></button>
+      <button
+        type="button"
+        class="button ghost square"
+        aria-label="Close the key to the stage"
+        @click="ui.primerOpen = false"
+      >
+        <X aria-hidden="true" />
+      </button>
     </UiTip>
     <p v-for="[role, { letter, deed }] in roles" :key="role"><b>{{ letter }}</b>{{ capital(role) }}: {{ deed }}.</p>
-    <p v-if="crown !== undefined"><b><Crown role="img" aria-label="Crown" /></b>{{ crown }}</p>
+    <p v-if="crown !== undefined">
+      <b><Crown role="img" aria-label="Crown" /></b>{{ crown }}
+    </p>
     <p v-for="text in terms" :key="text" class="term">{{ text }}</p>
   </section>
 </template>

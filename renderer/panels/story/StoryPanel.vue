@@ -34,14 +34,19 @@ const groups = shallowRef<readonly (StoryGroup & { readonly written: string })[]
 let story: Story | null = null;
 /** Events of the run when it was last looked at. */
 const events = ref(0);
-const count = inStep<number>((seq) => (seq < events.value ? 0 : run.pace(COUNT_MS, COUNT_MS)), (seq) => (events.value = seq));
+const count = inStep<number>(
+  (seq) => (seq < events.value ? 0 : run.pace(COUNT_MS, COUNT_MS)),
+  (seq) => (events.value = seq),
+);
 /** Rows read so far. */
 let read = 0;
 const panel = ref<HTMLElement | null>(null);
 const size = useSize(panel);
 /** Signs that somebody reads it, and may go back in it. */
 const reading = reactive({ pointer: false, focus: false, scrolled: false });
-const isWhole = computed(() => !run.playing || size.value.height === 0 || reading.pointer || reading.focus || reading.scrolled);
+const isWhole = computed(
+  () => !run.playing || size.value.height === 0 || reading.pointer || reading.focus || reading.scrolled,
+);
 /** What is out of sight would cost memory, and time in every frame of the stage. */
 const shown = computed(() => (isWhole.value ? groups.value : latestFilling(groups.value, size.value.height)));
 
@@ -61,8 +66,11 @@ function goOn(): void {
     story.take(row, world);
   }
   count(world.seq);
-  const told = story.told(world.chosen.values(), (one) => carrierOf(world, one)).map((group) => ({ ...group, written: writtenIn(group) }));
-  if (told.length === groups.value.length && told.every(({ written }, i) => written === groups.value[i]!.written)) return;
+  const told = story
+    .told(world.chosen.values(), (one) => carrierOf(world, one))
+    .map((group) => ({ ...group, written: writtenIn(group) }));
+  if (told.length === groups.value.length && told.every(({ written }, i) => written === groups.value[i]!.written))
+    return;
   groups.value = told;
 }
 
@@ -73,14 +81,22 @@ function writtenIn({ seq: first, title, lines, gap }: StoryGroup): string {
 /** `4.16`: seconds, as short as can be. */
 function timeText(us: number): string {
   const seconds = us / 1_000_000;
-  return seconds < 60 ? seconds.toFixed(2) : `${Math.floor(seconds / 60)}:${(seconds % 60).toFixed(1).padStart(4, '0')}`;
+  return seconds < 60
+    ? seconds.toFixed(2)
+    : `${Math.floor(seconds / 60)}:${(seconds % 60).toFixed(1).padStart(4, '0')}`;
 }
 
-const soon = inStep<null>(() => run.pace(EVERY_MS, EVERY_FAST_MS), () => (run.fast ? inOwnFrame(goOn) : goOn()));
+const soon = inStep<null>(
+  () => run.pace(EVERY_MS, EVERY_FAST_MS),
+  () => (run.fast ? inOwnFrame(goOn) : goOn()),
+);
 watch([() => run.world?.seq, () => run.playing], () => soon(null));
 watch([() => run.session?.run, () => run.past, () => run.filled, () => kinds.hidden], begin);
 // A list that is removed says nothing of pointer and focus leaving it.
-watch(() => groups.value.length === 0, () => Object.assign(reading, { pointer: false, focus: false, scrolled: false }));
+watch(
+  () => groups.value.length === 0,
+  () => Object.assign(reading, { pointer: false, focus: false, scrolled: false }),
+);
 onMounted(begin);
 </script>
 
@@ -89,10 +105,17 @@ onMounted(begin);
     <h2 class="sr-only">Story</h2>
     <LessonCard><PrimerCard v-if="ui.primerOpen && run.session !== null" /></LessonCard>
     <div class="head">
-      <span>{{ countText(groups.length) }} {{ groups.length === 1 ? 'part' : 'parts' }} of {{ countText(events) }} events</span>
+      <span
+        >{{ countText(groups.length) }} {{ groups.length === 1 ? 'part' : 'parts' }} of
+        {{ countText(events) }} events</span
+      >
       <button type="button" class="button ghost" @click="ui.showBelow('log')">Show everything</button>
     </div>
-    <UiEmpty v-if="groups.length === 0" title="Nothing has happened yet" text="What people ask for, what nodes conclude, faults and decisions appear here." />
+    <UiEmpty
+      v-if="groups.length === 0"
+      title="Nothing has happened yet"
+      text="What people ask for, what nodes conclude, faults and decisions appear here."
+    />
     <div
       v-else
       class="story"
@@ -107,13 +130,31 @@ onMounted(begin);
       @scroll="reading.scrolled = ($event.target as HTMLElement).scrollTop < -1"
     >
       <ol :class="{ fast: run.fast && isWhole }" aria-label="Story">
-        <li v-for="group in shown" :key="`${group.seq} ${group.title}`" v-memo="[group.written]" :class="group.tone" :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }">
+        <li
+          v-for="group in shown"
+          :key="`${group.seq} ${group.title}`"
+          v-memo="[group.written]"
+          :class="group.tone"
+          :style="group.node === null ? undefined : { '--of': `var(--node-${group.node})` }"
+        >
           <div v-if="isMoment(group)" class="moment">
-            <h3><button type="button" aria-description="Shows this moment" @click="history.seek(group.seq + 1)"><NodeText :text="group.title" /></button></h3>
+            <h3>
+              <button type="button" aria-description="Shows this moment" @click="history.seek(group.seq + 1)">
+                <NodeText :text="group.title" />
+              </button>
+            </h3>
             <time class="mono">{{ timeText(group.at) }}</time>
           </div>
           <h3 v-else><NodeText :text="group.title" /></h3>
-          <button v-for="(line, i) in group.lines" :key="`${line.seq} ${line.slot ?? 0}`" type="button" class="line" :class="{ gap: i === group.gap }" :aria-description="`Shows this moment${i === group.gap ? '. Lines before it are left out' : ''}`" @click="history.seek(line.seq + 1)">
+          <button
+            v-for="(line, i) in group.lines"
+            :key="`${line.seq} ${line.slot ?? 0}`"
+            type="button"
+            class="line"
+            :class="{ gap: i === group.gap }"
+            :aria-description="`Shows this moment${i === group.gap ? '. Lines before it are left out' : ''}`"
+            @click="history.seek(line.seq + 1)"
+          >
             <NodeText :text="line.text" /><time class="mono">{{ timeText(line.at) }}</time>
           </button>
         </li>

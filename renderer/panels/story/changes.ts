@@ -1,5 +1,18 @@
 /** Which settings or nodes a change was about: its event has all of them. */
-import { describeQuorums, directionKey, linkFaults, quorumsIn, type AnyProtocol, type Field, type Groups, type NetworkSettings, type NodeId, type RunEvent, type RunHeader, type Setting } from '../../../src/contract/index.ts';
+import {
+  describeQuorums,
+  directionKey,
+  linkFaults,
+  quorumsIn,
+  type AnyProtocol,
+  type Field,
+  type Groups,
+  type NetworkSettings,
+  type NodeId,
+  type RunEvent,
+  type RunHeader,
+  type Setting,
+} from '../../../src/contract/index.ts';
 import { listText, withUnit } from '../settings/fault-fields.ts';
 import { partitionTitle } from './partitions.ts';
 
@@ -42,14 +55,19 @@ export class Changes {
       const after = (this.config = event.config as Values);
       if (before === null) return [];
       const [old, now] = [before, after].map((config) => describeQuorums(quorumsIn(config), voters));
-      return [...(old === now ? [] : [`Quorums: ${now}`]), ...(this.protocol.settings ?? []).flatMap(({ fields }) => differences(fields, before, after))];
+      return [
+        ...(old === now ? [] : [`Quorums: ${now}`]),
+        ...(this.protocol.settings ?? []).flatMap(({ fields }) => differences(fields, before, after)),
+      ];
     }
     const own = event.type === 'link' ? this.links.get(directionKey(event.from, event.to)) : null;
     const before = own === undefined && !this.isWhole ? null : (own ?? this.network);
     if (event.type === 'link') this.links.set(directionKey(event.from, event.to), event.settings);
     else this.network = event.settings;
     const now = event.settings;
-    return now === null || before === null ? [] : linkFaults.flatMap(({ name, fields }) => differences(fields, before[name] ?? {}, now[name] ?? {}));
+    return now === null || before === null
+      ? []
+      : linkFaults.flatMap(({ name, fields }) => differences(fields, before[name] ?? {}, now[name] ?? {}));
   }
 }
 

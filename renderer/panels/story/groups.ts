@@ -54,6 +54,6 @@ const LINE_HEIGHT = 23;
 /** The latest groups, as many as are sure to fill so many px. */
 export function latestFilling<Group extends StoryGroup>(groups: readonly Group[], height: number): readonly Group[] {
   let first = groups.length;
-  for (let left = height; left > 0 && first > 0; ) left -= GROUP_HEIGHT + LINE_HEIGHT * groups[--first]!.lines.length;
+  for (let left = height; left > 0 && first > 0;) left -= GROUP_HEIGHT + LINE_HEIGHT * groups[--first]!.lines.length;
   return groups.slice(first);
 }

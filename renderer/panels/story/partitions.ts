@@ -5,12 +5,23 @@ import { cutOff, nodeList, sameGroups, type Groups, type NodeId } from '../../..
 export function partitionTitle(before: Groups | null, now: Groups): string {
   if (now.length === 1) return 'All islands are joined';
   const moved = before === null ? undefined : movedBetween(before, now);
-  if (before === null || moved === undefined) return cutText(cutOff(now).flat().sort((a, b) => a - b));
-  const beside = (groups: Groups): NodeId[] => without(groups.find((group) => group.includes(moved[0]!))!, moved);
+  if (before === null || moved === undefined)
+    return cutText(
+      cutOff(now)
+        .flat()
+        .sort((a, b) => a - b),
+    );
+  const beside = (groups: Groups): NodeId[] =>
+    without(
+      groups.find((group) => group.includes(moved[0]!))!,
+      moved,
+    );
   const [left, hosts] = [beside(before), beside(now)];
   if (hosts.length === 0) return cutText(moved);
   // When most of an island leave it, the news is who stays behind.
-  return left.length > 0 && left.length < moved.length ? cutText(left) : `${nodeList(moved)} ${moved.length === 1 ? 'joins' : 'join'} ${nodeList(hosts)}`;
+  return left.length > 0 && left.length < moved.length
+    ? cutText(left)
+    : `${nodeList(moved)} ${moved.length === 1 ? 'joins' : 'join'} ${nodeList(hosts)}`;
 }
 
 function cutText(nodes: readonly NodeId[]): string {
@@ -20,8 +31,14 @@ function cutText(nodes: readonly NodeId[]): string {
 /** The fewest nodes that have moved together, if that is all that has changed. */
 function movedBetween(before: Groups, now: Groups): NodeId[] | undefined {
   if (sameGroups(before, now)) return undefined;
-  const parts = before.flatMap((old) => now.map((group) => group.filter((node) => old.includes(node)))).filter((part) => part.length > 0);
-  const rest = (groups: Groups, part: readonly NodeId[]): Groups => groups.map((group) => without(group, part)).filter((group) => group.length > 0).sort((a, b) => a[0]! - b[0]!);
+  const parts = before
+    .flatMap((old) => now.map((group) => group.filter((node) => old.includes(node))))
+    .filter((part) => part.length > 0);
+  const rest = (groups: Groups, part: readonly NodeId[]): Groups =>
+    groups
+      .map((group) => without(group, part))
+      .filter((group) => group.length > 0)
+      .sort((a, b) => a[0]! - b[0]!);
   return parts.sort((a, b) => b.length - a.length).findLast((part) => sameGroups(rest(before, part), rest(now, part)));
 }
 

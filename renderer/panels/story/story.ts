@@ -1,8 +1,28 @@
 /**
- * The run as a story: what people asked for, what each node concluded, faults and decisions, in groups of sentences that
- * belong together. Made of the rows of the log, each read once.
+ * The run as a story: what people asked for, what each node concluded, faults and decisions, in groups of sentences
+ * that belong together. Made of the rows of the log, each read once.
  */
-import { createSaves, describeOperation, describeResult, isClient, isPersons, nameOf, operationKey, Reader, savedBy, sentence, type AnyProtocol, type Rank, type ChosenWorld, type Entries, type Face, type LogRow, type NodeId, type SessionInfo, type World } from '../../../src/contract/index.ts';
+import {
+  createSaves,
+  describeOperation,
+  describeResult,
+  isClient,
+  isPersons,
+  nameOf,
+  operationKey,
+  Reader,
+  savedBy,
+  sentence,
+  type AnyProtocol,
+  type Rank,
+  type ChosenWorld,
+  type Entries,
+  type Face,
+  type LogRow,
+  type NodeId,
+  type SessionInfo,
+  type World,
+} from '../../../src/contract/index.ts';
 import { breachText, isHarm } from '../../model/disaster.ts';
 import { votersOf } from '../../model/voters.ts';
 import { namesOf } from '../../model/why/reason.ts';
@@ -57,7 +77,12 @@ export class Story {
   private decided = -1;
 
   /** @param hidden kinds of messages that are left out */
-  constructor(protocol: AnyProtocol, face: Face, hidden: ReadonlySet<number>, { header, proven }: Pick<SessionInfo, 'header' | 'proven'>) {
+  constructor(
+    protocol: AnyProtocol,
+    face: Face,
+    hidden: ReadonlySet<number>,
+    { header, proven }: Pick<SessionInfo, 'header' | 'proven'>,
+  ) {
     this.protocol = protocol;
     this.face = face;
     this.proven = proven;
@@ -80,20 +105,38 @@ export class Story {
     const records = savedBy(this.saves, event);
     switch (event.type) {
       case 'request':
-        this.interrupted = this.wishes.has(event.node) ? { request: event.request, group: this.wishes.get(event.node)! } : null;
+        this.interrupted = this.wishes.has(event.node)
+          ? { request: event.request, group: this.wishes.get(event.node)! }
+          : null;
         return this.ask(row, event.node, event.client, event.body);
       case 'invoke':
-        return this.unanswered.ask(event, isPersons(event.session) ? this.open(event, `${nameOf(event.node)} asks: ${describeOperation(JSON.parse(event.operation))}`, event.node, 'node') : null);
+        return this.unanswered.ask(
+          event,
+          isPersons(event.session)
+            ? this.open(
+                event,
+                `${nameOf(event.node)} asks: ${describeOperation(JSON.parse(event.operation))}`,
+                event.node,
+                'node',
+              )
+            : null,
+        );
       case 'return': {
         const group = this.unanswered.answer(event);
-        if (group !== null) addLine(group, { seq: event.seq, at: event.at, text: `It got a reply: ${describeResult(JSON.parse(event.result))}.${staleText(world, event)}` });
+        if (group !== null)
+          addLine(group, {
+            seq: event.seq,
+            at: event.at,
+            text: `It got a reply: ${describeResult(JSON.parse(event.result))}.${staleText(world, event)}`,
+          });
         return;
       }
       case 'send': {
         this.unanswered.send(event, (title) => this.open(event, title, event.node, 'node'));
         const kind = this.protocol.messages[event.kind]?.name ?? '';
         if (this.hidden.has(event.kind)) return;
-        if (kind === this.face.follows && this.troubled.delete(event.node)) return this.note(event, `follows ${nameOf(event.to)}`);
+        if (kind === this.face.follows && this.troubled.delete(event.node))
+          return this.note(event, `follows ${nameOf(event.to)}`);
         const deed = this.face.deeds[kind];
         if (deed === undefined) return;
         const text = deed(this.protocol.decode(event.kind, new Reader(event.body)) as never);
@@ -110,10 +153,14 @@ export class Story {
         this.troubled.add(event.node);
         return this.note(event, this.retold(event.text));
       case 'lead':
-        return event.on ? this.begin(event, `${nameOf(event.node)} leads ${this.office(event.rank)}`, event.node, 'node') : this.turn(event, event.node, `no longer leads ${this.office(event.rank)}`);
+        return event.on
+          ? this.begin(event, `${nameOf(event.node)} leads ${this.office(event.rank)}`, event.node, 'node')
+          : this.turn(event, event.node, `no longer leads ${this.office(event.rank)}`);
       case 'save':
       case 'synced':
-        return this.face.entries === undefined || records === null ? undefined : this.giveUp({ ...event, type: 'save', records }, this.face.entries);
+        return this.face.entries === undefined || records === null
+          ? undefined
+          : this.giveUp({ ...event, type: 'save', records }, this.face.entries);
       case 'crash':
         this.unanswered.forget(event.node);
         this.turn(event, event.node, this.textOf(row, event.node));
@@ -122,11 +169,19 @@ export class Story {
         if (event.disk !== 'kept') this.overwrites.forget(event.node);
         if (event.disk === 'new') return;
         // A server of a log comes back from that as a new member.
-        return this.turn(event, event.node, event.disk === 'erased' && this.protocol.leaders ? 'restarted with an erased disk' : this.textOf(row, event.node));
+        return this.turn(
+          event,
+          event.node,
+          event.disk === 'erased' && this.protocol.leaders
+            ? 'restarted with an erased disk'
+            : this.textOf(row, event.node),
+        );
       case 'violation':
         return this.breach(event);
       case 'reply':
-        return this.face.wish === undefined || this.configured.delete(event.node) ? undefined : this.reply(event, this.textOf(row, event.node));
+        return this.face.wish === undefined || this.configured.delete(event.node)
+          ? undefined
+          : this.reply(event, this.textOf(row, event.node));
       case 'lost':
         return event.cause === 'dropped' ? this.drop(row) : undefined;
       case 'partition':
@@ -145,12 +200,19 @@ export class Story {
       case 'configure': {
         const changed = this.changes.take(event, votersOf(world));
         const more = changed.length > CHANGES_MAX ? `, and ${changed.length - CHANGES_MAX} more` : '';
-        return this.begin(event, capital(sentence(this.protocol, row)), null, 'fault', changed.length === 0 ? undefined : `${changed.slice(0, CHANGES_MAX).join(', ')}${more}.`);
+        return this.begin(
+          event,
+          capital(sentence(this.protocol, row)),
+          null,
+          'fault',
+          changed.length === 0 ? undefined : `${changed.slice(0, CHANGES_MAX).join(', ')}${more}.`,
+        );
       }
       case 'members': {
         const text = membersText(row, this.protocol);
         // Every server learns of it.
-        if (this.groups.findLast(({ from }) => from !== undefined)?.title !== text) this.open(event, text, null, 'fault').from = event.slot;
+        if (this.groups.findLast(({ from }) => from !== undefined)?.title !== text)
+          this.open(event, text, null, 'fault').from = event.slot;
         return;
       }
       case 'chosen':
@@ -163,7 +225,10 @@ export class Story {
    * The latest groups, with what is chosen in its place among them.
    * @param carrierOf the slot by whose votes another was decided with it
    */
-  told(chosen: Iterable<ChosenWorld>, carrierOf: (chosen: ChosenWorld) => number | null = () => null): readonly StoryGroup[] {
+  told(
+    chosen: Iterable<ChosenWorld>,
+    carrierOf: (chosen: ChosenWorld) => number | null = () => null,
+  ): readonly StoryGroup[] {
     const first = this.groups[0]?.seq ?? 0;
     const known = [...chosen];
     // Where members hold from the place of their own entry on, that it is decided says it all.
@@ -171,12 +236,16 @@ export class Story {
     const groups = this.groups.filter(({ from }) => from === undefined || !places.has(from));
     const since = known.filter(({ seq }) => seq >= first);
     const tell = (one: ChosenWorld): StoryGroup => decisionOf(this.protocol, one, carrierOf(one));
-    const decisions = this.protocol.leaders ? inOneLog(this.protocol, since, groups, tell) : since.slice(-GROUPS_MAX).map(tell);
+    const decisions = this.protocol.leaders
+      ? inOneLog(this.protocol, since, groups, tell)
+      : since.slice(-GROUPS_MAX).map(tell);
     return [...groups, ...decisions].sort((a, b) => a.seq - b.seq).slice(-GROUPS_MAX);
   }
 
   private retold(note: string): string {
-    return (this.face.retold?.(note) ?? note).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) => readable(this.face, members));
+    return (this.face.retold?.(note) ?? note).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) =>
+      readable(this.face, members),
+    );
   }
 
   private office(rank: Rank): string {
@@ -188,7 +257,8 @@ export class Story {
     const last = this.groups.at(-1);
     const { seq, at, check } = event;
     const title = breachText(this.protocol, this.proven, check);
-    if (last?.tone === 'broken' && last.at === at && !isHarm(this.proven, check)) addLine(last, { seq, at, text: `${check} is violated too.` });
+    if (last?.tone === 'broken' && last.at === at && !isHarm(this.proven, check))
+      addLine(last, { seq, at, text: `${check} is violated too.` });
     else this.begin(event, title, null, 'broken', `${check} is violated. ${factsText(event)}`);
   }
 
@@ -196,7 +266,8 @@ export class Story {
   private drop(row: LogRow): void {
     const { seq, at } = row.event;
     const last = this.groups.at(-1);
-    const group = last?.title === DROPPED && last.seq > this.decided ? last : this.open(row.event, DROPPED, null, 'fault');
+    const group =
+      last?.title === DROPPED && last.seq > this.decided ? last : this.open(row.event, DROPPED, null, 'fault');
     addLine(group, { seq, at, text: `${sentence(this.protocol, row).slice(`${DROPPED}: `.length)}.` });
   }
 
@@ -204,10 +275,20 @@ export class Story {
   private fault(event: Extract<LogRow['event'], { type: 'fault' }>, text: string): void {
     const { seq, at, node } = event;
     const last = this.lastFault;
-    if (last?.text === text && !last.nodes.includes(node) && last.group === this.groups.at(-1) && last.group.seq > this.decided) {
+    if (
+      last?.text === text &&
+      !last.nodes.includes(node) &&
+      last.group === this.groups.at(-1) &&
+      last.group.seq > this.decided
+    ) {
       last.nodes.push(node);
       last.group.lines[0] = { seq, at, text: `The same for ${namesOf(last.nodes.slice(1))}.` };
-    } else this.lastFault = { text, nodes: [node], group: this.open(event, capital(`${nameOf(node)} ${text}`), null, 'fault') };
+    } else
+      this.lastFault = {
+        text,
+        nodes: [node],
+        group: this.open(event, capital(`${nameOf(node)} ${text}`), null, 'fault'),
+      };
   }
 
   /** A log gives way to that of the leader. */
@@ -215,10 +296,17 @@ export class Story {
     const gone = this.overwrites.take(event);
     const [first] = gone;
     if (first === undefined) return;
-    const which = gone.length === 1 ? `${first.slot}` : `${first.slot} ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)!.slot}`;
+    const which =
+      gone.length === 1 ? `${first.slot}` : `${first.slot} ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)!.slot}`;
     const what = gone.map(({ command }) => readable(this.face, this.protocol.votes!.valueOf(command)));
     const text = `The ${this.face.words.proposer} does not have ${gone.length <= 2 ? what.join(', nor ') : 'them'}.`;
-    this.begin(event, `${nameOf(event.node)} ${gaveUp} ${slotWord(this.protocol, gone.length)} ${which}`, event.node, 'node', text);
+    this.begin(
+      event,
+      `${nameOf(event.node)} ${gaveUp} ${slotWord(this.protocol, gone.length)} ${which}`,
+      event.node,
+      'node',
+      text,
+    );
   }
 
   private ask(row: LogRow, node: NodeId, client: string, body: string): void {
@@ -227,9 +315,32 @@ export class Story {
     if (type === 'configure') this.configured.add(node);
     if (type === 'operate' || type === 'configure') return;
     const isOpen = client === 'you' && this.scripted;
-    const who = isOpen ? 'It is asked' : client === 'you' ? 'You ask it' : client === 'client' ? 'A client asks it' : capital(`${client} asks it`);
-    if (typeof value !== 'string') return this.begin(row.event, isOpen ? `${nameOf(node)} is asked: ${this.protocol.describeRequest(JSON.parse(body))}` : capital(sentence(this.protocol, row)), node, 'node');
-    this.wishes.set(node, this.open(row.event, `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`, node, 'node', `${who} for ${value}.`));
+    const who = isOpen
+      ? 'It is asked'
+      : client === 'you'
+        ? 'You ask it'
+        : client === 'client'
+          ? 'A client asks it'
+          : capital(`${client} asks it`);
+    if (typeof value !== 'string')
+      return this.begin(
+        row.event,
+        isOpen
+          ? `${nameOf(node)} is asked: ${this.protocol.describeRequest(JSON.parse(body))}`
+          : capital(sentence(this.protocol, row)),
+        node,
+        'node',
+      );
+    this.wishes.set(
+      node,
+      this.open(
+        row.event,
+        `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`,
+        node,
+        'node',
+        `${who} for ${value}.`,
+      ),
+    );
   }
 
   /** A node that refuses a request continues with what it wanted before. */
@@ -241,12 +352,31 @@ export class Story {
     for (const groups of [this.current, this.wishes]) groups.set(node, this.interrupted.group);
   }
 
-  private begin(event: LogRow['event'], title: string, node: NodeId | null, tone: StoryGroup['tone'], text?: string): void {
+  private begin(
+    event: LogRow['event'],
+    title: string,
+    node: NodeId | null,
+    tone: StoryGroup['tone'],
+    text?: string,
+  ): void {
     this.open(event, title, node, tone, text);
   }
 
-  private open({ seq, at }: LogRow['event'], title: string, node: NodeId | null, tone: StoryGroup['tone'], text?: string): OpenGroup {
-    const group: OpenGroup = { seq, at, title, node, tone, lines: text === undefined ? [] : [{ seq, at, text: capital(text) }] };
+  private open(
+    { seq, at }: LogRow['event'],
+    title: string,
+    node: NodeId | null,
+    tone: StoryGroup['tone'],
+    text?: string,
+  ): OpenGroup {
+    const group: OpenGroup = {
+      seq,
+      at,
+      title,
+      node,
+      tone,
+      lines: text === undefined ? [] : [{ seq, at, text: capital(text) }],
+    };
     this.groups.push(group);
     if (this.groups.length > 2 * GROUPS_MAX) this.groups.splice(0, GROUPS_MAX);
     if (node !== null) this.current.set(node, group);
@@ -261,7 +391,8 @@ export class Story {
   /** What turns the story is told at its end, with what the node has said of it in the same step. */
   private turn(event: LogRow['event'], node: NodeId, text: string): void {
     const group = this.current.get(node);
-    if (group === undefined || (group === this.groups.at(-1) && group.seq > this.decided)) return this.say(event, node, text);
+    if (group === undefined || (group === this.groups.at(-1) && group.seq > this.decided))
+      return this.say(event, node, text);
     const reason = group.lines.at(-1)?.at === event.at ? [group.lines.pop()!] : [];
     this.open(event, `${nameOf(node)} ${text}`, node, 'node').lines.push(...reason);
   }
@@ -273,10 +404,14 @@ export class Story {
     else if (group === this.groups.at(-1) && group?.title === `${nameOf(node)} crashed`) this.groups.pop();
   }
 
-  /** A server of a log notes things for as long as it runs: what comes much later is not told above all that came between. */
+  /**
+   * A server of a log notes things for as long as it runs: what comes much later is not told above all that came
+   * between.
+   */
   private note(event: Extract<LogRow['event'], { type: 'note' | 'send' }>, text: string): void {
     const group = this.current.get(event.node);
-    const isPast = this.protocol.leaders && group !== undefined && event.at - (group.lines.at(-1)?.at ?? group.at) > TOGETHER_US;
+    const isPast =
+      this.protocol.leaders && group !== undefined && event.at - (group.lines.at(-1)?.at ?? group.at) > TOGETHER_US;
     if (isPast) this.turn(event, event.node, text);
     else this.say(event, event.node, text);
   }
@@ -285,7 +420,8 @@ export class Story {
   private answer(event: Extract<LogRow['event'], { type: 'send' }>, text: string): void {
     const { seq, at, node, to } = event;
     const group = this.wishes.get(to);
-    if (group !== undefined && this.groups.includes(group)) addLine(group, { seq, at, text: `${nameOf(node)} ${text}.` });
+    if (group !== undefined && this.groups.includes(group))
+      addLine(group, { seq, at, text: `${nameOf(node)} ${text}.` });
     else this.begin(event, `${nameOf(node)} ${text}`, node, 'node');
   }
 
@@ -293,11 +429,16 @@ export class Story {
   private say(event: LogRow['event'], node: NodeId, text: string): void {
     const group = this.current.get(node);
     const { seq, at } = event;
-    if (group === undefined || !this.groups.includes(group)) return this.begin(event, `${nameOf(node)} ${text}`, node, 'node');
+    if (group === undefined || !this.groups.includes(group))
+      return this.begin(event, `${nameOf(node)} ${text}`, node, 'node');
     // After a line about another node, “it” would be that one.
     const last = /^n\d+\b/.exec(group.lines.at(-1)?.text ?? '')?.[0];
     const line = { seq, at, text: `${last === undefined || last === nameOf(node) ? 'It' : nameOf(node)} ${text}.` };
-    if (group.lines.at(-1)?.text === line.text || (group.lines.length === 0 && group.title === `${nameOf(node)} ${text}`)) return;
+    if (
+      group.lines.at(-1)?.text === line.text ||
+      (group.lines.length === 0 && group.title === `${nameOf(node)} ${text}`)
+    )
+      return;
     addLine(group, line);
   }
 }

@@ -1,5 +1,15 @@
 /** Requests that clients repeat because no answer comes: one sentence for each says how often, and since when. */
-import { describeOperation, isPersons, latencyText, nameOf, Reader, type AnyProtocol, type NodeId, type Operation, type RunEvent } from '../../../src/contract/index.ts';
+import {
+  describeOperation,
+  isPersons,
+  latencyText,
+  nameOf,
+  Reader,
+  type AnyProtocol,
+  type NodeId,
+  type Operation,
+  type RunEvent,
+} from '../../../src/contract/index.ts';
 import { addLine, type OpenGroup, type StoryLine } from './groups.ts';
 
 type Event<Type extends RunEvent['type']> = Extract<RunEvent, { type: Type }>;
@@ -29,7 +39,15 @@ export class Unanswered {
 
   /** @param group of what a person asks for; `null`: it has none of its own */
   ask({ node, session, at, operation }: Event<'invoke'>, group: OpenGroup | null): void {
-    this.open.set(keyOf(node, session), { client: node, session, what: describeOperation(JSON.parse(operation) as Operation), since: at, times: 1, group, line: null });
+    this.open.set(keyOf(node, session), {
+      client: node,
+      session,
+      what: describeOperation(JSON.parse(operation) as Operation),
+      since: at,
+      times: 1,
+      group,
+      line: null,
+    });
   }
 
   miss(client: NodeId): void {
@@ -42,13 +60,28 @@ export class Unanswered {
    */
   send({ node, kind, body, seq, at }: Event<'send'>, begin: (title: string) => OpenGroup): void {
     if (!this.silent.delete(node)) return;
-    const { session, operation } = this.protocol.decode(kind, new Reader(body)) as { readonly session: number; readonly operation: Operation };
+    const { session, operation } = this.protocol.decode(kind, new Reader(body)) as {
+      readonly session: number;
+      readonly operation: Operation;
+    };
     const key = keyOf(node, session);
-    const asked = this.open.get(key) ?? { client: node, session, what: describeOperation(operation), since: at, times: 1, group: null, line: null };
+    const asked = this.open.get(key) ?? {
+      client: node,
+      session,
+      what: describeOperation(operation),
+      since: at,
+      times: 1,
+      group: null,
+      line: null,
+    };
     this.open.set(key, asked);
     asked.times++;
     asked.group ??= this.silence(node) ?? begin(`${nameOf(node)} gets no answer`);
-    tell(asked, { seq, at, text: `It has asked ${timesText(asked)} since ${latencyText(asked.since)}, without an answer.` });
+    tell(asked, {
+      seq,
+      at,
+      text: `It has asked ${timesText(asked)} since ${latencyText(asked.since)}, without an answer.`,
+    });
   }
 
   /** @returns the group in which the answer is told; `null`: nowhere */
@@ -71,7 +104,8 @@ export class Unanswered {
 
   /** The group in which it is told that a client hears nothing; what a person asks for has its own. */
   private silence(client: NodeId): OpenGroup | null {
-    for (const asked of this.open.values()) if (asked.client === client && asked.line !== null && !isPersons(asked.session)) return asked.group;
+    for (const asked of this.open.values())
+      if (asked.client === client && asked.line !== null && !isPersons(asked.session)) return asked.group;
     return null;
   }
 }

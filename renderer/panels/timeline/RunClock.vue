@@ -13,12 +13,22 @@ const running = shallowRef(run.frameNow);
 /** While time is stopped it is exact. */
 const shown = computed(() => (run.playing && run.past === null ? running.value : run.frameNow));
 // Another run begins at once.
-const lookSoon = inStep<number>((now) => (now < running.value ? 0 : run.pace(EVERY_MS, EVERY_MS)), (now) => (running.value = now));
+const lookSoon = inStep<number>(
+  (now) => (now < running.value ? 0 : run.pace(EVERY_MS, EVERY_MS)),
+  (now) => (running.value = now),
+);
 watch(() => run.frameNow, lookSoon);
 </script>
 
 <template>
-  <span class="clock mono" :class="{ past: run.past !== null }" role="timer" aria-label="Virtual time" aria-live="off">{{ clockText(shown) }}</span>
+  <span
+    class="clock mono"
+    :class="{ past: run.past !== null }"
+    role="timer"
+    aria-label="Virtual time"
+    aria-live="off"
+    >{{ clockText(shown) }}</span
+  >
 </template>
 
 <style scoped>

@@ -66,7 +66,9 @@ function paint(): void {
     if (right - left < NAME_FROM) continue;
     context.fillStyle = colour('--on-node');
     // Of `n2 term 7`, who and which term are the last to go.
-    const name = [span.text, span.text.replace(/ .* /, ' '), nameOf(span.node)].find((text) => context.measureText(text).width <= right - left - 6);
+    const name = [span.text, span.text.replace(/ .* /, ' '), nameOf(span.node)].find(
+      (text) => context.measureText(text).width <= right - left - 6,
+    );
     if (name !== undefined) context.fillText(name, left + 4, top + LANE / 2);
   }
   context.globalAlpha = 1;
@@ -80,9 +82,14 @@ const pointed = computed(() => {
   const at = pointer.value;
   if (at === null) return null;
   const lane = at.y < LANE ? 1 : 0;
-  return spans.value.findLast((span) => span.lane === lane && ends(span).left <= at.x + 1 && at.x <= ends(span).right + 1) ?? null;
+  return (
+    spans.value.findLast((span) => span.lane === lane && ends(span).left <= at.x + 1 && at.x <= ends(span).right + 1) ??
+    null
+  );
 });
-const tipX = computed(() => Math.min(Math.max(0, (pointer.value?.x ?? 0) - TIP_WIDTH / 2), Math.max(0, width.value - TIP_WIDTH)));
+const tipX = computed(() =>
+  Math.min(Math.max(0, (pointer.value?.x ?? 0) - TIP_WIDTH / 2), Math.max(0, width.value - TIP_WIDTH)),
+);
 const spoken = computed(() => spans.value.slice(-SPOKEN_MAX).map(textOf).join('; '));
 
 function textOf({ deed, from, until }: TermSpan): string {
@@ -131,7 +138,12 @@ watch([() => props.total, () => props.position, width], paint, { flush: 'post' }
   >
     <canvas ref="canvas" class="canvas" aria-hidden="true" />
     <p class="sr-only">Leaders: {{ spoken === '' ? 'none yet' : spoken }}</p>
-    <div v-if="pointed !== null" class="tip" :style="{ transform: `translateX(${tipX}px)`, width: `${TIP_WIDTH}px` }" aria-hidden="true">
+    <div
+      v-if="pointed !== null"
+      class="tip"
+      :style="{ transform: `translateX(${tipX}px)`, width: `${TIP_WIDTH}px` }"
+      aria-hidden="true"
+    >
       <p class="bubble">{{ textOf(pointed) }}</p>
     </div>
   </div>

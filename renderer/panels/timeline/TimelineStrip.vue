@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Time, under the stage: how it runs, and the run as one line with marks; what can be done at the moment that is shown. */
+/**
+ * Time, under the stage: how it runs, and the run as one line with marks; what can be done at the moment that is shown.
+ */
 import { computed, shallowRef, watch } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
 import { inOwnFrame } from '../../frames.ts';
@@ -21,9 +23,15 @@ const branches = useBranches();
 const shown = shallowRef({ total: history.total, position: history.position });
 const past = computed(() => history.isPast);
 /** The time of the moment: exact once it is on the screen. */
-const at = computed(() => (run.past !== null && run.past.seq === shown.value.position ? run.past.at : history.scale().at(shown.value.position)));
+const at = computed(() =>
+  run.past !== null && run.past.seq === shown.value.position ? run.past.at : history.scale().at(shown.value.position),
+);
 const place = computed(() => `event ${countText(shown.value.position)} of ${countText(shown.value.total)}`);
-const text = computed(() => (past.value ? `${preciseTime(at.value)}, ${place.value}, the past` : `Live, after ${countText(shown.value.total)} events`));
+const text = computed(() =>
+  past.value
+    ? `${preciseTime(at.value)}, ${place.value}, the past`
+    : `Live, after ${countText(shown.value.total)} events`,
+);
 
 function look(): void {
   const { total, position } = history;
@@ -33,7 +41,10 @@ function look(): void {
 const lookSoon = inStep<null>(FOLLOW_EVERY_MS, () => (run.fast ? inOwnFrame(look) : look()));
 watch([() => run.past, () => history.aim], look, { flush: 'sync' });
 watch([() => history.total, () => history.position, () => run.playing], () => (past.value || !run.playing) && look());
-watch(() => run.liveSeq, (seq, before) => (seq < before ? look() : lookSoon(null)));
+watch(
+  () => run.liveSeq,
+  (seq, before) => (seq < before ? look() : lookSoon(null)),
+);
 </script>
 
 <template>
@@ -49,10 +60,16 @@ watch(() => run.liveSeq, (seq, before) => (seq < before ? look() : lookSoon(null
             <ActionButton name="next-mark" look="ghost" square side="top" />
           </div>
           <p class="where truncate">
-            <template v-if="past"><strong>{{ preciseTime(at) }}</strong> · {{ place }}<span class="the-past"> — the past</span></template>
-            <template v-else-if="run.playing"><span class="live" aria-hidden="true" />Live · {{ countText(shown.total) }} events</template>
+            <template v-if="past"
+              ><strong>{{ preciseTime(at) }}</strong> · {{ place }}<span class="the-past"> — the past</span></template
+            >
+            <template v-else-if="run.playing"
+              ><span class="live" aria-hidden="true" />Live · {{ countText(shown.total) }} events</template
+            >
             <template v-else>Paused · {{ countText(shown.total) }} events</template>
-            <span v-if="branches.list.length > 1 && branches.current !== null" class="branch">{{ branches.current.name }}</span>
+            <span v-if="branches.list.length > 1 && branches.current !== null" class="branch">{{
+              branches.current.name
+            }}</span>
           </p>
           <span class="go" :class="{ unneeded: !past }"><ActionButton name="go-live" look="primary" side="top" /></span>
           <ActionButton name="fork" :look="past ? 'plain' : 'ghost'" side="top" />

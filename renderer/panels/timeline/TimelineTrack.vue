@@ -46,7 +46,9 @@ const x = computed(() => placeOf(props.position, props.total, width.value));
 /** Where other branches leave the one that goes on. */
 const forks = computed(() => {
   const current = branches.current;
-  return branches.list.flatMap(({ parent, forkedAt }) => (current !== null && parent === current.id && forkedAt !== null ? [forkedAt.seq] : []));
+  return branches.list.flatMap(({ parent, forkedAt }) =>
+    current !== null && parent === current.id && forkedAt !== null ? [forkedAt.seq] : [],
+  );
 });
 /** Moments at which a decision is marked. */
 const decided = computed(() => [...decisions.known.values()].flatMap((one) => (one?.exact === true ? [one.seq] : [])));
@@ -64,10 +66,15 @@ const hover = computed(() => {
     more: Math.max(0, (cluster?.count ?? 0) - TOLD_MAX),
   };
 });
-const tipX = computed(() => Math.min(Math.max(0, (hover.value?.x ?? 0) - TIP_WIDTH / 2), Math.max(0, width.value - TIP_WIDTH)));
+const tipX = computed(() =>
+  Math.min(Math.max(0, (hover.value?.x ?? 0) - TIP_WIDTH / 2), Math.max(0, width.value - TIP_WIDTH)),
+);
 
 function marksOf({ from, to, lane }: Cluster) {
-  return history.marks().slice(from, to).filter(({ kind }) => markLooks[kind].lane === lane);
+  return history
+    .marks()
+    .slice(from, to)
+    .filter(({ kind }) => markLooks[kind].lane === lane);
 }
 
 const colour = useTokens(track, paintSoon);
@@ -80,9 +87,22 @@ function paint(): void {
   const context = contextOf(canvas.value, width.value, TRACK_HEIGHT);
   if (context === null) return;
   const { total, position } = props;
-  const others = [...notePlaces.value, ...decided.value.map((seq) => placeOf(Math.min(seq, total), total, width.value))];
+  const others = [
+    ...notePlaces.value,
+    ...decided.value.map((seq) => placeOf(Math.min(seq, total), total, width.value)),
+  ];
   const labels = labelsOf(history.marks(), clusters.value, { width: width.value, size: LABEL_SIZE, others });
-  paintTrack(context, { width: width.value, total, position, clusters: clusters.value, labels, forks: forks.value, marked: checks.marked, colour, past: past.value });
+  paintTrack(context, {
+    width: width.value,
+    total,
+    position,
+    clusters: clusters.value,
+    labels,
+    forks: forks.value,
+    marked: checks.marked,
+    colour,
+    past: past.value,
+  });
 }
 
 function paintSoon(): void {
@@ -138,7 +158,11 @@ onUnmounted(() => {
   if (request !== null) cancelAnimationFrame(request);
 });
 // In the frame in which the words beside it change.
-watch([() => props.total, () => props.position, width, forks, decided, () => notes.list, () => checks.marked, past], paint, { flush: 'post' });
+watch(
+  [() => props.total, () => props.position, width, forks, decided, () => notes.list, () => checks.marked, past],
+  paint,
+  { flush: 'post' },
+);
 watch(() => history.version, paintSoon);
 </script>
 
@@ -168,7 +192,12 @@ watch(() => history.version, paintSoon);
       <canvas ref="canvas" class="canvas" aria-hidden="true" />
       <span v-if="hover !== null && !dragging" class="hair" :style="{ transform: `translateX(${hover.x}px)` }" />
       <span class="head" :style="{ transform: `translateX(${x}px)` }"><span class="knob" /></span>
-      <div v-if="hover !== null" class="tip" :style="{ transform: `translateX(${tipX}px)`, width: `${TIP_WIDTH}px` }" aria-hidden="true">
+      <div
+        v-if="hover !== null"
+        class="tip"
+        :style="{ transform: `translateX(${tipX}px)`, width: `${TIP_WIDTH}px` }"
+        aria-hidden="true"
+      >
         <div class="bubble">
           <p class="when"><span>{{ hover.head }}</span><span>{{ hover.event }}</span></p>
           <p v-for="mark in hover.told" :key="`${mark.seq} ${mark.text}`" class="told">{{ mark.text }}</p>

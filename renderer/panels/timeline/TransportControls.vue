@@ -28,7 +28,9 @@ const choices = computed(() => {
   <div class="transport" role="group" aria-label="Transport">
     <ActionButton name="step-back" look="ghost" square />
     <ActionButton name="play-pause" look="primary" square>
-      <template #icon><component :is="run.playing || history.replaying ? Pause : Play" class="solid" aria-hidden="true" /></template>
+      <template #icon
+        ><component :is="run.playing || history.replaying ? Pause : Play" class="solid" aria-hidden="true"
+      /></template>
     </ActionButton>
     <ActionButton name="step" look="ghost" square />
     <RunClock />

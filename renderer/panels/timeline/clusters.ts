@@ -31,15 +31,32 @@ export function placeOf(seq: number, total: number, width: number): number {
 export function sideBySide(places: readonly number[], gap: number, width: number): number[] {
   const step = Math.min(gap, Math.max(0, width - 2 * TRACK_PAD) / Math.max(1, places.length - 1));
   let last = -Infinity;
-  return places.map((x, i) => (last = Math.min(Math.max(x, last + step), width - TRACK_PAD - (places.length - 1 - i) * step)));
+  return places.map(
+    (x, i) => (last = Math.min(Math.max(x, last + step), width - TRACK_PAD - (places.length - 1 - i) * step)),
+  );
 }
 
-/** Where the notes at these moments stand: beside each other, and beside the marks of their lane where there is room. */
-export function placesOfNotes(moments: readonly number[], total: number, width: number, clusters: readonly Cluster[]): number[] {
-  const places = sideBySide(moments.map((seq) => placeOf(Math.min(seq, total), total, width)), NOTE_GAP, width);
+/**
+ * Where the notes at these moments stand: beside each other, and beside the marks of their lane where there is room.
+ */
+export function placesOfNotes(
+  moments: readonly number[],
+  total: number,
+  width: number,
+  clusters: readonly Cluster[],
+): number[] {
+  const places = sideBySide(
+    moments.map((seq) => placeOf(Math.min(seq, total), total, width)),
+    NOTE_GAP,
+    width,
+  );
   places.forEach((wanted, i) => {
-    const [from, to] = [i === 0 ? TRACK_PAD : places[i - 1]! + NOTE_GAP, i === places.length - 1 ? width - TRACK_PAD : places[i + 1]! - NOTE_GAP];
-    const isFree = (x: number): boolean => from <= x && x <= to && clusters.every((mark) => mark.lane !== 'above' || Math.abs(mark.x - x) >= NOTE_CLEAR);
+    const [from, to] = [
+      i === 0 ? TRACK_PAD : places[i - 1]! + NOTE_GAP,
+      i === places.length - 1 ? width - TRACK_PAD : places[i + 1]! - NOTE_GAP,
+    ];
+    const isFree = (x: number): boolean =>
+      from <= x && x <= to && clusters.every((mark) => mark.lane !== 'above' || Math.abs(mark.x - x) >= NOTE_CLEAR);
     places[i] = wanted + (NOTE_SHIFTS.find((shift) => isFree(wanted + shift)) ?? 0);
   });
   return places;
@@ -54,7 +71,10 @@ export function momentAt(x: number, total: number, width: number): number {
 /** In one pass over the marks, which are ascending. */
 export function clusterMarks(marks: readonly Mark[], total: number, width: number): Cluster[] {
   const clusters: Cluster[] = [];
-  const open: Record<MarkLook['lane'], { -readonly [K in keyof Cluster]: Cluster[K] } | null> = { above: null, below: null };
+  const open: Record<MarkLook['lane'], { -readonly [K in keyof Cluster]: Cluster[K] } | null> = {
+    above: null,
+    below: null,
+  };
   /** When the last alarm was raised. What one step does is one alarm, however many checks it fails. */
   let alarmAt = -1;
   marks.forEach(({ seq, at, kind }, index) => {

@@ -22,8 +22,14 @@ interface Track {
   readonly others: readonly number[];
 }
 
-/** Words stand after their mark, or else before it. Marks that are drawn as one have none: they would tell a part only. */
-export function labelsOf(marks: readonly Mark[], clusters: readonly Cluster[], { width, size, others }: Track): Label[] {
+/**
+ * Words stand after their mark, or else before it. Marks that are drawn as one have none: they would tell a part only.
+ */
+export function labelsOf(
+  marks: readonly Mark[],
+  clusters: readonly Cluster[],
+  { width, size, others }: Track,
+): Label[] {
   const labels: Label[] = [];
   for (const lane of ['above', 'below'] as const) {
     const own = clusters.filter((cluster) => cluster.lane === lane);

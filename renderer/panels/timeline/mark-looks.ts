@@ -1,7 +1,18 @@
 /** How marks look: shape and colour say the same thing twice. */
 import type { MarkKind } from '../../../src/contract/index.ts';
 
-export type MarkShape = 'dot' | 'ring' | 'cross' | 'up' | 'gap' | 'bridge' | 'diamond' | 'tick' | 'alarm' | 'crown' | 'pair';
+export type MarkShape =
+  | 'dot'
+  | 'ring'
+  | 'cross'
+  | 'up'
+  | 'gap'
+  | 'bridge'
+  | 'diamond'
+  | 'tick'
+  | 'alarm'
+  | 'crown'
+  | 'pair';
 
 export interface MarkLook {
   readonly shape: MarkShape;

@@ -1,7 +1,7 @@
 /**
  * Terms of office on the timeline. The world knows the latest `TERMS_KEPT_MAX` of the moment that is shown; those that
- * were seen before are remembered, and of what this window never saw (a run that was opened, or ran while the window was
- * hidden) the marks tell who began to lead and when: such a term is taken to end when its leader crashes or another
+ * were seen before are remembered, and of what this window never saw (a run that was opened, or ran while the window
+ * was hidden) the marks tell who began to lead and when: such a term is taken to end when its leader crashes or another
  * begins to lead. Pure, but for the memory.
  */
 import { nameOf, type Face, type Mark, type NodeId, type Term } from '../../../src/contract/index.ts';
@@ -48,12 +48,30 @@ export class TermMemory {
   spans(face: Face, marks: readonly Mark[]): TermSpan[] {
     const spans = [...this.seen.values()].map(({ node, rank: own, seq, from, until, untilSeq }) => {
       const rank = face.rank(own);
-      return { node, text: `${nameOf(node)} ${rank.name ?? rank.text}`, deed: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`, seq, from, until, untilSeq };
+      return {
+        node,
+        text: `${nameOf(node)} ${rank.name ?? rank.text}`,
+        deed: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`,
+        seq,
+        from,
+        until,
+        untilSeq,
+      };
     });
     const marked = marks.flatMap((mark, index) => {
       if (mark.kind !== 'leader' || mark.node === null || this.seen.has(mark.seq)) return [];
       const end = endAfter(marks, index);
-      return [{ node: mark.node, text: nameOf(mark.node), deed: nameOf(mark.node), seq: mark.seq, from: mark.at, until: end?.at ?? null, untilSeq: end?.seq }];
+      return [
+        {
+          node: mark.node,
+          text: nameOf(mark.node),
+          deed: nameOf(mark.node),
+          seq: mark.seq,
+          from: mark.at,
+          until: end?.at ?? null,
+          untilSeq: end?.seq,
+        },
+      ];
     });
     return inLanes([...spans, ...marked].sort((a, b) => a.seq - b.seq));
   }

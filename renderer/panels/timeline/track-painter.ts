@@ -57,7 +57,11 @@ export function paintTrack(context: CanvasRenderingContext2D, picture: TrackPict
   paintLabels(context, past ? labels.filter(({ cluster }) => cluster.x <= here + 1) : labels, colour);
 }
 
-function paintLabels(context: CanvasRenderingContext2D, labels: readonly Label[], colour: TrackPicture['colour']): void {
+function paintLabels(
+  context: CanvasRenderingContext2D,
+  labels: readonly Label[],
+  colour: TrackPicture['colour'],
+): void {
   if (labels.length === 0) return;
   context.font = `${LABEL_SIZE}px ${colour('--font-sans')}`;
   context.textBaseline = 'middle';

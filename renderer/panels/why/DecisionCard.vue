@@ -22,11 +22,14 @@ const text = computed(() => {
   if (decision.value === null) return '';
   const { at, seq, exact, otherwise, free } = decision.value;
   const { words } = run.face;
-  if (!exact) return `There are too many futures to tell. At the latest, it was decided with the last vote, at ${preciseTime(at)}.`;
+  if (!exact)
+    return `There are too many futures to tell. At the latest, it was decided with the last vote, at ${preciseTime(at)}.`;
   const isVote = seq === props.chosen.seq + 1;
   const other = free ? 'anything else that somebody had asked for' : readable(run.face, otherwise);
   const instead = otherwise === '' ? '' : ` Until then, ${other} could have been ${words.chosen}, too.`;
-  const before = isVote ? 'with the deciding vote' : `before ${props.chosen.quorum.length === 0 ? 'anybody knew' : 'enough had voted'}`;
+  const before = isVote
+    ? 'with the deciding vote'
+    : `before ${props.chosen.quorum.length === 0 ? 'anybody knew' : 'enough had voted'}`;
   return `Yes, until ${preciseTime(at)}: it was decided ${before}.${instead}`;
 });
 </script>
@@ -36,8 +39,17 @@ const text = computed(() => {
     <h3>Could it have gone otherwise?</h3>
     <p class="text" role="status"><NodeText :text="text" /></p>
     <div class="buttons">
-      <button type="button" class="button" @click="history.seek(decision.seq)"><Flag aria-hidden="true" />Show the decision</button>
-      <button v-if="decision.otherwise !== ''" type="button" class="button ghost" @click="why.play(' otherwise', decision.seq)"><Play aria-hidden="true" />Play it the other way</button>
+      <button type="button" class="button" @click="history.seek(decision.seq)">
+        <Flag aria-hidden="true" />Show the decision
+      </button>
+      <button
+        v-if="decision.otherwise !== ''"
+        type="button"
+        class="button ghost"
+        @click="why.play(' otherwise', decision.seq)"
+      >
+        <Play aria-hidden="true" />Play it the other way
+      </button>
     </div>
   </section>
 </template>

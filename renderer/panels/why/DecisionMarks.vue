@@ -26,7 +26,16 @@ const marks = computed(() =>
 
 <template>
   <div v-if="marks.length > 0" role="group" aria-label="Decisions">
-    <button v-for="{ seq, x, text } in marks" :key="seq" type="button" class="decision" :style="{ left: `${x}px` }" :title="text" :aria-label="text" @click="history.seek(seq)" />
+    <button
+      v-for="{ seq, x, text } in marks"
+      :key="seq"
+      type="button"
+      class="decision"
+      :style="{ left: `${x}px` }"
+      :title="text"
+      :aria-label="text"
+      @click="history.seek(seq)"
+    />
   </div>
 </template>
 

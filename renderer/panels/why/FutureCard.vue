@@ -10,7 +10,9 @@ import { namesOf } from '../../model/why/reason.ts';
 import { readable } from '../../model/words.ts';
 import { useRun } from '../../stores/run.ts';
 
-const props = defineProps<{ future: { readonly slot: number; readonly answer: FutureAnswer | null; readonly failure: string } }>();
+const props = defineProps<{
+  future: { readonly slot: number; readonly answer: FutureAnswer | null; readonly failure: string };
+}>();
 defineEmits<{ play: [value: string]; keep: [] }>();
 
 const run = useRun();
@@ -20,11 +22,20 @@ const outcomes = computed(() => props.future.answer?.outcomes ?? []);
 const settled = computed(() => {
   const { world, session } = run;
   const chosen = world?.chosen.get(props.future.slot);
-  if (world === null || chosen === undefined || chosen.conflict !== null || chosen.quorum.length === 0 || session?.header.mutant !== undefined) return null;
+  if (
+    world === null ||
+    chosen === undefined ||
+    chosen.conflict !== null ||
+    chosen.quorum.length === 0 ||
+    session?.header.mutant !== undefined
+  )
+    return null;
   return isSafe(quorumsOf(world), votersOf(world)) ? chosen : null;
 });
 /** The adversary needs two values. */
-const canBeKeptOpen = computed(() => settled.value === null && outcomes.value.filter(({ value }) => value !== '').length > 1);
+const canBeKeptOpen = computed(
+  () => settled.value === null && outcomes.value.filter(({ value }) => value !== '').length > 1,
+);
 const isParted = computed(() => run.world !== null && (run.world.groups.length > 1 || run.world.cuts.size > 0));
 const isUndecided = computed(() => settled.value === null && outcomes.value.some(({ free }) => free));
 const verdict = computed(() => {
@@ -46,27 +57,39 @@ const verdict = computed(() => {
   }
   if (first === undefined) return 'Nothing came of it.';
   if (others.length > 0) return 'Yes, it went in more than one way.';
-  return first.value === '' ? `Nothing was ${chosen} in any of them.` : `Probably not: ${shown(first.value)} was ${chosen} in all of them.`;
+  return first.value === ''
+    ? `Nothing was ${chosen} in any of them.`
+    : `Probably not: ${shown(first.value)} was ${chosen} in all of them.`;
 });
 const basis = computed(() => {
   const { answer } = props.future;
   if (answer === null) return '';
   const looked = countText(answer.looked);
   if (settled.value !== null) {
-    const where = { all: `all ${looked} states that can follow`, found: '', settled: `the ${looked} states that were looked at`, sample: `${looked} futures that were played` }[answer.basis];
+    const where = {
+      all: `all ${looked} states that can follow`,
+      found: '',
+      settled: `the ${looked} states that were looked at`,
+      sample: `${looked} futures that were played`,
+    }[answer.basis];
     const { entries, words } = run.face;
     const who = namesOf(settled.value.quorum).replace(/ and /, ' or ');
-    const why = entries === undefined ? `A ${words.proposer} of another value needs an answer from ${who}, and learns of this one.` : `The next ${words.proposer} needs the vote of ${who}, which ${entries.kept ?? 'has it'}.`;
+    const why =
+      entries === undefined
+        ? `A ${words.proposer} of another value needs an answer from ${who}, and learns of this one.`
+        : `The next ${words.proposer} needs the vote of ${who}, which ${entries.kept ?? 'has it'}.`;
     return `${why} So it was in ${where}.`;
   }
   if (answer.basis === 'sample') return `This is a sample of ${looked} futures, and not every one: ${answer.why}.`;
-  if (answer.basis === 'found') return `These are the nearest ways, found among ${looked} states. There are more futures.`;
+  if (answer.basis === 'found')
+    return `These are the nearest ways, found among ${looked} states. There are more futures.`;
   return `Every future was looked at: ${looked} states.${run.protocol.clients > 0 ? '' : ' Nobody asks for anything else in them.'}${isParted.value ? ' The network is whole in them.' : ''}`;
 });
 
 function textOf({ value, free, steps, share }: FutureOutcome): string {
   const { chosen } = run.face.words;
-  const what = value === '' ? `Nothing ${chosen} within a minute` : `${free ? 'Something else' : shown(value)} ${chosen}`;
+  const what =
+    value === '' ? `Nothing ${chosen} within a minute` : `${free ? 'Something else' : shown(value)} ${chosen}`;
   if (share > 0) return `${what}: ${Math.round(100 * share)} %`;
   if (steps > 0) return `${what}: ${steps} ${steps === 1 ? 'step' : 'steps'} from here`;
   return props.future.answer?.basis === 'sample' ? `${what}: possible, but rare` : what;
@@ -82,14 +105,29 @@ function textOf({ value, free, steps, share }: FutureOutcome): string {
       <ul>
         <li v-for="outcome in outcomes" :key="outcome.value">
           <span class="text">{{ textOf(outcome) }}</span>
-          <span v-if="outcome.share > 0" class="share" aria-hidden="true"><i :style="{ width: `${100 * outcome.share}%` }" /></span>
-          <button v-if="future.answer?.basis === 'sample' || outcome.steps > 0" type="button" class="button ghost" :aria-label="`Play the future: ${textOf(outcome)}`" @click="$emit('play', outcome.value)"><Play aria-hidden="true" />Play it</button>
+          <span v-if="outcome.share > 0" class="share" aria-hidden="true"
+            ><i :style="{ width: `${100 * outcome.share}%` }"
+          /></span>
+          <button
+            v-if="future.answer?.basis === 'sample' || outcome.steps > 0"
+            type="button"
+            class="button ghost"
+            :aria-label="`Play the future: ${textOf(outcome)}`"
+            @click="$emit('play', outcome.value)"
+          >
+            <Play aria-hidden="true" />Play it
+          </button>
         </li>
       </ul>
-      <UiTip v-if="canBeKeptOpen" text="Plays the adversary of Fischer, Lynch and Paterson: packets arrive in an order in which nobody wins for as long as possible.">
+      <UiTip
+        v-if="canBeKeptOpen"
+        text="Plays the adversary of Fischer, Lynch and Paterson: packets arrive in an order in which nobody wins for as long as possible."
+      >
         <button type="button" class="button" @click="$emit('keep')"><Endless aria-hidden="true" />Keep it open</button>
       </UiTip>
-      <p v-else-if="isUndecided" class="basis">Once there is something for this place, an adversary can be played who keeps the choice open.</p>
+      <p v-else-if="isUndecided" class="basis">
+        Once there is something for this place, an adversary can be played who keeps the choice open.
+      </p>
       <p class="basis">{{ basis }}</p>
     </template>
   </div>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Why something is so, in sentences that follow from one another. Each leads to its moment, and is lit in the diagram. */
+/**
+ * Why something is so, in sentences that follow from one another. Each leads to its moment, and is lit in the diagram.
+ */
 import { ArrowLeft, Copy, GitFork } from '@lucide/vue';
 import { computed } from 'vue';
 import { clockText, nameOf } from '../../../src/contract/index.ts';
@@ -37,7 +39,13 @@ const isMissing = computed(() => told.value !== null && told.value.reasons.lengt
 async function copy(): Promise<void> {
   if (told.value === null) return;
   const { title, summary, reasons } = told.value;
-  await files.copy([title, summary, ...reasons.map(({ text, at }, i) => `${i + 1}. ${text}${at === null ? '' : ` (${clockText(at)})`}`)].join('\n'));
+  await files.copy(
+    [
+      title,
+      summary,
+      ...reasons.map(({ text, at }, i) => `${i + 1}. ${text}${at === null ? '' : ` (${clockText(at)})`}`),
+    ].join('\n'),
+  );
 }
 </script>
 
@@ -47,7 +55,9 @@ async function copy(): Promise<void> {
       <button type="button" class="button ghost" @click="why.close()"><ArrowLeft aria-hidden="true" />Back</button>
       <button type="button" class="button ghost" @click="ui.showBelow('diagram')">Diagram</button>
       <UiTip text="Copy as text">
-        <button type="button" class="button ghost square" aria-label="Copy as text" @click="copy"><Copy aria-hidden="true" /></button>
+        <button type="button" class="button ghost square" aria-label="Copy as text" @click="copy">
+          <Copy aria-hidden="true" />
+        </button>
       </UiTip>
     </header>
     <div v-if="told !== null" class="body">
@@ -55,14 +65,22 @@ async function copy(): Promise<void> {
       <p class="summary"><NodeText :text="told.summary" /></p>
       <ol v-if="told.reasons.length > 0" class="reasons">
         <li v-for="(reason, i) in told.reasons" :key="i">
-          <button type="button" class="reason" aria-description="Shows this moment" :disabled="reason.seq === null" @click="reason.seq !== null && history.seek(reason.seq + 1)">
+          <button
+            type="button"
+            class="reason"
+            aria-description="Shows this moment"
+            :disabled="reason.seq === null"
+            @click="reason.seq !== null && history.seek(reason.seq + 1)"
+          >
             <span class="number" aria-hidden="true">{{ i + 1 }}</span>
             <NodeText :text="reason.text" />
             <time v-if="reason.at !== null" class="mono">{{ clockText(reason.at) }}</time>
           </button>
         </li>
       </ol>
-      <button v-if="isMissing" type="button" class="button" @click="history.seek(chosen!.seq + 1)">Go to its moment</button>
+      <button v-if="isMissing" type="button" class="button" @click="history.seek(chosen!.seq + 1)">
+        Go to its moment
+      </button>
       <div v-if="told.remedies.length > 0" class="remedies">
         <ActionButton v-for="{ action, node } in told.remedies" :key="`${action} ${node}`" :name="action" :node="node">
           <template v-if="node !== null" #default>{{ actions.bind(action, node).title }} {{ nameOf(node) }}</template>
@@ -71,8 +89,15 @@ async function copy(): Promise<void> {
       <DecisionCard v-if="chosen !== undefined" :chosen="chosen" />
       <template v-if="slot > 0">
         <h3>Can it still change?</h3>
-        <FutureCard v-if="why.future !== null && why.future.slot === slot" :future="why.future" @play="why.play($event)" @keep="why.keepOpen(slot)" />
-        <button v-else type="button" class="button" @click="why.lookAhead(slot)"><GitFork aria-hidden="true" />Look at every future</button>
+        <FutureCard
+          v-if="why.future !== null && why.future.slot === slot"
+          :future="why.future"
+          @play="why.play($event)"
+          @keep="why.keepOpen(slot)"
+        />
+        <button v-else type="button" class="button" @click="why.lookAhead(slot)">
+          <GitFork aria-hidden="true" />Look at every future
+        </button>
       </template>
     </div>
   </section>

@@ -30,7 +30,8 @@ const up = computed(() => run.world?.nodes.get(props.node)?.up === true);
         :disabled="fault.freeze !== undefined && !up"
         @select="setFault(node, fault, offer.settings)"
       >
-        <span class="letter" aria-hidden="true">{{ fault.letter }}</span>{{ offer.label }}{{ fault.unsafe ? ' (unsafe)' : '' }}
+        <span class="letter" aria-hidden="true">{{ fault.letter }}</span>{{ offer.label
+        }}{{ fault.unsafe ? ' (unsafe)' : '' }}
       </ContextMenuItem>
     </template>
     <template v-if="acting.length > 0">

@@ -25,12 +25,25 @@ const name = computed(() => props.link.map(nameOf).join(' ↔ '));
   <ContextMenuItem class="menu-item" @select="emit('settings')">
     <SlidersHorizontal aria-hidden="true" />Loss, latency and other faults…
   </ContextMenuItem>
-  <ContextMenuItem v-if="open.length > 0" class="menu-item danger" :disabled="locked" @select="cut(open, `Cut ${name}`)">
-    <Unlink aria-hidden="true" />Cut {{ open.length === 2 ? 'both ways' : `${nameOf(open[0]!.from)} → ${nameOf(open[0]!.to)} too` }}
+  <ContextMenuItem
+    v-if="open.length > 0"
+    class="menu-item danger"
+    :disabled="locked"
+    @select="cut(open, `Cut ${name}`)"
+  >
+    <Unlink aria-hidden="true" />Cut
+    {{ open.length === 2 ? 'both ways' : `${nameOf(open[0]!.from)} → ${nameOf(open[0]!.to)} too` }}
   </ContextMenuItem>
   <template v-if="open.length === 2">
-    <ContextMenuItem v-for="(way, i) in open" :key="way.from" class="menu-item danger" :disabled="locked" @select="cut([way])">
-      <component :is="i === 0 ? ArrowRight : ArrowLeft" aria-hidden="true" />Cut only {{ nameOf(way.from) }} → {{ nameOf(way.to) }}
+    <ContextMenuItem
+      v-for="(way, i) in open"
+      :key="way.from"
+      class="menu-item danger"
+      :disabled="locked"
+      @select="cut([way])"
+    >
+      <component :is="i === 0 ? ArrowRight : ArrowLeft" aria-hidden="true" />Cut only {{ nameOf(way.from) }} →
+      {{ nameOf(way.to) }}
     </ContextMenuItem>
   </template>
   <ContextMenuItem v-if="closed.length > 0" class="menu-item" :disabled="locked" @select="mend(closed, `Mend ${name}`)">

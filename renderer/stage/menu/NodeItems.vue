@@ -26,7 +26,6 @@ const emit = defineEmits<{ inspect: [node: NodeId]; packet: [packet: number] }>(
 /** Longest list of packets. */
 const PACKETS_MAX = 14;
 
-
 const run = useRun();
 const stage = useStage();
 const { forNode } = useActions();
@@ -85,14 +84,24 @@ function isCrashPoint(id: string): boolean {
       tone="danger"
       :disabled="locked"
     >
-      <ContextMenuItem v-for="point in crashPoints" :key="point.action.id" class="menu-item danger" @select="point.perform()">
+      <ContextMenuItem
+        v-for="point in crashPoints"
+        :key="point.action.id"
+        class="menu-item danger"
+        @select="point.perform()"
+      >
         {{ point.title }}
       </ContextMenuItem>
     </SubMenu>
   </template>
   <FaultItems :node="node" />
   <SubMenu v-if="packets.length > 0" label="Packets in flight" :icon="Mail">
-    <ContextMenuItem v-for="packet in packets" :key="packet.packet" class="menu-item" @select="emit('packet', packet.packet)">
+    <ContextMenuItem
+      v-for="packet in packets"
+      :key="packet.packet"
+      class="menu-item"
+      @select="emit('packet', packet.packet)"
+    >
       {{ packetTitle(run.protocol, packet) }}<span v-if="packet.held" class="hint">held</span>
     </ContextMenuItem>
   </SubMenu>
@@ -124,7 +133,12 @@ function isCrashPoint(id: string): boolean {
     </ContextMenuItem>
   </SubMenu>
   <SubMenu v-if="links.length > 0" label="Settings of link to" :icon="SlidersHorizontal">
-    <ContextMenuItem v-for="{ other } in links" :key="other" class="menu-item" @select="stage.openMatrix({ from: node, to: other })">
+    <ContextMenuItem
+      v-for="{ other } in links"
+      :key="other"
+      class="menu-item"
+      @select="stage.openMatrix({ from: node, to: other })"
+    >
       {{ nameOf(other) }}
     </ContextMenuItem>
   </SubMenu>

@@ -38,7 +38,12 @@ const left = computed(() => (packet.value === null ? 0 : Math.max(0, packet.valu
       <component :is="choice.icon" aria-hidden="true" />{{ choice.title }}
     </ContextMenuItem>
     <SubMenu label="Delay" :icon="Hourglass" :disabled="run.locked !== null || packet.held">
-      <ContextMenuItem v-for="by in delays" :key="by" class="menu-item" @select="actOnPacket(packet.packet, 'delay', by)">
+      <ContextMenuItem
+        v-for="by in delays"
+        :key="by"
+        class="menu-item"
+        @select="actOnPacket(packet.packet, 'delay', by)"
+      >
         by {{ latencyText(by) }}
       </ContextMenuItem>
     </SubMenu>

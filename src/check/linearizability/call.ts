@@ -16,10 +16,12 @@ export function callOf(field: string, given: unknown): CallEntry {
   const fields = objectField(field, given, ['client', 'session', 'operation', 'result', 'invoked', 'returned', 'at']);
   const { client, session = 0, invoked, returned = null, at = null } = fields;
   const name = checkText(`${field}.client`, textOf(client), CLIENT_LENGTH_MAX);
-  if (fields['operation'] == null) throw new ProtocolError(`${field}.operation`, 'is missing: what did the client ask for?');
+  if (fields['operation'] == null)
+    throw new ProtocolError(`${field}.operation`, 'is missing: what did the client ask for?');
   const operation = checkOperation(fields['operation'], `${field}.operation`, historyReading);
   const result = resultOf(`${field}.result`, fields['result'] ?? null, operation);
-  if (result !== null && returned === null) throw new ProtocolError(`${field}.returned`, 'is missing: there is a result');
+  if (result !== null && returned === null)
+    throw new ProtocolError(`${field}.returned`, 'is missing: there is a result');
   return {
     ...{ field, client: name, session: count(`${field}.session`, session), operation, result },
     invoked: placeOf(`${field}.invoked`, invoked),
@@ -33,11 +35,20 @@ function resultOf(field: string, given: unknown, operation: Operation): Answer |
   const text = textOf(given);
   if (typeof text !== 'string') return answerOf(field, given);
   const named = resultNamed(operation, text);
-  if (named === null) throw new ProtocolError(field, `${show(text)} is not an answer to ${operation.type}. Answers are ${resultForms}`);
+  if (named === null)
+    throw new ProtocolError(field, `${show(text)} is not an answer to ${operation.type}. Answers are ${resultForms}`);
   return answerOf(field, named);
 }
 
-const answerTypes = ['begun', 'done', 'value', 'swapped', 'not-swapped', 'refused', 'did-not-happen'] as const satisfies readonly Answer['type'][];
+const answerTypes = [
+  'begun',
+  'done',
+  'value',
+  'swapped',
+  'not-swapped',
+  'refused',
+  'did-not-happen',
+] as const satisfies readonly Answer['type'][];
 
 function answerOf(field: string, given: unknown): Answer {
   const { type, why = '', swapped } = objectField(field, given, null);
@@ -49,7 +60,8 @@ function answerOf(field: string, given: unknown): Answer {
     objectField(field, given, ['type', 'swapped']);
     return { type: 'not-swapped' };
   }
-  if (!answerTypes.some((known) => known === type)) throw new ProtocolError(`${field}.type`, `must be one of ${answerTypes.join(', ')}, not ${show(type)}`);
+  if (!answerTypes.some((known) => known === type))
+    throw new ProtocolError(`${field}.type`, `must be one of ${answerTypes.join(', ')}, not ${show(type)}`);
   return checkResult(given, field, historyReading);
 }
 
@@ -57,11 +69,17 @@ function answerOf(field: string, given: unknown): Answer {
 function timesOf(field: string, given: unknown): Call['at'] {
   if (given === null) return null;
   const { invoked, returned = null } = objectField(field, given, ['invoked', 'returned']);
-  return { invoked: count(`${field}.invoked`, invoked), returned: returned === null ? null : count(`${field}.returned`, returned) };
+  return {
+    invoked: count(`${field}.invoked`, invoked),
+    returned: returned === null ? null : count(`${field}.returned`, returned),
+  };
 }
 
 function count(field: string, given: unknown): number {
   const number = given instanceof LongNumber ? Number(given.text) : given;
   if (Number.isSafeInteger(number) && (number as number) >= 0) return number as number;
-  throw new ProtocolError(field, `must be a whole number from 0, not ${given instanceof LongNumber ? given.text : show(given)}`);
+  throw new ProtocolError(
+    field,
+    `must be a whole number from 0, not ${given instanceof LongNumber ? given.text : show(given)}`,
+  );
 }

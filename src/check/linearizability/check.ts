@@ -41,10 +41,16 @@ export type Verdict =
   | { readonly type: 'linearizable'; readonly order: readonly number[]; readonly states: number }
   | { readonly type: 'violation'; readonly failure: Failure; readonly states: number }
   /**
-   * The search reached a limit: it is one or the other. `calls`: the operations for which no order was found; `bytes`: the
-   * most memory that was in use for what had been tried.
+   * The search reached a limit: it is one or the other. `calls`: the operations for which no order was found; `bytes`:
+   * the most memory that was in use for what had been tried.
    */
-  | { readonly type: 'unknown'; readonly calls: readonly number[]; readonly states: number; readonly limit: Limit; readonly bytes: number };
+  | {
+      readonly type: 'unknown';
+      readonly calls: readonly number[];
+      readonly states: number;
+      readonly limit: Limit;
+      readonly bytes: number;
+    };
 
 export interface CheckOptions {
   /** @default the history's own */
@@ -81,7 +87,10 @@ export function checkHistory(history: History, options: CheckOptions = {}): Verd
 }
 
 /** As `checkHistory`, but yields now and then, so that others can be heard. */
-export function* checking({ calls, model: meant, slots }: History, options: CheckOptions = {}): Generator<void, Verdict> {
+export function* checking(
+  { calls, model: meant, slots }: History,
+  options: CheckOptions = {},
+): Generator<void, Verdict> {
   const { model: name = meant, statesMax = STATES_DEFAULT, bytesMax = Infinity, late = () => false } = options;
   const unknown = calls.find(({ operation }) => !operationsOf[name].includes(operation.type));
   if (unknown !== undefined) throw new ModelError(name, unknown);
@@ -108,9 +117,16 @@ function* checkAgainst(
   const parts = partsOf(model, calls, needed).sort((a, b) => a.calls.length - b.calls.length);
   const hopeless = parts.find((part) => contradictory(part.calls.map((index) => calls[index]!)));
   for (const part of hopeless === undefined ? parts : [hopeless]) {
-    const search = new Search(model, part.calls.map((index) => calls[index]!), part.calls.map((index) => slots[index] ?? Infinity));
+    const search = new Search(
+      model,
+      part.calls.map((index) => calls[index]!),
+      part.calls.map((index) => slots[index] ?? Infinity),
+    );
     const left = limits.states - states;
-    const some = { ...limits, states: hopeless === undefined ? left : Math.min(left, STATES_HOPELESS + part.calls.length) };
+    const some = {
+      ...limits,
+      states: hopeless === undefined ? left : Math.min(left, STATES_HOPELESS + part.calls.length),
+    };
     const found = yield* search.run(some, hopeless !== undefined);
     states += search.states;
     bytes = Math.max(bytes, search.bytes);

@@ -24,7 +24,7 @@ export function readExactJson(text: string, limits: JsonLimits): unknown {
 /** The text with its long numbers marked. @param text is JSON */
 function marked(text: string): string {
   const parts: string[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const quote = text.indexOf('"', at);
     const between = text.slice(at, quote < 0 ? text.length : quote);
     parts.push(between.replace(NUMBER, (number) => (SHORT.test(number) ? number : `{"${MARK}":"${number}"}`)));

@@ -17,7 +17,15 @@ export interface FaultSpan {
   readonly to: number | null;
 }
 
-const types = ['start', 'crash', 'removed', 'partition', 'cut', 'mend', 'fault'] as const satisfies readonly RunEvent['type'][];
+const types = [
+  'start',
+  'crash',
+  'removed',
+  'partition',
+  'cut',
+  'mend',
+  'fault',
+] as const satisfies readonly RunEvent['type'][];
 export type FaultEvent = Extract<RunEvent, { type: (typeof types)[number] }>;
 
 /** More directions than these are counted, not named. */
@@ -28,7 +36,10 @@ export function isFaultEvent(event: RunEvent): event is FaultEvent {
   return types.some((type) => type === event.type);
 }
 
-/** The faults, in the order in which they began. @param events those of a run from its beginning that have to do with faults */
+/**
+ * The faults, in the order in which they began.
+ * @param events those of a run from its beginning that have to do with faults
+ */
 export function faultsOf(events: Iterable<FaultEvent>): readonly FaultSpan[] {
   const spans = new Spans();
   for (const event of events) spans.take(event);

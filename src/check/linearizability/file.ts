@@ -1,4 +1,6 @@
-/** Histories in files: JSON, written here and read in read-file.ts. docs/histories.md describes the format for people. */
+/**
+ * Histories in files: JSON, written here and read in read-file.ts. docs/histories.md describes the format for people.
+ */
 import { checkOperation } from '../../service/check.ts';
 import { describeOperation, describeResult, type Answer, type Operation } from '../../service/operation.ts';
 import type { History } from './history.ts';

@@ -7,7 +7,9 @@ import { valueSorts } from '../../protocol/effects.ts';
 import { skipText, textIn } from '../../protocol/packed.ts';
 import { HistoryRecorder } from './history.ts';
 
-const [INVOKE, RETURN, CHOSEN, CRASH] = (['invoke', 'return', 'chosen', 'crash'] as const).map((type) => eventTypes.indexOf(type));
+const [INVOKE, RETURN, CHOSEN, CRASH] = (['invoke', 'return', 'chosen', 'crash'] as const).map((type) =>
+  eventTypes.indexOf(type),
+);
 
 /** The history of what the log is given from now on. A reader that the log already has still gets every event. */
 export function watchHistory(log: EventLog): HistoryRecorder {

@@ -38,8 +38,8 @@ export interface History {
   readonly model: ModelName;
   readonly calls: readonly Call[];
   /**
-   * In a run with a log, the slot in which the service chose each operation, `Infinity` if that is not known. The search
-   * tries that order first, and believes none of it. @default nothing is known
+   * In a run with a log, the slot in which the service chose each operation, `Infinity` if that is not known. The
+   * search tries that order first, and believes none of it. @default nothing is known
    */
   readonly slots?: readonly number[];
 }
@@ -101,7 +101,10 @@ export class HistoryRecorder {
     return { model: 'database', calls: [...this.#calls], slots };
   }
 
-  /** Of the operations so far, those of which anything happened from event `seq` on; `index`: their place in the history. */
+  /**
+   * Of the operations so far, those of which anything happened from event `seq` on; `index`: their place in the
+   * history.
+   */
   since(seq: number): { readonly index: number; readonly call: Call }[] {
     return this.#calls.flatMap((call, index) => {
       return call.invoked >= seq || (call.result !== null && call.returned >= seq) ? [{ index, call }] : [];
@@ -151,7 +154,15 @@ export class HistoryRecorder {
     // Field by field: a spread takes many times as long.
     const { client, invoked, operation, at: times } = this.#calls[place]!;
     const answer = JSON.parse(result) as OperationResult;
-    this.#calls[place] = { client, session, result: answer, invoked, returned: seq, operation, at: { invoked: times!.invoked, returned: at } };
+    this.#calls[place] = {
+      client,
+      session,
+      result: answer,
+      invoked,
+      returned: seq,
+      operation,
+      at: { invoked: times!.invoked, returned: at },
+    };
   }
 
   /** What a client that crashed had asked for is never answered; in its next life it begins other sessions. */

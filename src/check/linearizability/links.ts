@@ -1,6 +1,6 @@
 /**
- * A doubly linked list of numbers from which each can be taken out and put back in the reverse order, at no cost: Knuth's
- * dancing links. (Lowe, *Testing for Linearizability*, section 3, does the same with a history of events.)
+ * A doubly linked list of numbers from which each can be taken out and put back in the reverse order, at no cost:
+ * Knuth's dancing links. (Lowe, *Testing for Linearizability*, section 3, does the same with a history of events.)
  */
 export class Links {
   readonly #next: Int32Array;

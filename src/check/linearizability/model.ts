@@ -33,7 +33,9 @@ export interface Model<State> {
   kindOf(call: Call): string | null;
 }
 
-/** Whether the answer is the one that the model gives. The reason of a refusal is words to a person, and not compared. */
+/**
+ * Whether the answer is the one that the model gives. The reason of a refusal is words to a person, and not compared.
+ */
 export function isAnswer(result: OperationResult, given: Answer | null): boolean {
   if (given === null) return true;
   if (given.type === 'not-swapped') return result.type === 'swapped' && !result.swapped;
@@ -60,10 +62,12 @@ export function failedToSwap(result: Answer | null): boolean {
 }
 
 /**
- * Whether the answer says that the operation did not take effect, and nothing else: no order needs it. What is refused of
- * a transaction tells something of the transaction, and has its place.
+ * Whether the answer says that the operation did not take effect, and nothing else: no order needs it. What is refused
+ * of a transaction tells something of the transaction, and has its place.
  */
 export function tookNoEffect({ operation, result }: Call): boolean {
   if (result?.type === 'did-not-happen') return true;
-  return result?.type === 'refused' && (operation.type === 'get' || operation.type === 'put' || operation.type === 'cas');
+  return (
+    result?.type === 'refused' && (operation.type === 'get' || operation.type === 'put' || operation.type === 'cas')
+  );
 }

@@ -39,7 +39,10 @@ export class Pending {
     const indices = calls.map((_, index) => index);
     const answered = indices.filter((index) => calls[index]!.result !== null);
     this.#byInvocation = new Links(calls.length, indices);
-    this.#byReturn = new Links(calls.length, answered.sort((a, b) => calls[a]!.returned - calls[b]!.returned));
+    this.#byReturn = new Links(
+      calls.length,
+      answered.sort((a, b) => calls[a]!.returned - calls[b]!.returned),
+    );
     this.#found = new Int32Array(calls.length);
     this.#touch(model);
   }
@@ -83,7 +86,8 @@ export class Pending {
   /** Names what is placed, where `highest` is the highest index of it. */
   nameUpTo(highest: number): string {
     let name = `${highest}`;
-    for (let index = this.#byInvocation.first; index < highest; index = this.#byInvocation.after(index)) name += `,${index}`;
+    for (let index = this.#byInvocation.first; index < highest; index = this.#byInvocation.after(index))
+      name += `,${index}`;
     return name;
   }
 
@@ -153,6 +157,10 @@ export class Pending {
       }
       this.#touches.push(touches);
     }
-    for (const object of objects.values()) object.links = new Links(object.calls.length, object.calls.map((_, position) => position));
+    for (const object of objects.values())
+      object.links = new Links(
+        object.calls.length,
+        object.calls.map((_, position) => position),
+      );
   }
 }

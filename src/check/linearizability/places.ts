@@ -21,9 +21,13 @@ export interface CallEntry extends Omit<Call, 'invoked' | 'returned'> {
 
 /** @throws ProtocolError when it is no number from 0. */
 export function placeOf(field: string, given: unknown): Place {
-  if (given instanceof LongNumber && given.value !== null && given.value.digits >= 0n) return { value: given.value, text: given.text };
+  if (given instanceof LongNumber && given.value !== null && given.value.digits >= 0n)
+    return { value: given.value, text: given.text };
   if (Number.isSafeInteger(given) && (given as number) >= 0) return { value: given as number, text: String(given) };
-  throw new ProtocolError(field, `must be a number from 0, not ${given instanceof LongNumber ? given.text : show(given)}`);
+  throw new ProtocolError(
+    field,
+    `must be a number from 0, not ${given instanceof LongNumber ? given.text : show(given)}`,
+  );
 }
 
 /**
@@ -38,7 +42,10 @@ export function placed(told: readonly CallEntry[]): { readonly call: Call; reado
   return told.map(({ field: _, invoked, returned, ...rest }) => {
     const over = returned === null ? Infinity : numberOf(returned);
     const written = exact !== null && { written: { invoked: invoked.text, returned: returned?.text ?? null } };
-    return { call: { ...rest, invoked: numberOf(invoked), returned: rest.result === null ? Infinity : over, ...written }, over };
+    return {
+      call: { ...rest, invoked: numberOf(invoked), returned: rest.result === null ? Infinity : over, ...written },
+      over,
+    };
   });
 }
 
@@ -47,7 +54,8 @@ function comparable(places: readonly Place[]): ReadonlyMap<Place, number> {
   const whole = scaled(decimals);
   const sorted = [...new Set(whole)].sort((a, b) => (a < b ? -1 : 1));
   const [first, last] = [sorted[0]!, sorted.at(-1)!];
-  if (last - first <= Number.MAX_SAFE_INTEGER) return new Map(places.map((place, i) => [place, Number(whole[i]! - first)]));
+  if (last - first <= Number.MAX_SAFE_INTEGER)
+    return new Map(places.map((place, i) => [place, Number(whole[i]! - first)]));
   const ranks = new Map(sorted.map((value, rank) => [value, rank]));
   return new Map(places.map((place, i) => [place, ranks.get(whole[i]!)!]));
 }

@@ -1,4 +1,6 @@
-/** Which of several operations is better tried first: any order of them is right, but a good guess is seldom taken back. */
+/**
+ * Which of several operations is better tried first: any order of them is right, but a good guess is seldom taken back.
+ */
 import { countBelow } from '../../protocol/bisect.ts';
 import type { Call } from './history.ts';
 import { sightings, valueName } from './seen.ts';
@@ -26,7 +28,9 @@ export function ranksOf(calls: readonly Call[]): number[] {
       case 'put':
         return firstSeen(operation.key, operation.value, invoked);
       case 'commit': {
-        const times = [...(written.get(operation.transaction) ?? [])].map(([key, value]) => firstSeen(key, value, invoked));
+        const times = [...(written.get(operation.transaction) ?? [])].map(([key, value]) =>
+          firstSeen(key, value, invoked),
+        );
         const some = times.filter((time) => time > 0);
         return some.length === 0 ? 0 : Math.min(...some);
       }

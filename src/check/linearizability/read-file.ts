@@ -40,8 +40,14 @@ export function readHistory(text: string, name: string): History {
   const problems: Problem[] = [];
   const history = historyIn(parsed(text, name), problems);
   if (problems.length === 0) return history;
-  const lines = linesOf(text, problems.map(({ field }) => pathOf(field)));
-  throw new HistoryError(name, problems.map((problem, i) => ({ ...problem, line: lines[i]! })));
+  const lines = linesOf(
+    text,
+    problems.map(({ field }) => pathOf(field)),
+  );
+  throw new HistoryError(
+    name,
+    problems.map((problem, i) => ({ ...problem, line: lines[i]! })),
+  );
 }
 
 function parsed(text: string, name: string): unknown {
@@ -56,7 +62,10 @@ function parsed(text: string, name: string): unknown {
 function historyIn(given: unknown, problems: Problem[]): History {
   const none: History = { model: 'database', calls: [] };
   if (Array.isArray(given)) {
-    problems.push({ field: '', message: `a history is an object with "format": "${HISTORY_FORMAT}" and a list of "operations", not a list` });
+    problems.push({
+      field: '',
+      message: `a history is an object with "format": "${HISTORY_FORMAT}" and a list of "operations", not a list`,
+    });
     return none;
   }
   const fields = attempt(problems, () => objectField('', given, ['format', 'version', 'model', 'operations']));
@@ -64,9 +73,11 @@ function historyIn(given: unknown, problems: Problem[]): History {
   const { format, version, model = 'database', operations } = fields;
   const complain = (field: string, message: string): void => void problems.push({ field, message });
   if (format !== HISTORY_FORMAT) complain('format', `must be "${HISTORY_FORMAT}", not ${show(format)}`);
-  if (typeof version === 'number' && version > HISTORY_VERSION) complain('version', newerText(version, null, { version: HISTORY_VERSION, migrations: [] }));
+  if (typeof version === 'number' && version > HISTORY_VERSION)
+    complain('version', newerText(version, null, { version: HISTORY_VERSION, migrations: [] }));
   else if (version !== HISTORY_VERSION) complain('version', `must be ${HISTORY_VERSION}, not ${show(version)}`);
-  if (!modelNames.some((known) => known === model)) complain('model', `must be one of ${modelNames.join(', ')}, not ${show(model)}`);
+  if (!modelNames.some((known) => known === model))
+    complain('model', `must be one of ${modelNames.join(', ')}, not ${show(model)}`);
   if (!Array.isArray(operations)) complain('operations', `must be a list, not ${show(operations)}`);
   if (problems.length > 0) return none;
   const told: CallEntry[] = [];
@@ -81,29 +92,43 @@ function historyIn(given: unknown, problems: Problem[]): History {
 }
 
 /** Nothing ends before it begins, and a client asks for one thing at a time in each of its sessions. */
-function checkOrder(told: readonly CallEntry[], calls: readonly { readonly call: Call; readonly over: number }[], problems: Problem[]): void {
+function checkOrder(
+  told: readonly CallEntry[],
+  calls: readonly { readonly call: Call; readonly over: number }[],
+  problems: Problem[],
+): void {
   const complain = (index: number, field: string, message: string): void => {
     if (problems.length < PROBLEMS_MAX) problems.push({ field: `${told[index]!.field}${field}`, message });
   };
   const last = new Map<string, number>();
-  const order = calls.map((_, index) => index).sort((a, b) => calls[a]!.call.invoked - calls[b]!.call.invoked || calls[a]!.over - calls[b]!.over);
+  const order = calls
+    .map((_, index) => index)
+    .sort((a, b) => calls[a]!.call.invoked - calls[b]!.call.invoked || calls[a]!.over - calls[b]!.over);
   for (const index of order) {
     const { call, over } = calls[index]!;
     const { invoked, returned } = told[index]!;
-    if (over < call.invoked) complain(index, '.returned', `must be at least ${invoked.text}, where it was invoked, not ${returned!.text}`);
+    if (over < call.invoked)
+      complain(index, '.returned', `must be at least ${invoked.text}, where it was invoked, not ${returned!.text}`);
     const name = JSON.stringify([call.client, call.session]);
     const before = last.get(name);
     last.set(name, index);
     if (before === undefined || calls[before]!.over < call.invoked) continue;
     const end = told[before]!.returned;
     const why = end === null ? 'was never answered' : `ended at ${end.text}, not before ${invoked.text}`;
-    complain(index, '', `comes in the same session as ${told[before]!.field}, which ${why}. Give each session a number of its own: "session"`);
+    complain(
+      index,
+      '',
+      `comes in the same session as ${told[before]!.field}, which ${why}. Give each session a number of its own: "session"`,
+    );
   }
 }
 
 /** `operations[2].result` as the walker of JSON has it. */
 function pathOf(field: string): (string | number)[] {
-  return field.split(/[.[\]]+/).filter((key) => key !== '').map((key) => (/^\d+$/.test(key) ? Number(key) : key));
+  return field
+    .split(/[.[\]]+/)
+    .filter((key) => key !== '')
+    .map((key) => (/^\d+$/.test(key) ? Number(key) : key));
 }
 
 /** What `read` gives; `null` when it threw what is wrong, which is noted. */

@@ -1,8 +1,8 @@
 /**
- * What can be told of a history without trying orders, however many operations overlap: a value is there from the moment
- * at which it is written until the next write. An answer with a value that nobody had written by then fits nowhere, and
- * neither do two values of a key of which each would have to be there before the other. (The zones of Gibbons and Korach,
- * *Testing Shared Memories*; a swap ends the reign of one value and begins that of another.)
+ * What can be told of a history without trying orders, however many operations overlap: a value is there from the
+ * moment at which it is written until the next write. An answer with a value that nobody had written by then fits
+ * nowhere, and neither do two values of a key of which each would have to be there before the other. (The zones of
+ * Gibbons and Korach, *Testing Shared Memories*; a swap ends the reign of one value and begins that of another.)
  */
 import { countBelow } from '../../protocol/bisect.ts';
 import type { Call } from './history.ts';
@@ -51,7 +51,8 @@ function overlap(reigns: readonly Reign[]): boolean {
   // Those that last for some time for certain, from the first return to the last invocation.
   const lasting = reigns.filter(({ firstReturn, lastInvoked }) => firstReturn < lastInvoked);
   lasting.sort((a, b) => a.firstReturn - b.firstReturn);
-  for (const [i, { firstReturn }] of lasting.entries()) if (i > 0 && firstReturn < lasting[i - 1]!.lastInvoked) return true;
+  for (const [i, { firstReturn }] of lasting.entries())
+    if (i > 0 && firstReturn < lasting[i - 1]!.lastInvoked) return true;
   // The others can be short, but not within such a time.
   return reigns.some(({ firstReturn, lastInvoked }) => {
     if (firstReturn < lastInvoked) return false;
@@ -71,12 +72,26 @@ function reignsOf(calls: readonly Call[]): Map<string, Reigns> {
   const reignOf = (key: string, value: string | null): Reign => {
     let reigns = keys.get(key);
     if (reigns === undefined) {
-      const beginning = { writers: new Set([-1]), begun: -1, certain: true, seen: Infinity, firstReturn: -1, lastInvoked: -1 };
+      const beginning = {
+        writers: new Set([-1]),
+        begun: -1,
+        certain: true,
+        seen: Infinity,
+        firstReturn: -1,
+        lastInvoked: -1,
+      };
       keys.set(key, (reigns = new Map([[null, beginning]])));
     }
     let reign = reigns.get(value);
     if (reign === undefined) {
-      reign = { writers: new Set(), begun: Infinity, certain: false, seen: Infinity, firstReturn: Infinity, lastInvoked: -1 };
+      reign = {
+        writers: new Set(),
+        begun: Infinity,
+        certain: false,
+        seen: Infinity,
+        firstReturn: Infinity,
+        lastInvoked: -1,
+      };
       reigns.set(value, reign);
     }
     return reign;

@@ -5,10 +5,10 @@
  * lead to is all that matters for what can follow, and tried once.
  *
  * Two things keep the orders few, and lose none. An operation that changes nothing and has its answer right is placed
- * at once: wherever it comes in an order, it can come now. And of the operations that can come next, only a *stubborn set*
- * is tried (Valmari, *Stubborn Sets for Reduced State Space Generation*): nothing outside the set that can come before it
- * has to do with what is in it, so that any order can be changed to begin with one of the set. Operations on different
- * keys are therefore never tried in both orders, and what cannot be placed is noticed at once.
+ * at once: wherever it comes in an order, it can come now. And of the operations that can come next, only a *stubborn
+ * set* is tried (Valmari, *Stubborn Sets for Reduced State Space Generation*): nothing outside the set that can come
+ * before it has to do with what is in it, so that any order can be changed to begin with one of the set. Operations on
+ * different keys are therefore never tried in both orders, and what cannot be placed is noticed at once.
  *
  * No recursion: a history may have any length.
  */
@@ -50,8 +50,9 @@ export interface Limits {
 /** Most orders kept of those that cannot be gone on with. */
 const LONGEST_COUNT = 3;
 /**
- * How much work there can be for each state, on average: candidates looked at, and operations performed, which are worth
- * PERFORM_EFFORT of them. A history in which very much is concurrent has few states to look at, each with much work.
+ * How much work there can be for each state, on average: candidates looked at, and operations performed, which are
+ * worth PERFORM_EFFORT of them. A history in which very much is concurrent has few states to look at, each with much
+ * work.
  */
 const EFFORT_PER_STATE = 200;
 const PERFORM_EFFORT = 10;
@@ -110,7 +111,8 @@ export class Search<State> {
 
   /**
    * Yields now and then.
-   * @param hopeless it is known that there is no order: the search only looks for long ones that show why, within its limits
+   * @param hopeless it is known that there is no order: the search only looks for long ones that show why, within its
+   *   limits
    */
   *run(limits: Limits, hopeless = false): Generator<void, Found> {
     let yielded = 0;
@@ -163,7 +165,8 @@ export class Search<State> {
   #optionsIn(state: State): { options: readonly Option<State>[]; blocked: number | null } {
     const { candidates, reading } = this.#pending.candidates();
     this.#effort += candidates.length;
-    for (const index of reading) if (this.#perform(state, index) !== null) return { options: [{ index, state }], blocked: null };
+    for (const index of reading)
+      if (this.#perform(state, index) !== null) return { options: [{ index, state }], blocked: null };
     let fewest: readonly Option<State>[] | null = null;
     for (const set of this.#pending.stubbornSets(candidates)) {
       const options = this.#fitting(state, set);
@@ -203,7 +206,11 @@ export class Search<State> {
     const length = stack.length;
     const best = this.#longest[0]?.order.length ?? -1;
     if (length < best) return;
-    if (length === best && (this.#longest.length === LONGEST_COUNT || this.#longest.some((one) => one.blocked === blocked))) return;
+    if (
+      length === best &&
+      (this.#longest.length === LONGEST_COUNT || this.#longest.some((one) => one.blocked === blocked))
+    )
+      return;
     const order = placed < 0 ? [] : [...orderOf(stack), placed];
     this.#longest = length > best ? [{ order, blocked }] : [...this.#longest, { order, blocked }];
   }
@@ -218,7 +225,7 @@ export class Search<State> {
       state = after;
     };
     for (const index of begun) place(index, this.#perform(state, index)!);
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       more = false;
       for (const index of this.#pending.candidates().candidates) {
         const after = this.#kinds[index] === null ? this.#perform(state, index) : null;

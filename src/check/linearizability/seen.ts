@@ -6,7 +6,9 @@ export function valueName(key: string, value: string | null): string {
   return value === null ? key : `${key} ${value}`;
 }
 
-/** By value of a key, the places at which operations returned that saw it, or would have done something else had they. */
+/**
+ * By value of a key, the places at which operations returned that saw it, or would have done something else had they.
+ */
 export function sightings(calls: readonly Call[]): Map<string, number[]> {
   const seen = new Map<string, number[]>();
   const note = (key: string, value: string | null, at: number): void => {

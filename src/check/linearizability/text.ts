@@ -16,7 +16,10 @@ export const historyReading: Reading = {
   key: (field, given) => checkText(field, textOf(given), KEY_LENGTH_MAX),
   value: (field, given) => {
     if (given !== null) return checkText(field, textOf(given), VALUE_LENGTH_MAX, 0);
-    throw new ProtocolError(field, 'must be a value, and nothing means no value. For the word itself, write "nothing" in quotation marks');
+    throw new ProtocolError(
+      field,
+      'must be a value, and nothing means no value. For the word itself, write "nothing" in quotation marks',
+    );
   },
 };
 
@@ -35,7 +38,10 @@ export const resultForms =
   '#ID to begin · a value, or nothing, to get · swapped, not swapped, or not swapped: it was VALUE to cas · done to others · ' +
   'refused: WHY · did not happen';
 
-/** The answer that a text stands for: the inverse of `describeResult` for the operation that was asked; not checked yet; `null` when it is none. */
+/**
+ * The answer that a text stands for: the inverse of `describeResult` for the operation that was asked; not checked yet;
+ * `null` when it is none.
+ */
 export function resultNamed(operation: Operation, text: string): Answer | null {
   const given = text.trim();
   const refused = /^refused: ?(.*)$/s.exec(given);

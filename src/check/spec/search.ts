@@ -1,6 +1,6 @@
 /**
- * Exhaustive search of a specification, breadth first: every state that can be reached, the near ones before the far ones.
- * So what is found broken is found by a shortest way. It counts as the model checker TLC does: `distinct` states,
+ * Exhaustive search of a specification, breadth first: every state that can be reached, the near ones before the far
+ * ones. So what is found broken is found by a shortest way. It counts as the model checker TLC does: `distinct` states,
  * `generated` ones (the initial state, and one for each way in which an action can be taken, known states and stutters
  * included), `depth` in states from the first to the farthest.
  */
@@ -13,8 +13,8 @@ export interface SearchOptions {
   /** Looks only at properties of these names. @default all */
   readonly properties?: readonly string[];
   /**
-   * States that differ only in the names of servers and values count as one: an orbit. Fewer are searched, and all that a
-   * property can say of one it says of the others. @default false
+   * States that differ only in the names of servers and values count as one: an orbit. Fewer are searched, and all that
+   * a property can say of one it says of the others. @default false
    */
   readonly symmetry?: boolean;
 }
@@ -70,7 +70,8 @@ export class Search {
   #violation: SpecViolation | null = null;
 
   constructor(spec: Specification, { states = STATES_MAX, properties, symmetry = false }: SearchOptions = {}) {
-    const wanted = ({ name }: { readonly name: string }): boolean => properties === undefined || properties.includes(name);
+    const wanted = ({ name }: { readonly name: string }): boolean =>
+      properties === undefined || properties.includes(name);
     this.#spec = spec;
     this.#limit = states;
     this.#invariants = spec.invariants.filter(wanted);
@@ -145,8 +146,9 @@ export class Search {
   }
 
   /**
-   * The actions that lead to the state of the number, and from there to `last`: taken again, for only the states were kept. With
-   * symmetry those that stand for their orbits were, so that each step is looked for from where the one before it has led.
+   * The actions that lead to the state of the number, and from there to `last`: taken again, for only the states were
+   * kept. With symmetry those that stand for their orbits were, so that each step is looked for from where the one
+   * before it has led.
    */
   #traceTo(index: number, last: State): Trace {
     const { words } = this.#spec;
@@ -192,13 +194,19 @@ function isLess(one: State, other: State): boolean {
 }
 
 /** The first action by which a state gets to the orbit of another. */
-function stepTo(spec: Specification, before: State, orbit: State, standIn: (state: State) => State): { readonly action: number; readonly state: State } {
+function stepTo(
+  spec: Specification,
+  before: State,
+  orbit: State,
+  standIn: (state: State) => State,
+): { readonly action: number; readonly state: State } {
   let found: { readonly action: number; readonly state: State } | null = null;
   const next = new Int32Array(spec.words);
   spec.successors(before, {
     next,
     step(action) {
-      if (found === null && standIn(next).every((word, at) => word === orbit[at])) found = { action, state: next.slice() };
+      if (found === null && standIn(next).every((word, at) => word === orbit[at]))
+        found = { action, state: next.slice() };
     },
     stutter: () => undefined,
   });

@@ -1,6 +1,6 @@
 /**
- * The states that a search has met, in the order in which it met them: that order is its queue as well. States stand side
- * by side in blocks of memory; a table with open addressing (linear probing) finds them.
+ * The states that a search has met, in the order in which it met them: that order is its queue as well. States stand
+ * side by side in blocks of memory; a table with open addressing (linear probing) finds them.
  */
 import type { State } from '../../protocol/specification.ts';
 

@@ -6,7 +6,9 @@ import { mermaid, plantuml } from './sequence.ts';
 import { animation, handout, svg } from './pictures.ts';
 import { shiviz } from './shiviz.ts';
 
-export const formats = { jsonl, csv, shiviz, mermaid, plantuml, svg, animation, handout } as const satisfies { readonly [name in ExportFormat]: Format };
+export const formats = { jsonl, csv, shiviz, mermaid, plantuml, svg, animation, handout } as const satisfies {
+  readonly [name in ExportFormat]: Format;
+};
 
 export type FormatName = keyof typeof formats;
 

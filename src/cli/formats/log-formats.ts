@@ -9,7 +9,11 @@ import type { Format } from './format.ts';
 export const jsonl: Format = {
   groups: logGroups,
   extension: 'jsonl',
-  writer: (protocol) => ({ head: '', foot: '', write: (row) => eventLine(protocol, row.event, sentence(protocol, row)) }),
+  writer: (protocol) => ({
+    head: '',
+    foot: '',
+    write: (row) => eventLine(protocol, row.event, sentence(protocol, row)),
+  }),
 };
 
 /** Comma-separated values (RFC 4180). */

@@ -1,4 +1,7 @@
-/** What is drawn of a run: the diagram, the cluster in motion, and a page that plays. They are written when all is known. */
+/**
+ * What is drawn of a run: the diagram, the cluster in motion, and a page that plays. They are written when all is
+ * known.
+ */
 import { tickText } from '../../contract/format.ts';
 import { logGroups, sentence, type LogGroup } from '../../contract/log.ts';
 import { drawDiagram } from '../../picture/diagram/draw.ts';
@@ -53,7 +56,18 @@ function drawn(extension: string, textOf: (whole: Whole) => string): Format {
 
 function playedIn({ title, protocol, actors, trace, world, lines, notes, from }: Whole): Played {
   const { words, readableValue: readable } = faceOf(protocol);
-  return playedOf({ title, protocol, chosenWord: words.chosen, readable, actors, trace, chosen: world.chosen.values(), lines, notes, from });
+  return playedOf({
+    title,
+    protocol,
+    chosenWord: words.chosen,
+    readable,
+    actors,
+    trace,
+    chosen: world.chosen.values(),
+    lines,
+    notes,
+    from,
+  });
 }
 
 /** What a page plays. */
@@ -64,16 +78,42 @@ export const handout = drawn('html', (whole) => pageOf([{ name: whole.title, run
 export const svg = drawn('svg', ({ title, protocol, actors, trace, world, from: begun }) => {
   const from = Math.max(trace.from ?? 0, begun);
   const span = Math.max(1, trace.until - from);
-  const times = trace.flights.filter(({ fate, from: a, to }) => fate === 'arrived' && a !== to).map(({ sentAt, until }) => until - sentAt).sort((a, b) => a - b);
+  const times = trace.flights
+    .filter(({ fate, from: a, to }) => fate === 'arrived' && a !== to)
+    .map(({ sentAt, until }) => until - sentAt)
+    .sort((a, b) => a - b);
   const scale = PACKET / Math.max(1, times[Math.floor(times.length / 2)] ?? span);
   const width = Math.round(Math.max(WIDTH.min, Math.min(WIDTH.max, NAMES + span * scale + 40)));
   const height = AXIS + actors.length * LANE + 6;
-  const view: DiagramView = { from, scale: (width - NAMES - 30) / span, width, height, scroll: 0, laneHeight: LANE, lanes: actors };
+  const view: DiagramView = {
+    from,
+    scale: (width - NAMES - 30) / span,
+    width,
+    height,
+    scroll: 0,
+    laneHeight: LANE,
+    lanes: actors,
+  };
   const shapes = drawDiagram({
-    ...{ trace, view, messages: protocol.messages, chosen: [...world.chosen.values()], chosenWord: faceOf(protocol).words.chosen },
+    ...{
+      trace,
+      view,
+      messages: protocol.messages,
+      chosen: [...world.chosen.values()],
+      chosenWord: faceOf(protocol).words.chosen,
+    },
     readable: faceOf(protocol).readableValue,
     hidden: gossipIn(protocol.messages),
-    ...{ lit: null, numbers: [], node: null, now: trace.until, moment: null, pointed: null, timeText: tickText, overview: null },
+    ...{
+      lit: null,
+      numbers: [],
+      node: null,
+      now: trace.until,
+      moment: null,
+      pointed: null,
+      timeText: tickText,
+      overview: null,
+    },
   });
   return svgOf(shapes, { width, height, title: title || protocol.title, ink: (token) => lightInks[token] ?? 'none' });
 });

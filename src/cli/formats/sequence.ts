@@ -1,4 +1,6 @@
-/** Sequence diagrams, for Mermaid and PlantUML: packets as arrows, in the order in which they arrive; the rest as notes. */
+/**
+ * Sequence diagrams, for Mermaid and PlantUML: packets as arrows, in the order in which they arrive; the rest as notes.
+ */
 import { logGroups, packetText, sentence, type LogGroup } from '../../contract/log.ts';
 import { nameOf } from '../../protocol/protocol.ts';
 import { printableLine } from '../printable.ts';
@@ -33,7 +35,8 @@ function sequence({ extension, head, foot, participant, arrow, note, quoted }: D
         write(row) {
           const { event, packet } = row;
           // A packet is one arrow, which is drawn when it is known how it ends.
-          if (event.type === 'send' || event.type === 'duplicate' || event.type === 'held' || event.type === 'retimed') return '';
+          if (event.type === 'send' || event.type === 'duplicate' || event.type === 'held' || event.type === 'retimed')
+            return '';
           if (packet !== null && (event.type === 'deliver' || event.type === 'lost')) {
             const fate = event.type === 'lost' ? ` (lost ${lossTexts[event.cause]})` : '';
             const text = quoted(printableLine(packetText(protocol, packet) + fate));
@@ -69,5 +72,9 @@ export const plantuml = sequence({
   arrow: (from, to, isLost) => `${from} ${isLost ? '->x' : '->'} ${to} `,
   note: (names) => `note over ${names.join(', ')} `,
   // Marks of its markup that are two characters lose their meaning with the first.
-  quoted: (text) => text.replace(/([*/_"-])(?=\1)|\/(?=')|[~<>\\%$&[\]{}|^]/g, (character) => `<U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`),
+  quoted: (text) =>
+    text.replace(
+      /([*/_"-])(?=\1)|\/(?=')|[~<>\\%$&[\]{}|^]/g,
+      (character) => `<U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`,
+    ),
 });

@@ -1,6 +1,6 @@
 /**
- * The log as ShiViz reads it unless told otherwise: a line that says what happened, and one with the host and its vector
- * clock. What happens to the cluster as a whole has a host of its own, on which no node depends.
+ * The log as ShiViz reads it unless told otherwise: a line that says what happened, and one with the host and its
+ * vector clock. What happens to the cluster as a whole has a host of its own, on which no node depends.
  */
 import { logGroups, sentence, type LogRow } from '../../contract/log.ts';
 import { nameOf } from '../../protocol/protocol.ts';

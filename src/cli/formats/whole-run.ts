@@ -32,9 +32,18 @@ interface Written {
 }
 
 /** @throws Refusal when it does not replay exactly */
-export async function runText(format: Format, { title, notes, run, end }: Written, { stretch = WHOLE, stopped = () => false }: Wanted = {}): Promise<string> {
+export async function runText(
+  format: Format,
+  { title, notes, run, end }: Written,
+  { stretch = WHOLE, stopped = () => false }: Wanted = {},
+): Promise<string> {
   const world = createWorld(run.header);
-  const writer = format.writer(protocolOf(run.header), [...world.nodes.keys()], { title, notes, world, from: stretch.from });
+  const writer = format.writer(protocolOf(run.header), [...world.nodes.keys()], {
+    title,
+    notes,
+    world,
+    from: stretch.from,
+  });
   const teller = new Teller(writer, world, format.groups, stretch);
   const pieces = [writer.head];
   const { divergence } = await replayInline({
@@ -44,15 +53,21 @@ export async function runText(format: Format, { title, notes, run, end }: Writte
       problem: () => {},
     },
   });
-  if (divergence !== null) throw new Refusal(`the run does not replay exactly, so what would be written is not what happened: ${divergence}`);
+  if (divergence !== null)
+    throw new Refusal(`the run does not replay exactly, so what would be written is not what happened: ${divergence}`);
   return [...pieces, writer.foot].join('');
 }
 
 /** A page with the branch in front, and the others to choose from. */
-export async function handoutText(about: Pick<Written, 'title' | 'notes'>, { branches, front }: BranchTree, wanted?: Wanted): Promise<string> {
+export async function handoutText(
+  about: Pick<Written, 'title' | 'notes'>,
+  { branches, front }: BranchTree,
+  wanted?: Wanted,
+): Promise<string> {
   const sorted = [...branches].sort((a, b) => Number(b.id === front) - Number(a.id === front)).slice(0, BRANCHES_MAX);
   const all: { name: string; run: Played }[] = [];
-  for (const { name, run, end } of sorted) all.push({ name, run: JSON.parse(await runText(played, { ...about, run, end }, wanted)) as Played });
+  for (const { name, run, end } of sorted)
+    all.push({ name, run: JSON.parse(await runText(played, { ...about, run, end }, wanted)) as Played });
   return pageOf(all);
 }
 

@@ -56,7 +56,10 @@ const otherSchema = z.strictObject({
 
 /** The tree of a run that was never forked. */
 export function loneBranch(run: Run, end: Place, digest: string | null): BranchTree {
-  return { branches: [{ id: 1, name: 'Branch 1', parent: null, forkedAt: null, chosen: 0, run, end, digest }], front: 1 };
+  return {
+    branches: [{ id: 1, name: 'Branch 1', parent: null, forkedAt: null, chosen: 0, run, end, digest }],
+    front: 1,
+  };
 }
 
 /** What a file says of the branch in front. */
@@ -65,14 +68,19 @@ export function placeOf({ id, name, parent, forkedAt, chosen }: SessionBranch): 
 }
 
 /** The other branches as a file has them, but for their lists of commands, which are given beside. */
-export function othersOf({ branches, front }: BranchTree): { readonly head: object; readonly commands: readonly JournalEntry[] }[] {
+export function othersOf({
+  branches,
+  front,
+}: BranchTree): { readonly head: object; readonly commands: readonly JournalEntry[] }[] {
   const byId = new Map(branches.map((branch) => [branch.id, branch]));
-  return branches.filter(({ id }) => id !== front).map((branch) => {
-    const { end, digest, run } = branch;
-    const shared = sharedWith(branch, branch.parent === null ? undefined : byId.get(branch.parent));
-    const head = { ...placeOf(branch), ...(shared > 0 && { shared }), end, digest };
-    return { head, commands: run.journal.slice(shared) };
-  });
+  return branches
+    .filter(({ id }) => id !== front)
+    .map((branch) => {
+      const { end, digest, run } = branch;
+      const shared = sharedWith(branch, branch.parent === null ? undefined : byId.get(branch.parent));
+      const head = { ...placeOf(branch), ...(shared > 0 && { shared }), end, digest };
+      return { head, commands: run.journal.slice(shared) };
+    });
 }
 
 /** How many commands a branch begins with as its parent does. */
@@ -100,17 +108,22 @@ export function checkBranches(
   if (front.parent !== null && front.parent >= front.id) {
     return checker.complain(['branch', 'parent'], `must be below ${front.id}, not ${front.parent}`);
   }
-  const others = given.map((one, index) => ({ path: ['branches', index], branch: checker.parse(otherSchema, one, ['branches', index]) }));
+  const others = given.map((one, index) => ({
+    path: ['branches', index],
+    branch: checker.parse(otherSchema, one, ['branches', index]),
+  }));
   if (!checker.clean) return null;
   const found = new Map([[front.id, front]]);
   // A branch is younger than the one it was forked from, so that its parent has been read before it.
   for (const { path, branch } of others.sort((a, b) => a.branch!.id - b.branch!.id)) {
     const { id, parent, shared, commands, end, digest, ...about } = branch!;
     if (found.has(id)) return checker.complain([...path, 'id'], `${id} appears twice`);
-    if (parent !== null && parent >= id) return checker.complain([...path, 'parent'], `must be below ${id}, not ${parent}`);
+    if (parent !== null && parent >= id)
+      return checker.complain([...path, 'parent'], `must be below ${id}, not ${parent}`);
     const before = parent === null ? [] : found.get(parent)?.run.journal;
     if (before === undefined) return checker.complain([...path, 'parent'], `there is no branch ${parent}`);
-    if (shared > before.length) return checker.complain([...path, 'shared'], `must be at most ${before.length}, as many as its parent has`);
+    if (shared > before.length)
+      return checker.complain([...path, 'shared'], `must be at most ${before.length}, as many as its parent has`);
     const journal = [...before.slice(0, shared)];
     for (const [index, one] of commands.entries()) {
       const entry = checkEntry(checker, one, [...path, 'commands', index], journal.at(-1) ?? { at: 0, seq: 0 }, header);

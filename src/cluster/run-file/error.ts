@@ -43,7 +43,11 @@ export function problemsText(name: string, problems: readonly FileProblem[]): st
 }
 
 /** `my.yaml, line 3: nodes must be …`; a colon follows the field where the message is a sentence of its own. */
-export function placedText(name: string, { line, field, message }: FileProblem, lengthMax = MESSAGE_LENGTH_MAX): string {
+export function placedText(
+  name: string,
+  { line, field, message }: FileProblem,
+  lengthMax = MESSAGE_LENGTH_MAX,
+): string {
   const text = message.length <= lengthMax ? message : `${message.slice(0, lengthMax)}…`;
   const place = line === null ? name : `${name}, line ${line}`;
   return field === '' ? `${place}: ${text}` : `${place}: ${field}${SENTENCE.test(text) ? ':' : ''} ${text}`;

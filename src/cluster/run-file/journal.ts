@@ -3,8 +3,8 @@
  * other, the open one last: its name, its commands, and marks of how far it has got. Records are only ever added at the
  * end, so that whatever interrupts the writing leaves everything before it readable.
  *
- * Disks also damage what was written long ago. So each record has a checksum, and says to which branch it belongs and how
- * many commands come before it: a missing one is noticed. What everything else depends on is there twice.
+ * Disks also damage what was written long ago. So each record has a checksum, and says to which branch it belongs and
+ * how many commands come before it: a missing one is noticed. What everything else depends on is there twice.
  */
 import type { JournalEntry } from '../commands.ts';
 import type { Place } from '../run.ts';

@@ -62,12 +62,18 @@ export function readJson(text: string, limits: JsonLimits): unknown {
 function syntaxProblem(text: string, code: string, offset: number, length: number): string {
   if (text.trim() === '') return 'the file is empty';
   const found = text.slice(offset, offset + length);
-  if (['PropertyNameExpected', 'ValueExpected'].includes(code) && /^[}\]]/.test(found) && /,\s*$/.test(text.slice(Math.max(0, offset - SPACES_MAX), offset))) {
+  if (
+    ['PropertyNameExpected', 'ValueExpected'].includes(code) &&
+    /^[}\]]/.test(found) &&
+    /,\s*$/.test(text.slice(Math.max(0, offset - SPACES_MAX), offset))
+  ) {
     return `JSON has no comma before "${found}": remove it`;
   }
   if (code === 'InvalidSymbol' && /^[\w.+-]+$/.test(found)) {
     const isName = /^\s{0,9}:/.test(text.slice(offset + length, offset + length + 10));
-    return isName ? `the name of a field needs double quotes: ${shortened(found)}` : `${shortened(found)} is not a JSON value`;
+    return isName
+      ? `the name of a field needs double quotes: ${shortened(found)}`
+      : `${shortened(found)} is not a JSON value`;
   }
   return syntaxText[code] ?? 'this is not JSON';
 }
@@ -86,7 +92,10 @@ function checkJson(text: string, { name, line: first, listMax }: JsonLimits): vo
     if (container === undefined) return;
     const max = open.length === 2 && container.keys === null ? listMax : JSON_MEMBERS_MAX;
     if (++container.members > max) {
-      refuse(line, `there are more than ${max.toLocaleString('en')} ${container.keys === null ? 'entries' : 'fields'} here`);
+      refuse(
+        line,
+        `there are more than ${max.toLocaleString('en')} ${container.keys === null ? 'entries' : 'fields'} here`,
+      );
     }
   };
   const begin = (keys: Set<string> | null, line: number): void => {
@@ -114,7 +123,8 @@ function checkJson(text: string, { name, line: first, listMax }: JsonLimits): vo
         // It would be written as 0 again, and the file would not be the same.
         if (Object.is(value, -0)) refuse(line, 'write 0 instead of -0');
       },
-      onError: (code, offset, length, line) => refuse(line, syntaxProblem(text, printParseErrorCode(code), offset, length)),
+      onError: (code, offset, length, line) =>
+        refuse(line, syntaxProblem(text, printParseErrorCode(code), offset, length)),
     },
     { disallowComments: true, allowTrailingComma: false },
   );
@@ -144,8 +154,13 @@ export function linesOf(text: string, paths: readonly (readonly PropertyKey[])[]
     });
     return wanted;
   };
-  const seeValue = (_offset: number, _length: number, line: number, _character: number, path: () => JSONPath): boolean =>
-    see(path(), line);
+  const seeValue = (
+    _offset: number,
+    _length: number,
+    line: number,
+    _character: number,
+    path: () => JSONPath,
+  ): boolean => see(path(), line);
   visit(text, {
     onObjectBegin: seeValue,
     onArrayBegin: seeValue,

@@ -15,6 +15,10 @@ export const noteTexts = {
   answers: z.array(z.string().trim().min(1).max(ANSWER_LENGTH_MAX)).min(2).max(4).optional(),
 };
 /** `seq` 0: it was written before the run began, for whatever event comes at that time. */
-export const noteSchema = z.strictObject({ at: z.int().min(0).max(NOTE_TIME_MAX_US), seq: z.int().min(0), ...noteTexts });
+export const noteSchema = z.strictObject({
+  at: z.int().min(0).max(NOTE_TIME_MAX_US),
+  seq: z.int().min(0),
+  ...noteTexts,
+});
 /** What somebody wrote at a moment of the run. */
 export type RunNote = z.output<typeof noteSchema>;

@@ -86,7 +86,9 @@ export function parseSession(given: string, name: string): ReadSession {
 export function readSummary(text: string, name: string): SummaryOfFile | null {
   const lines = asWritten(text).split('\n');
   if (lines.pop() !== '' || !lines.every((one) => one === '' || unsealed(one)?.sealed === true)) return null;
-  const last = summarySchema.safeParse(readJson(unsealed(lines.at(-1)!)!.record, { name, line: lines.length, listMax: RUN_COMMANDS_MAX }));
+  const last = summarySchema.safeParse(
+    readJson(unsealed(lines.at(-1)!)!.record, { name, line: lines.length, listMax: RUN_COMMANDS_MAX }),
+  );
   if (!last.success) return null;
   const { head, header } = headIn(lines[0]!, 1, name);
   return { title: head.title, header, ...last.data.closed };
@@ -116,7 +118,8 @@ function headIn(text: string, line: number, name: string): { head: Head; header:
     if (!isFields(given) || given.synod !== 'journal') return checker.complain([], 'this is not a session journal');
     const version = checker.parse(versionSchema, given.version, ['version']);
     if (version === null) return null;
-    if (version > JOURNAL_FORMAT.version) return checker.complain(['version'], newerText(version, given.app, JOURNAL_FORMAT));
+    if (version > JOURNAL_FORMAT.version)
+      return checker.complain(['version'], newerText(version, given.app, JOURNAL_FORMAT));
     if (version > 1 && !found.sealed) return checker.complain([], 'this line is damaged');
     const head = checker.parse(headerSchema, migrate(given, version, JOURNAL_FORMAT), []);
     if (head === null) return null;
@@ -252,7 +255,8 @@ class Tree {
         if (isMark) {
           end = this.#mark(given, line, before);
           marked = index;
-        } else entries.push(checked(this.#name, line, (checker) => checkEntry(checker, given, [], before, this.#header)));
+        } else
+          entries.push(checked(this.#name, line, (checker) => checkEntry(checker, given, [], before, this.#header)));
       } catch (error) {
         if (!(error instanceof RunFileError)) throw error;
         why = ` (${error.message})`;
@@ -263,11 +267,18 @@ class Tree {
       this.#unmarked.push(about.id);
     }
     const gone = wanted - entries.length;
-    if (gone > 0) this.#lost.push(`“${about.name}” has lost its last ${gone === 1 ? 'command' : `${gone} commands`}${why}.`);
+    if (gone > 0)
+      this.#lost.push(`“${about.name}” has lost its last ${gone === 1 ? 'command' : `${gone} commands`}${why}.`);
     else if (why !== '' || marked < 0) this.#lost.push(`“${about.name}” has lost its end${why}.`);
     const { digest, at, seq } = end;
     const run = { header: this.#header, journal: entries };
-    this.#found.set(about.id, { ...about, parent: parent === undefined ? null : about.parent, run, end: { at, seq }, digest });
+    this.#found.set(about.id, {
+      ...about,
+      parent: parent === undefined ? null : about.parent,
+      run,
+      end: { at, seq },
+      digest,
+    });
   }
 
   #mark(given: Fields, line: number, before: Place): Place & { readonly digest: string | null } {

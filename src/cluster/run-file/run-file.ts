@@ -212,7 +212,10 @@ function treeFields(tree: BranchTree): string[] {
     return `    ${JSON.stringify(head).slice(0, -1)},"commands":[${list === '' ? '' : `\n${list}\n    `}]}`;
   });
   if (others.length === 0 && front.name === lone.name) return [];
-  return [`"branch": ${JSON.stringify(placeOf(front))}`, ...(others.length === 0 ? [] : [`"branches": [\n${others.join(',\n')}\n  ]`])];
+  return [
+    `"branch": ${JSON.stringify(placeOf(front))}`,
+    ...(others.length === 0 ? [] : [`"branches": [\n${others.join(',\n')}\n  ]`]),
+  ];
 }
 
 function checkFile(checker: Checker, given: unknown, options: ParseOptions): OpenedRunFile | null {

@@ -7,7 +7,16 @@ import { clientSchema } from '../client-settings.ts';
 import { commandSchema, spokenCommandSchema, type Command, type JournalEntry } from '../commands.ts';
 import { LEADER } from '../leader.ts';
 import { namesLeader } from '../leader-word.ts';
-import { checkClients, clientCountSchema, ENGINE_VERSION, EXACT_ENGINES, proposingClient, seedSchema, type Place, type RunHeader } from '../run.ts';
+import {
+  checkClients,
+  clientCountSchema,
+  ENGINE_VERSION,
+  EXACT_ENGINES,
+  proposingClient,
+  seedSchema,
+  type Place,
+  type RunHeader,
+} from '../run.ts';
 import { isFields, type Checker } from './checker.ts';
 
 /** Longest virtual time of a run in a file, µs: some thirty years. */
@@ -64,11 +73,15 @@ export function checkHeader(checker: Checker, given: unknown, path: Path): RunHe
   const strange = header.nodes.findIndex((node, index) => node !== index + 1);
   if (strange >= 0) return checker.complain([...path, 'nodes', strange], `must be ${strange + 1}: nodes count from 1`);
   const { mutant } = header;
-  const found = mutant === undefined || checker.attempt(() => mutantNamed(header.protocol, mutant), [...path, 'mutant']);
+  const found =
+    mutant === undefined || checker.attempt(() => mutantNamed(header.protocol, mutant), [...path, 'mutant']);
   if (found === null) return null;
   const protocol = protocolOf(header);
   const config = checker.attempt(() => protocol.config(header.config, header.nodes), [...path, 'config']);
-  const network = checker.attempt(() => completeNetwork(header.network, defaultNetwork(header.engine)), [...path, 'network']);
+  const network = checker.attempt(
+    () => completeNetwork(header.network, defaultNetwork(header.engine)),
+    [...path, 'network'],
+  );
   const clients = checker.attempt(() => checkClients(protocol, header.clients), [...path, 'clients']);
   const client = proposingClient(protocol, header.client);
   const stranger = client.proposers.findIndex((node) => node > header.nodes.length);
@@ -76,7 +89,9 @@ export function checkHeader(checker: Checker, given: unknown, path: Path): RunHe
     const proposer = client.proposers[stranger]!;
     return checker.complain([...path, 'client', 'proposers', stranger], noNode(proposer, header));
   }
-  return config === null || network === null || clients === null ? null : { ...header, config, network, clients, client };
+  return config === null || network === null || clients === null
+    ? null
+    : { ...header, config, network, clients, client };
 }
 
 /** A command at its place; null when there were problems. @param before the place it must not come before */
@@ -101,14 +116,26 @@ export function checkEntry(
   if (scripted !== undefined && scripted >= script.length) {
     return checker.complain([...path, 'scripted'], `there is no such command: the script has ${script.length}`);
   }
-  return { at: entry.at, seq: entry.seq, command, ...(scripted !== undefined && { scripted }), ...(refused && { refused }) };
+  return {
+    at: entry.at,
+    seq: entry.seq,
+    command,
+    ...(scripted !== undefined && { scripted }),
+    ...(refused && { refused }),
+  };
 }
 
 /**
  * A command as it stands in a file; null when there were problems.
  * @param scripted whether it can name the leader. @default false
  */
-export function checkCommand(checker: Checker, given: unknown, path: Path, header: RunHeader, scripted = false): Command | null {
+export function checkCommand(
+  checker: Checker,
+  given: unknown,
+  path: Path,
+  header: RunHeader,
+  scripted = false,
+): Command | null {
   const command = checker.parse(scripted && namesLeader(given) ? spokenCommandSchema : commandSchema, given, path);
   if (command === null) return null;
   for (const { node, path: inner } of nodesOf(command)) {
@@ -163,7 +190,9 @@ function nodesOf(command: Command): { readonly node: NodeId; readonly path: Path
         { node: command.to, path: ['to'] },
       ];
     case 'add':
-      return (['node', 'beside'] as const).flatMap((key) => (command[key] === undefined ? [] : [{ node: command[key], path: [key] }]));
+      return (['node', 'beside'] as const).flatMap((key) =>
+        command[key] === undefined ? [] : [{ node: command[key], path: [key] }],
+      );
     default:
       return 'node' in command && command.node !== undefined ? [{ node: command.node, path: ['node'] }] : [];
   }

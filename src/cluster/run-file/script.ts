@@ -49,7 +49,12 @@ const conditionalSchema = z.strictObject({
 });
 
 /** A header with the script that stands beside it in a file; null when there were problems. */
-export function withScript(checker: Checker, header: RunHeader, given: readonly unknown[], path: Path): RunHeader | null {
+export function withScript(
+  checker: Checker,
+  header: RunHeader,
+  given: readonly unknown[],
+  path: Path,
+): RunHeader | null {
   const script: ScriptedCommand[] = [];
   for (let index = 0; index < given.length && !checker.full; index++) {
     const one = checkScripted(checker, given[index], [...path, index], header);

@@ -31,6 +31,7 @@ export function newerEngineText(engine: number, own: number): string {
 
 /** What to say of a file whose version is newer. @param app the program that wrote it, if it says so */
 export function newerText(version: number, app: unknown, format: Format): string {
-  const writer = typeof app === 'string' && app.length <= 40 ? `Synod ${JSON.stringify(app).slice(1, -1)}` : 'a newer Synod';
+  const writer =
+    typeof app === 'string' && app.length <= 40 ? `Synod ${JSON.stringify(app).slice(1, -1)}` : 'a newer Synod';
   return `the file has version ${version}, written by ${writer}; this Synod reads up to version ${format.version}: update it to open the file`;
 }

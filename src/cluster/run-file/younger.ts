@@ -19,7 +19,9 @@ function isYoung(command: Command, settings: readonly string[]): boolean {
       return settings.some((name) => Object.hasOwn(command.config, name));
     case 'network':
     case 'link':
-      return linkFaults.some((fault) => !isKnownTo(ENGINE_FIRST_KEPT, fault) && Object.hasOwn(command.settings ?? {}, fault.name));
+      return linkFaults.some(
+        (fault) => !isKnownTo(ENGINE_FIRST_KEPT, fault) && Object.hasOwn(command.settings ?? {}, fault.name),
+      );
     default:
       return false;
   }

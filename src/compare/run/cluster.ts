@@ -39,10 +39,17 @@ export class ComparedCluster {
   /** Nodes that may look different from how they last showed themselves. */
   private readonly stale = new Set<NodeId>();
 
-  constructor(start: ComparedStart, options: InlineOptions = {}, from?: ClusterMoment & { readonly journal: readonly JournalEntry[] }) {
+  constructor(
+    start: ComparedStart,
+    options: InlineOptions = {},
+    from?: ClusterMoment & { readonly journal: readonly JournalEntry[] },
+  ) {
     const { header, expected } = start;
     this.start = start;
-    this.cluster = from === undefined ? new InlineCluster(header, options) : InlineCluster.resume({ header, journal: [...from.journal] }, from.checkpoint, options);
+    this.cluster =
+      from === undefined
+        ? new InlineCluster(header, options)
+        : InlineCluster.resume({ header, journal: [...from.journal] }, from.checkpoint, options);
     this.measures = from?.measures.copy() ?? new Measures(header);
     this.judge = expected && new ExpectationJudge(expected, this.cluster.scheduler.protocol);
     this.earlier = from?.marks ?? [];

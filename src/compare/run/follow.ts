@@ -15,7 +15,8 @@ const ITS_OWN: ReadonlySet<CommandType> = new Set(['packet', 'fire', 'configure'
  */
 export function followed(command: Command, protocol: AnyProtocol, actors: readonly NodeId[]): Command | null {
   if (ITS_OWN.has(command.type)) return null;
-  if (command.type === 'partition') return { type: 'partition', groups: groupsOf(command.groups, actors).map((group) => [...group]) };
+  if (command.type === 'partition')
+    return { type: 'partition', groups: groupsOf(command.groups, actors).map((group) => [...group]) };
   const translated = commandFor(protocol, command);
   if (typeof translated === 'string') throw new CommandError(`this ${translated}`);
   const parsed = commandSchema.safeParse(translated);
@@ -25,7 +26,9 @@ export function followed(command: Command, protocol: AnyProtocol, actors: readon
 
 /** The same islands for others: who is missing there is left out, servers that nobody named join the largest. */
 function groupsOf(groups: Groups, actors: readonly NodeId[]): Groups {
-  const there = groups.map((group) => group.filter((node) => actors.includes(node))).filter((group) => group.length > 0);
+  const there = groups
+    .map((group) => group.filter((node) => actors.includes(node)))
+    .filter((group) => group.length > 0);
   const named = new Set(there.flat());
   const others = actors.filter((node) => !isClient(node) && !named.has(node));
   const largest = there.reduce<readonly NodeId[]>((best, group) => (group.length > best.length ? group : best), []);

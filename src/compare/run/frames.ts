@@ -1,6 +1,6 @@
 /**
- * Frames of a compared cluster for its watcher: what has happened since the last one. After a step through time, or when the
- * watcher has fallen behind, a frame has the whole world instead.
+ * Frames of a compared cluster for its watcher: what has happened since the last one. After a step through time, or
+ * when the watcher has fallen behind, a frame has the whole world instead.
  */
 import type { LogMark } from '../../cluster/event-log.ts';
 import { FRAME_EVENTS_MAX, FRAMES_UNACKNOWLEDGED_MAX, type Transport } from '../../cluster/frames.ts';
@@ -49,7 +49,15 @@ export class ComparedFrames {
     if (whole) this.views.clear();
     const views = this.changedIn(one);
     [this.known, this.mark] = [one, end];
-    return { run: this.run, frame: ++this.frames, events, views: `[${views.join()}]`, now, transport, world: whole ? forkWorld(one.measures.world) : null };
+    return {
+      run: this.run,
+      frame: ++this.frames,
+      events,
+      views: `[${views.join()}]`,
+      now,
+      transport,
+      world: whole ? forkWorld(one.measures.world) : null,
+    };
   }
 
   /** After most steps, a node looks as it did before. */

@@ -1,7 +1,7 @@
 /**
- * Several clusters that run at the same pace, in one thread. Before anything is done to them they have all come to the same
- * microsecond, so that a fault strikes them at the same virtual time: threads of their own could not promise that. Each is a run
- * like any other all the same: on threads, it gives the same events.
+ * Several clusters that run at the same pace, in one thread. Before anything is done to them they have all come to the
+ * same microsecond, so that a fault strikes them at the same virtual time: threads of their own could not promise that.
+ * Each is a run like any other all the same: on threads, it gives the same events.
  */
 import { CommandError } from '../../cluster/command-error.ts';
 import type { Command, CommandType } from '../../cluster/commands.ts';
@@ -15,8 +15,8 @@ import { ComparedFrames } from './frames.ts';
 import { Together } from './together.ts';
 
 /**
- * Wall time between two frames, and between two pieces of news, ms. Packets move evenly between frames; four stages that render
- * again for every picture would use up the time in which they are drawn.
+ * Wall time between two frames, and between two pieces of news, ms. Packets move evenly between frames; four stages
+ * that render again for every picture would use up the time in which they are drawn.
  */
 const FRAME_MS = 33;
 const NEWS_MS = 200;
@@ -65,7 +65,13 @@ export class LiveComparison {
   private unsaid = true;
 
   /** @param clock wall time in ms */
-  constructor(comparison: number, starts: readonly ComparedStart[], transport: Transport, tell: (message: FromLive) => void, clock: () => number) {
+  constructor(
+    comparison: number,
+    starts: readonly ComparedStart[],
+    transport: Transport,
+    tell: (message: FromLive) => void,
+    clock: () => number,
+  ) {
     this.comparison = comparison;
     this.transport = transport;
     this.tell = tell;
@@ -97,13 +103,19 @@ export class LiveComparison {
   }
 
   hear(message: ToLive): void {
-    if (message.type === 'acknowledge') return message.frames.forEach(({ cluster, frame }) => this.frames[cluster]?.acknowledge(frame));
+    if (message.type === 'acknowledge')
+      return message.frames.forEach(({ cluster, frame }) => this.frames[cluster]?.acknowledge(frame));
     const { id, request } = message;
     try {
       this.tell({ type: 'answer', id, value: this.answer(request) });
     } catch (error) {
       const bug = !(error instanceof Refusal);
-      this.tell({ type: 'refusal', id, error: error instanceof Error ? (bug ? (error.stack ?? error.message) : error.message) : String(error), bug });
+      this.tell({
+        type: 'refusal',
+        id,
+        error: error instanceof Error ? (bug ? (error.stack ?? error.message) : error.message) : String(error),
+        bug,
+      });
     }
   }
 
@@ -273,9 +285,25 @@ export class LiveComparison {
     this.unsaid = false;
     const { comparison, seeks, transport, shown } = this;
     const measured = shown.clusters.map((one) => one.measured());
-    const gaps = this.live.clusters.map(({ cluster, measures }) => (cluster.scheduler.protocol.leaders ? [...measures.gaps] : []));
+    const gaps = this.live.clusters.map(({ cluster, measures }) =>
+      cluster.scheduler.protocol.leaders ? [...measures.gaps] : [],
+    );
     const [undo, redo] = [this.done.at(-1)?.command ?? null, this.undone.at(-1)?.done.command ?? null];
-    this.tell({ type: 'news', news: { comparison, at: shown.now, end: this.now, seeks, transport, measured, gaps, deeds: this.deeds(), undo, redo } });
+    this.tell({
+      type: 'news',
+      news: {
+        comparison,
+        at: shown.now,
+        end: this.now,
+        seeks,
+        transport,
+        measured,
+        gaps,
+        deeds: this.deeds(),
+        undo,
+        redo,
+      },
+    });
   }
 
   private deeds(): Deed[] {

@@ -18,7 +18,10 @@ export interface ComparisonStart {
 
 /** @param given used instead of the file's own seed; `null`: none is. @param drawn used when the file has none */
 export function startOf({ title, compared }: ReadComparison, given: number | null, drawn: number): ComparisonStart {
-  const runs = compared.map(({ title: own, scenario }) => ({ own, run: scenarioRun(given === null ? scenario : { ...scenario, seed: given }, drawn) }));
+  const runs = compared.map(({ title: own, scenario }) => ({
+    own,
+    run: scenarioRun(given === null ? scenario : { ...scenario, seed: given }, drawn),
+  }));
   const [{ run: first }] = runs as [(typeof runs)[number]];
   return {
     title,

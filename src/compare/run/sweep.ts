@@ -19,13 +19,14 @@ interface SweepPiece {
 
 /** Plays a piece, and tells of each seed. */
 export function* sweepJob({ starts, until, seeds }: SweepPiece): Generator<SeedResult, null> {
-  for (const seed of seeds) yield { type: 'seed', seed, measured: starts.map((start) => measuredWith(start, seed, until)) };
+  for (const seed of seeds)
+    yield { type: 'seed', seed, measured: starts.map((start) => measuredWith(start, seed, until)) };
   return null;
 }
 
 function measuredWith({ title, header }: ComparedStart, seed: number, until: number): Measured {
   const one = new ComparedCluster({ title, header: { ...header, seed }, expected: null });
-  for (let at = 0; at < until; ) one.runUntil((at = Math.min(until, at + STRETCH_US)));
+  for (let at = 0; at < until;) one.runUntil((at = Math.min(until, at + STRETCH_US)));
   return one.measured();
 }
 

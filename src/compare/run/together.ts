@@ -6,7 +6,9 @@ import { ComparedCluster, type ClusterMoment, type ComparedStart } from './clust
 const SPACING_US = 2_000_000;
 /** With more moments than this, every other one is let go. */
 const MOMENTS_MAX = 128;
-/** Events that are kept, bytes: more than happen between two frames. Earlier events are executed again from a moment. */
+/**
+ * Events that are kept, bytes: more than happen between two frames. Earlier events are executed again from a moment.
+ */
 const KEEP_BYTES = 1024 * 1024;
 
 /** All clusters at one time, µs. */
@@ -34,7 +36,9 @@ export class Together {
 
   static begin(starts: readonly ComparedStart[]): Together {
     // What is expected is about a run that is over.
-    const clusters = starts.map((start) => new ComparedCluster({ ...start, expected: null }, { keepBytes: KEEP_BYTES }));
+    const clusters = starts.map(
+      (start) => new ComparedCluster({ ...start, expected: null }, { keepBytes: KEEP_BYTES }),
+    );
     return new Together(clusters, 0, [momentOf(clusters, 0)], SPACING_US);
   }
 
@@ -64,19 +68,25 @@ export class Together {
   }
 
   /**
-   * The same clusters at an earlier time, with what was done to them up to then. They go on by themselves; these stay as they are.
+   * The same clusters at an earlier time, with what was done to them up to then. They go on by themselves; these stay
+   * as they are.
    * @param commands how many each had carried out, for a time at which several were given
    */
   at(at: number, commands?: readonly number[]): Together {
     const limits = commands ?? this.clusters.map(() => Infinity);
-    const index = this.moments.findLastIndex((moment) => moment.at <= at && moment.clusters.every(({ checkpoint }, i) => checkpoint.scheduler.commands <= limits[i]!));
+    const index = this.moments.findLastIndex(
+      (moment) =>
+        moment.at <= at && moment.clusters.every(({ checkpoint }, i) => checkpoint.scheduler.commands <= limits[i]!),
+    );
     const clusters = this.clusters.map((one, i) => earlier(one, this.moments[index]!.clusters[i]!, at, limits[i]!));
     return new Together(clusters, at, this.moments.slice(0, index + 1), this.spacing);
   }
 
   /** When the next command was given after a time, µs; Infinity: none was. */
   commandAfter(at: number): number {
-    return Math.min(...this.clusters.map(({ cluster }) => cluster.scheduler.journal.find((entry) => entry.at > at)?.at ?? Infinity));
+    return Math.min(
+      ...this.clusters.map(({ cluster }) => cluster.scheduler.journal.find((entry) => entry.at > at)?.at ?? Infinity),
+    );
   }
 
   /** Gives a cluster a command now. @throws CommandError, and nothing has changed. */
@@ -93,7 +103,12 @@ function momentOf(clusters: readonly ComparedCluster[], at: number): Moment {
 }
 
 /** What was done to a cluster is done again; its script does its own part again by itself. */
-function earlier({ start, cluster: { scheduler } }: ComparedCluster, from: ClusterMoment, at: number, commands: number): ComparedCluster {
+function earlier(
+  { start, cluster: { scheduler } }: ComparedCluster,
+  from: ClusterMoment,
+  at: number,
+  commands: number,
+): ComparedCluster {
   const { journal } = scheduler;
   const one = new ComparedCluster(start, { keepBytes: KEEP_BYTES }, { ...from, journal });
   for (const { at: given, command, scripted } of journal.slice(from.checkpoint.scheduler.commands, commands)) {

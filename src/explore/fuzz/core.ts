@@ -3,7 +3,11 @@ import type { NodeId } from '../../protocol/protocol.ts';
 import { nextFloat, nextInteger, type Random } from '../../protocol/random.ts';
 
 /** Some servers that do: as few as can be, or a few more. */
-export function drawCore(random: Random, servers: readonly NodeId[], suffices: (core: readonly NodeId[]) => boolean): readonly NodeId[] {
+export function drawCore(
+  random: Random,
+  servers: readonly NodeId[],
+  suffices: (core: readonly NodeId[]) => boolean,
+): readonly NodeId[] {
   let core = servers;
   const most = nextInteger(random, 0, servers.length);
   for (const node of shuffled(random, servers).slice(0, most)) {

@@ -1,4 +1,6 @@
-/** Draws what can happen to packets: any network, links with settings of their own, cuts, packets dealt with one by one. */
+/**
+ * Draws what can happen to packets: any network, links with settings of their own, cuts, packets dealt with one by one.
+ */
 import { packetActions, type Command } from '../../cluster/commands.ts';
 import { actorsOf, type RunHeader } from '../../cluster/run.ts';
 import { drawLatency } from '../../network/faults/latency.ts';
@@ -23,7 +25,10 @@ export function randomNetwork(random: Random): NetworkSettings {
 /** Settings for one direction: all of them, those of one fault, or none of its own any more. */
 export function randomLink(random: Random, header: RunHeader): Command {
   const nodes = actorsOf(header);
-  const direction = nextItem(random, directionsWhere(nodes.length > 1 ? nodes : [...nodes, NODES_MAX], () => true));
+  const direction = nextItem(
+    random,
+    directionsWhere(nodes.length > 1 ? nodes : [...nodes, NODES_MAX], () => true),
+  );
   const all = randomNetwork(random);
   const { name } = nextItem(random, drawnLinkFaults);
   const settings = nextItem(random, [all, { [name]: all[name]! }, null]);
@@ -46,7 +51,11 @@ export function randomCut(random: Random, header: RunHeader): Command {
 export function randomPattern(random: Random, header: RunHeader): Command {
   const { name, picks } = nextItem(random, drawnCutFaults);
   const nodes = actorsOf(header).filter(() => nextFloat(random) < 0.5);
-  return { type: 'cut-pattern', pattern: name, nodes: nodes.slice(0, nextInteger(random, picks.min, Math.min(picks.max, 7))) };
+  return {
+    type: 'cut-pattern',
+    pattern: name,
+    nodes: nodes.slice(0, nextInteger(random, picks.min, Math.min(picks.max, 7))),
+  };
 }
 
 /** All that is cut is mended, or now and then only some links, whether they are cut or not. */

@@ -9,7 +9,10 @@ import { isLog, randomActor } from './draw-log.ts';
 
 /** Settings of a fault of a node. @param safe no fault that breaks what the protocols assume. */
 export function randomFault(random: Random, header: RunHeader, safe: boolean): Command {
-  const fault = nextItem(random, drawnNodeFaults.filter((one) => !safe || !one.unsafe));
+  const fault = nextItem(
+    random,
+    drawnNodeFaults.filter((one) => !safe || !one.unsafe),
+  );
   return { type: 'fault', node: randomNode(random, header), fault: fault.name, settings: fault.swarm(random) };
 }
 

@@ -28,7 +28,12 @@ export function drawProposals(random: Random, header: RunHeader, times: (random:
 }
 
 /** All of the core that can propose does so once more, in a slot known to all, or one that is new. */
-export function lateProposals(random: Random, header: RunHeader, { core, at, quietAt }: LivenessPhase, slots: number): TimedCommand[] {
+export function lateProposals(
+  random: Random,
+  header: RunHeader,
+  { core, at, quietAt }: LivenessPhase,
+  slots: number,
+): TimedCommand[] {
   const proposers = (proposersOf(header) ?? []).filter((node) => core.includes(node));
   return shuffled(random, proposers).map((node) => {
     const slot = nextInteger(random, 1, slots + 1);

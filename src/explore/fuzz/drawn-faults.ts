@@ -1,6 +1,7 @@
 /**
- * The faults that the fuzzer draws: those of engine 3. A seed is known by what it gives, so that one more fault must not
- * change the draws of all seeds; one that came later is drawn by the plan of a protocol that came with it or after it.
+ * The faults that the fuzzer draws: those of engine 3. A seed is known by what it gives, so that one more fault must
+ * not change the draws of all seeds; one that came later is drawn by the plan of a protocol that came with it or after
+ * it.
  */
 import { cutFaults, linkFaults, nodeFaults } from '../../network/faults/registry.ts';
 import { ENGINE_FIRST_KEPT, isKnownTo } from '../../protocol/engine.ts';

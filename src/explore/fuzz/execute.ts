@@ -48,7 +48,10 @@ export interface Executed {
 }
 
 /** Yields now and then, so that others can be heard. @param options a benchmark may turn the live checks off */
-export function* executing({ header, until, liveness, only }: FuzzRun, options: InlineOptions = {}): Generator<void, Executed> {
+export function* executing(
+  { header, until, liveness, only }: FuzzRun,
+  options: InlineOptions = {},
+): Generator<void, Executed> {
   const execution = new Execution(header, (check) => only?.includes(check) ?? true, options);
   const unsafeUntil = liveness?.at ?? until;
   for (let look = 1; look <= LOOKS; look++) {
@@ -60,7 +63,7 @@ export function* executing({ header, until, liveness, only }: FuzzRun, options: 
   execution.eventsMax += EVENTS_HEALED_MAX;
   if (liveness === null) return execution.judged(null);
   const stretch = Math.ceil((until - liveness.at) / LOOKS_HEALED);
-  for (let limit = liveness.at; limit < until; ) {
+  for (let limit = liveness.at; limit < until;) {
     limit = Math.min(until, limit + stretch);
     yield* execution.going(limit);
     if (execution.failed) return execution.stopped();
@@ -115,7 +118,10 @@ class Execution {
     const { at, check, slot, text, events } = first;
     // One step can break several; there is no place between them.
     const last = violations.find((one, i) => one.seq >= first.seq && violations[i + 1]?.seq !== one.seq + 1)!;
-    return this.over({ at, seq: last.seq + 1 }, { violation: { check, slot, text, events }, live: null, history: 'none' });
+    return this.over(
+      { at, seq: last.seq + 1 },
+      { violation: { check, slot, text, events }, live: null, history: 'none' },
+    );
   }
 
   /** What was promised did not happen. */
@@ -130,9 +136,11 @@ class Execution {
   /** No check has failed on the way; what clients saw is left. */
   judged(live: boolean | null): Executed {
     const history = this.recorder?.history() ?? null;
-    if (history === null || history.calls.length === 0) return this.over(this.end, { violation: null, live, history: 'none' });
+    if (history === null || history.calls.length === 0)
+      return this.over(this.end, { violation: null, live, history: 'none' });
     const verdict = checkHistory(history, { statesMax: STATES_MAX });
-    const violation = verdict.type === 'violation' && this.counts(LINEARIZABILITY) ? contradictionIn(history, verdict.failure) : null;
+    const violation =
+      verdict.type === 'violation' && this.counts(LINEARIZABILITY) ? contradictionIn(history, verdict.failure) : null;
     return this.over(this.end, { violation, live, history: verdict.type === 'unknown' ? 'unknown' : 'judged' });
   }
 

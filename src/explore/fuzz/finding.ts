@@ -33,7 +33,8 @@ export function sizeOf({ run, end, events }: Executed): RunSize {
 function scenarioOf({ run, end }: Executed, { check, text }: Violation): string | null {
   if (check === LIVENESS) return null;
   const { protocol, mutant } = run.header;
-  const broken = mutant === undefined ? '' : ` The protocol is broken on purpose: ${mutantNamed(protocol, mutant).meaning}`;
+  const broken =
+    mutant === undefined ? '' : ` The protocol is broken on purpose: ${mutantNamed(protocol, mutant).meaning}`;
   return toScenario(run, {
     title: `${check} violated`,
     about: `Found by the fuzzer: ${text}.${broken}`,

@@ -83,7 +83,10 @@ export class FuzzPlan implements Plan {
   }
 
   private progress(): JobProgress {
-    return sumOf(this.shares.flatMap(({ progress }) => progress ?? []), this.request.runs);
+    return sumOf(
+      this.shares.flatMap(({ progress }) => progress ?? []),
+      this.request.runs,
+    );
   }
 
   private shareOf(piece: JobRequest): Share | undefined {

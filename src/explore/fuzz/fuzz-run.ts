@@ -55,23 +55,39 @@ function drawRun(target: FuzzTarget, seed: number): FuzzRun {
   const until = nextInteger(random, ...plan.duration(header.config));
   const times = drawTimes(random, until);
   const proposals = drawProposals(random, header, times);
-  const faults = drawCommands(random, header, kindsOf(plan, header, members), nextInteger(random, 0, COMMANDS_MAX), times);
+  const faults = drawCommands(
+    random,
+    header,
+    kindsOf(plan, header, members),
+    nextInteger(random, 0, COMMANDS_MAX),
+    times,
+  );
   const erasures = members === 'erased' ? drawErasures(random, header, until) : [];
   const script = [...proposals.script, ...faults, ...erasures].sort((a, b) => a.at - b.at);
   const healed = members === 'open' ? null : drawHealing(random, plan, header, members, script, until);
   if (healed === null) return { header: { ...header, script }, until, liveness: null };
   const late = lateProposals(random, header, healed.liveness, proposals.slots);
-  return { header: { ...header, script: [...script, ...healed.script, ...late] }, until: healed.liveness.deadline, liveness: healed.liveness };
+  return {
+    header: { ...header, script: [...script, ...healed.script, ...late] },
+    until: healed.liveness.deadline,
+    liveness: healed.liveness,
+  };
 }
 
-function drawHeader(random: Random, plan: AnyFuzzPlan, seed: number, { protocol: name, mutant, nodes: given }: FuzzTarget): RunHeader {
+function drawHeader(
+  random: Random,
+  plan: AnyFuzzPlan,
+  seed: number,
+  { protocol: name, mutant, nodes: given }: FuzzTarget,
+): RunHeader {
   const protocol = protocolNamed(name);
   const drawn = nextItem(random, SIZES);
   const count = given ?? drawn;
   const nodes = Array.from({ length: count }, (_, i) => i + 1);
   const shape: unknown = plan.shape(random, nodes);
   const clients = protocol.clients > 0 ? nextItem(random, [1, 2, 2]) : 0;
-  // What takes clients many operations to show has time to in a network that is quick and sound, until something is done to it.
+  // What takes clients many operations to show has time to in a network that is quick and sound, until something is
+  // done to it.
   const sound = clients > 0 && nextFloat(random) < 0.5;
   return createHeader(protocol, {
     nodes: count,

@@ -43,16 +43,29 @@ export function drawHealing(
   const reach = drawReach(random, header, core, members === 'fixed' ? links : 'all, and no others');
   const bound = links === 'one' ? boundIn(reach, suffices) : [...core, ...clientsOf(clients)];
   const quietAt = at + nextInteger(random, 1, QUIET_AFTER_US);
-  const liveness = { at, core: bound, quietAt, deadline: quietAt + STRAGGLERS_US + plan.patience(config, actorsOf(header).length) };
+  const liveness = {
+    at,
+    core: bound,
+    quietAt,
+    deadline: quietAt + STRAGGLERS_US + plan.patience(config, actorsOf(header).length),
+  };
   const healed = healing(random, header, broken, reach, at);
   if (clients === 0) return { liveness, script: healed };
   // Clients finish what they are at, and ask for nothing new.
   const { load } = config as { readonly load: object };
-  return { liveness, script: [...healed, { at: quietAt, command: { type: 'configure', config: { load: { ...load, sessions: 0 } } } }] };
+  return {
+    liveness,
+    script: [...healed, { at: quietAt, command: { type: 'configure', config: { load: { ...load, sessions: 0 } } } }],
+  };
 }
 
 /** The core by itself; or servers of it that reach each other as they must, whatever else is cut. */
-function drawReach(random: Random, header: RunHeader, core: readonly NodeId[], links: 'all' | 'one' | 'all, and no others'): Reach {
+function drawReach(
+  random: Random,
+  header: RunHeader,
+  core: readonly NodeId[],
+  links: 'all' | 'one' | 'all, and no others',
+): Reach {
   const actors = actorsOf(header);
   const partly = nextFloat(random) < 0.7;
   if (!partly || links === 'all, and no others') return apart([...core, ...clientsOf(header.clients)], actors);
@@ -63,7 +76,10 @@ function drawReach(random: Random, header: RunHeader, core: readonly NodeId[], l
   });
 }
 
-/** Who must have done all that it was asked for, in the end: the clients, and every server that whoever can lead reaches. */
+/**
+ * Who must have done all that it was asked for, in the end: the clients, and every server that whoever can lead
+ * reaches.
+ */
 function boundIn(reach: Reach, suffices: (some: readonly NodeId[]) => boolean): readonly NodeId[] {
   const leaders = reach.up.filter((node) => !isClient(node) && suffices(joinedTo(node, reach)));
   return reach.up.filter((node) => leaders.every((leader) => joinedTo(leader, reach).includes(node)));

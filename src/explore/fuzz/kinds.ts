@@ -14,9 +14,9 @@ import { commonKinds, type Draw, type Kinds } from './swarm.ts';
 const TIMING_FAULTS = ['clock', 'freeze', 'slow-disk'];
 
 /**
- * What becomes of the members. `fixed`: nothing. `erased`: a server loses its disk, and becomes a new member. `changing`:
- * the log takes servers out and in again. `open`: all of that, and servers come and go for good; such a run can lose
- * its quorum, so nothing is promised of it.
+ * What becomes of the members. `fixed`: nothing. `erased`: a server loses its disk, and becomes a new member.
+ * `changing`: the log takes servers out and in again. `open`: all of that, and servers come and go for good; such a run
+ * can lose its quorum, so nothing is promised of it.
  */
 export type Members = 'fixed' | 'erased' | 'changing' | 'open';
 
@@ -36,7 +36,11 @@ const operations: Kinds = {
   operate: {
     does: (random, header) => {
       const node = nextItem(random, clientsOf(header.clients));
-      return { type: 'request', node, request: { type: 'operate', operation: randomOperation(random), server: randomServer(random, header) } };
+      return {
+        type: 'request',
+        node,
+        request: { type: 'operate', operation: randomOperation(random), server: randomServer(random, header) },
+      };
     },
   },
 };
@@ -65,12 +69,17 @@ const open: Kinds = {
 export function kindsOf(plan: AnyFuzzPlan, header: RunHeader, members: Members): Kinds {
   const { reconfigure, requests = {} } = plan;
   const asked = Object.entries(requests).map(([name, request]) => {
-    return [name, { does: (random: Random, run: RunHeader) => ({ type: 'request', node: randomServer(random, run), request }) }] as const;
+    return [
+      name,
+      { does: (random: Random, run: RunHeader) => ({ type: 'request', node: randomServer(random, run), request }) },
+    ] as const;
   });
   return {
     ...commonKinds,
     ...(header.clients > 0 && clientKinds),
-    ...(reconfigure !== undefined && { configure: { does: (random: Random) => ({ type: 'configure', config: reconfigure(random) }) } }),
+    ...(reconfigure !== undefined && {
+      configure: { does: (random: Random) => ({ type: 'configure', config: reconfigure(random) }) },
+    }),
     ...Object.fromEntries(asked),
     ...(header.clients > 0 && operations),
     ...(plan.timed?.(header.config) === true && { fault: { does: drawTimelyFault } }),
@@ -82,7 +91,13 @@ export function kindsOf(plan: AnyFuzzPlan, header: RunHeader, members: Members):
 export function drawMembers(random: Random, plan: AnyFuzzPlan, header: RunHeader): Members {
   if (!isLog(header)) return 'fixed';
   const { nodes, config } = header;
-  const survives = nodes.every((lost) => plan.suffices(config, nodes, nodes.filter((node) => node !== lost)));
+  const survives = nodes.every((lost) =>
+    plan.suffices(
+      config,
+      nodes,
+      nodes.filter((node) => node !== lost),
+    ),
+  );
   return nextItem<Members>(random, ['fixed', 'fixed', 'changing', 'open', survives ? 'erased' : 'fixed']);
 }
 

@@ -4,7 +4,9 @@ import type { NodeId } from '../../protocol/actors.ts';
 export interface LivenessPhase {
   /** When it is healed, virtual time in µs. What comes before is about safety alone. */
   readonly at: number;
-  /** Who is up and can reach each other from then on, ascending: servers, with all the quorums they need, and clients. */
+  /**
+   * Who is up and can reach each other from then on, ascending: servers, with all the quorums they need, and clients.
+   */
   readonly core: readonly NodeId[];
   /** From when on nothing more is asked for, µs. */
   readonly quietAt: number;

@@ -1,6 +1,6 @@
 /**
- * Who is there once a run is healed for good, and who reaches whom. The others are cut off altogether; or they stay, and
- * hear some and are not heard by them.
+ * Who is there once a run is healed for good, and who reaches whom. The others are cut off altogether; or they stay,
+ * and hear some and are not heard by them.
  */
 import { directionKey, directionsWhere, type Direction } from '../../network/topology.ts';
 import { isClient, type NodeId } from '../../protocol/protocol.ts';

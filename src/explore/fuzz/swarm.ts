@@ -21,7 +21,11 @@ export type Kinds = { readonly [name: string]: { readonly does: Draw; readonly u
 /** Kinds that every protocol has to bear. */
 export const commonKinds: Kinds = {
   crash: {
-    does: (random, header) => ({ type: 'crash', node: randomNode(random, header), point: nextItem(random, crashPoints) }),
+    does: (random, header) => ({
+      type: 'crash',
+      node: randomNode(random, header),
+      point: nextItem(random, crashPoints),
+    }),
     undoes: (random, header) => ({ type: 'restart', node: randomNode(random, header), disk: 'kept' }),
   },
   partition: {
@@ -75,7 +79,8 @@ const LATENCY_LEAST_US = 5_000;
 export function drawNetwork(random: Random, younger: readonly string[] = []): NetworkSettings {
   const settings: Record<string, FaultSettings> = { ...defaultNetwork() };
   for (const fault of drawnLinkFaults) if (nextFloat(random) < SHARE) settings[fault.name] = fault.swarm(random);
-  for (const fault of linkFaults) if (younger.includes(fault.name) && nextFloat(random) < SHARE) settings[fault.name] = fault.swarm(random);
+  for (const fault of linkFaults)
+    if (younger.includes(fault.name) && nextFloat(random) < SHARE) settings[fault.name] = fault.swarm(random);
   return drawLatency(settings.latency!, 0.5) < LATENCY_LEAST_US ? drawNetwork(random, younger) : settings;
 }
 

@@ -32,7 +32,9 @@ function unfinishedAt(face: Face, node: NodeId, view: View): Unfinished | null {
   const waiting = view.client?.waiting.find(({ pinned }) => !pinned);
   if (waiting !== undefined) return { slot: 0, text: `${nameOf(node)} has no answer to ${waiting.text}` };
   const open = view.slots.find((slot) => face.trying(slot) !== null);
-  return open === undefined ? null : { slot: open.slot, text: `${nameOf(node)} still ${face.trying(open)} in ${slotIn(face)} ${open.slot}` };
+  return open === undefined
+    ? null
+    : { slot: open.slot, text: `${nameOf(node)} still ${face.trying(open)} in ${slotIn(face)} ${open.slot}` };
 }
 
 /** Of replicated logs: every member has applied as much as any. Who was taken out may not know it yet, or more. */
@@ -56,8 +58,15 @@ function unappliedIn(face: Face, views: ReadonlyMap<NodeId, View>, core: readonl
 
 /** Of single decisions: everybody who learns knows what any knows. */
 function unlearnedIn(face: Face, views: ReadonlyMap<NodeId, View>, core: readonly NodeId[]): Unfinished | null {
-  const learners = core.filter((node) => learns(face, views.get(node)!.roles) && views.get(node)!.replica === undefined);
-  const known = learners.map((node) => views.get(node)!.slots.filter(({ chosen }) => chosen !== null).map(({ slot }) => slot));
+  const learners = core.filter(
+    (node) => learns(face, views.get(node)!.roles) && views.get(node)!.replica === undefined,
+  );
+  const known = learners.map((node) =>
+    views
+      .get(node)!
+      .slots.filter(({ chosen }) => chosen !== null)
+      .map(({ slot }) => slot),
+  );
   const slots = [...new Set(([] as number[]).concat(...known))].sort((a, b) => a - b);
   const at = known.findIndex((own) => own.length < slots.length);
   if (at < 0) return null;

@@ -9,7 +9,9 @@ export interface Begun {
   readonly cores: readonly Core[];
   /** All that they have said, in order. */
   readonly said: readonly Saying[];
-  /** Between which of them something was sent since their connection broke last; none where there are no connections. */
+  /**
+   * Between which of them something was sent since their connection broke last; none where there are no connections.
+   */
   readonly used: readonly (readonly [NodeId, NodeId])[];
 }
 

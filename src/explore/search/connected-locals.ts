@@ -1,7 +1,7 @@
 /**
- * Local states of servers that have connections (`channels: 'ordered'`). What such a server has said is on its way once, or
- * lost; so a local state is the server alone, and what it has told its host to be chosen. What it does when it is given
- * something is worked out once, by a real step, and then looked up.
+ * Local states of servers that have connections (`channels: 'ordered'`). What such a server has said is on its way
+ * once, or lost; so a local state is the server alone, and what it has told its host to be chosen. What it does when it
+ * is given something is worked out once, by a real step, and then looked up.
  */
 import type { Broken, Model, Saying } from '../../protocol/model.ts';
 import { canonical } from '../../protocol/renaming.ts';
@@ -17,7 +17,10 @@ export interface Reaction {
   readonly target: number;
   /** By the place of the receiver: the labels of what it is sent, in order. */
   readonly sent: readonly (readonly number[])[];
-  /** The places of those to whom it sent something before it crashed: they never get it, and hear that the connection has broken. */
+  /**
+   * The places of those to whom it sent something before it crashed: they never get it, and hear that the connection
+   * has broken.
+   */
   readonly lost: readonly number[];
   /** Where a crash could have struck, so that something else would have come of it. */
   readonly places: readonly CrashPlace[];
@@ -89,7 +92,9 @@ export class ConnectedLocals implements Labelled {
     if (state === null) return [this.label({ type: 'start' })];
     const { agreement, fires } = this.model;
     const asks = this.model.asks(node, state).map((ask) => this.label({ type: 'request', ask }));
-    const alone = timers.filter((name) => fires?.(name) !== false && name !== agreement?.again && name !== agreement?.settle);
+    const alone = timers.filter(
+      (name) => fires?.(name) !== false && name !== agreement?.again && name !== agreement?.settle,
+    );
     return [...alone.map((name) => this.label({ type: 'timer', name })), ...asks];
   }
 
@@ -122,8 +127,19 @@ export class ConnectedLocals implements Labelled {
     const outcome = takeStep(this.model, core, givenOf(this.labels[label]!), 0, crash);
     if (!this.model.within(outcome.core.state)) return null;
     const said = outcome.moments.flatMap((moment) => (moment.type === 'said' ? [moment.saying] : []));
-    const broken = this.model.properties.step(core.node, this.tellings[this.evidence[local]!], core.disk, core.crashes, outcome.moments);
-    return { target: this.add(outcome.core, [...chosen, ...said]), ...this.#sentIn(outcome), places: outcome.places, broken };
+    const broken = this.model.properties.step(
+      core.node,
+      this.tellings[this.evidence[local]!],
+      core.disk,
+      core.crashes,
+      outcome.moments,
+    );
+    return {
+      target: this.add(outcome.core, [...chosen, ...said]),
+      ...this.#sentIn(outcome),
+      places: outcome.places,
+      broken,
+    };
   }
 
   #sentIn({ core: { node }, moments }: Outcome): Pick<Reaction, 'sent' | 'lost'> {

@@ -1,8 +1,8 @@
 /**
- * Every order of events of a small scope, breadth first, for servers that have connections (`channels: 'ordered'`): what one
- * sends another arrives once and in order, as late as can be, or the connection breaks. Then all that is on its way between the
- * two is lost, in both directions, and both notice at once. A global state is a number for each server, and one for each
- * connection: what is on its way on it.
+ * Every order of events of a small scope, breadth first, for servers that have connections (`channels: 'ordered'`):
+ * what one sends another arrives once and in order, as late as can be, or the connection breaks. Then all that is on
+ * its way between the two is lost, in both directions, and both notice at once. A global state is a number for each
+ * server, and one for each connection: what is on its way on it.
  */
 import { Visited } from '../../check/spec/visited.ts';
 import type { Agreement, Broken, Model } from '../../protocol/model.ts';
@@ -44,7 +44,8 @@ export class ConnectedSearch {
     this.locals = new ConnectedLocals(model);
     let words = model.nodes.length;
     const places: number[][] = model.nodes.map(() => []);
-    for (const [one] of model.nodes.entries()) for (let other = 0; other < one; other++) places[one]![other] = places[other]![one] = words++;
+    for (const [one] of model.nodes.entries())
+      for (let other = 0; other < one; other++) places[one]![other] = places[other]![one] = words++;
     this.#places = places;
     this.#words = words;
     this.#groups = groupsOf(model.nodes.length);
@@ -99,7 +100,8 @@ export class ConnectedSearch {
     if (this.#found === null) return null;
     const { broken, from } = this.#found;
     const steps = [...this.#found.steps];
-    for (let at = from; this.#visited.parent(at) >= 0; at = this.#visited.parent(at)) steps.unshift(...this.#stepsTo(at));
+    for (let at = from; this.#visited.parent(at) >= 0; at = this.#visited.parent(at))
+      steps.unshift(...this.#stepsTo(at));
     return { broken, steps };
   }
 
@@ -114,13 +116,18 @@ export class ConnectedSearch {
       return;
     }
     const { cores, said, used } = begun;
-    for (const [place, core] of cores.entries()) next[place] = this.locals.add(core, said.filter(({ from }) => from === core.node));
+    for (const [place, core] of cores.entries())
+      next[place] = this.locals.add(
+        core,
+        said.filter(({ from }) => from === core.node),
+      );
     for (const saying of said) {
       if (saying.type !== 'message' || !saying.open || this.#model.inert(saying.message)) continue;
       const [from, to] = [nodes.indexOf(saying.from), nodes.indexOf(saying.to)];
       if (from >= 0 && to >= 0) this.#send(from, to, [this.locals.label(saying)]);
     }
-    for (const [one, other] of used) this.#change(nodes.indexOf(one), nodes.indexOf(other), (connection) => ({ ...connection, used: true }));
+    for (const [one, other] of used)
+      this.#change(nodes.indexOf(one), nodes.indexOf(other), (connection) => ({ ...connection, used: true }));
   }
 
   #expand(from: number): void {
@@ -163,14 +170,18 @@ export class ConnectedSearch {
         const { queues } = this.#connection(this.#current, place, other);
         const label = this.#queues.first(queues[place < other ? 0 : 1]);
         // Whoever is looking for an agreement hears the others when it finds one.
-        const isHeard = label !== undefined && this.#isUp(place) && !(this.locals.isTalk(label) && this.#isOpen(this.#current, place));
+        const isHeard =
+          label !== undefined &&
+          this.#isUp(place) &&
+          !(this.locals.isTalk(label) && this.#isOpen(this.#current, place));
         if (isHeard) this.#take(place, other, label, strikes, visit);
         const isMoving = queues.some((queue) => this.#queues.first(queue) !== undefined);
         if (strikes && place < other && isMoving) this.#break(place, other, visit);
       }
       if (strikes && this.#isUp(place)) this.#crash(place, this.locals.label({ type: 'crash' }), null, visit);
     }
-    if (this.#model.agreement !== undefined) for (const group of this.#groups) this.#agree(group, this.#model.agreement, visit);
+    if (this.#model.agreement !== undefined)
+      for (const group of this.#groups) this.#agree(group, this.#model.agreement, visit);
   }
 
   /** A server is given something. @param sender whose message it is; `null`: it is none */
@@ -182,18 +193,26 @@ export class ConnectedSearch {
     if (strikes) for (const crash of reaction.places) this.#crash(place, label, crash, visit);
   }
 
-  /** In the next state, what servers only answer, without any change of their own, arrives at once. @returns the steps */
+  /**
+   * In the next state, what servers only answer, without any change of their own, arrives at once.
+   * @returns the steps
+   */
   #chat(): readonly Step[] {
     const steps: Step[] = [];
     if (this.#model.agreement === undefined) return steps;
     const { nodes } = this.#model;
-    for (let quiet = false; !quiet; ) {
+    for (let quiet = false; !quiet;) {
       quiet = true;
       for (const [place] of nodes.entries()) {
         if (!this.#isUp(place) || this.#isOpen(this.#next, place)) continue;
         for (const [sender] of nodes.entries()) {
           const label = sender === place ? undefined : this.#firstTo(this.#next, place, sender);
-          if (label === undefined || !this.locals.isTalk(label) || this.locals.react(this.#next[place]!, label)?.target !== this.#next[place]) continue;
+          if (
+            label === undefined ||
+            !this.locals.isTalk(label) ||
+            this.locals.react(this.#next[place]!, label)?.target !== this.#next[place]
+          )
+            continue;
           this.#do(place, sender, label, steps);
           quiet = false;
         }
@@ -212,7 +231,7 @@ export class ConnectedSearch {
     this.#next.set(this.#current);
     if (!group.every((place) => this.#isUp(place)) || !group.some((place) => this.#isOpen(this.#next, place))) return;
     const steps: Step[] = [];
-    for (let repeated = false; ; ) {
+    for (let repeated = false; ;) {
       if (!this.#talk(group, steps)) return;
       const waiting = group.filter((place) => this.locals.core(this.#next[place]!).timers.includes(settle));
       const undecided = group.filter((place) => this.#isOpen(this.#next, place));
@@ -220,7 +239,8 @@ export class ConnectedSearch {
       if (undecided.length === 0) break;
       if (waiting.length === 0 && repeated) return;
       if (waiting.length === 0) repeated = true;
-      for (const place of waiting.length > 0 ? waiting : undecided) if (!this.#do(place, null, this.locals.label({ type: 'timer', name: timer }), steps)) return;
+      for (const place of waiting.length > 0 ? waiting : undecided)
+        if (!this.#do(place, null, this.locals.label({ type: 'timer', name: timer }), steps)) return;
     }
     visit(steps, null);
   }
@@ -233,7 +253,7 @@ export class ConnectedSearch {
 
   /** All that they have to say to each other arrives. @returns false: that leads out of the scope */
   #talk(group: readonly number[], steps: Step[]): boolean {
-    for (let quiet = false; !quiet; ) {
+    for (let quiet = false; !quiet;) {
       quiet = true;
       for (const place of group) {
         for (const sender of group) {
@@ -253,7 +273,10 @@ export class ConnectedSearch {
     return this.#give(place, sender, label) !== null;
   }
 
-  /** A server crashes, the others notice, and it is up again. @param crash where in what it does with the label; `null`: before */
+  /**
+   * A server crashes, the others notice, and it is up again.
+   * @param crash where in what it does with the label; `null`: before
+   */
   #crash(place: number, label: number, crash: CrashPlace | null, visit: Visit): void {
     const reaction = this.locals.react(this.#current[place]!, label, crash);
     if (reaction === null) return;
@@ -359,6 +382,8 @@ export class ConnectedSearch {
 
 /** All groups of two or more of so many places, the smaller ones first. */
 function groupsOf(count: number): readonly (readonly number[])[] {
-  const groups = Array.from({ length: 1 << count }, (_, bits) => Array.from({ length: count }, (__, place) => place).filter((place) => (bits & (1 << place)) !== 0));
+  const groups = Array.from({ length: 1 << count }, (_, bits) =>
+    Array.from({ length: count }, (__, place) => place).filter((place) => (bits & (1 << place)) !== 0),
+  );
   return groups.filter((group) => group.length > 1).sort((a, b) => a.length - b.length);
 }

@@ -29,5 +29,7 @@ export function describeSteps({ labels, model }: Labelled, steps: readonly Step[
 
 function placeText(point: 'before-step' | 'after-save', input: number): string {
   if (point === 'before-step') return 'before its message to itself arrives';
-  return input === 0 ? 'after saving that, before sending anything' : 'after saving what it sent itself, before sending anything';
+  return input === 0
+    ? 'after saving that, before sending anything'
+    : 'after saving what it sent itself, before sending anything';
 }

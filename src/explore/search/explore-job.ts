@@ -34,7 +34,10 @@ export class Exploration {
     this.#request = request;
     this.#scope = scopeOf(request);
     const { model, start } = this.#scope;
-    this.#search = model.protocol.channels === 'ordered' ? new ConnectedSearch(model, request, start) : searchFrom(model, request, start);
+    this.#search =
+      model.protocol.channels === 'ordered'
+        ? new ConnectedSearch(model, request, start)
+        : searchFrom(model, request, start);
   }
 
   get progress(): Progress {
@@ -47,7 +50,11 @@ export class Exploration {
 
   get sometimes(): JobResult['sometimes'] {
     const { sometimes } = this.#search;
-    return this.#scope.model.properties.sometimes.map(({ name, meaning }, at) => ({ name, meaning, seen: sometimes[at]! }));
+    return this.#scope.model.properties.sometimes.map(({ name, meaning }, at) => ({
+      name,
+      meaning,
+      seen: sometimes[at]!,
+    }));
   }
 
   /** What was found broken; `null`: nothing yet. */
@@ -69,7 +76,11 @@ export class Exploration {
     const { locals } = this.#search;
     const replay = new PathReplay(model, locals, header, from);
     replay.take(steps);
-    return { ...broken, steps: describeSteps(locals, steps), finding: findingOf(replay, broken, steps, from !== null, only !== undefined) };
+    return {
+      ...broken,
+      steps: describeSteps(locals, steps),
+      finding: findingOf(replay, broken, steps, from !== null, only !== undefined),
+    };
   }
 }
 
@@ -77,8 +88,13 @@ export class Exploration {
 function searchFrom(model: Scope['model'], request: ExploreRequest, begun: Begun | null): Search {
   const locals = new Locals(model);
   const start = begun?.cores.map((core) => {
-    const own = begun.said.filter((saying) => saying.from === core.node && !(saying.type === 'message' && model.inert(saying.message)));
-    return locals.add(core, own.map((saying) => locals.label(saying)));
+    const own = begun.said.filter(
+      (saying) => saying.from === core.node && !(saying.type === 'message' && model.inert(saying.message)),
+    );
+    return locals.add(
+      core,
+      own.map((saying) => locals.label(saying)),
+    );
   });
   return new Search(model, request, locals, start);
 }

@@ -17,11 +17,15 @@ import { selectedChecks } from './selected-checks.ts';
 
 type Onward = NonNullable<Searchable['onward']>;
 
-/** @throws ProtocolError when the protocol cannot be searched from there, the run does not replay, or it ends in the middle of a step. */
+/**
+ * @throws ProtocolError when the protocol cannot be searched from there, the run does not replay, or it ends in the
+ *   middle of a step.
+ */
 export function afterRun(request: ExploreRequest, from: BegunRun): Scope {
   const search = searchOf(from.header.protocol);
   const { onward } = search;
-  if (onward === null) throw new ProtocolError('from', `${from.header.protocol} can be explored from the beginning only`);
+  if (onward === null)
+    throw new ProtocolError('from', `${from.header.protocol} can be explored from the beginning only`);
   const cluster = startFrom(from.header, from);
   const { scheduler } = cluster;
   const protocol = protocolOf(from.header);
@@ -31,7 +35,10 @@ export function afterRun(request: ExploreRequest, from: BegunRun): Scope {
   const { runners } = cluster.checkpoint();
   for (const [node, { held, self, inputs }] of runners) {
     if (held === null && self.length === 0 && inputs.length === 0) continue;
-    throw new ProtocolError('from', `n${node} is in the middle of a step where the run ends; let the run continue a little`);
+    throw new ProtocolError(
+      'from',
+      `n${node} is in the middle of a step where the run ends; let the run continue a little`,
+    );
   }
   const said = sayingsOf(cluster, protocol, onward, slot);
   const asked = said.flatMap((saying) => (saying.type === 'asked' ? [saying.value] : []));
@@ -42,7 +49,10 @@ export function afterRun(request: ExploreRequest, from: BegunRun): Scope {
     nodes,
     proposers: request.proposers,
     config: scheduler.config,
-    values: [...known, ...VALUES.filter((value) => !known.includes(value))].slice(0, Math.max(request.values, known.length)),
+    values: [...known, ...VALUES.filter((value) => !known.includes(value))].slice(
+      0,
+      Math.max(request.values, known.length),
+    ),
     // At least one more than has been used.
     rounds: Math.max(request.rounds, 1 + Math.max(0, ...rounds)),
     slot,
@@ -53,9 +63,17 @@ export function afterRun(request: ExploreRequest, from: BegunRun): Scope {
   const cores = nodes.map((node): Core => {
     const runner = runners.find(([each]) => each === node)?.[1];
     const timers = runner?.timers.timers.map(({ name }) => name).sort() ?? [];
-    return { node, state: runner === undefined ? null : protocol.fork(runner.state), disk: cluster.stored(node), timers, crashes: 0 };
+    return {
+      node,
+      state: runner === undefined ? null : protocol.fork(runner.state),
+      disk: cluster.stored(node),
+      timers,
+      crashes: 0,
+    };
   });
-  const used = (scheduler.router.save().connections ?? []).flatMap((connection) => (connection.used ? [connection.ends] : []));
+  const used = (scheduler.router.save().connections ?? []).flatMap((connection) =>
+    connection.used ? [connection.ends] : [],
+  );
   return { model, header: from.header, start: { cores, said, used } };
 }
 
@@ -73,7 +91,13 @@ function sayingsOf(cluster: InlineCluster, protocol: AnyProtocol, onward: Onward
   return events.flatMap((event) => sayingOf(event, open, protocol, onward, slot));
 }
 
-function sayingOf(event: RunEvent, open: ReadonlySet<number>, protocol: AnyProtocol, onward: Onward, slot: number): Saying[] {
+function sayingOf(
+  event: RunEvent,
+  open: ReadonlySet<number>,
+  protocol: AnyProtocol,
+  onward: Onward,
+  slot: number,
+): Saying[] {
   switch (event.type) {
     case 'send': {
       const { node: from, to, kind, body, packet } = event;

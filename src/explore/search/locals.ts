@@ -55,7 +55,10 @@ export class Locals {
   width = 1;
   /** By what was said and receiver: the messages, as bits, that can arrive. */
   open: Rows;
-  /** By local state, of the messages that can reach it: those that change nothing, and those in which a crash changes nothing. */
+  /**
+   * By local state, of the messages that can reach it: those that change nothing, and those in which a crash changes
+   * nothing.
+   */
   idle: Rows;
   steady: Rows;
   /** By what they are made of: local states, unions of sets, what is told, what a step breaks. */
@@ -109,7 +112,17 @@ export class Locals {
 
   /** Memory of the tables, bytes; the local states themselves not counted, of which there are few. */
   get bytes(): number {
-    const tables = [this.open, this.idle, this.steady, this.#delivered, this.#struck, this.#numbers, this.#unions, this.#tellers, this.#judged];
+    const tables = [
+      this.open,
+      this.idle,
+      this.steady,
+      this.#delivered,
+      this.#struck,
+      this.#numbers,
+      this.#unions,
+      this.#tellers,
+      this.#judged,
+    ];
     return tables.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
@@ -146,11 +159,13 @@ export class Locals {
     return this.#add(this.#addCore(core), this.#addSaid(said));
   }
 
-  /** A node that has come up for the first time, and whose timers have fired as long as they had something new to say. */
+  /**
+   * A node that has come up for the first time, and whose timers have fired as long as they had something new to say.
+   */
   initial(node: NodeId): number {
     let local = this.add(newcomer(node), []);
     local = this.#transitions(local, this.#start, null)[0]!.target;
-    for (let before = -1; before !== local; ) {
+    for (let before = -1; before !== local;) {
       before = local;
       for (const name of this.core(local).timers) {
         for (const { target } of this.#transitions(local, this.label({ type: 'timer', name }), null)) {
@@ -199,10 +214,13 @@ export class Locals {
     if (turned === undefined) this.#turns.set(renaming, (turned = { cores: new Map(), said: new Map() }));
     const [core, said] = [this.#coreOf[local]!, this.said[local]!];
     let toCore = turned.cores.get(core);
-    if (toCore === undefined) turned.cores.set(core, (toCore = this.#addCore(renamedCore(this.#cores[core]!, this.model, renaming))));
+    if (toCore === undefined)
+      turned.cores.set(core, (toCore = this.#addCore(renamedCore(this.#cores[core]!, this.model, renaming))));
     let toSaid = turned.said.get(said);
     if (toSaid === undefined) {
-      toSaid = this.#addSaid(this.#sayings(said).map((saying) => this.label(renamedSaying(saying, this.model, renaming))));
+      toSaid = this.#addSaid(
+        this.#sayings(said).map((saying) => this.label(renamedSaying(saying, this.model, renaming))),
+      );
       turned.said.set(said, toSaid);
     }
     return this.#add(toCore, toSaid);
@@ -265,11 +283,14 @@ export class Locals {
     const outcomes = [takeStep(this.model, this.#cores[core]!, givenOf(given), 0, crash)];
     // What else is drawn is how long a node waits.
     if (given.type === 'timer' && given.name === this.model.chatter) {
-      for (let seed = 1; seed < SEEDS; seed++) outcomes.push(takeStep(this.model, this.#cores[core]!, givenOf(given), seed, crash));
+      for (let seed = 1; seed < SEEDS; seed++)
+        outcomes.push(takeStep(this.model, this.#cores[core]!, givenOf(given), seed, crash));
     }
     const within = outcomes.filter((outcome) => this.model.within(outcome.core.state));
     const done = within.map((outcome) => this.#done(outcome, given, this.#cores[core]!.node));
-    const fresh = done.filter(({ core, said }, at) => done.findIndex((other) => other.core === core && other.said === said) === at);
+    const fresh = done.filter(
+      ({ core, said }, at) => done.findIndex((other) => other.core === core && other.said === said) === at,
+    );
     this.#steps.set(key, fresh);
     return fresh;
   }
@@ -277,7 +298,8 @@ export class Locals {
   #done(outcome: Outcome, given: Label, from: NodeId): Done {
     const { places } = outcome;
     // That it was asked is said by the request itself.
-    const asked: Moment[] = given.type === 'request' ? [{ type: 'said', saying: { type: 'asked', from, value: given.ask.value } }] : [];
+    const asked: Moment[] =
+      given.type === 'request' ? [{ type: 'said', saying: { type: 'asked', from, value: given.ask.value } }] : [];
     const moments = [...asked, ...outcome.moments];
     const said = moments.flatMap((moment) => (moment.type === 'said' ? [this.label(moment.saying)] : []));
     return { number: this.#dones++, core: this.#addCore(outcome.core), said: this.#addSaid(said), moments, places };

@@ -1,8 +1,9 @@
 /**
- * What can come to be decided by servers that have connections. Their messages can come in far too many orders; but whoever leads
- * has the best history of those who elected it, and hands that on to all of them. So whatever can be decided at all can be
- * decided by just enough servers that hear each other, and nobody else, until they have nothing more to say: with the leader
- * they have, or after they have given up on it, and once somebody has asked it for something.
+ * What can come to be decided by servers that have connections. Their messages can come in far too many orders; but
+ * whoever leads has the best history of those who elected it, and hands that on to all of them. So whatever can be
+ * decided at all can be decided by just enough servers that hear each other, and nobody else, until they have nothing
+ * more to say: with the leader they have, or after they have given up on it, and once somebody has asked it for
+ * something.
  */
 import { isClient } from '../../protocol/protocol.ts';
 import { majorityOf } from '../../protocol/quorum.ts';
@@ -38,11 +39,16 @@ export class GroupSearch {
   constructor(locals: ConnectedLocals, begun: Pick<Beginning, 'model' | 'cores' | 'moving'>) {
     this.#locals = locals;
     this.#begun = begun;
-    const { model: { nodes, agreement }, moving } = begun;
+    const {
+      model: { nodes, agreement },
+      moving,
+    } = begun;
     const groups = groupsOf(nodes.length);
     this.#attempts = [null, ...moving.filter(({ from }) => isClient(from))].flatMap((request) => [
       ...groups.map((group) => ({ group, givesUp: 'nobody' as const, request })),
-      ...groups.flatMap((group) => (agreement === undefined ? group : ['all' as const]).map((givesUp) => ({ group, givesUp, request }))),
+      ...groups.flatMap((group) =>
+        (agreement === undefined ? group : ['all' as const]).map((givesUp) => ({ group, givesUp, request })),
+      ),
     ]);
   }
 
@@ -69,16 +75,26 @@ export class GroupSearch {
   }
 
   #take({ group, givesUp, request }: Attempt): void {
-    const { model: { nodes }, cores, moving } = this.#begun;
+    const {
+      model: { nodes },
+      cores,
+      moving,
+    } = this.#begun;
     const locals = this.#locals;
     this.#at = cores.map((core) => locals.add(core, []));
-    this.#queues = nodes.map((from) => nodes.map((to) => moving.filter((message) => message.from === from && message.to === to).map((message) => locals.label(message))));
+    this.#queues = nodes.map((from) =>
+      nodes.map((to) =>
+        moving.filter((message) => message.from === from && message.to === to).map((message) => locals.label(message)),
+      ),
+    );
     this.#steps = [];
-    for (const place of group) if (locals.core(this.#at[place]!).state === null && !this.#do(place, locals.label({ type: 'start' }))) return;
+    for (const place of group)
+      if (locals.core(this.#at[place]!).state === null && !this.#do(place, locals.label({ type: 'start' }))) return;
     if (givesUp === 'all' && !group.every((place) => this.#giveUp(place))) return;
     if (typeof givesUp === 'number' && !this.#campaign(group, givesUp)) return;
     const asks = request === null ? -1 : nodes.indexOf(request.to);
-    if (request !== null && !(group.includes(asks) && this.#talkItOver(group) && this.#do(asks, locals.label(request)))) return;
+    if (request !== null && !(group.includes(asks) && this.#talkItOver(group) && this.#do(asks, locals.label(request))))
+      return;
     while (this.#talkItOver(group)) {
       const [asked] = group.flatMap((place) => this.#own(place, 'request').map((label) => [place, label] as const));
       if (asked === undefined || !this.#do(...asked)) return;
@@ -95,7 +111,10 @@ export class GroupSearch {
     return true;
   }
 
-  /** Where whoever gives up first asks the others for their votes: they have given up as well. @returns false: that leads out of the scope */
+  /**
+   * Where whoever gives up first asks the others for their votes: they have given up as well.
+   * @returns false: that leads out of the scope
+   */
   #campaign(group: readonly number[], candidate: number): boolean {
     for (const place of group) {
       for (const timer of this.#own(place, 'timer')) {
@@ -123,7 +142,7 @@ export class GroupSearch {
   /** Until they have agreed, or cannot, and have nothing more to say. @returns false: that leads out of the scope */
   #talkItOver(group: readonly number[]): boolean {
     const { again, settle } = this.#locals.model.agreement ?? {};
-    for (let repeated = false; ; ) {
+    for (let repeated = false; ;) {
       if (!this.#talk(group)) return false;
       const waiting = group.filter((place) => this.#isSet(place, settle));
       const undecided = group.filter((place) => this.#isOpen(place));
@@ -136,7 +155,7 @@ export class GroupSearch {
 
   /** All that they have to say to each other arrives. @returns false: that leads out of the scope */
   #talk(group: readonly number[]): boolean {
-    for (let quiet = false; !quiet; ) {
+    for (let quiet = false; !quiet;) {
       quiet = true;
       for (const place of group) {
         for (const sender of group) {
@@ -158,7 +177,9 @@ export class GroupSearch {
     this.#steps.push({ place, label, crash: null });
     this.#at[place] = reaction.target;
     for (const [to, sent] of reaction.sent.entries()) this.#queues[place]![to]!.push(...sent);
-    this.#states.add(`${this.#at.join()} ${this.#queues.map((ways) => ways.map((queue) => queue.join()).join(';')).join(' ')}`);
+    this.#states.add(
+      `${this.#at.join()} ${this.#queues.map((ways) => ways.map((queue) => queue.join()).join(';')).join(' ')}`,
+    );
     const { evidence, tellings, model } = this.#locals;
     if (evidence[before] === evidence[reaction.target]) return true;
     const value = model.properties.state(this.#at.map((local) => tellings[evidence[local]!]))?.check;
@@ -169,6 +190,8 @@ export class GroupSearch {
 
 /** All groups of these places that are just enough. */
 function groupsOf(count: number): readonly (readonly number[])[] {
-  const groups = Array.from({ length: 1 << count }, (_, bits) => Array.from({ length: count }, (__, place) => place).filter((place) => (bits & (1 << place)) !== 0));
+  const groups = Array.from({ length: 1 << count }, (_, bits) =>
+    Array.from({ length: count }, (__, place) => place).filter((place) => (bits & (1 << place)) !== 0),
+  );
   return groups.filter((group) => group.length === majorityOf(count));
 }

@@ -1,6 +1,7 @@
 /**
- * All that can follow from a state, breadth first, until something is decided. What a node answers arrives with what it was asked, or neither does: an answer that is never heard binds its node to no
- * use, and one that is heard later might as well have been asked for later.
+ * All that can follow from a state, breadth first, until something is decided. What a node answers arrives with what it
+ * was asked, or neither does: an answer that is never heard binds its node to no use, and one that is heard later might
+ * as well have been asked for later.
  */
 import { Visited } from '../../check/spec/visited.ts';
 import type { Locals } from './locals.ts';
@@ -90,15 +91,19 @@ export class OutlookSearch {
     const locals = this.#locals;
     for (let place = 0; place < state.length; place++) {
       const local = state[place]!;
-      for (const { label, target, costs } of locals.own(local)) if (!costs) this.#step(state, { place, label, crash: null }, target, visit);
+      for (const { label, target, costs } of locals.own(local))
+        if (!costs) this.#step(state, { place, label, crash: null }, target, visit);
       for (const said of state) {
         for (let word = 0; word < locals.width; word++) {
-          let bits = locals.open.words[(locals.said[said]! * state.length + place) * locals.width + word]! & ~locals.idle.words[local * locals.width + word]!;
+          let bits =
+            locals.open.words[(locals.said[said]! * state.length + place) * locals.width + word]! &
+            ~locals.idle.words[local * locals.width + word]!;
           for (; bits !== 0; bits &= bits - 1) {
             const label = locals.message(place, word * 32 + 31 - Math.clz32(bits & -bits));
             const encoded = locals.deliver(local, label);
             if (encoded === local) continue;
-            for (const target of encoded >= 0 ? [encoded] : locals.several(encoded).map((one) => one.target)) this.#step(state, { place, label, crash: null }, target, visit);
+            for (const target of encoded >= 0 ? [encoded] : locals.several(encoded).map((one) => one.target))
+              this.#step(state, { place, label, crash: null }, target, visit);
           }
         }
       }

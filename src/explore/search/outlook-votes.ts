@@ -54,7 +54,8 @@ export class SlotVotes {
   take(node: NodeId, records: readonly Saved[]): void {
     if (this.#reader === null) return;
     const { log } = this.#reader;
-    // What stands in a log stands there until a later leader has something else. That a history was taken over does not.
+    // What stands in a log stands there until a later leader has something else. That a history was taken over does
+    // not.
     if (log !== undefined && log.historyOf === undefined) return;
     const stored = log === undefined ? records : this.#takenOver(node, records);
     const earlier = this.#earlier.get(node) ?? new Set();
@@ -71,7 +72,12 @@ export class SlotVotes {
   }
 
   telling(node: NodeId, disk: readonly Saved[]): Telling {
-    if (this.#reader !== null) return { node, votes: [...new Set([...(this.#earlier.get(node) ?? []), ...this.#votesIn(disk)])].sort(), known: null };
+    if (this.#reader !== null)
+      return {
+        node,
+        votes: [...new Set([...(this.#earlier.get(node) ?? []), ...this.#votesIn(disk)])].sort(),
+        known: null,
+      };
     const known = disk.flatMap((record) => this.#outlook.decided!(record, this.#slot) ?? []);
     return { node, votes: [], known: known[0] ?? null };
   }
@@ -88,7 +94,9 @@ export class SlotVotes {
     const value = reader.valueOf(own.command);
     const taken = records.flatMap((record) => this.#historyIn(record) ?? []).filter(({ slot }) => slot >= this.#slot);
     // A vote for a later entry is one for all that stands before it.
-    return [...votes.filter(({ counts = true }) => counts), ...taken].map(({ rank: { round, node } }) => `${round}.${node} ${value}`);
+    return [...votes.filter(({ counts = true }) => counts), ...taken].map(
+      ({ rank: { round, node } }) => `${round}.${node} ${value}`,
+    );
   }
 
   /** The history that a record says to be taken over. */

@@ -1,6 +1,6 @@
 /**
- * A search for one thing only: what can come to be decided in a slot, from a moment of a run. Whatever is decided, by the
- * votes that nodes have saved, ends the way that led to it.
+ * A search for one thing only: what can come to be decided in a slot, from a moment of a run. Whatever is decided, by
+ * the votes that nodes have saved, ends the way that led to it.
  */
 import { readEvents } from '../../cluster/event-log.ts';
 import type { RunEvent } from '../../cluster/events.ts';
@@ -53,7 +53,11 @@ export interface OutlookFrom {
 }
 
 /** @throws Refusal when the futures of this run cannot be searched */
-export function outlookFrom(cluster: InlineCluster, slot: number, { besides, anew = false, candidate, events = eventsOf(cluster) }: OutlookFrom = {}): Beginning {
+export function outlookFrom(
+  cluster: InlineCluster,
+  slot: number,
+  { besides, anew = false, candidate, events = eventsOf(cluster) }: OutlookFrom = {},
+): Beginning {
   const { scheduler } = cluster;
   const { header, servers: nodes, config } = scheduler;
   const outlook = outlookOf(header.protocol);
@@ -62,14 +66,20 @@ export function outlookFrom(cluster: InlineCluster, slot: number, { besides, ane
   if (nodes.join() !== header.nodes.join()) throw new Refusal('servers have joined or left');
   const { runners } = cluster.checkpoint();
   for (const [node, { held, self, inputs }] of runners) {
-    if (held !== null || self.length > 0 || inputs.length > 0) throw new Refusal(`${nameOf(node)} is in the middle of a step`);
+    if (held !== null || self.length > 0 || inputs.length > 0)
+      throw new Refusal(`${nameOf(node)} is in the middle of a step`);
   }
   const up = new Map(runners.filter(([node]) => !isClient(node)));
   const states = [...up.values()].map(({ state }) => state);
   const votes = new SlotVotes(protocol, outlook, config, nodes, slot);
   for (const event of events) if (event.type === 'save') votes.take(event.node, event.records);
   const decided = votes.decided(nodes.map((node) => votes.telling(node, cluster.stored(node))));
-  const asks = protocol.propose === null ? asksOfClient(protocol, runners, nodes[0]!) : anew ? askAnew(events, protocol, slot) : [];
+  const asks =
+    protocol.propose === null
+      ? asksOfClient(protocol, runners, nodes[0]!)
+      : anew
+        ? askAnew(events, protocol, slot)
+        : [];
   const known = besides ?? decided;
   const rounds = 1 + Math.max(0, ...states.map((state) => outlook.round(state)));
   const model: Model = {
@@ -91,13 +101,23 @@ export function outlookFrom(cluster: InlineCluster, slot: number, { besides, ane
       state: runner === undefined ? null : protocol.fork(runner.state),
       // Whoever is up does not read the rest of it again.
       disk: runner === undefined ? stored : stored.filter(votes.isAbout),
-      timers: (runner?.timers.timers ?? []).map(({ name }) => name).filter((name) => model.fires?.(name) !== false).sort(),
+      timers: (runner?.timers.timers ?? [])
+        .map(({ name }) => name)
+        .filter((name) => model.fires?.(name) !== false)
+        .sort(),
       crashes: 0,
     };
   });
   const moving = movingIn(cluster, protocol).filter(({ message, to }) => nodes.includes(to) && !model.inert(message));
   const isSettled = decided.length === 1 && header.mutant === undefined && votes.isSafe;
-  return { model, cores, moving, decided, isSettled, fresh: protocol.propose === null ? (asks[0]?.value ?? null) : null };
+  return {
+    model,
+    cores,
+    moving,
+    decided,
+    isSettled,
+    fresh: protocol.propose === null ? (asks[0]?.value ?? null) : null,
+  };
 }
 
 /** The local states that a search begins with. */
@@ -105,7 +125,10 @@ export function startOf({ cores, moving }: Beginning, locals: Locals): readonly 
   return cores.map((core, place) => {
     // What clients have sent is on its way as well: it stands with the first server.
     const own = moving.filter(({ from }) => from === core.node || (place === 0 && isClient(from)));
-    return locals.add(core, own.map((message) => locals.label(message)));
+    return locals.add(
+      core,
+      own.map((message) => locals.label(message)),
+    );
   });
 }
 
@@ -118,7 +141,15 @@ export function eventsOf({ scheduler }: InlineCluster): readonly RunEvent[] {
 function movingIn(cluster: InlineCluster, protocol: AnyProtocol): readonly Message[] {
   return arrivingIn(cluster).map(({ kind, from, to, bytes, start, end }) => {
     const body = bytes.slice(start, end);
-    return { type: 'message', from, to, kind, body, message: protocol.decode(kind, new Reader(body)) as unknown, open: true };
+    return {
+      type: 'message',
+      from,
+      to,
+      kind,
+      body,
+      message: protocol.decode(kind, new Reader(body)) as unknown,
+      open: true,
+    };
   });
 }
 
@@ -148,6 +179,12 @@ function asksOfClient(protocol: AnyProtocol, runners: Runners, server: NodeId): 
     const timer = effects.find((effect) => effect.type === 'setTimer');
     if (sent?.type !== 'send' || timer?.type !== 'setTimer') return [];
     const { session, sequence, operation } = sent.message as ClientRequest;
-    return [{ value: textOf({ type: 'operation', client, session, sequence, operation }), request: sent.message, by: { client, wish, timer: timer.name } }];
+    return [
+      {
+        value: textOf({ type: 'operation', client, session, sequence, operation }),
+        request: sent.message,
+        by: { client, wish, timer: timer.name },
+      },
+    ];
   });
 }

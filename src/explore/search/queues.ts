@@ -1,4 +1,7 @@
-/** What is on its way on connections, in numbers: a queue for each direction, and what is kept of a connection in one word. */
+/**
+ * What is on its way on connections, in numbers: a queue for each direction, and what is kept of a connection in one
+ * word.
+ */
 import { PairMap } from './tables.ts';
 
 const UNKNOWN = -1;
@@ -48,7 +51,10 @@ export class Queues {
 
   /** The queue without its first. */
   rest(queue: number): number {
-    return (this.#rests[queue] ??= this.#contents[queue]!.slice(1).reduce((rest, label) => this.with(rest, label), EMPTY));
+    return (this.#rests[queue] ??= this.#contents[queue]!.slice(1).reduce(
+      (rest, label) => this.with(rest, label),
+      EMPTY,
+    ));
   }
 
   /** The word for a connection, and back. */

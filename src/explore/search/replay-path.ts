@@ -1,6 +1,7 @@
 /**
- * A way through the states, done on the real engine: every packet is held, and delivered by hand when its turn comes. What
- * comes of it is a run like any other, which opens in the app, and what is wrong with it is what the live checks say.
+ * A way through the states, done on the real engine: every packet is held, and delivered by hand when its turn comes.
+ * What comes of it is a run like any other, which opens in the app, and what is wrong with it is what the live checks
+ * say.
  */
 import type { Command } from '../../cluster/commands.ts';
 import type { LogMark } from '../../cluster/event-log.ts';
@@ -75,7 +76,11 @@ export class PathReplay {
   #take({ place, label: number, crash }: Step, later: readonly Step[]): void {
     const node = this.#model.nodes[place]!;
     const label = this.#labels[number]!;
-    if (label.type === 'message') this.#bring(label, later.some((step) => step.label === number));
+    if (label.type === 'message')
+      this.#bring(
+        label,
+        later.some((step) => step.label === number),
+      );
     else this.#give(node, label);
     if (crash === null) return;
     if (crash.input > 0) for (let input = 0; input < crash.input; input++) this.cluster.step(this.#at + 1);
@@ -102,15 +107,29 @@ export class PathReplay {
     }
   }
 
-  /** By a client: whoever that asked before it asks now, after a while, and its request stays on its way for others too. */
+  /**
+   * By a client: whoever that asked before it asks now, after a while, and its request stays on its way for others too.
+   */
   #ask(node: NodeId, ask: Ask): void {
     const { protocol } = this.#model;
     const { request, by } = ask;
     if (by === undefined) return this.#do({ type: 'request', node, request: { ...(request as object) } });
     const { client, wish, timer } = by;
-    const message: Message = { type: 'message', from: client, to: node, kind: protocol.kindOf(request), body: encoded(protocol, request), message: request, open: true };
+    const message: Message = {
+      type: 'message',
+      from: client,
+      to: node,
+      kind: protocol.kindOf(request),
+      body: encoded(protocol, request),
+      message: request,
+      open: true,
+    };
     // What it was asked for first is asked for later, or never.
-    for (let asked = 0; asked < FIRINGS_MAX && !this.#held().some((packet) => packet.from === client && saysSame(packet, message)); asked++) {
+    for (
+      let asked = 0;
+      asked < FIRINGS_MAX && !this.#held().some((packet) => packet.from === client && saysSame(packet, message));
+      asked++
+    ) {
       this.#do({ type: 'request', node: client, request: { ...wish, server: node } });
       this.#goOn(1);
     }
@@ -119,7 +138,9 @@ export class PathReplay {
 
   /** The first packet between the two is lost. They notice before the next step. */
   #break(one: NodeId, other: NodeId): void {
-    const [first] = this.#held().filter(({ from, to }) => (from === one && to === other) || (from === other && to === one));
+    const [first] = this.#held().filter(
+      ({ from, to }) => (from === one && to === other) || (from === other && to === one),
+    );
     if (first === undefined) throw new PathReplayError('nothing is on its way that could be lost');
     this.#do({ type: 'packet', packet: first.packet, action: 'drop', by: 1_000_000 });
     this.#goOn(Math.ceil(this.#apart / 2));
@@ -134,10 +155,12 @@ export class PathReplay {
   #bring(message: Message, again: boolean, timer = this.#model.chatter): void {
     const copies = this.#copies(message, timer);
     const [packet] = copies;
-    if (packet === undefined) throw new PathReplayError(`no packet with ${this.#model.protocol.describe(message.message)} is on its way`);
+    if (packet === undefined)
+      throw new PathReplayError(`no packet with ${this.#model.protocol.describe(message.message)} is on its way`);
     // A connection brings each packet once.
     const isOnce = this.#model.protocol.channels === 'ordered' && areConnected(message.from, message.to);
-    if (again && !isOnce && copies.length === 1) this.#do({ type: 'packet', packet: packet.packet, action: 'duplicate', by: 1_000_000 });
+    if (again && !isOnce && copies.length === 1)
+      this.#do({ type: 'packet', packet: packet.packet, action: 'duplicate', by: 1_000_000 });
     this.#do({ type: 'packet', packet: packet.packet, action: 'deliver', by: 1_000_000 });
   }
 
@@ -176,15 +199,18 @@ export function takeOver(cluster: InlineCluster): void {
 }
 
 /**
- * The same where servers have connections: those that have broken, or were about to, do so, and both ends notice at once.
- * Afterwards a packet is lost only if a person drops it.
+ * The same where servers have connections: those that have broken, or were about to, do so, and both ends notice at
+ * once. Afterwards a packet is lost only if a person drops it.
  */
 export function settleConnections(cluster: InlineCluster): void {
   const { router } = cluster.scheduler;
   for (const { from, to } of router.ownLinks()) cluster.command({ type: 'link', from, to, settings: null });
   const faultless = everyFault(defaultNetwork());
   const settings = Object.fromEntries(Object.keys(router.settings).map((fault) => [fault, faultless[fault]!]));
-  cluster.command({ type: 'network', settings: { ...settings, latency: { ...settings.latency, distribution: 'constant', min: LATENCY_MIN_US } } });
+  cluster.command({
+    type: 'network',
+    settings: { ...settings, latency: { ...settings.latency, distribution: 'constant', min: LATENCY_MIN_US } },
+  });
   takeOver(cluster);
   const notice = (): void => cluster.runUntil(cluster.now + 2 * LATENCY_MIN_US + 1);
   notice();

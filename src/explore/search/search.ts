@@ -1,14 +1,14 @@
 /**
  * Every order of events of a small scope, breadth first: every message delivered at once, later, twice or never, every
- * timer fired at any moment, every crash. The near states come before the far ones, so what is found broken is found by a
- * shortest way.
+ * timer fired at any moment, every crash. The near states come before the far ones, so what is found broken is found by
+ * a shortest way.
  *
- * *Sleep sets* (Godefroid, *Partial-Order Methods for the Verification of Concurrent Systems*, chapter 5), node by node:
- * steps of two nodes can be taken in either order and come to the same, for a node takes only what others have said, and
- * nothing said is ever taken back. After the steps of a node have been looked at from a state, they need not be looked at
- * again right after a step of another node, unless that step had something new to say to it: it *sleeps*. All states
- * are met all the same, and by as short ways; a state that is met again with fewer nodes asleep is looked at again for
- * those that have woken.
+ * *Sleep sets* (Godefroid, *Partial-Order Methods for the Verification of Concurrent Systems*, chapter 5), node by
+ * node: steps of two nodes can be taken in either order and come to the same, for a node takes only what others have
+ * said, and nothing said is ever taken back. After the steps of a node have been looked at from a state, they need not
+ * be looked at again right after a step of another node, unless that step had something new to say to it: it *sleeps*.
+ * All states are met all the same, and by as short ways; a state that is met again with fewer nodes asleep is looked at
+ * again for those that have woken.
  */
 import { Visited } from '../../check/spec/visited.ts';
 import { Refusal } from '../../protocol/refusal.ts';
@@ -55,7 +55,9 @@ export interface Found {
   readonly steps: readonly Step[];
 }
 
-/** Told of a transition: the place of the node, what it was given and where a crash struck, the local state it leads to. */
+/**
+ * Told of a transition: the place of the node, what it was given and where a crash struck, the local state it leads to.
+ */
 type Visit = (place: number, label: number, crash: CrashPlace | null, target: number, broken: Broken | null) => void;
 
 const SLEEP_PAGE_BITS = 16;
@@ -351,4 +353,3 @@ export class Search {
     return now;
   }
 }
-

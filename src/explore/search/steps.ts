@@ -1,7 +1,7 @@
 /**
  * One step of one node, taken by the protocol itself, as a host takes it: what the node sends itself comes right after
- * it, a save is on the disk before what follows it leaves, and a crash can strike in between. Time plays no part: that a
- * timer is set is all that is known of it.
+ * it, a save is on the disk before what follows it leaves, and a crash can strike in between. Time plays no part: that
+ * a timer is set is all that is known of it.
  */
 import { Reader, Writer } from '../../protocol/codec.ts';
 import { ENGINE_VERSION } from '../../protocol/engine.ts';
@@ -94,14 +94,20 @@ export function takeStep(model: Model, core: Core, given: Given, seed: number, c
   return { core: { node, state, disk, timers: [...work.timers].sort(), crashes }, moments, places };
 }
 
-function inputOf({ protocol }: Model, { timers }: Work, given: Exclude<Given, { type: 'start' | 'crash' }>): Input<unknown, unknown> {
+function inputOf(
+  { protocol }: Model,
+  { timers }: Work,
+  given: Exclude<Given, { type: 'start' | 'crash' }>,
+): Input<unknown, unknown> {
   if (given.type === 'message') {
     const { from, kind, body } = given;
     return { type: 'message', from, message: protocol.decode(kind, new Reader(body)) };
   }
   if (given.type === 'request') {
     const { request, by } = given.ask;
-    return by === undefined ? { type: 'request', id: 1, request } : { type: 'message', from: by.client, message: request };
+    return by === undefined
+      ? { type: 'request', id: 1, request }
+      : { type: 'message', from: by.client, message: request };
   }
   if (given.type === 'broken') return given;
   timers.delete(given.name);
@@ -171,7 +177,10 @@ function perform(
         break;
       }
       case 'apply':
-        work.moments.push({ type: 'said', saying: { type: 'applied', from: work.node, first: effect.from, last: effect.to } });
+        work.moments.push({
+          type: 'said',
+          saying: { type: 'applied', from: work.node, first: effect.from, last: effect.to },
+        });
     }
   }
   return true;

@@ -1,7 +1,7 @@
 /**
- * Symmetry (Ip & Dill, *Better verification through symmetry*): nodes that hold the same roles and do not propose can take
- * each other's place, and so can the values, since every proposer may be asked for each. Of all states that are the same
- * but for that, the search looks at one: the one whose numbers come first.
+ * Symmetry (Ip & Dill, *Better verification through symmetry*): nodes that hold the same roles and do not propose can
+ * take each other's place, and so can the values, since every proposer may be asked for each. Of all states that are
+ * the same but for that, the search looks at one: the one whose numbers come first.
  */
 import type { NodeId } from '../../protocol/protocol.ts';
 import type { Locals } from './locals.ts';
@@ -110,11 +110,16 @@ function renamingsOf({ nodes, alike, values }: Model): Renaming[] {
   let maps: NodeId[][] = [Array.from({ length: highest + 1 }, (_, node) => node)];
   for (const group of alike) {
     maps = maps.flatMap((map) =>
-      permutations(group).map((order) => map.map((node, at) => (group.includes(at) ? order[group.indexOf(at)]! : node))),
+      permutations(group).map((order) =>
+        map.map((node, at) => (group.includes(at) ? order[group.indexOf(at)]! : node)),
+      ),
     );
   }
   const all = maps.flatMap((map) =>
-    permutations(values).map((order) => ({ nodes: map, values: new Map(values.map((value, at) => [value, order[at]!])) })),
+    permutations(values).map((order) => ({
+      nodes: map,
+      values: new Map(values.map((value, at) => [value, order[at]!])),
+    })),
   );
   return all.slice(1);
 }

@@ -27,7 +27,8 @@ export class Rows {
     const wide = new Rows(width);
     const rows = this.words.length / this.width;
     wide.reach(rows);
-    for (let row = 0; row < rows; row++) wide.words.set(this.words.subarray(row * this.width, (row + 1) * this.width), row * width);
+    for (let row = 0; row < rows; row++)
+      wide.words.set(this.words.subarray(row * this.width, (row + 1) * this.width), row * width);
     return wide;
   }
 

@@ -94,11 +94,23 @@ function renamed(command: Command, rename: (node: NodeId) => NodeId | null): Com
   }
 }
 
-function requestFor(request: Record<string, unknown>, rename: (node: NodeId) => NodeId | null): Record<string, unknown> | null {
-  const { server, add, remove } = request as { readonly server?: NodeId; readonly add?: NodeId[]; readonly remove?: NodeId[] };
+function requestFor(
+  request: Record<string, unknown>,
+  rename: (node: NodeId) => NodeId | null,
+): Record<string, unknown> | null {
+  const { server, add, remove } = request as {
+    readonly server?: NodeId;
+    readonly add?: NodeId[];
+    readonly remove?: NodeId[];
+  };
   const other = server === undefined ? undefined : rename(server);
   if (other === null) return null;
-  const changed = ([['add', add], ['remove', remove]] as const).flatMap(([name, nodes]) => {
+  const changed = (
+    [
+      ['add', add],
+      ['remove', remove],
+    ] as const
+  ).flatMap(([name, nodes]) => {
     return nodes === undefined ? [] : [[name, nodes.flatMap((node) => rename(node) ?? [])] as const];
   });
   return { ...request, ...(other !== undefined && { server: other }), ...Object.fromEntries(changed) };

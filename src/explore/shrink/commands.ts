@@ -14,7 +14,10 @@ const LONGER = 2;
 export function dropped({ fuzzed, executed: { run, end }, violation }: Found): FuzzRun {
   const done = new Set(run.journal.flatMap(({ scripted, refused }) => (refused ? [] : [scripted])));
   const { script = [] } = fuzzed.header;
-  const shorter = withScript(fuzzed, script.filter((_, index) => done.has(index)));
+  const shorter = withScript(
+    fuzzed,
+    script.filter((_, index) => done.has(index)),
+  );
   return violation.check === LIVENESS ? shorter : { ...shorter, liveness: null, until: LONGER * end.at + 1 };
 }
 
@@ -30,7 +33,10 @@ export function* removals(given: Found): Generator<FuzzRun, void, Found | null> 
     // From the end: later commands rest on earlier ones.
     for (let end = removable(fuzzed).length; end > 0; end -= size) {
       const going = new Set(removable(fuzzed).slice(Math.max(0, end - size), end));
-      const better = yield withScript(fuzzed, fuzzed.header.script!.filter((command) => !going.has(command)));
+      const better = yield withScript(
+        fuzzed,
+        fuzzed.header.script!.filter((command) => !going.has(command)),
+      );
       fuzzed = better?.fuzzed ?? fuzzed;
     }
   }
@@ -39,5 +45,7 @@ export function* removals(given: Found): Generator<FuzzRun, void, Found | null> 
 /** What heals a run stays: without it nothing is promised. */
 function removable({ header: { script = [] }, liveness }: FuzzRun): readonly ScriptedCommand[] {
   if (liveness === null) return script;
-  return script.filter((one) => 'at' in one && (one.at < liveness.at || (one.at > liveness.at && one.command.type !== 'configure')));
+  return script.filter(
+    (one) => 'at' in one && (one.at < liveness.at || (one.at > liveness.at && one.command.type !== 'configure')),
+  );
 }

@@ -20,7 +20,10 @@ export function* simplerSettings(given: Found): Generator<FuzzRun, void, Found |
   for (const fault of linkFaults) {
     for (const settings of simplerFault(fault.name, fuzzed.header.network[fault.name]!)) {
       const before = fuzzed;
-      yield* take({ ...fuzzed, header: { ...fuzzed.header, network: { ...fuzzed.header.network, [fault.name]: settings } } });
+      yield* take({
+        ...fuzzed,
+        header: { ...fuzzed.header, network: { ...fuzzed.header.network, [fault.name]: settings } },
+      });
       if (fuzzed !== before) break;
     }
   }
@@ -43,7 +46,10 @@ function simplerFault(name: string, settings: FaultSettings): FaultSettings[] {
   const usual = defaultsOf(linkFaults.find((fault) => fault.name === name)!);
   if (name !== 'latency') return same(settings, usual) ? [] : [usual];
   if (settings.distribution === 'constant' && CONSTANTS_US.includes(settings.min as number)) return [];
-  return [...CONSTANTS_US.map((min) => ({ ...usual, distribution: 'constant', min })), { ...usual, ...settings, distribution: 'constant' }];
+  return [
+    ...CONSTANTS_US.map((min) => ({ ...usual, distribution: 'constant', min })),
+    { ...usual, ...settings, distribution: 'constant' },
+  ];
 }
 
 /** The fields of the configuration that differ from what it is by itself, as they are then. */
@@ -57,7 +63,10 @@ function plainConfig(protocol: AnyProtocol, { header }: FuzzRun): { readonly [fi
 export function withConfig(fuzzed: FuzzRun, change: object): FuzzRun | null {
   const { header } = fuzzed;
   try {
-    const config: unknown = protocolNamed(header.protocol).config({ ...(header.config as object), ...change }, header.nodes);
+    const config: unknown = protocolNamed(header.protocol).config(
+      { ...(header.config as object), ...change },
+      header.nodes,
+    );
     return { ...fuzzed, header: { ...header, config } };
   } catch (error) {
     if (error instanceof ProtocolError) return null;
@@ -72,7 +81,9 @@ function simplerCommands(command: Command): Command[] {
     case 'restart':
       return command.disk === 'kept' ? [] : [{ ...command, disk: 'kept' }];
     case 'link':
-      return command.settings === null ? [] : Object.keys(command.settings).map((name) => ({ ...command, settings: omit(command.settings!, name) }));
+      return command.settings === null
+        ? []
+        : Object.keys(command.settings).map((name) => ({ ...command, settings: omit(command.settings!, name) }));
     case 'cut':
       return command.links.length === 1 ? [] : command.links.map((link) => ({ ...command, links: [link] }));
     default:

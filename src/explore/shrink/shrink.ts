@@ -1,8 +1,8 @@
 /**
  * Makes a finding small: fewer commands, nodes, clients and faults, settings that go without saying, simpler times, as
- * long as the same check still fails, and with no more events than when it was found. Commands go by delta debugging (Zeller and Hildebrandt,
- * *Simplifying and Isolating Failure-Inducing Input*, 2002); all else by trying what is simpler, one thing at a time.
- * The seed of the run stays: what is drawn from it is part of the finding.
+ * long as the same check still fails, and with no more events than when it was found. Commands go by delta debugging
+ * (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input*, 2002); all else by trying what is
+ * simpler, one thing at a time. The seed of the run stays: what is drawn from it is part of the finding.
  */
 import type { Found } from '../fuzz/finding.ts';
 import { executing } from '../fuzz/execute.ts';
@@ -15,7 +15,9 @@ import { simplerTimes } from './times.ts';
 /** Runs that may be had for one finding. */
 const EXECUTIONS_MAX = 800;
 
-/** Gives runs simpler than one, the boldest first; told which was the last to be found as bad, it goes on from there. */
+/**
+ * Gives runs simpler than one, the boldest first; told which was the last to be found as bad, it goes on from there.
+ */
 type Simplify = (found: Found) => Generator<FuzzRun, void, Found | null>;
 
 const steps: readonly Simplify[] = [removals, simplerClusters, simplerSettings, removals, simplerTimes];

@@ -16,7 +16,10 @@ export function* simplerTimes(given: Found): Generator<FuzzRun, void, Found | nu
     if (sameTimes(even, timed(fuzzed)) || (yield* offered(fuzzed, even)) !== null) return;
   }
   for (const step of STEPS_US) {
-    const better = yield* offered(fuzzed, timed(fuzzed).map((one) => rounded(one, step)));
+    const better = yield* offered(
+      fuzzed,
+      timed(fuzzed).map((one) => rounded(one, step)),
+    );
     if (better === null) continue;
     fuzzed = better.fuzzed;
     break;

@@ -104,14 +104,26 @@ export function* compareRuns(
   }
   const common = laneA.world.seq;
   const first = { a: told(laneA, nextA), b: told(laneB, nextB) };
-  for (const [lane, next] of [[laneA, nextA], [laneB, nextB]] as const) {
+  for (const [lane, next] of [
+    [laneA, nextA],
+    [laneB, nextB],
+  ] as const) {
     for (let event = next; event !== null; event = lane.next()) {
       applyEvent(lane.world, event);
       if (lane.world.seq % REPORT_EVENTS === 0) yield share();
     }
   }
   const differences = differencesOf(laneA.world, laneB.world);
-  return { a: a.id, b: b.id, at, common, first, differences, chosen: chosenIn(laneA, laneB), messages: messagesOf(laneA, laneB) };
+  return {
+    a: a.id,
+    b: b.id,
+    at,
+    common,
+    first,
+    differences,
+    chosen: chosenIn(laneA, laneB),
+    messages: messagesOf(laneA, laneB),
+  };
 }
 
 function told(lane: Lane, event: RunEvent | null): EventWithPacket | null {

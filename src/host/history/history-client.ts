@@ -104,7 +104,13 @@ export class HistoryClient {
    */
   load(run: Run, end: Place | null, options: LoadOptions): Promise<Loaded> {
     this.header = run.header;
-    const request = { type: 'load', run, end, number: options.run, expectations: options.expectations ?? null } as const;
+    const request = {
+      type: 'load',
+      run,
+      end,
+      number: options.run,
+      expectations: options.expectations ?? null,
+    } as const;
     return this.ask(request, options);
   }
 
@@ -195,7 +201,10 @@ export class HistoryClient {
     if (message.type === 'progress') return pending.onProgress(message.share);
     this.pending.delete(message.id);
     if (message.type === 'answer') pending.resolve(message.value as never);
-    else pending.reject(message.type === 'bug' ? new Error(message.error) : new HistoryError(message.error, message.cancelled));
+    else
+      pending.reject(
+        message.type === 'bug' ? new Error(message.error) : new HistoryError(message.error, message.cancelled),
+      );
   }
 
   private newsOf(raw: RawNews): TimelineNews {

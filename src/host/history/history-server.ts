@@ -74,9 +74,11 @@ class HistoryServer {
       const value = await this.answer(id, request);
       this.tell({ type: 'answer', id, value });
     } catch (error) {
-      if (error instanceof Refusal) this.tell({ type: 'refusal', id, error: error.message, cancelled: error instanceof Cancelled });
+      if (error instanceof Refusal)
+        this.tell({ type: 'refusal', id, error: error.message, cancelled: error instanceof Cancelled });
       // A moment that cannot be shown is no reason to lose all others.
-      else this.tell({ type: 'bug', id, error: error instanceof Error ? (error.stack ?? error.message) : String(error) });
+      else
+        this.tell({ type: 'bug', id, error: error instanceof Error ? (error.stack ?? error.message) : String(error) });
     } finally {
       this.open.delete(id);
     }

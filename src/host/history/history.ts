@@ -157,7 +157,8 @@ export class History {
   /** Memory and disk of a node after `seq` events, as `seek` shows it. */
   inspect(seq: number, node: NodeId): NodeInspection {
     const held = this.mustReach(seq);
-    if (this.looked?.seq !== seq) this.looked = { seq, checkpoint: this.nodesAt(held, this.goBack(held, seq).cluster, seq).checkpoint() };
+    if (this.looked?.seq !== seq)
+      this.looked = { seq, checkpoint: this.nodesAt(held, this.goBack(held, seq).cluster, seq).checkpoint() };
     return this.resume(held, this.looked.checkpoint).inspect(node);
   }
 
@@ -320,7 +321,10 @@ export class History {
   }
 
   /** An execution at the checkpoint before event `seq`, the world there, and the place in its log. */
-  private goBack(held: Held, seq: number): { readonly cluster: InlineCluster; readonly world: World; readonly mark: LogMark } {
+  private goBack(
+    held: Held,
+    seq: number,
+  ): { readonly cluster: InlineCluster; readonly world: World; readonly mark: LogMark } {
     const point = held.past.last((one) => one.seq <= seq)!;
     const cluster = this.resume(held, point.cluster);
     return { cluster, world: forkWorld(point.world), mark: cluster.scheduler.log.mark() };
@@ -339,7 +343,10 @@ export class History {
     return before;
   }
 
-  /** Goes on to the end of the step to which event `seq - 1` belongs, or of the run held. @returns where its last single step began */
+  /**
+   * Goes on to the end of the step to which event `seq - 1` belongs, or of the run held.
+   * @returns where its last single step began
+   */
   private advance(held: Held, cluster: InlineCluster, seq: number): LogMark | null {
     const { journal, log: end } = held.head.scheduler;
     const { scheduler } = cluster;
@@ -376,7 +383,8 @@ function sameHeader(a: RunHeader, b: RunHeader): boolean {
 /** The last checkpoint of the run held that belongs to another run too; `null` for none. */
 function sharedWith(held: Held, run: Run, end: Place | null, expectations: unknown): PastCheckpoint | null {
   const { header, journal } = held.head.scheduler;
-  if (!sameHeader(header, run.header) || JSON.stringify(held.expectations) !== JSON.stringify(expectations)) return null;
+  if (!sameHeader(header, run.header) || JSON.stringify(held.expectations) !== JSON.stringify(expectations))
+    return null;
   const common = commonCommands(journal, run.journal);
   const until = end ?? run.journal.at(-1) ?? { at: 0, seq: 0 };
   return held.past.last((point) => isShared(point, run.journal, until, common));

@@ -21,24 +21,44 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ma
       const known = world.chosen.get(event.slot);
       if (known === undefined) {
         if (event.slot <= world.chosenLetGo || !isMarked(protocol, world, event.sort, event.slot)) return null;
-        return mark('learned', event.node, `${nameOf(event.node)} takes "${event.value}" to be ${words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${event.slot}`);
+        return mark(
+          'learned',
+          event.node,
+          `${nameOf(event.node)} takes "${event.value}" to be ${words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${event.slot}`,
+        );
       }
-      if (known.value !== event.value) return known.conflict === null ? mark('conflict', event.node, bothText(protocol, known, event.value)) : null;
+      if (known.value !== event.value)
+        return known.conflict === null ? mark('conflict', event.node, bothText(protocol, known, event.value)) : null;
       if (known.learnedFirst !== null || !isMarked(protocol, world, event.sort, event.slot)) return null;
-      return mark('learned', event.node, `${nameOf(event.node)} is the first to learn that ${chosenText(protocol, event)}`);
+      return mark(
+        'learned',
+        event.node,
+        `${nameOf(event.node)} is the first to learn that ${chosenText(protocol, event)}`,
+      );
     }
     case 'decided': {
       const known = world.chosen.get(event.slot);
-      if (known === undefined) return event.slot <= world.chosenLetGo ? null : mark('chosen', event.node, chosenText(protocol, event), event.value);
-      return known.value !== event.value && known.conflict === null ? mark('conflict', event.node, bothText(protocol, known, event.value)) : null;
+      if (known === undefined)
+        return event.slot <= world.chosenLetGo
+          ? null
+          : mark('chosen', event.node, chosenText(protocol, event), event.value);
+      return known.value !== event.value && known.conflict === null
+        ? mark('conflict', event.node, bothText(protocol, known, event.value))
+        : null;
     }
     case 'lead':
-      return event.on ? mark('leader', event.node, `${nameOf(event.node)} leads ${rankPhrase(rank(event.rank), 'with')}`) : null;
+      return event.on
+        ? mark('leader', event.node, `${nameOf(event.node)} leads ${rankPhrase(rank(event.rank), 'with')}`)
+        : null;
     case 'members': {
       // Whoever learns of it first.
       if (world.members !== null && event.slot <= world.members.slot) return null;
       const members = event.members.map(nameOf).join(' ');
-      return mark('members', event.node, `from ${slotWord(faceOf(protocol), protocol)} ${event.slot} on the ${pluralOf(words.voter)} are ${members}`);
+      return mark(
+        'members',
+        event.node,
+        `from ${slotWord(faceOf(protocol), protocol)} ${event.slot} on the ${pluralOf(words.voter)} are ${members}`,
+      );
     }
     case 'violation':
       return mark('violation', null, `${event.check} is violated: ${event.text}`, `${event.check} violated`);
@@ -47,12 +67,24 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ma
     case 'removed':
       return mark('command', event.node, `${nameOf(event.node)} was removed`);
     case 'crash':
-      return mark('crash', event.node, `${nameOf(event.node)} crashed${event.error === '' ? '' : `: ${event.error}`}`, `${nameOf(event.node)} down`);
+      return mark(
+        'crash',
+        event.node,
+        `${nameOf(event.node)} crashed${event.error === '' ? '' : `: ${event.error}`}`,
+        `${nameOf(event.node)} down`,
+      );
     case 'start':
-      return event.disk === 'new' ? null : mark('restart', event.node, `${nameOf(event.node)} restarted`, `${nameOf(event.node)} restarts`);
+      return event.disk === 'new'
+        ? null
+        : mark('restart', event.node, `${nameOf(event.node)} restarted`, `${nameOf(event.node)} restarts`);
     case 'partition':
       return event.groups.length > 1
-        ? mark('cut', null, `the network is partitioned into ${event.groups.length} groups`, `${cutOff(event.groups).flat().map(nameOf).join(', ')} cut off`)
+        ? mark(
+            'cut',
+            null,
+            `the network is partitioned into ${event.groups.length} groups`,
+            `${cutOff(event.groups).flat().map(nameOf).join(', ')} cut off`,
+          )
         : mark('heal', null, 'the network is whole again', 'healed');
     case 'cut':
       return mark('cut', null, `${directions(event.links.length)} cut`, 'links cut');
@@ -98,7 +130,9 @@ function bothText(protocol: AnyProtocol, { slot, value }: ChosenWorld, other: st
   return `two values are ${faceOf(protocol).words.chosen} in ${slotWord(faceOf(protocol), protocol)} ${slot}: "${value}" and "${other}"`;
 }
 
-/** In a log, where thousands of slots are chosen, only the first of a term of office stands out, and what is no command. */
+/**
+ * In a log, where thousands of slots are chosen, only the first of a term of office stands out, and what is no command.
+ */
 function isMarked({ leaders }: AnyProtocol, { termBase }: World, sort: ValueSort, slot: number): boolean {
   return !leaders || sort !== 'command' || slot === termBase?.first;
 }

@@ -1,6 +1,6 @@
 /**
- * What a history keeps of a run that it has executed: checkpoints, thinned as the run grows, and how far the run had got
- * at many a place, so that a moment is found in whole windows. No events: they are had again from a checkpoint.
+ * What a history keeps of a run that it has executed: checkpoints, thinned as the run grows, and how far the run had
+ * got at many a place, so that a moment is found in whole windows. No events: they are had again from a checkpoint.
  */
 import type { JournalEntry } from '../../cluster/commands.ts';
 import type { StretchCounts } from '../../cluster/overview.ts';

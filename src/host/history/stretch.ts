@@ -11,10 +11,15 @@ export function parted(packed: PackedEvents, count: number): readonly [PackedEve
   return [{ ...packed, count: packed.count - rest.count, bytes }, rest];
 }
 
-/** Whether, after `seq` events, the packet of this step has arrived, and what its receiver saves or learns from it is still to come. */
+/**
+ * Whether, after `seq` events, the packet of this step has arrived, and what its receiver saves or learns from it is
+ * still to come.
+ */
 export function isOutcomeAhead(step: PackedEvents, seq: number): boolean {
   const [first, ...effects] = readEvents(step);
-  const outcome = effects.find(({ type }) => type === 'save' || type === 'chosen' || type === 'decided' || type === 'lead');
+  const outcome = effects.find(
+    ({ type }) => type === 'save' || type === 'chosen' || type === 'decided' || type === 'lead',
+  );
   return first?.type === 'deliver' && outcome !== undefined && outcome.seq >= seq;
 }
 

@@ -67,14 +67,18 @@ export async function runJob<Piece, News, Result>(
           if (signal?.aborted === true) return;
           const piece = hand.piece!;
           if (answer.type === 'error') {
-            return reject(answer.refused ? new Refusal(answer.message) : new Error(`a thread of the job failed: ${answer.message}`));
+            return reject(
+              answer.refused ? new Refusal(answer.message) : new Error(`a thread of the job failed: ${answer.message}`),
+            );
           }
           if (answer.type === 'news') return tell(plan.take(piece, answer.news as News));
           hand.piece = null;
           tell(plan.end(piece, answer.result as Result));
           goOn();
         });
-        hand.worker.on('error', (error) => reject(new Error(`a thread of the job failed: ${error.message}`, { cause: error })));
+        hand.worker.on('error', (error) =>
+          reject(new Error(`a thread of the job failed: ${error.message}`, { cause: error })),
+        );
         hand.worker.on('exit', (code) => reject(new Error(`a thread of the job ended by itself, with code ${code}`)));
         return hand;
       };

@@ -26,7 +26,10 @@ export function serveJobs<Piece, News extends { readonly type: string }, Result>
   });
 }
 
-function done<News extends { readonly type: string }, Result>(job: Generator<News, Result>, tell: (news: News) => void): Result {
+function done<News extends { readonly type: string }, Result>(
+  job: Generator<News, Result>,
+  tell: (news: News) => void,
+): Result {
   let told = performance.now();
   for (;;) {
     const { done: over, value } = job.next();

@@ -33,7 +33,14 @@ export class EffectWriter {
         return;
       case 'chosen': {
         const { type, slot, value, rank, quorum } = effect;
-        return writeRecorded(out, { type, slot, value, rank, quorum, sort: this.protocol.sortOf?.(value) ?? 'command' });
+        return writeRecorded(out, {
+          type,
+          slot,
+          value,
+          rank,
+          quorum,
+          sort: this.protocol.sortOf?.(value) ?? 'command',
+        });
       }
       default:
         return writeRecorded(out, effect);

@@ -7,8 +7,8 @@ import type { NodeLink } from './node-link.ts';
 /** Wall time for which the router waits for outputs where it is, ms, before it goes back to its event loop. */
 const PATIENCE_MS = 8;
 /**
- * For so long of it, ms, it does not sleep: most batches are done by then, and to be woken takes longer than to run one.
- * Nodes always sleep: with more threads than processors, who waits awake is in the way of who has something to do.
+ * For so long of it, ms, it does not sleep: most batches are done by then, and to be woken takes longer than to run
+ * one. Nodes always sleep: with more threads than processors, who waits awake is in the way of who has something to do.
  */
 const SPIN_MS = 0.03;
 
@@ -59,7 +59,7 @@ export class Exchange {
       if (working.length === 0) return outputs;
       const rest = until - this.clock();
       if (!polled || rest <= 0) break;
-      for (const end = this.clock() + SPIN_MS; Atomics.load(this.rung, 0) === seen && this.clock() < end; );
+      for (const end = this.clock() + SPIN_MS; Atomics.load(this.rung, 0) === seen && this.clock() < end;);
       Atomics.wait(this.rung, 0, seen, rest);
     }
     for (const output of await Promise.all(working.map(late))) if (output !== null) outputs.push(output);

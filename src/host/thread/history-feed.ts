@@ -1,7 +1,7 @@
 /**
- * Tells the history what happens, as it happens: every few thousand events or some 200 ms, at a gap between two windows.
- * It is in nobody's way: a history that falls behind gets the rest later, out of the event log, and what the log has
- * let go of by then it has to compare by digest. What waits for it is bounded.
+ * Tells the history what happens, as it happens: every few thousand events or some 200 ms, at a gap between two
+ * windows. It is in nobody's way: a history that falls behind gets the rest later, out of the event log, and what the
+ * log has let go of by then it has to compare by digest. What waits for it is bounded.
  */
 import type { MessagePort } from 'node:worker_threads';
 import type { LogMark } from '../../cluster/event-log.ts';

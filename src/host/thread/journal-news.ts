@@ -1,4 +1,6 @@
-/** Tells main of commands as they take their place, and now and then how far the run has got: what an autosave needs. */
+/**
+ * Tells main of commands as they take their place, and now and then how far the run has got: what an autosave needs.
+ */
 import type { Scheduler } from '../../cluster/scheduler.ts';
 import type { FromRouter, RunMark } from './messages.ts';
 

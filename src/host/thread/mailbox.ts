@@ -7,9 +7,10 @@
  *
  * Who may write what is settled by two cells, each changed by both ends with compare-and-exchange only:
  *
- * - `BATCH`: `AWAY`, the node is at work or in its event loop; `PARKED`, it waits here; `GIVEN`, the batch is here for it.
- * - `OUTPUT`: `BY_PORT`, it goes by the port; `AWAITED`, the router waits here; `HERE`; `POSTED`, it has gone by the port
- *   all the same, because it does not fit or has a view in it, and is to be had there at once.
+ * - `BATCH`: `AWAY`, the node is at work or in its event loop; `PARKED`, it waits here; `GIVEN`, the batch is here for
+ *   it.
+ * - `OUTPUT`: `BY_PORT`, it goes by the port; `AWAITED`, the router waits here; `HERE`; `POSTED`, it has gone by the
+ *   port all the same, because it does not fit or has a view in it, and is to be had there at once.
  *
  * The bytes are a batch's while it is `GIVEN`, until the node has run it, and then its output's until the next batch.
  */
@@ -140,7 +141,9 @@ export class NodeMailbox extends Mailbox {
     this.ring(POSTED);
   }
 
-  /** Waits for a batch, for at most `ms`; its bytes stay until it has been run. `null`: the next one comes by the port. */
+  /**
+   * Waits for a batch, for at most `ms`; its bytes stay until it has been run. `null`: the next one comes by the port.
+   */
   park(ms: number): Uint8Array | null {
     Atomics.store(this.cells, BATCH, PARKED);
     Atomics.wait(this.cells, BATCH, PARKED, ms);

@@ -21,15 +21,17 @@ export interface NodeWorkerData {
   readonly setup: NodeSetup<unknown>;
   readonly disk: DiskAtStart;
   readonly directory: string;
-  /** It does not start, but goes on in this state, on a disk that holds this; `setup` and `disk` tell how it started. */
+  /**
+   * It does not start, but goes on in this state, on a disk that holds this; `setup` and `disk` tell how it started.
+   */
   readonly resume?: { readonly runner: RunnerData; readonly disk: DiskData };
   /** To the router. */
   readonly port: MessagePort;
 }
 
 /**
- * Router to node. A bare buffer is a batch: by far the most frequent message, and the cheapest to pass. One of no length
- * asks for what the node shows of itself.
+ * Router to node. A bare buffer is a batch: by far the most frequent message, and the cheapest to pass. One of no
+ * length asks for what the node shows of itself.
  */
 export type ToNode =
   | ArrayBuffer
@@ -92,7 +94,12 @@ export type FromRouter =
   | { readonly type: 'refusal'; readonly id: number; readonly error: string }
   /** A bug showed before anything had changed. */
   | { readonly type: 'bug'; readonly id: number; readonly error: string }
-  | { readonly type: 'spawn'; readonly incarnation: number; readonly setup: NodeSetup<unknown>; readonly disk: DiskAtStart }
+  | {
+      readonly type: 'spawn';
+      readonly incarnation: number;
+      readonly setup: NodeSetup<unknown>;
+      readonly disk: DiskAtStart;
+    }
   | { readonly type: 'terminate'; readonly node: NodeId; readonly incarnation: number }
   | { readonly type: 'frame'; readonly frame: Frame }
   /** Commands that have taken their place, and how far the run has got. */

@@ -35,7 +35,8 @@ export async function serveNode(
   const tell = (message: FromNode): void => port.postMessage(message);
   const fail = (error: unknown): void => {
     tell({ type: 'failed', error: error instanceof Error ? `${error.name}: ${error.message}` : String(error) });
-    // Ends the thread with the same reason: main, which hears only of its end, may tell the router sooner than the port.
+    // Ends the thread with the same reason: main, which hears only of its end, may tell the router sooner than the
+    // port.
     setImmediate(() => {
       throw error;
     });

@@ -45,7 +45,9 @@ export class Pacer {
     return Math.floor(this.virtual);
   }
 
-  /** For how long nothing need be looked at, ms of wall time, when `next` (µs) is the virtual time of what happens next. */
+  /**
+   * For how long nothing need be looked at, ms of wall time, when `next` (µs) is the virtual time of what happens next.
+   */
   nap(next: number): number {
     const left = this.speed === 'max' ? 0 : (next - this.virtual) / (1000 * this.speed);
     return Math.min(NAP_MAX_MS, Math.max(NAP_MIN_MS, left));

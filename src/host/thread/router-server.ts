@@ -54,7 +54,8 @@ export class RouterServer {
   private follower: MessagePort | null = null;
   private readonly journal: JournalNews;
   private dirty = true;
-  private readonly late = (link: NodeLink): Promise<NodeOutput | null> => this.watchdog.within(link, 'finish a step', link.whenDone());
+  private readonly late = (link: NodeLink): Promise<NodeOutput | null> =>
+    this.watchdog.within(link, 'finish a step', link.whenDone());
 
   constructor(data: RouterWorkerData, protocol: AnyProtocol, tell: (message: FromRouter) => void, clock: () => number) {
     const { resume, history } = data;
@@ -191,7 +192,11 @@ export class RouterServer {
       }
       case 'runUntil': {
         this.setTransport({ ...this.transport, playing: false });
-        for (let w = this.scheduler.plan(request.until, false); w !== null; w = this.scheduler.plan(request.until, false)) {
+        for (
+          let w = this.scheduler.plan(request.until, false);
+          w !== null;
+          w = this.scheduler.plan(request.until, false)
+        ) {
           await this.runWindow(w);
           await this.sendFrame();
         }
@@ -342,7 +347,9 @@ export class RouterServer {
     return running.map(({ node, incarnation }) => this.started(node, incarnation));
   }
 
-  /** Waits until a node has a thread that is ready. One that cannot start is written into the run as dead after that. */
+  /**
+   * Waits until a node has a thread that is ready. One that cannot start is written into the run as dead after that.
+   */
   private async started(node: NodeId, incarnation: number): Promise<void> {
     const link = await new Promise<NodeLink>((spawned) => this.spawns.set(keyOf({ node, incarnation }), spawned));
     await this.watchdog.within(link, 'start', link.whenReady()).catch(() => {});
@@ -385,7 +392,12 @@ export class RouterServer {
 
 /** Runs a router on this thread, until it is terminated. Whatever it throws ends the thread, and main says so. */
 export function serveRouter(main: MessagePort, data: RouterWorkerData, protocol: AnyProtocol): void {
-  const server = new RouterServer(data, protocol, (message) => main.postMessage(message), () => performance.now());
+  const server = new RouterServer(
+    data,
+    protocol,
+    (message) => main.postMessage(message),
+    () => performance.now(),
+  );
   main.on('message', (message: ToRouter) => server.hear(message));
   void server.serve();
 }

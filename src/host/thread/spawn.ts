@@ -1,6 +1,6 @@
 /**
- * Starts a thread of a cluster. Beside a window it gives way to what draws: ten that start together would take the window's
- * frames. Only Linux has a priority for a single thread that Node can set.
+ * Starts a thread of a cluster. Beside a window it gives way to what draws: ten that start together would take the
+ * window's frames. Only Linux has a priority for a single thread that Node can set.
  */
 import { readdirSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';

@@ -71,8 +71,8 @@ export class ThreadCluster {
   onFrame: (frame: Frame) => void = () => {};
   onProblem: (problem: { readonly title: string; readonly detail: string }) => void = () => {};
   /**
-   * Commands that have taken their place, before whoever gave them is answered, and how far the run had got then; without
-   * commands, at least every 250 ms while something happens.
+   * Commands that have taken their place, before whoever gave them is answered, and how far the run had got then;
+   * without commands, at least every 250 ms while something happens.
    */
   onJournal: (entries: readonly JournalEntry[], mark: RunMark) => void = () => {};
   /** Told when the router's thread ends by itself, and the run with it. */
@@ -100,7 +100,9 @@ export class ThreadCluster {
     const { header, run, transport, observe, headStart = 0, resume, history } = options;
     const workerData: RouterWorkerData = {
       ...{ header, run, transport, observe, headStart },
-      ...(resume && { resume: { start: { state: resume.checkpoint.scheduler, journal: resume.run.journal }, world: resume.world } }),
+      ...(resume && {
+        resume: { start: { state: resume.checkpoint.scheduler, journal: resume.run.journal }, world: resume.world },
+      }),
       ...(history && { history }),
     };
     const transferList = history === undefined ? [] : [history];
@@ -213,7 +215,9 @@ export class ThreadCluster {
         return;
       case 'refusal':
       case 'bug':
-        this.pending.get(message.id)?.reject(message.type === 'bug' ? new Error(message.error) : new CommandError(message.error));
+        this.pending
+          .get(message.id)
+          ?.reject(message.type === 'bug' ? new Error(message.error) : new CommandError(message.error));
         this.pending.delete(message.id);
         return;
       case 'frame':
@@ -309,7 +313,9 @@ export class ThreadCluster {
         await storage.close();
       }
     } catch (error) {
-      throw new CommandError(`the disk of ${nameOf(node)} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+      throw new CommandError(
+        `the disk of ${nameOf(node)} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+      );
     }
   }
 

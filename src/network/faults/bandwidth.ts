@@ -14,7 +14,8 @@ export const bandwidth: LinkFault<QueueMemory> = {
   kind: 'link',
   name: 'bandwidth',
   label: 'Bandwidth',
-  meaning: 'Links carry a limited number of bytes a second. Packets queue at the sender; when the queue is full, the next are lost.',
+  meaning:
+    'Links carry a limited number of bytes a second. Packets queue at the sender; when the queue is full, the next are lost.',
   fields: {
     rate: {
       type: 'number',

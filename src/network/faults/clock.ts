@@ -29,7 +29,8 @@ export const clock: NodeFault = {
     { label: 'Fast clock: ten times', settings: { rate: 10 } },
   ],
   active: ({ rate }) => rate !== 1,
-  describe: (settings) => `has a clock that runs at ${Math.round((settings.rate as number) * 1000) / 1000} times its speed`,
+  describe: (settings) =>
+    `has a clock that runs at ${Math.round((settings.rate as number) * 1000) / 1000} times its speed`,
   apply(settings, conditions) {
     conditions.clockRate = settings.rate as number;
   },

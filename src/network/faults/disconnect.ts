@@ -8,7 +8,8 @@ export const disconnect: LinkFault = {
   since: 4,
   connections: true,
   label: 'Disconnects',
-  meaning: 'Connections between servers break, and both ends notice. Only protocols that need packets in order have connections.',
+  meaning:
+    'Connections between servers break, and both ends notice. Only protocols that need packets in order have connections.',
   fields: {
     share: {
       type: 'number',

@@ -52,7 +52,7 @@ function checkField(path: string, field: Field, value: unknown): FieldValue {
     case 'choice':
       if (!field.choices.some((choice) => choice.value === value)) {
         const names = field.choices.map((choice) => choice.value).join(', ');
-      throw new SettingsError(path, `must be one of ${names}, not ${show(value)}`);
+        throw new SettingsError(path, `must be one of ${names}, not ${show(value)}`);
       }
       return value as string;
     case 'numbers':

@@ -8,7 +8,8 @@ export const freeze: NodeFault = {
   name: 'freeze',
   label: 'Freeze',
   letter: 'F',
-  meaning: 'The node pauses for a while, and then continues without having noticed, as after a long garbage collection.',
+  meaning:
+    'The node pauses for a while, and then continues without having noticed, as after a long garbage collection.',
   fields: {
     duration: {
       type: 'number',

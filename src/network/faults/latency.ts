@@ -33,7 +33,8 @@ export const latency: LinkFault<TraceMemory> = {
         { value: 'trace', label: 'Trace' },
       ],
       default: 'uniform',
-      meaning: 'How latencies are distributed: all the same, evenly, with a long tail, with a heavy tail, or as a list says.',
+      meaning:
+        'How latencies are distributed: all the same, evenly, with a long tail, with a heavy tail, or as a list says.',
     },
     min: {
       type: 'number',

@@ -11,7 +11,8 @@ export const lyingDisk: NodeFault = {
   name: 'lying-disk',
   label: 'Lying disk',
   letter: 'LD',
-  meaning: 'The disk reports syncs that it has not done, and a crash loses what was saved. Consensus is not safe on such a disk.',
+  meaning:
+    'The disk reports syncs that it has not done, and a crash loses what was saved. Consensus is not safe on such a disk.',
   fields: {
     lies: {
       type: 'choice',

@@ -1,6 +1,7 @@
 /**
- * Which packets led to something, and which followed from it. The direct cause of what a node does in a step is the packet
- * that it took; where that answers a question that the node had put to several, the answers that came before it count too.
+ * Which packets led to something, and which followed from it. The direct cause of what a node does in a step is the
+ * packet that it took; where that answers a question that the node had put to several, the answers that came before it
+ * count too.
  */
 import type { Flight, Step } from './trace.ts';
 
@@ -14,7 +15,10 @@ export function causesOf(step: Step): readonly Flight[] {
   if (question?.from !== step.node || question.sentBy === null) return [took];
   const others = question.sentBy.sent
     .flatMap(({ takenBy }) => takenBy?.sent ?? [])
-    .filter(({ to, kind, endSeq, fate }) => to === step.node && kind === took.kind && fate === 'arrived' && endSeq! < step.seq);
+    .filter(
+      ({ to, kind, endSeq, fate }) =>
+        to === step.node && kind === took.kind && fate === 'arrived' && endSeq! < step.seq,
+    );
   return [took, ...others.filter((flight) => flight !== took)];
 }
 
@@ -24,7 +28,9 @@ export function coneOf(step: Step, direction: ConeDirection, depth: number): rea
   const levels: Flight[][] = [];
   let steps: readonly Step[] = [step];
   while (levels.length < depth && steps.length > 0) {
-    const next = steps.flatMap((one) => (direction === 'causes' ? causesOf(one) : one.sent)).filter((flight) => !seen.has(flight) && seen.add(flight));
+    const next = steps
+      .flatMap((one) => (direction === 'causes' ? causesOf(one) : one.sent))
+      .filter((flight) => !seen.has(flight) && seen.add(flight));
     if (next.length === 0) break;
     levels.push(next);
     steps = [...new Set(next.flatMap((flight) => (direction === 'causes' ? flight.sentBy : flight.takenBy) ?? []))];

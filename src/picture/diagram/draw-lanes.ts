@@ -7,7 +7,9 @@ import type { Flight } from './trace.ts';
 import { AXIS, NAMES, xOf, yOf } from './view.ts';
 
 const TICK_GAP = 96;
-/** Least width of a column where packets are counted, px. With many lanes it is wider, so that there are no more bars. */
+/**
+ * Least width of a column where packets are counted, px. With many lanes it is wider, so that there are no more bars.
+ */
 const COLUMN = 3;
 const COLUMN_PER_LANE = 0.5;
 
@@ -15,14 +17,26 @@ const COLUMN_PER_LANE = 0.5;
 export function drawTicks({ view, timeText }: DiagramDrawn): Shape[] {
   const least = TICK_GAP / view.scale;
   const power = 10 ** Math.floor(Math.log10(least));
-  const step = Math.max(1, [1, 2, 5, 10].map((one) => one * power).find((one) => one >= least)!);
+  const step = Math.max(
+    1,
+    [1, 2, 5, 10].map((one) => one * power).find((one) => one >= least)!,
+  );
   const shapes: Shape[] = [];
   for (let at = Math.max(0, Math.ceil(view.from / step) * step); xOf(view, at) < view.width; at += step) {
     const x = xOf(view, at);
     const text = at === 0 ? '0' : timeText(at, step);
     const half = textWidth(text, 11) / 2;
-    shapes.push({ type: 'line', points: [[x, AXIS], [x, view.height]], stroke: '--line', width: 1 });
-    if (x - half > NAMES && x + half < view.width) shapes.push({ type: 'text', x, y: AXIS / 2, text, ink: '--text-2', size: 11, align: 'middle' });
+    shapes.push({
+      type: 'line',
+      points: [
+        [x, AXIS],
+        [x, view.height],
+      ],
+      stroke: '--line',
+      width: 1,
+    });
+    if (x - half > NAMES && x + half < view.width)
+      shapes.push({ type: 'text', x, y: AXIS / 2, text, ink: '--text-2', size: 11, align: 'middle' });
     else if (x - half <= NAMES) shapes.push({ type: 'text', x: NAMES, y: AXIS / 2, text, ink: '--text-2', size: 11 });
   }
   return shapes;
@@ -39,10 +53,20 @@ export function drawPartings({ trace, view }: DiagramDrawn): Shape[] {
       const text = `${nodeList(lanes)} ${lanes.length === 1 ? 'is' : 'are'} cut off`;
       return lanes.flatMap((node, row): Shape[] => {
         const top = yOf(view, node)! - view.laneHeight / 2;
-        const shade: Shape = { type: 'rect', x: from, y: top + 1, width: to - from, height: view.laneHeight - 2, fill: '--accent-soft', opacity: 0.55 };
+        const shade: Shape = {
+          type: 'rect',
+          x: from,
+          y: top + 1,
+          width: to - from,
+          height: view.laneHeight - 2,
+          fill: '--accent-soft',
+          opacity: 0.55,
+        };
         const size = Math.min(11, view.laneHeight * 0.4);
         const written = fitted(text, size, to - from - 12);
-        return row > 0 || written === '' || size < 8 ? [shade] : [shade, { type: 'text', x: from + 6, y: top + size * 0.8, text: written, ink: '--text-2', size }];
+        return row > 0 || written === '' || size < 8
+          ? [shade]
+          : [shade, { type: 'text', x: from + 6, y: top + size * 0.8, text: written, ink: '--text-2', size }];
       });
     });
   });
@@ -53,30 +77,81 @@ export function drawLanes(drawn: DiagramDrawn): Shape[] {
   const shapes: Shape[] = [];
   for (const node of view.lanes) {
     const y = yOf(view, node)!;
-    if (node === drawn.node) shapes.push({ type: 'rect', x: NAMES, y: y - view.laneHeight / 2, width: view.width, height: view.laneHeight, fill: '--surface-2' });
+    if (node === drawn.node)
+      shapes.push({
+        type: 'rect',
+        x: NAMES,
+        y: y - view.laneHeight / 2,
+        width: view.width,
+        height: view.laneHeight,
+        fill: '--surface-2',
+      });
     let from = NAMES;
     for (const span of trace.spans) {
       if (span.node !== node || span.type !== 'down') continue;
       const [start, end] = [xOf(view, span.from), span.until === null ? view.width : xOf(view, span.until)];
       if (end < NAMES || start > view.width) continue;
       shapes.push(...lineOf(from, Math.max(NAMES, start), y));
-      for (const x of [start, end]) if (x > NAMES && x < view.width) shapes.push({ type: 'line', points: [[x, y - 6], [x, y + 6]], stroke: '--text-2', width: 1.5 });
+      for (const x of [start, end])
+        if (x > NAMES && x < view.width)
+          shapes.push({
+            type: 'line',
+            points: [
+              [x, y - 6],
+              [x, y + 6],
+            ],
+            stroke: '--text-2',
+            width: 1.5,
+          });
       const text = fitted('down', 11, Math.min(end, view.width) - Math.max(start, NAMES) - 10);
-      if (text !== '' && view.laneHeight >= 14) shapes.push({ type: 'text', x: (Math.max(start, NAMES) + Math.min(end, view.width)) / 2, y, text, ink: '--text-2', size: 11, align: 'middle' });
+      if (text !== '' && view.laneHeight >= 14)
+        shapes.push({
+          type: 'text',
+          x: (Math.max(start, NAMES) + Math.min(end, view.width)) / 2,
+          y,
+          text,
+          ink: '--text-2',
+          size: 11,
+          align: 'middle',
+        });
       from = Math.max(NAMES, end);
     }
     shapes.push(...lineOf(from, view.width, y));
   }
   for (const { type, node, from, until } of trace.spans) {
     const y = yOf(view, node);
-    const [start, end] = [Math.max(NAMES, xOf(view, from)), Math.min(view.width, until === null ? xOf(view, drawn.now) : xOf(view, until))];
-    if (type === 'leads' && y !== null && end > start) shapes.push({ type: 'line', points: [[start, y], [end, y]], stroke: inkOf(node), width: 3.5 });
+    const [start, end] = [
+      Math.max(NAMES, xOf(view, from)),
+      Math.min(view.width, until === null ? xOf(view, drawn.now) : xOf(view, until)),
+    ];
+    if (type === 'leads' && y !== null && end > start)
+      shapes.push({
+        type: 'line',
+        points: [
+          [start, y],
+          [end, y],
+        ],
+        stroke: inkOf(node),
+        width: 3.5,
+      });
   }
   return shapes;
 }
 
 function lineOf(from: number, to: number, y: number): Shape[] {
-  return to <= from ? [] : [{ type: 'line', points: [[from, y], [to, y]], stroke: '--line-strong', width: 1.25 }];
+  return to <= from
+    ? []
+    : [
+        {
+          type: 'line',
+          points: [
+            [from, y],
+            [to, y],
+          ],
+          stroke: '--line-strong',
+          width: 1.25,
+        },
+      ];
 }
 
 /** What each node sent before the trace begins, stretch by stretch: how high it stands says how fast. */
@@ -87,14 +162,28 @@ export function drawOverview({ trace, view, overview }: DiagramDrawn): Shape[] {
   const inSight = stretches.flatMap(({ at, sent }, i) => {
     const until = stretches[i + 1]?.at ?? end;
     const [left, right] = [Math.max(NAMES, xOf(view, at)), Math.min(known, xOf(view, until))];
-    return right <= left ? [] : [{ left, right, rates: view.lanes.map((node) => sent[node]! / Math.max(1, until - at)) }];
+    return right <= left
+      ? []
+      : [{ left, right, rates: view.lanes.map((node) => sent[node]! / Math.max(1, until - at)) }];
   });
   const most = Math.max(...inSight.flatMap(({ rates }) => rates), Number.MIN_VALUE);
   return inSight.flatMap(({ left, right, rates }) =>
     rates.flatMap((rate, lane): Shape[] => {
       const node = view.lanes[lane]!;
       const height = Math.max(1.5, (view.laneHeight - 4) * Math.sqrt(rate / most));
-      return rate === 0 ? [] : [{ type: 'rect', x: left, y: yOf(view, node)! - height / 2, width: Math.max(0.75, right - left), height, fill: inkOf(node), opacity: 0.35 }];
+      return rate === 0
+        ? []
+        : [
+            {
+              type: 'rect',
+              x: left,
+              y: yOf(view, node)! - height / 2,
+              width: Math.max(0.75, right - left),
+              height,
+              fill: inkOf(node),
+              opacity: 0.35,
+            },
+          ];
     }),
   );
 }
@@ -117,12 +206,23 @@ export function drawDensity({ view }: DiagramDrawn, flights: readonly Flight[]):
   }
   const room = view.laneHeight - 4;
   const shapes: Shape[] = [];
-  for (const [counts, ink] of [[sent, null], [lost, '--danger']] as const) {
+  for (const [counts, ink] of [
+    [sent, null],
+    [lost, '--danger'],
+  ] as const) {
     counts.forEach((count, at) => {
       if (count === 0) return;
       const node = view.lanes[Math.floor(at / columns)]!;
       const height = Math.max(1.5, room * Math.sqrt(count / most));
-      shapes.push({ type: 'rect', x: NAMES + (at % columns) * width, y: yOf(view, node)! - height / 2, width: width - 1, height, fill: ink ?? inkOf(node), opacity: ink === null ? 0.5 : 0.9 });
+      shapes.push({
+        type: 'rect',
+        x: NAMES + (at % columns) * width,
+        y: yOf(view, node)! - height / 2,
+        width: width - 1,
+        height,
+        fill: ink ?? inkOf(node),
+        opacity: ink === null ? 0.5 : 0.9,
+      });
     });
   }
   return shapes;

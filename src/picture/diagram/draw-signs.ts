@@ -1,4 +1,6 @@
-/** What stands on the lanes of a diagram: what was asked for, votes, what is chosen and who knows it, timers and saves. */
+/**
+ * What stands on the lanes of a diagram: what was asked for, votes, what is chosen and who knows it, timers and saves.
+ */
 import { countBelow } from '../../protocol/bisect.ts';
 import type { ChosenWorld } from '../../cluster/world.ts';
 import type { NodeId } from '../../protocol/protocol.ts';
@@ -11,7 +13,10 @@ const PALE = 0.16;
 const TEXT = 11;
 /** With more signs than this in sight only votes and decisions are drawn. */
 const CROWDED = 400;
-/** With less than this width of the picture for each vote, px, they would be one smear: only those that decided are drawn, as ticks. */
+/**
+ * With less than this width of the picture for each vote, px, they would be one smear: only those that decided are
+ * drawn, as ticks.
+ */
 const VOTE_ROOM = 4;
 const TICK = 3;
 const CHECK = 'M-3 0L-0.8 2.4L3.2 -2.4';
@@ -26,16 +31,47 @@ class Written {
   }
 
   /** The text around `x`, where there is room for it. */
-  text(x: number, y: number, text: string, look: { readonly ink: string; readonly bold?: boolean; readonly size?: number; readonly opacity?: number }): Shape[] {
+  text(
+    x: number,
+    y: number,
+    text: string,
+    look: { readonly ink: string; readonly bold?: boolean; readonly size?: number; readonly opacity?: number },
+  ): Shape[] {
     const size = look.size ?? TEXT;
     const half = textWidth(text, size) / 2 + 3;
     const middle = Math.max(NAMES + half, Math.min(this.view.width - half, x));
     const box = { left: middle - half, right: middle + half, y };
-    if (y < AXIS + size / 2 || this.boxes.some((one) => one.left < box.right && box.left < one.right && Math.abs(one.y - y) < size + 1)) return [];
+    if (
+      y < AXIS + size / 2 ||
+      this.boxes.some((one) => one.left < box.right && box.left < one.right && Math.abs(one.y - y) < size + 1)
+    )
+      return [];
     this.boxes.push(box);
     // Arrows pass behind it.
-    const ground: Shape = { type: 'rect', x: box.left, y: y - size / 2, width: 2 * half, height: size, radius: 3, fill: '--surface', opacity: 0.85 * (look.opacity ?? 1) };
-    return [ground, { type: 'text', x: middle, y, text, ink: look.ink, size, align: 'middle', ...(look.bold === true ? { bold: true } : {}), ...(look.opacity === undefined ? {} : { opacity: look.opacity }) }];
+    const ground: Shape = {
+      type: 'rect',
+      x: box.left,
+      y: y - size / 2,
+      width: 2 * half,
+      height: size,
+      radius: 3,
+      fill: '--surface',
+      opacity: 0.85 * (look.opacity ?? 1),
+    };
+    return [
+      ground,
+      {
+        type: 'text',
+        x: middle,
+        y,
+        text,
+        ink: look.ink,
+        size,
+        align: 'middle',
+        ...(look.bold === true ? { bold: true } : {}),
+        ...(look.opacity === undefined ? {} : { opacity: look.opacity }),
+      },
+    ];
   }
 }
 
@@ -46,8 +82,17 @@ export function drawSigns(drawn: DiagramDrawn, small: boolean): Shape[] {
   const [first, last] = [view.from, end + 1].map((time) => countBelow(trace.signs, time, ({ at }) => at));
   const signs = trace.signs.slice(first, last).filter(({ node }) => view.lanes.includes(node));
   const votes = signs.filter(({ type }) => type === 'voted');
-  const decisions = new Map(chosen.filter(({ seq, at }) => at >= view.from && at <= end && seq > 0).map((one) => [one.seq, one]));
-  if (votes.length > view.width / VOTE_ROOM) return [...ticksOf(view, votes.filter(({ seq }) => decisions.has(seq))), ...numberShapes(drawn)];
+  const decisions = new Map(
+    chosen.filter(({ seq, at }) => at >= view.from && at <= end && seq > 0).map((one) => [one.seq, one]),
+  );
+  if (votes.length > view.width / VOTE_ROOM)
+    return [
+      ...ticksOf(
+        view,
+        votes.filter(({ seq }) => decisions.has(seq)),
+      ),
+      ...numberShapes(drawn),
+    ];
   const isCrowded = signs.length > CROWDED;
   const written = new Written(view);
   const shapes: Shape[] = [];
@@ -58,21 +103,41 @@ export function drawSigns(drawn: DiagramDrawn, small: boolean): Shape[] {
     const decision = decided?.slot === sign.slot ? decided : undefined;
     const opacity = lit === null || (sign.step !== null && lit.steps.has(sign.step)) ? 1 : PALE;
     if (decision !== undefined) {
-      texts.push(...written.text(xOf(view, sign.at), yOf(view, sign.node)! - 17, `${short(drawn.readable?.(decision.value) ?? decision.value)} is ${drawn.chosenWord}`, { ink: '--chosen-text', bold: true, size: 12, opacity }));
+      texts.push(
+        ...written.text(
+          xOf(view, sign.at),
+          yOf(view, sign.node)! - 17,
+          `${short(drawn.readable?.(decision.value) ?? decision.value)} is ${drawn.chosenWord}`,
+          { ink: '--chosen-text', bold: true, size: 12, opacity },
+        ),
+      );
       shapes.push(...quorumLine(drawn, decision, votes, opacity));
     }
     shapes.push(...signOf(drawn, sign, decision !== undefined, small, isCrowded, opacity));
   }
   for (const sign of isCrowded ? [] : signs) {
     const [x, y] = [xOf(view, sign.at), yOf(view, sign.node)!];
-    if (sign.type === 'asked' && sign.text !== '' && view.laneHeight >= 26) texts.push(...written.text(x, y - 13, `wants ${short(sign.text)}`, { ink: '--text-2', ...(lit === null ? {} : { opacity: 0.5 }) }));
+    if (sign.type === 'asked' && sign.text !== '' && view.laneHeight >= 26)
+      texts.push(
+        ...written.text(x, y - 13, `wants ${short(sign.text)}`, {
+          ink: '--text-2',
+          ...(lit === null ? {} : { opacity: 0.5 }),
+        }),
+      );
   }
   return [...shapes, ...texts, ...numberShapes(drawn)];
 }
 
 function ticksOf(view: DiagramView, votes: readonly Sign[]): Shape[] {
   const height = Math.min(10, view.laneHeight - 2);
-  return votes.map(({ at, node }) => ({ type: 'rect', x: Math.round(xOf(view, at)) - 1, y: yOf(view, node)! - height / 2, width: TICK, height, fill: '--chosen' }));
+  return votes.map(({ at, node }) => ({
+    type: 'rect',
+    x: Math.round(xOf(view, at)) - 1,
+    y: yOf(view, node)! - height / 2,
+    width: TICK,
+    height,
+    fill: '--chosen',
+  }));
 }
 
 /** Numbers of one moment stand side by side. */
@@ -85,39 +150,110 @@ function numberShapes({ view, numbers }: DiagramDrawn): Shape[] {
     const x = Math.abs(wanted - before) < 17 ? before + 17 : wanted;
     if (y === null || x < NAMES || x > view.width) return [];
     taken.set(node, x);
-    return [{ type: 'dot', x, y: y + 16, radius: 7.5, fill: '--text' }, { type: 'text', x, y: y + 16.5, text, ink: '--surface', size: 10, bold: true, align: 'middle' }];
+    return [
+      { type: 'dot', x, y: y + 16, radius: 7.5, fill: '--text' },
+      { type: 'text', x, y: y + 16.5, text, ink: '--surface', size: 10, bold: true, align: 'middle' },
+    ];
   });
 }
 
-function signOf({ view, pointed }: DiagramDrawn, { type, seq, at, node, rank }: Sign, decides: boolean, small: boolean, isCrowded: boolean, opacity: number): Shape[] {
+function signOf(
+  { view, pointed }: DiagramDrawn,
+  { type, seq, at, node, rank }: Sign,
+  decides: boolean,
+  small: boolean,
+  isCrowded: boolean,
+  opacity: number,
+): Shape[] {
   const [x, y] = [xOf(view, at), yOf(view, node)!];
   const radius = Math.min(5.5, view.laneHeight / 3);
-  const shapes: Shape[] = pointed?.seq === seq ? [{ type: 'dot', x, y, radius: radius + 5, fill: '--accent-soft', stroke: '--text-2' }] : [];
+  const shapes: Shape[] =
+    pointed?.seq === seq ? [{ type: 'dot', x, y, radius: radius + 5, fill: '--accent-soft', stroke: '--text-2' }] : [];
   switch (type) {
     case 'voted':
-      if (decides) shapes.push({ type: 'dot', x, y, radius: radius + 4.5, fill: '--surface', stroke: '--chosen', opacity });
-      return [...shapes, { type: 'dot', x, y, radius, fill: decides ? '--chosen' : inkOf(rank?.node ?? node), stroke: '--surface', opacity }];
+      if (decides)
+        shapes.push({ type: 'dot', x, y, radius: radius + 4.5, fill: '--surface', stroke: '--chosen', opacity });
+      return [
+        ...shapes,
+        {
+          type: 'dot',
+          x,
+          y,
+          radius,
+          fill: decides ? '--chosen' : inkOf(rank?.node ?? node),
+          stroke: '--surface',
+          opacity,
+        },
+      ];
     case 'knows':
       if (isCrowded) return shapes;
-      return [...shapes, { type: 'dot', x, y, radius: radius + 0.5, fill: '--surface', stroke: '--chosen', opacity }, { type: 'path', path: CHECK, x, y, stroke: '--chosen', strokeWidth: 1.5, opacity }];
+      return [
+        ...shapes,
+        { type: 'dot', x, y, radius: radius + 0.5, fill: '--surface', stroke: '--chosen', opacity },
+        { type: 'path', path: CHECK, x, y, stroke: '--chosen', strokeWidth: 1.5, opacity },
+      ];
     case 'asked':
-      return isCrowded ? shapes : [...shapes, { type: 'rect', x: x - 2.5, y: y - 7, width: 5, height: 14, radius: 1.5, fill: '--text', opacity }];
+      return isCrowded
+        ? shapes
+        : [
+            ...shapes,
+            { type: 'rect', x: x - 2.5, y: y - 7, width: 5, height: 14, radius: 1.5, fill: '--text', opacity },
+          ];
     case 'restarted':
       return [...shapes, { type: 'rect', x: x - 1.5, y: y - 7, width: 3, height: 14, fill: '--text-2', opacity }];
     case 'timer':
-      return small ? [...shapes, { type: 'line', points: [[x, y - 5], [x, y + 5]], stroke: '--text-3', width: 1, opacity }] : shapes;
+      return small
+        ? [
+            ...shapes,
+            {
+              type: 'line',
+              points: [
+                [x, y - 5],
+                [x, y + 5],
+              ],
+              stroke: '--text-3',
+              width: 1,
+              opacity,
+            },
+          ]
+        : shapes;
     case 'saved':
-      return small ? [...shapes, { type: 'rect', x: x - 2, y: y - 2, width: 4, height: 4, fill: '--text-3', opacity }] : shapes;
+      return small
+        ? [...shapes, { type: 'rect', x: x - 2, y: y - 2, width: 4, height: 4, fill: '--text-3', opacity }]
+        : shapes;
   }
 }
 
 /** The votes that decided belong together. */
-function quorumLine({ view }: DiagramDrawn, { slot, quorum, rank }: ChosenWorld, signs: readonly Sign[], opacity: number): Shape[] {
+function quorumLine(
+  { view }: DiagramDrawn,
+  { slot, quorum, rank }: ChosenWorld,
+  signs: readonly Sign[],
+  opacity: number,
+): Shape[] {
   const votes = quorum
-    .flatMap((node) => signs.find((sign) => sign.type === 'voted' && sign.node === node && sign.slot === slot && sign.rank?.round === rank?.round && sign.rank?.node === rank?.node) ?? [])
+    .flatMap(
+      (node) =>
+        signs.find(
+          (sign) =>
+            sign.type === 'voted' &&
+            sign.node === node &&
+            sign.slot === slot &&
+            sign.rank?.round === rank?.round &&
+            sign.rank?.node === rank?.node,
+        ) ?? [],
+    )
     .sort((a, b) => yOf(view, a.node)! - yOf(view, b.node)!);
   if (votes.length < 2) return [];
-  return [{ type: 'line', points: votes.map(({ at, node }) => [xOf(view, at), yOf(view, node)!] as const), stroke: '--chosen', width: 14, opacity: 0.14 * opacity }];
+  return [
+    {
+      type: 'line',
+      points: votes.map(({ at, node }) => [xOf(view, at), yOf(view, node)!] as const),
+      stroke: '--chosen',
+      width: 14,
+      opacity: 0.14 * opacity,
+    },
+  ];
 }
 
 function short(value: string): string {

@@ -1,6 +1,6 @@
 /**
- * Draws the part of a diagram that is in sight: a lane for each node, packets as slanted arrows. What is too dense to be
- * read is drawn as what it amounts to, so that the work is bounded by the width of the picture.
+ * Draws the part of a diagram that is in sight: a lane for each node, packets as slanted arrows. What is too dense to
+ * be read is drawn as what it amounts to, so that the work is bounded by the width of the picture.
  */
 import { countBelow } from '../../protocol/bisect.ts';
 import { nameOf, type MessageKind } from '../../protocol/protocol.ts';
@@ -15,8 +15,8 @@ import { arrowOf, AXIS, NAMES, xOf, yOf, type DiagramView, type Point } from './
 /** So many arrows at most have a sign, a head, or a line of their own. */
 const LIMITS = { signs: 140, heads: 900, lines: 2500 } as const;
 /**
- * Where arrows are so long together, in px for each px of the picture's width, they merge: first their signs cannot be told
- * apart, then their dashes and heads, then they themselves. These also cost the most to paint.
+ * Where arrows are so long together, in px for each px of the picture's width, they merge: first their signs cannot be
+ * told apart, then their dashes and heads, then they themselves. These also cost the most to paint.
  */
 const LENGTHS = { signs: 20, heads: 40, lines: 220 } as const;
 const SIGN = 7.5;
@@ -40,15 +40,42 @@ export function drawDiagram(drawn: DiagramDrawn): Shape[] {
   const detail = detailOf(view, flights);
   const signs = drawSigns(drawn, detail === 'signs');
   if (detail === 'density') shapes.push(...drawDensity(drawn, flights));
-  const arrows = detail === 'density' ? flights.filter((flight) => isLit(drawn, flight)).slice(0, LIMITS.heads) : flights;
+  const arrows =
+    detail === 'density' ? flights.filter((flight) => isLit(drawn, flight)).slice(0, LIMITS.heads) : flights;
   shapes.push(...drawFlights(drawn, arrows, detail, signs.flatMap(pointsUnder)), ...signs);
   for (const alarm of trace.alarms) {
     const x = xOf(view, alarm.at);
     if (x < NAMES || x > view.width) continue;
-    shapes.push({ type: 'line', points: [[x, AXIS], [x, view.height]], stroke: '--danger', width: 1.5 });
-    shapes.push({ type: 'text', x: x - 5, y: AXIS + 8, text: alarm.text, ink: '--danger', size: 11, bold: true, align: 'end' });
+    shapes.push({
+      type: 'line',
+      points: [
+        [x, AXIS],
+        [x, view.height],
+      ],
+      stroke: '--danger',
+      width: 1.5,
+    });
+    shapes.push({
+      type: 'text',
+      x: x - 5,
+      y: AXIS + 8,
+      text: alarm.text,
+      ink: '--danger',
+      size: 11,
+      bold: true,
+      align: 'end',
+    });
   }
-  if (moment !== null) shapes.push({ type: 'line', points: [[xOf(view, moment), 0], [xOf(view, moment), view.height]], stroke: '--past', width: 1.5 });
+  if (moment !== null)
+    shapes.push({
+      type: 'line',
+      points: [
+        [xOf(view, moment), 0],
+        [xOf(view, moment), view.height],
+      ],
+      stroke: '--past',
+      width: 1.5,
+    });
   shapes.push({ type: 'clip', x: 0, y: AXIS, width: view.width, height: view.height - AXIS }, ...drawNames(drawn));
   return shapes;
 }
@@ -61,14 +88,17 @@ export function flightsIn({ trace, view, hidden }: Pick<DiagramDrawn, 'trace' | 
   for (let i = countBelow(flights, view.from - longest, ({ sentAt }) => sentAt); i < flights.length; i++) {
     const flight = flights[i]!;
     if (flight.sentAt > end) break;
-    if (flight.until >= view.from && flight.from !== flight.to && flight.fate !== 'unknown' && !hidden.has(flight.kind)) found.push(flight);
+    if (flight.until >= view.from && flight.from !== flight.to && flight.fate !== 'unknown' && !hidden.has(flight.kind))
+      found.push(flight);
   }
   return found;
 }
 
 function detailOf(view: DiagramView, flights: readonly Flight[]): Detail {
   if (flights.length > LIMITS.lines) return 'density';
-  const length = flights.reduce((sum, { from, to }) => sum + Math.abs((yOf(view, to) ?? 0) - (yOf(view, from) ?? 0)), 0) / view.width;
+  const length =
+    flights.reduce((sum, { from, to }) => sum + Math.abs((yOf(view, to) ?? 0) - (yOf(view, from) ?? 0)), 0) /
+    view.width;
   if (flights.length <= LIMITS.signs && length <= LENGTHS.signs) return 'signs';
   if (length > LENGTHS.lines) return 'density';
   return flights.length > LIMITS.heads || length > LENGTHS.heads ? 'lines' : 'heads';
@@ -82,7 +112,10 @@ function isLit({ lit, pointed }: DiagramDrawn, flight: Flight): boolean {
 function pointsUnder(shape: Shape): Point[] {
   if (shape.type !== 'text') return [];
   const width = textWidth(shape.text, shape.size);
-  return Array.from({ length: Math.ceil(width / SIGN) }, (_, i) => ({ x: shape.x - width / 2 + (i + 0.5) * SIGN, y: shape.y }));
+  return Array.from({ length: Math.ceil(width / SIGN) }, (_, i) => ({
+    x: shape.x - width / 2 + (i + 0.5) * SIGN,
+    y: shape.y,
+  }));
 }
 
 /** @param taken where no sign of a packet may stand; their own places are added */
@@ -103,10 +136,22 @@ function drawFlights(drawn: DiagramDrawn, flights: readonly Flight[], detail: De
     const opacity = (lit ? 1 : pale) * (flight.owner === 0 ? 0.6 : 1);
     // Among many, hairlines are easier to follow, and several times cheaper to paint.
     const width = withSigns || lit ? (kind?.family === 'phase2' ? 2 : 1.25) + (lit && drawn.lit !== null ? 0.6 : 0) : 1;
-    lines.push({ type: 'line', points: [[start.x, start.y], [end.x, end.y]], stroke: ink, width, opacity, ...(isAnswer && withHeads ? { dash: 4 } : {}) });
+    lines.push({
+      type: 'line',
+      points: [
+        [start.x, start.y],
+        [end.x, end.y],
+      ],
+      stroke: ink,
+      width,
+      opacity,
+      ...(isAnswer && withHeads ? { dash: 4 } : {}),
+    });
     const turn = Math.atan2(end.y - start.y, end.x - start.x);
-    if (flight.fate === 'lost') lines.push({ type: 'path', path: CROSS, x: end.x, y: end.y, stroke: ink, strokeWidth: 1.75, opacity });
-    else if (withHeads && flight.fate === 'arrived') lines.push({ type: 'path', path: HEAD, x: end.x, y: end.y, turn, fill: ink, opacity });
+    if (flight.fate === 'lost')
+      lines.push({ type: 'path', path: CROSS, x: end.x, y: end.y, stroke: ink, strokeWidth: 1.75, opacity });
+    else if (withHeads && flight.fate === 'arrived')
+      lines.push({ type: 'path', path: HEAD, x: end.x, y: end.y, turn, fill: ink, opacity });
     if (!withSigns || kind === undefined || (drawn.lit !== null && !lit)) continue;
     const at = flight.fate === 'flying' ? end : placeOn(start, end, isAnswer, taken);
     if (at === null) continue;
@@ -135,7 +180,18 @@ function signOf(kind: MessageKind, { x, y }: Point, ink: string, opacity: number
     { type: 'path', path, x, y, stroke: '--surface', strokeWidth: 4, opacity },
     { type: 'path', path, x, y, fill: hollow ? '--surface' : ink, stroke: ink, strokeWidth: 1.5, opacity },
   ];
-  if (hasLetter(shape)) signs.push({ type: 'text', x, y: y + SIGN * letterDrop(shape) + 0.5, text: letter, ink: hollow ? ink : '--on-node', size: 9, bold: true, align: 'middle', opacity });
+  if (hasLetter(shape))
+    signs.push({
+      type: 'text',
+      x,
+      y: y + SIGN * letterDrop(shape) + 0.5,
+      text: letter,
+      ink: hollow ? ink : '--on-node',
+      size: 9,
+      bold: true,
+      align: 'middle',
+      opacity,
+    });
   return signs;
 }
 
@@ -145,7 +201,19 @@ function drawNames({ view }: DiagramDrawn): Shape[] {
     const y = yOf(view, node)!;
     const name = nameOf(node);
     // On a smaller disc a name cannot be read.
-    if (radius < 10) return [{ type: 'text', x: NAMES - 8, y, text: name, ink: inkOf(node), size: Math.max(9, Math.min(12, view.laneHeight - 2)), bold: true, align: 'end' }];
+    if (radius < 10)
+      return [
+        {
+          type: 'text',
+          x: NAMES - 8,
+          y,
+          text: name,
+          ink: inkOf(node),
+          size: Math.max(9, Math.min(12, view.laneHeight - 2)),
+          bold: true,
+          align: 'end',
+        },
+      ];
     const size = Math.min(11, (1.7 * radius * 11) / Math.max(12, textWidth(name, 11)));
     return [
       { type: 'dot', x: NAMES / 2, y, radius, fill: inkOf(node) },

@@ -129,7 +129,8 @@ export class Trace {
       case 'start':
         this.step(event, event.node);
         if (event.disk === 'new') return;
-        if (!this.end('down', event.node, event.at)) this.spans.push({ type: 'down', node: event.node, from: this.from, seq: 0, until: event.at });
+        if (!this.end('down', event.node, event.at))
+          this.spans.push({ type: 'down', node: event.node, from: this.from, seq: 0, until: event.at });
         return this.sign('restarted', event, event.node, '');
       case 'request':
         this.step(event, event.node, null, event.body);
@@ -149,7 +150,8 @@ export class Trace {
         return;
       case 'duplicate': {
         const original = this.flying.get(event.of);
-        if (original !== undefined) this.launch({ ...original, packet: event.packet, due: event.due }, event.at, original.sentBy, true);
+        if (original !== undefined)
+          this.launch({ ...original, packet: event.packet, due: event.due }, event.at, original.sentBy, true);
         return;
       }
       case 'retimed': {
@@ -200,11 +202,40 @@ export class Trace {
     if (typeof value === 'string') this.sign('asked', event, event.node, value, typeof slot === 'number' ? slot : 0);
   }
 
-  private launch(packet: { readonly packet: number; readonly from: NodeId; readonly to: NodeId; readonly kind: number; readonly body: Uint8Array; readonly due: number }, at: number, sentBy: Step | null, isCopy: boolean): Flight {
+  private launch(
+    packet: {
+      readonly packet: number;
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly kind: number;
+      readonly body: Uint8Array;
+      readonly due: number;
+    },
+    at: number,
+    sentBy: Step | null,
+    isCopy: boolean,
+  ): Flight {
     const { from, to, kind, body, due } = packet;
     const owner = this.ownerOf(packet);
     if (owner > 0 ? owner !== from : sentBy?.took?.from === to && sentBy.sent.length === 0) this.answers.add(kind);
-    const flight: Flight = { packet: packet.packet, from, to, kind, owner, body, sentAt: at, sentSeq: sentBy === null ? 0 : this.next - 1, sentBy, isCopy, fate: 'flying', until: due, endSeq: null, cause: null, gone: 0, takenBy: null };
+    const flight: Flight = {
+      packet: packet.packet,
+      from,
+      to,
+      kind,
+      owner,
+      body,
+      sentAt: at,
+      sentSeq: sentBy === null ? 0 : this.next - 1,
+      sentBy,
+      isCopy,
+      fate: 'flying',
+      until: due,
+      endSeq: null,
+      cause: null,
+      gone: 0,
+      takenBy: null,
+    };
     this.flying.set(packet.packet, flight);
     sentBy?.sent.push(flight);
     this.flights.push(flight);
@@ -226,8 +257,13 @@ export class Trace {
     flight.gone = event.progress;
   }
 
-  private landed({ seq, at, packet: number }: Extract<RunEvent, { type: 'deliver' | 'lost' }>, packet: PacketWorld | null): Flight | null {
-    const flight = this.flying.get(number) ?? (packet === null ? null : this.launch(packet, packet.sentAt, null, packet.duplicateOf !== null));
+  private landed(
+    { seq, at, packet: number }: Extract<RunEvent, { type: 'deliver' | 'lost' }>,
+    packet: PacketWorld | null,
+  ): Flight | null {
+    const flight =
+      this.flying.get(number) ??
+      (packet === null ? null : this.launch(packet, packet.sentAt, null, packet.duplicateOf !== null));
     if (flight === null) return null;
     this.flying.delete(number);
     flight.until = at;
@@ -259,12 +295,25 @@ export class Trace {
   private postpone({ seq, at, node }: Extract<RunEvent, { type: 'synced' }>): void {
     if (!this.disksKnown.has(node)) this.saves.slow.set(node, [slowDisk.name]);
     const last = this.signs.findLast((sign) => sign.node === node);
-    if (last === undefined || (last.type !== 'voted' && last.type !== 'saved') || last.step !== (this.steps.get(node) ?? null)) return;
+    if (
+      last === undefined ||
+      (last.type !== 'voted' && last.type !== 'saved') ||
+      last.step !== (this.steps.get(node) ?? null)
+    )
+      return;
     const first = this.signs.findIndex((sign) => sign.seq === last.seq);
-    for (const sign of this.signs.splice(first, this.signs.lastIndexOf(last) + 1 - first)) this.signs.push({ ...sign, seq, at });
+    for (const sign of this.signs.splice(first, this.signs.lastIndexOf(last) + 1 - first))
+      this.signs.push({ ...sign, seq, at });
   }
 
-  private sign(type: Sign['type'], { seq, at }: RunEvent, node: NodeId, text: string, slot = 0, rank: Rank | null = null): void {
+  private sign(
+    type: Sign['type'],
+    { seq, at }: RunEvent,
+    node: NodeId,
+    text: string,
+    slot = 0,
+    rank: Rank | null = null,
+  ): void {
     this.signs.push({ type, seq, at, node, step: this.steps.get(node) ?? null, text, slot, rank });
     if (this.signs.length > 2 * KEPT_MAX) this.signs.splice(0, KEPT_MAX);
   }

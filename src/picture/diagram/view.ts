@@ -40,7 +40,12 @@ export function arrowOf(view: DiagramView, flight: Flight, now: number): readonl
   const [top, bottom] = [yOf(view, flight.from), yOf(view, flight.to)];
   if (top === null || bottom === null || flight.from === flight.to) return null;
   const start = { x: xOf(view, flight.sentAt), y: top };
-  const share = flight.fate === 'lost' ? flight.gone : flight.fate === 'flying' ? Math.min(1, Math.max(0, (now - flight.sentAt) / Math.max(1, flight.until - flight.sentAt))) : 1;
+  const share =
+    flight.fate === 'lost'
+      ? flight.gone
+      : flight.fate === 'flying'
+        ? Math.min(1, Math.max(0, (now - flight.sentAt) / Math.max(1, flight.until - flight.sentAt)))
+        : 1;
   const end = xOf(view, flight.fate === 'flying' ? Math.min(now, flight.until) : flight.until);
   return [start, { x: Math.max(start.x, end), y: top + (bottom - top) * share }];
 }

@@ -26,7 +26,13 @@ export interface Played {
   readonly until: number;
   /** By name, with the place on a stage of 100 by 100. */
   readonly nodes: readonly { readonly name: string; readonly node: NodeId; readonly x: number; readonly y: number }[];
-  readonly kinds: readonly { readonly name: string; readonly letter: string; readonly path: string; readonly drop: number; readonly hollow: boolean }[];
+  readonly kinds: readonly {
+    readonly name: string;
+    readonly letter: string;
+    readonly path: string;
+    readonly drop: number;
+    readonly hollow: boolean;
+  }[];
   /** From, to, sent, until, share of the way, kind, whose colour; the share is negative for one that was lost. */
   readonly packets: readonly (readonly [number, number, number, number, number, number, number])[];
   /** Node, from, until. */
@@ -34,7 +40,12 @@ export interface Played {
   /** Who is on an island, as one goes around it. */
   readonly islands: readonly { readonly at: number; readonly groups: readonly (readonly NodeId[])[] }[];
   /** Who has voted for what, or knows it. */
-  readonly badges: readonly { readonly at: number; readonly node: NodeId; readonly text: string; readonly knows: boolean }[];
+  readonly badges: readonly {
+    readonly at: number;
+    readonly node: NodeId;
+    readonly text: string;
+    readonly knows: boolean;
+  }[];
   readonly chosen: readonly (PlayedLine & { readonly nodes: readonly NodeId[] })[];
   readonly lines: readonly PlayedLine[];
   readonly notes: readonly RunNote[];
@@ -59,22 +70,48 @@ interface Given {
   readonly from: number;
 }
 
-export function playedOf({ title, protocol, chosenWord, readable = String, actors, trace, chosen, lines, notes, from }: Given): Played {
+export function playedOf({
+  title,
+  protocol,
+  chosenWord,
+  readable = String,
+  actors,
+  trace,
+  chosen,
+  lines,
+  notes,
+  from,
+}: Given): Played {
   const servers = actors.filter((node) => !isClient(node));
   const clients = actors.filter(isClient);
   const round = (value: number): number => Math.round(value * 10) / 10;
-  const flights = trace.flights.filter(({ from: a, to: b, until, fate, kind }) => a !== b && until >= from && fate !== 'unknown' && protocol.messages[kind]?.routine !== true);
+  const flights = trace.flights.filter(
+    ({ from: a, to: b, until, fate, kind }) =>
+      a !== b && until >= from && fate !== 'unknown' && protocol.messages[kind]?.routine !== true,
+  );
   const nodes: Played['nodes'] = [
     ...servers.map((node, i) => {
       const turn = (2 * Math.PI * i) / servers.length - Math.PI / 2;
       const [middle, radius] = clients.length > 0 ? [39, 27] : [50, 30];
-      return { name: nameOf(node), node, x: round(50 + radius * Math.cos(turn)), y: round(middle + radius * Math.sin(turn)) };
+      return {
+        name: nameOf(node),
+        node,
+        x: round(50 + radius * Math.cos(turn)),
+        y: round(middle + radius * Math.sin(turn)),
+      };
     }),
-    ...clients.map((node, i) => ({ name: nameOf(node), node, x: round((100 * (i + 1)) / (clients.length + 1)), y: 87 })),
+    ...clients.map((node, i) => ({
+      name: nameOf(node),
+      node,
+      x: round((100 * (i + 1)) / (clients.length + 1)),
+      y: 87,
+    })),
   ];
   const signs = trace.signs.filter(({ type, text }) => (type === 'voted' || type === 'knows') && text !== '');
   const talk = flights.filter(({ kind }) => protocol.messages[kind]?.family !== 'learn').map(({ until }) => until);
-  const moments = [lines, notes, signs, trace.partings].flatMap((all: readonly { readonly at: number }[]) => all.map(({ at }) => at));
+  const moments = [lines, notes, signs, trace.partings].flatMap((all: readonly { readonly at: number }[]) =>
+    all.map(({ at }) => at),
+  );
   const last = [...talk, ...moments, ...trace.spans.map((span) => span.from)].reduce((a, b) => Math.max(a, b), from);
   return {
     title,
@@ -82,14 +119,37 @@ export function playedOf({ title, protocol, chosenWord, readable = String, actor
     from,
     until: Math.min(trace.until, last + QUIET_US),
     nodes,
-    kinds: protocol.messages.map((kind) => ({ name: kind.name, letter: hasLetter(kind.shape) ? kind.letter : '', path: shapePath(kind.shape, 2.1), drop: 2.1 * letterDrop(kind.shape), hollow: isHollow(kind) })),
-    packets: flights.slice(0, PACKETS_MAX).map(({ from, to, sentAt, until, fate, gone, kind, owner }) => [from, to, sentAt, until, fate === 'lost' ? -gone : 1, kind, owner]),
-    downs: trace.spans.filter(({ type }) => type === 'down').map(({ node, from, until }) => [node, from, until ?? trace.until + STILL_US]),
-    islands: [{ at: 0, groups: [actors] }, ...trace.partings].map(({ at, groups }) => ({ at, groups: groups.map((group) => around(nodes, group)) })),
+    kinds: protocol.messages.map((kind) => ({
+      name: kind.name,
+      letter: hasLetter(kind.shape) ? kind.letter : '',
+      path: shapePath(kind.shape, 2.1),
+      drop: 2.1 * letterDrop(kind.shape),
+      hollow: isHollow(kind),
+    })),
+    packets: flights
+      .slice(0, PACKETS_MAX)
+      .map(({ from, to, sentAt, until, fate, gone, kind, owner }) => [
+        from,
+        to,
+        sentAt,
+        until,
+        fate === 'lost' ? -gone : 1,
+        kind,
+        owner,
+      ]),
+    downs: trace.spans
+      .filter(({ type }) => type === 'down')
+      .map(({ node, from, until }) => [node, from, until ?? trace.until + STILL_US]),
+    islands: [{ at: 0, groups: [actors] }, ...trace.partings].map(({ at, groups }) => ({
+      at,
+      groups: groups.map((group) => around(nodes, group)),
+    })),
     badges: signs
       .slice(-PACKETS_MAX)
       .map(({ at, node, text, type }) => ({ at, node, text: readable(text), knows: type === 'knows' })),
-    chosen: [...chosen].sort((a, b) => a.at - b.at).map(({ at, value, quorum }) => ({ at, text: `${readable(value)} is ${chosenWord}`, nodes: quorum })),
+    chosen: [...chosen]
+      .sort((a, b) => a.at - b.at)
+      .map(({ at, value, quorum }) => ({ at, text: `${readable(value)} is ${chosenWord}`, nodes: quorum })),
     lines: lines.slice(0, LINES_MAX),
     notes: notes.filter(({ at }) => at >= from),
     cut: flights.length > PACKETS_MAX || lines.length > LINES_MAX,
@@ -99,6 +159,8 @@ export function playedOf({ title, protocol, chosenWord, readable = String, actor
 /** Those of a group in the order in which a line around all of them comes to them. */
 function around(nodes: Played['nodes'], group: readonly NodeId[]): NodeId[] {
   const places = nodes.filter(({ node }) => group.includes(node));
-  const [x, y] = (['x', 'y'] as const).map((axis) => places.reduce((sum, place) => sum + place[axis], 0) / places.length) as [number, number];
+  const [x, y] = (['x', 'y'] as const).map(
+    (axis) => places.reduce((sum, place) => sum + place[axis], 0) / places.length,
+  ) as [number, number];
   return places.sort((a, b) => Math.atan2(a.y - y, a.x - x) - Math.atan2(b.y - y, b.x - x)).map(({ node }) => node);
 }

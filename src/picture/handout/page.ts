@@ -8,7 +8,10 @@ import style from './style.css?raw';
 export function pageOf(branches: readonly { readonly name: string; readonly run: Played }[]): string {
   const [first] = branches;
   const title = escaped(first?.run.title || first?.run.protocol || 'Synod');
-  const colours = Object.entries(lightInks).filter(([name]) => name.startsWith('--node')).map(([name, value]) => `${name}:${value}`).join(';');
+  const colours = Object.entries(lightInks)
+    .filter(([name]) => name.startsWith('--node'))
+    .map(([name, value]) => `${name}:${value}`)
+    .join(';');
   // A text cannot end the element that it stands in.
   const data = JSON.stringify(branches).replaceAll('<', String.raw`\u003c`);
   return `<!doctype html>

@@ -8,13 +8,28 @@ import { attemptOf, tallyText } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDeeds, logDuel } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
-import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, fact, held, isBegun, roles, trying, words } from '../paxos-family/face/words.ts';
+import {
+  ACCEPTED,
+  ALL_ROLES,
+  BALLOTS,
+  cellOf,
+  fact,
+  held,
+  isBegun,
+  roles,
+  trying,
+  words,
+} from '../paxos-family/face/words.ts';
 import type { PaxosReplica, PaxosSlot } from '../paxos-family/view.ts';
 
-const slotMeaning = (slot: number): string => `Slot ${slot}: one entry of the log. The servers agree on each entry separately.`;
+const slotMeaning = (slot: number): string =>
+  `Slot ${slot}: one entry of the log. The servers agree on each entry separately.`;
 
 export const multipaxosFace: Face = {
-  words: { ...words, primer: [BALLOTS, 'The leader has one command chosen in each slot of a log. Every server applies them in order.'] },
+  words: {
+    ...words,
+    primer: [BALLOTS, 'The leader has one command chosen in each slot of a log. Every server applies them in order.'],
+  },
   roles,
   rolesAt: () => ALL_ROLES,
   costs: {
@@ -44,7 +59,10 @@ export const multipaxosFace: Face = {
         title: 'Promised',
         meaning: 'The highest ballot that the node has promised: it refuses lower ones. One promise covers every slot.',
         ranked: true,
-        cell: ({ view }) => (view?.roles.includes('acceptor') === false ? 'not an acceptor' : cellOf(view?.replica === undefined ? null : promisedBy(view.replica))),
+        cell: ({ view }) =>
+          view?.roles.includes('acceptor') === false
+            ? 'not an acceptor'
+            : cellOf(view?.replica === undefined ? null : promisedBy(view.replica)),
       },
       { title: 'Accepted', meaning: ACCEPTED, ranked: false, cell: vote },
     ],
@@ -69,8 +87,13 @@ function now(cluster: Cluster): Headline {
   const [leader] = leaders;
   if (leader === undefined) return nobodyLeads(cluster);
   const { view, leads } = leader;
-  const open = (view?.slots ?? []).filter((slot) => slot.chosen === null && !cluster.isChosen(slot.slot) && trying(slot) !== null).length;
-  const others = leaders.length > 1 ? ` ${nodeList(leaders.slice(1).map(({ node }) => node))} ${leaders.length > 2 ? 'lead' : 'leads'} only in ${leaders.length > 2 ? 'their' : 'its'} own opinion.` : '';
+  const open = (view?.slots ?? []).filter(
+    (slot) => slot.chosen === null && !cluster.isChosen(slot.slot) && trying(slot) !== null,
+  ).length;
+  const others =
+    leaders.length > 1
+      ? ` ${nodeList(leaders.slice(1).map(({ node }) => node))} ${leaders.length > 2 ? 'lead' : 'leads'} only in ${leaders.length > 2 ? 'their' : 'its'} own opinion.`
+      : '';
   return {
     text: `${nameOf(leader.node)} leads with ballot ${rankOf(leads!).text}.`,
     why: `${progressText(cluster, open, 'slot', 'chosen')}${others}`,
@@ -79,7 +102,8 @@ function now(cluster: Cluster): Headline {
 
 function nobodyLeads(cluster: Cluster): Headline {
   const [first, ...others] = candidaciesIn(cluster);
-  if (first === undefined) return { text: 'Nobody leads.', why: 'A server that hears no leader for long enough asks for promises.' };
+  if (first === undefined)
+    return { text: 'Nobody leads.', why: 'A server that hears no leader for long enough asks for promises.' };
   const { ballot, goal } = first;
   const asks = `asks for promises at ballot ${rankOf(ballot).text}, and has ${tallyText({ have: first.promises.length, goal }, 'prepare')}.`;
   if (others.length === 0) return { text: `${nameOf(ballot.node)} wants to lead.`, why: `It ${asks}` };
@@ -89,14 +113,24 @@ function nobodyLeads(cluster: Cluster): Headline {
 
 /** Of those that answer, the highest ballot first. */
 function candidaciesIn({ servers }: Cluster): NonNullable<PaxosReplica['candidacy']>[] {
-  const all = servers.flatMap(({ answers, view }) => (answers ? ((view?.replica as PaxosReplica | undefined)?.candidacy ?? []) : []));
+  const all = servers.flatMap(({ answers, view }) =>
+    answers ? ((view?.replica as PaxosReplica | undefined)?.candidacy ?? []) : [],
+  );
   return all.sort((a, b) => compareBallots(b.ballot, a.ballot));
 }
 
 /** A promise is no vote for a server: only the candidate has something to show. */
 function election(replica: ReplicaView): Election | null {
   const { candidacy } = replica as PaxosReplica;
-  return candidacy === undefined ? null : { round: candidacy.ballot.round, vote: null, have: candidacy.promises.length, goal: candidacy.goal, trial: false };
+  return candidacy === undefined
+    ? null
+    : {
+        round: candidacy.ballot.round,
+        vote: null,
+        have: candidacy.promises.length,
+        goal: candidacy.goal,
+        trial: false,
+      };
 }
 
 /** Beside a leader, a candidate is one that is cut off. */
@@ -107,7 +141,9 @@ function promises(cluster: Cluster): ReturnType<NonNullable<Face['promises']>> {
 
 function secondRow(replica: ReplicaView): Fact {
   const asking = election(replica);
-  return asking === null || asking.goal === 0 ? progressFact('applied', replica) : { what: 'promises', rank: null, text: `${asking.have} of ${asking.goal}` };
+  return asking === null || asking.goal === 0
+    ? progressFact('applied', replica)
+    : { what: 'promises', rank: null, text: `${asking.have} of ${asking.goal}` };
 }
 
 function promisedBy(replica: ReplicaView): PaxosReplica['promised'] {

@@ -10,7 +10,17 @@ export const multipaxosKit: Kit = {
   face: multipaxosFace,
   mutants: [...logMutants, ...logAcceptorMutants],
   variants: [
-    { name: 'multipaxos-classic', title: 'Multi-Paxos, classic', config: { preVote: false, checkQuorum: false }, checksQuorum: false },
-    { name: 'multipaxos-checked', title: 'Multi-Paxos, preVote + checkQuorum', config: { preVote: true, checkQuorum: true }, checksQuorum: true },
+    {
+      name: 'multipaxos-classic',
+      title: 'Multi-Paxos, classic',
+      config: { preVote: false, checkQuorum: false },
+      checksQuorum: false,
+    },
+    {
+      name: 'multipaxos-checked',
+      title: 'Multi-Paxos, preVote + checkQuorum',
+      config: { preVote: true, checkQuorum: true },
+      checksQuorum: true,
+    },
   ],
 };

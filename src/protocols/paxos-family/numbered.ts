@@ -1,4 +1,7 @@
-/** Things of which there are few, numbered in the order in which they are met, so that a set of them is the bits of a number. */
+/**
+ * Things of which there are few, numbered in the order in which they are met, so that a set of them is the bits of a
+ * number.
+ */
 import { Refusal } from '../../protocol/refusal.ts';
 
 /** Most of them there can be. */
@@ -20,7 +23,10 @@ export class Numbered<T> {
     let at = this.all.findIndex((known) => this.#isSame(known, thing));
     if (at < 0) {
       at = this.all.push(this.#keep(thing)) - 1;
-      if (at >= NUMBERED_MAX) throw new Refusal(`the scope is too large: there are more than ${NUMBERED_MAX} ballots with a value. Search fewer rounds, proposers or values`);
+      if (at >= NUMBERED_MAX)
+        throw new Refusal(
+          `the scope is too large: there are more than ${NUMBERED_MAX} ballots with a value. Search fewer rounds, proposers or values`,
+        );
     }
     return 1 << at;
   }

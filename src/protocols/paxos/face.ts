@@ -5,7 +5,18 @@ import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { deeds, nowOf, wishOf } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
-import { ACCEPTED, ALL_ROLES, BALLOTS, cellOf, fact, held, isBegun, roles, trying, words } from '../paxos-family/face/words.ts';
+import {
+  ACCEPTED,
+  ALL_ROLES,
+  BALLOTS,
+  cellOf,
+  fact,
+  held,
+  isBegun,
+  roles,
+  trying,
+  words,
+} from '../paxos-family/face/words.ts';
 import type { PaxosSlot, Role } from '../paxos-family/view.ts';
 import { LEARN } from './machine/learner.ts';
 import { LATEST_SHOWN } from './machine/view.ts';
@@ -16,12 +27,18 @@ const slotMeaning = (instance: number): string => `Instance ${instance}: one run
 const FORCED = /^(?:must|had to) propose (\S+) = ("(?:[^"\\]|\\.)*"), not its own (".*") \(instance \d+\)$/s;
 
 export const paxosFace: Face = {
-  words: { ...words, crown: 'It has enough promises, and asks for votes.', primer: [BALLOTS, 'Each instance chooses one value, for good. The next instance starts from nothing.'] },
+  words: {
+    ...words,
+    crown: 'It has enough promises, and asks for votes.',
+    primer: [BALLOTS, 'Each instance chooses one value, for good. The next instance starts from nothing.'],
+  },
   roles,
-  rolesAt: (config, index) => (config as { readonly roles?: readonly (readonly Role[])[] } | null)?.roles?.[index] ?? ALL_ROLES,
+  rolesAt: (config, index) =>
+    (config as { readonly roles?: readonly (readonly Role[])[] } | null)?.roles?.[index] ?? ALL_ROLES,
   costs: {
     agreement: 'Phase 1, phase 2 and nacks: what it takes to choose a value.',
-    lesson: 'Each instance starts with phase 1 and takes two round trips: prepare and promise, then accept and accepted.',
+    lesson:
+      'Each instance starts with phase 1 and takes two round trips: prepare and promise, then accept and accepted.',
   },
   slotMeaning,
   rank: rankOf,
@@ -45,9 +62,15 @@ export const paxosFace: Face = {
         title: 'Promised',
         meaning: 'The highest ballot that the node has promised: it refuses lower ones.',
         ranked: true,
-        cell: (server, slot) => (isAcceptor(server) ? (tooOld(server, slot) ?? cellOf(at(server, slot)?.promised ?? null)) : 'not an acceptor'),
+        cell: (server, slot) =>
+          isAcceptor(server) ? (tooOld(server, slot) ?? cellOf(at(server, slot)?.promised ?? null)) : 'not an acceptor',
       },
-      { title: 'Accepted', meaning: ACCEPTED, ranked: false, cell: (server, slot) => tooOld(server, slot) ?? vote(at(server, slot)) },
+      {
+        title: 'Accepted',
+        meaning: ACCEPTED,
+        ranked: false,
+        cell: (server, slot) => tooOld(server, slot) ?? vote(at(server, slot)),
+      },
     ],
   },
   gossip: { timer: LEARN, kind: 'query' },
@@ -68,7 +91,9 @@ function at({ view }: Pick<Server, 'view'>, slot: number): PaxosSlot | undefined
 
 /** A node shows its latest instances only. An empty cell would say that it has not voted. */
 function tooOld(server: Pick<Server, 'view'>, slot: number): string | null {
-  return at(server, slot) === undefined && slot <= (server.view?.slots.at(-1)?.slot ?? 0) - LATEST_SHOWN ? 'not shown' : null;
+  return at(server, slot) === undefined && slot <= (server.view?.slots.at(-1)?.slot ?? 0) - LATEST_SHOWN
+    ? 'not shown'
+    : null;
 }
 
 function vote(slot: PaxosSlot | undefined): ReturnType<typeof cellOf> {
@@ -83,7 +108,8 @@ function isAcceptor({ view }: Pick<Server, 'view'>): boolean {
 /** What an acceptor has promised and accepted; a node that is none shows what it proposes, or what it has learned. */
 function slotRows(roles: readonly string[], slot: SlotView | undefined): readonly [Fact, Fact?] {
   const { promised = null, accepted = null, proposing = null, chosen = null } = (slot ?? {}) as Partial<PaxosSlot>;
-  if (roles.includes('acceptor')) return [fact('promised', promised), fact('accepted', accepted?.ballot ?? null, accepted?.value)];
+  if (roles.includes('acceptor'))
+    return [fact('promised', promised), fact('accepted', accepted?.ballot ?? null, accepted?.value)];
   if (roles.includes('proposer')) {
     return [fact('tries', proposing?.ballot ?? null), fact('proposes', null, proposing?.value ?? proposing?.wanted)];
   }

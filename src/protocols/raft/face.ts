@@ -1,5 +1,16 @@
 /** Raft in its own words: terms, votes, a log that a leader copies, and entries that can be overwritten. */
-import type { Attempt, Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
+import type {
+  Attempt,
+  Cluster,
+  Election,
+  Explained,
+  Face,
+  Fact,
+  Headline,
+  IslandStatus,
+  ShownRank,
+  Server,
+} from '../../protocol/face.ts';
 import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
@@ -9,21 +20,30 @@ import { commandOfClient, groupsIsland, progressFact, progressText, replicating 
 import type { RaftMessage, RequestVote } from './machine/messages.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
 
-const slotMeaning = (slot: number): string => `Entry ${slot} of the log. Until it is committed, a new leader can overwrite it.`;
+const slotMeaning = (slot: number): string =>
+  `Entry ${slot} of the log. Until it is committed, a new leader can overwrite it.`;
 const replicaOf = ({ view }: Pick<Server, 'view'>): RaftReplica | undefined => view?.replica as RaftReplica | undefined;
-const at = (view: Server['view'], slot: number): RaftSlot | undefined => view?.slots.find((one) => one.slot === slot) as RaftSlot | undefined;
+const at = (view: Server['view'], slot: number): RaftSlot | undefined =>
+  view?.slots.find((one) => one.slot === slot) as RaftSlot | undefined;
 
 /** A term, in the colour of its leader. */
 function rankOf({ round, node }: Rank): ShownRank {
   const whose = node === 0 ? 'nobody has been heard to lead' : `${nameOf(node)} leads, or wants to`;
-  return { text: String(round), order: round, node, meaning: `Term ${round}: ${whose}. A term has one leader at most.`, name: `term ${round}` };
+  return {
+    text: String(round),
+    order: round,
+    node,
+    meaning: `Term ${round}: ${whose}. A term has one leader at most.`,
+    name: `term ${round}`,
+  };
 }
 
 function fact(what: string, rank: Rank | null, text = ''): Fact {
   return { what, rank: rank === null || rank.round === 0 ? null : rankOf(rank), text };
 }
 
-const cellOf = (entry: EntryView | null | undefined): Pick<Fact, 'rank' | 'text'> => fact('', entry?.rank ?? null, entry ? commandOfClient(entry.value) : undefined);
+const cellOf = (entry: EntryView | null | undefined): Pick<Fact, 'rank' | 'text'> =>
+  fact('', entry?.rank ?? null, entry ? commandOfClient(entry.value) : undefined);
 
 /** The term, in the colour of whoever leads in it or has this server's vote. */
 function termOf({ term, leader, vote }: RaftReplica): Rank {
@@ -34,12 +54,16 @@ function logRows(view: ReplicaView): readonly [Fact, Fact] {
   const replica = view as RaftReplica;
   const { leader, vote, mode, votes, preVotes, goal } = replica;
   const term = fact('term', termOf(replica));
-  if (mode === 'candidate' || preVotes) return [term, fact(preVotes ? 'pre-votes' : 'votes', null, `${votes.length} of ${goal}`)];
+  if (mode === 'candidate' || preVotes)
+    return [term, fact(preVotes ? 'pre-votes' : 'votes', null, `${votes.length} of ${goal}`)];
   if (leader === null && vote !== null) return [term, fact('voted', null, nameOf(vote))];
   return [term, progressFact('committed', replica)];
 }
 
-/** Whoever knows a leader has no part in an election any more, but the leader itself: votes for it may still be on their way. */
+/**
+ * Whoever knows a leader has no part in an election any more, but the leader itself: votes for it may still be on their
+ * way.
+ */
 function election(view: ReplicaView): Election | null {
   const { term, leader, vote, mode, votes, preVotes, goal } = view as RaftReplica;
   if (leader !== null && mode !== 'leader') return null;
@@ -58,7 +82,9 @@ function attempt({ servers, voters }: Cluster, slot: SlotView): Attempt | null {
 
 /** Each group decides by its own majority. A new server answers before it knows that it is a member. */
 function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
-  const servers = cluster.servers.filter((server) => server.answers && nodes.includes(server.node) && replicaOf(server)?.standing !== 'rebuilding');
+  const servers = cluster.servers.filter(
+    (server) => server.answers && nodes.includes(server.node) && replicaOf(server)?.standing !== 'rebuilding',
+  );
   const status = groupsIsland(cluster, servers, groupsAmong(servers) ?? [cluster.voters], 'member');
   const terms = status.able ? termsWithoutLeader(servers) : 0;
   return terms >= FAILED_FROM ? { ...status, verdict: `no leader in ${terms} terms` } : status;
@@ -66,7 +92,10 @@ function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
 
 /** The island decides by the configuration of its leader, or else by that of its longest log. */
 function groupsAmong(servers: readonly Server[]): RaftReplica['groups'] | undefined {
-  const [first] = servers.toSorted((a, b) => (b.leads?.round ?? 0) - (a.leads?.round ?? 0) || (replicaOf(b)?.highest ?? 0) - (replicaOf(a)?.highest ?? 0));
+  const [first] = servers.toSorted(
+    (a, b) =>
+      (b.leads?.round ?? 0) - (a.leads?.round ?? 0) || (replicaOf(b)?.highest ?? 0) - (replicaOf(a)?.highest ?? 0),
+  );
   const replica = first && replicaOf(first);
   return replica?.highest === 0 ? undefined : replica?.groups;
 }
@@ -89,7 +118,9 @@ function uncounted({ servers, chosenCount }: Cluster, leader: Server): Headline 
   const term = at(leader.view, slot)?.entry?.rank.round ?? Infinity;
   const [members, joint] = replicaOf(leader)?.groups ?? [];
   if (term >= leader.leads!.round || members === undefined || joint !== undefined) return null;
-  const copies = servers.filter(({ node, view }) => members.includes(node) && at(view, slot)?.entry?.rank.round === term).length;
+  const copies = servers.filter(
+    ({ node, view }) => members.includes(node) && at(view, slot)?.entry?.rank.round === term,
+  ).length;
   if (copies < majorityOf(members.length)) return null;
   const why = `It is of term ${term}. Only a majority for an entry of term ${leader.leads!.round}, in which ${nameOf(leader.node)} leads, commits it.`;
   return { text: `${copies} of ${members.length} have entry ${slot}, and it is not committed.`, why, pressing: true };
@@ -110,8 +141,16 @@ function now(cluster: Cluster): Headline {
   const [leader, ...others] = leadersIn(cluster);
   if (leader === undefined) return nobodyLeads(servers);
   const progress = progressText(cluster, (replicaOf(leader)?.highest ?? 0) - chosenCount, 'entry', 'committed');
-  const more = others.length === 0 ? '' : ` ${nodeList(others.map(({ node }) => node))} ${others.length > 1 ? 'have' : 'has'} not heard of that term yet.`;
-  return uncounted(cluster, leader) ?? { text: `${nameOf(leader.node)} leads in term ${leader.leads!.round}.`, why: `${progress}${more}` };
+  const more =
+    others.length === 0
+      ? ''
+      : ` ${nodeList(others.map(({ node }) => node))} ${others.length > 1 ? 'have' : 'has'} not heard of that term yet.`;
+  return (
+    uncounted(cluster, leader) ?? {
+      text: `${nameOf(leader.node)} leads in term ${leader.leads!.round}.`,
+      why: `${progress}${more}`,
+    }
+  );
 }
 
 function nobodyLeads(servers: readonly Server[]): Headline {
@@ -119,13 +158,22 @@ function nobodyLeads(servers: readonly Server[]): Headline {
   const asking = servers.filter((server) => server.answers && replicaOf(server)?.preVotes === true);
   const [first] = candidates;
   if (candidates.length > 1) {
-    return { text: `${nodeList(candidates.map(({ node }) => node))} want to lead.`, why: 'Each server has one vote in a term. If nobody gets a majority, one of them tries again after a random time.' };
+    return {
+      text: `${nodeList(candidates.map(({ node }) => node))} want to lead.`,
+      why: 'Each server has one vote in a term. If nobody gets a majority, one of them tries again after a random time.',
+    };
   }
   if (first !== undefined) {
     const { term, votes, goal } = replicaOf(first)!;
-    return { text: `${nameOf(first.node)} wants to lead.`, why: `It asks for votes in term ${term}, and has ${votes.length} of ${goal}.` };
+    return {
+      text: `${nameOf(first.node)} wants to lead.`,
+      why: `It asks for votes in term ${term}, and has ${votes.length} of ${goal}.`,
+    };
   }
-  const why = asking.length > 0 ? `${nodeList(asking.map(({ node }) => node))} asked who would vote for ${asking.length > 1 ? 'them' : 'it'}.` : 'A server that hears no leader for an election timeout asks for votes.';
+  const why =
+    asking.length > 0
+      ? `${nodeList(asking.map(({ node }) => node))} asked who would vote for ${asking.length > 1 ? 'them' : 'it'}.`
+      : 'A server that hears no leader for an election timeout asks for votes.';
   return { text: 'Nobody leads.', why };
 }
 
@@ -137,7 +185,10 @@ function explain(text: string): Explained[] {
   let from = 0;
   for (const { 0: whole, 1: term, 2: entry, index } of text.matchAll(SPOKEN)) {
     if (index > from) found.push({ text: text.slice(from, index), meaning: undefined });
-    const meaning = term === undefined ? slotMeaning(Number(entry)) : `Term ${term}: terms are numbered, and each has one leader at most. Whoever hears of a later one follows.`;
+    const meaning =
+      term === undefined
+        ? slotMeaning(Number(entry))
+        : `Term ${term}: terms are numbered, and each has one leader at most. Whoever hears of a later one follows.`;
     found.push({ text: whole, meaning });
     from = index + whole.length;
   }
@@ -171,14 +222,29 @@ export const raftFace: Face = {
     proposer: 'leader',
     asking: 'The leader appends it to its log, and copies it to the others.',
     rank: 'term',
-    primer: ['A term numbers an election. At most one server leads in it.', 'The leader copies the entries of its log to the others. What is committed stays, for good.'],
+    primer: [
+      'A term numbers an election. At most one server leads in it.',
+      'The leader copies the entries of its log to the others. What is committed stays, for good.',
+    ],
     phases: ['Elections', 'Replication'],
     slot: ['entry', 'entries'],
   },
   roles: {
-    leader: { letter: 'L', deed: 'leads', meaning: 'Leader: takes the requests of clients, and copies its log to all others.' },
-    candidate: { letter: 'C', deed: 'wants to lead', meaning: 'Candidate: asks the others for their votes in a new term.' },
-    follower: { letter: 'F', deed: 'follows', meaning: 'Follower: takes the entries of the leader, and votes in elections.' },
+    leader: {
+      letter: 'L',
+      deed: 'leads',
+      meaning: 'Leader: takes the requests of clients, and copies its log to all others.',
+    },
+    candidate: {
+      letter: 'C',
+      deed: 'wants to lead',
+      meaning: 'Candidate: asks the others for their votes in a new term.',
+    },
+    follower: {
+      letter: 'F',
+      deed: 'follows',
+      meaning: 'Follower: takes the entries of the leader, and votes in elections.',
+    },
     learner: { letter: 'N', deed: 'has no vote', meaning: 'No vote: gets the log, and counts in no majority.' },
   },
   rolesAt: () => ['follower'],
@@ -194,10 +260,12 @@ export const raftFace: Face = {
   held: (slot) => (slot as RaftSlot).entry,
   replaced: (slot) => (slot as RaftSlot).overwritten,
   entries: {
-    chosen: 'A majority has the entry: no later leader can overwrite it. The server applies it as soon as it hears of that.',
+    chosen:
+      'A majority has the entry: no later leader can overwrite it. The server applies it as soon as it hears of that.',
     replaced: 'overwritten',
     gaveUp: 'overwrote',
-    replacing: 'The server had another entry here, which was not committed, until a new leader put its own in its place.',
+    replacing:
+      'The server had another entry here, which was not committed, until a new leader put its own in its place.',
     kept: 'votes for nobody whose log lacks it',
     empty: 'An empty entry with which a new leader begins its term. Once it is committed, so is all before it.',
   },
@@ -211,7 +279,8 @@ export const raftFace: Face = {
   now,
   readableValue: commandOfClient,
   deeds: {
-    'request-vote': ({ term, transfer }: RequestVote) => `asks for votes in term ${term}${transfer ? ', as the leader wished' : ''}`,
+    'request-vote': ({ term, transfer }: RequestVote) =>
+      `asks for votes in term ${term}${transfer ? ', as the leader wished' : ''}`,
   },
   owner,
   logRows,
@@ -221,7 +290,8 @@ export const raftFace: Face = {
     columns: [
       {
         title: 'Entry',
-        meaning: 'What the server has at this index, and the term in which that was appended. It can be committed in a later term.',
+        meaning:
+          'What the server has at this index, and the term in which that was appended. It can be committed in a later term.',
         ranked: true,
         cell: ({ view }, slot) => entryCell(view, slot),
       },
@@ -238,12 +308,16 @@ export const raftFace: Face = {
     const { vote, goal, votes } = replica;
     return [
       { ...fact('term', termOf(replica)), more: '' },
-      { ...fact('voted for', null, vote === null ? 'nobody' : nameOf(vote)), more: votes.length > 0 ? `has ${votes.length} of ${goal} votes itself` : 'in this term' },
+      {
+        ...fact('voted for', null, vote === null ? 'nobody' : nameOf(vote)),
+        more: votes.length > 0 ? `has ${votes.length} of ${goal} votes itself` : 'in this term',
+      },
     ];
   },
   leader: {
     saves: 'one election',
-    lesson: 'An election is about the leader, not about commands: until a later term begins, each further entry needs replication only.',
+    lesson:
+      'An election is about the leader, not about commands: until a later term begins, each further entry needs replication only.',
   },
   countdown: 'election',
   island,

@@ -12,7 +12,17 @@ export const raftKit: Kit = {
   stories: raftStories,
   variants: [
     { name: 'raft-basic', title: 'Raft, basic', config: { preVote: false, checkQuorum: false }, checksQuorum: false },
-    { name: 'raft-prevote', title: 'Raft, PreVote', config: { preVote: true, checkQuorum: false }, checksQuorum: false },
-    { name: 'raft-checked', title: 'Raft, PreVote + CheckQuorum', config: { preVote: true, checkQuorum: true }, checksQuorum: true },
+    {
+      name: 'raft-prevote',
+      title: 'Raft, PreVote',
+      config: { preVote: true, checkQuorum: false },
+      checksQuorum: false,
+    },
+    {
+      name: 'raft-checked',
+      title: 'Raft, PreVote + CheckQuorum',
+      config: { preVote: true, checkQuorum: true },
+      checksQuorum: true,
+    },
   ],
 };

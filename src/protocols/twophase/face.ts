@@ -1,31 +1,56 @@
 /** Two-phase commit in its own words. */
-import { withoutRanks, type Cluster, type Face, type Fact, type Headline, type IslandStatus, type Wish } from '../../protocol/face.ts';
+import {
+  withoutRanks,
+  type Cluster,
+  type Face,
+  type Fact,
+  type Headline,
+  type IslandStatus,
+  type Wish,
+} from '../../protocol/face.ts';
 import { nameOf, type NodeId, type SlotView } from '../../protocol/protocol.ts';
 import { namesOf, type RulesConfig } from '../../protocol/rules.ts';
 import { rules, waitText, type Message, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
 const fact = (text: string, what = ''): Fact => ({ what, rank: null, text });
-const saidBy = { coordinator: { asked: 'prepare', commit: 'commit', abort: 'abort' }, participant: { ready: 'yes', commit: 'yes' } };
-const said = ([role]: readonly string[], slot?: SlotView): string => (saidBy as Record<string, Record<string, string>>)[role ?? '']?.[at(slot)?.stage ?? ''] ?? '';
-const onRecord = (roles: readonly string[], slot?: SlotView): Fact => fact(said(roles, slot) || (at(slot)?.stage === 'abort' ? 'not on record' : ''));
+const saidBy = {
+  coordinator: { asked: 'prepare', commit: 'commit', abort: 'abort' },
+  participant: { ready: 'yes', commit: 'yes' },
+};
+const said = ([role]: readonly string[], slot?: SlotView): string =>
+  (saidBy as Record<string, Record<string, string>>)[role ?? '']?.[at(slot)?.stage ?? ''] ?? '';
+const onRecord = (roles: readonly string[], slot?: SlotView): Fact =>
+  fact(said(roles, slot) || (at(slot)?.stage === 'abort' ? 'not on record' : ''));
 
 /** Everybody is needed, and who has said yes waits for the coordinator. */
 function island({ servers, reaches }: Cluster, nodes: readonly NodeId[]): IslandStatus {
   const [{ node: coordinator }, ...participants] = servers as [Cluster['servers'][number], ...Cluster['servers']];
   const here = servers.filter(({ node, answers }) => answers && nodes.includes(node)).map(({ node }) => node);
-  const missing = participants.map(({ node }) => node).filter((node) => !here.includes(node) || !reaches(coordinator, node) || !reaches(node, coordinator));
-  const inDoubt = servers.some(({ node, view }) => here.includes(node) && view?.slots.some((slot) => at(slot)!.stage === 'ready'));
+  const missing = participants
+    .map(({ node }) => node)
+    .filter((node) => !here.includes(node) || !reaches(coordinator, node) || !reaches(node, coordinator));
+  const inDoubt = servers.some(
+    ({ node, view }) => here.includes(node) && view?.slots.some((slot) => at(slot)!.stage === 'ready'),
+  );
   const able = here.includes(coordinator) && missing.length === 0;
   const lacks = here.includes(coordinator) ? namesOf(missing) : nameOf(coordinator);
   const count = `${participants.filter(({ node }) => here.includes(node)).length} of ${participants.length}`;
   return {
     strength: here.length,
     able,
-    needed: !here.includes(coordinator) ? 'no coordinator' : missing.some((node) => here.includes(node)) ? 'links cut' : 'all needed',
+    needed: !here.includes(coordinator)
+      ? 'no coordinator'
+      : missing.some((node) => here.includes(node))
+        ? 'links cut'
+        : 'all needed',
     count: `${count} participants`,
     countShort: count.replace(' of ', '/'),
-    verdict: able ? 'can commit' : inDoubt && !here.includes(coordinator) ? `blocked: waits for ${lacks}` : `cannot commit without ${lacks}`,
+    verdict: able
+      ? 'can commit'
+      : inDoubt && !here.includes(coordinator)
+        ? `blocked: waits for ${lacks}`
+        : `cannot commit without ${lacks}`,
   };
 }
 
@@ -34,13 +59,19 @@ function now({ servers }: Cluster, slot: number): Headline | null {
   const coordinator = servers[0]!.node;
   const waiting = servers.flatMap(({ node, answers, view }) => {
     const found = view?.slots.find((one) => one.slot === slot);
-    return answers && found !== undefined && waitText(at(found)!, coordinator) !== '' ? [{ node, text: waitText(at(found)!, coordinator) }] : [];
+    return answers && found !== undefined && waitText(at(found)!, coordinator) !== ''
+      ? [{ node, text: waitText(at(found)!, coordinator) }]
+      : [];
   });
   const first = waiting[0];
   if (first === undefined) return null;
   const text = `${nameOf(first.node)} ${first.text}.`;
   if (first.node === coordinator) return { text, why: 'Everybody has to say yes.' };
-  return { text, why: `It can neither commit nor abort: only the coordinator can tell it which${servers[0]!.up ? '' : ', and that is down'}.`, pressing: true };
+  return {
+    text,
+    why: `It can neither commit nor abort: only the coordinator can tell it which${servers[0]!.up ? '' : ', and that is down'}.`,
+    pressing: true,
+  };
 }
 
 /** What the coordinator asks for, and how many have said yes. */
@@ -52,13 +83,17 @@ function wish({ servers }: Cluster, slot: SlotView): Wish | null {
 }
 
 function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
-  return { value: decided.slice(decided.indexOf(' ') + 1), fate: decided.startsWith('commit') ? 'committed' : 'aborted' };
+  return {
+    value: decided.slice(decided.indexOf(' ') + 1),
+    fate: decided.startsWith('commit') ? 'committed' : 'aborted',
+  };
 }
 
 /** Who says no knows the outcome before anybody else. */
 function whyDecided({ servers, config }: Cluster, decided: string, first: NodeId | null): string {
   if (decided.startsWith('commit')) return 'Every participant said yes.';
-  if (first === null || first === servers[0]!.node) return 'The coordinator gave up: a yes came too late or never, or a crash made it forget.';
+  if (first === null || first === servers[0]!.node)
+    return 'The coordinator gave up: a yes came too late or never, or a crash made it forget.';
   return `${nameOf(first)} ${(config as RulesConfig).refuses === first ? 'said no' : 'was the first to abort it'}.`;
 }
 
@@ -76,8 +111,16 @@ export const twophaseFace: Face = {
     primer: ['All servers commit a transaction, or none does.'],
   },
   roles: {
-    coordinator: { letter: 'C', deed: 'asks the others, and decides', meaning: 'Coordinator: asks every participant, and tells them the outcome.' },
-    participant: { letter: 'P', deed: 'says yes or no', meaning: 'Participant: says whether it can commit, and then does what the coordinator says.' },
+    coordinator: {
+      letter: 'C',
+      deed: 'asks the others, and decides',
+      meaning: 'Coordinator: asks every participant, and tells them the outcome.',
+    },
+    participant: {
+      letter: 'P',
+      deed: 'says yes or no',
+      meaning: 'Participant: says whether it can commit, and then does what the coordinator says.',
+    },
   },
   rolesAt: (_, index) => rules.roles(index),
   costs: {
@@ -94,8 +137,22 @@ export const twophaseFace: Face = {
     title: 'Votes',
     none: 'What each server has said, and what it knows, appears here when there is a transaction.',
     columns: [
-      { title: 'Said', meaning: 'What the server has said. An abort takes the place of a vote on its disk.', ranked: false, cell: ({ view }, slot) => onRecord(view?.roles ?? [], view?.slots.find((one) => one.slot === slot)) },
-      { title: 'Knows', meaning: 'The outcome, once the server knows it.', ranked: false, cell: ({ view }, slot) => fact(view?.slots.find((one) => one.slot === slot)?.chosen?.value ?? '') },
+      {
+        title: 'Said',
+        meaning: 'What the server has said. An abort takes the place of a vote on its disk.',
+        ranked: false,
+        cell: ({ view }, slot) =>
+          onRecord(
+            view?.roles ?? [],
+            view?.slots.find((one) => one.slot === slot),
+          ),
+      },
+      {
+        title: 'Knows',
+        meaning: 'The outcome, once the server knows it.',
+        ranked: false,
+        cell: ({ view }, slot) => fact(view?.slots.find((one) => one.slot === slot)?.chosen?.value ?? ''),
+      },
     ],
   },
   deeds: {

@@ -17,7 +17,10 @@ export const twophaseKit: Kit = {
       meaning: 'The coordinator takes a no for a yes.',
       change: (protocol) =>
         tampered(protocol as typeof twophase, {
-          input: (input) => (input.type === 'message' && input.message.type === 'no' ? { ...input, message: { ...input.message, type: 'yes' as const } } : input),
+          input: (input) =>
+            input.type === 'message' && input.message.type === 'no'
+              ? { ...input, message: { ...input.message, type: 'yes' as const } }
+              : input,
         }),
     },
   ],

@@ -1,7 +1,7 @@
 /**
- * Two-phase commit (Gray, *Notes on Data Base Operating Systems*, 1978, section 5.8). The first server is the coordinator;
- * the others take part. A transaction is committed if every participant says yes, and otherwise aborted. Who has said yes
- * can do nothing by itself until it hears the outcome.
+ * Two-phase commit (Gray, *Notes on Data Base Operating Systems*, 1978, section 5.8). The first server is the
+ * coordinator; the others take part. A transaction is committed if every participant says yes, and otherwise aborted.
+ * Who has said yes can do nothing by itself until it hears the outcome.
  */
 import { assert } from '../../protocol/assert.ts';
 import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '../../protocol/protocol.ts';
@@ -28,18 +28,56 @@ export interface Message {
 }
 
 const messages: readonly MessageKind[] = [
-  { name: 'prepare', letter: 'P', shape: 'circle', family: 'phase1', meaning: 'The coordinator asks whether the transaction can be committed.' },
-  { name: 'yes', letter: 'Y', shape: 'square', family: 'phase1', solid: true, meaning: 'The participant can commit, and waits for the outcome.' },
-  { name: 'no', letter: 'N', shape: 'cross', family: 'refuse', meaning: 'The participant cannot commit: the transaction is aborted.' },
-  { name: 'commit', letter: 'C', shape: 'diamond', family: 'phase2', meaning: 'Everybody said yes: the transaction is committed.' },
-  { name: 'abort', letter: 'A', shape: 'hexagon', family: 'phase2', meaning: 'Somebody said no, or nothing in time: the transaction is aborted.' },
+  {
+    name: 'prepare',
+    letter: 'P',
+    shape: 'circle',
+    family: 'phase1',
+    meaning: 'The coordinator asks whether the transaction can be committed.',
+  },
+  {
+    name: 'yes',
+    letter: 'Y',
+    shape: 'square',
+    family: 'phase1',
+    solid: true,
+    meaning: 'The participant can commit, and waits for the outcome.',
+  },
+  {
+    name: 'no',
+    letter: 'N',
+    shape: 'cross',
+    family: 'refuse',
+    meaning: 'The participant cannot commit: the transaction is aborted.',
+  },
+  {
+    name: 'commit',
+    letter: 'C',
+    shape: 'diamond',
+    family: 'phase2',
+    meaning: 'Everybody said yes: the transaction is committed.',
+  },
+  {
+    name: 'abort',
+    letter: 'A',
+    shape: 'hexagon',
+    family: 'phase2',
+    meaning: 'Somebody said no, or nothing in time: the transaction is aborted.',
+  },
   { name: 'done', letter: 'D', shape: 'triangle', family: 'learn', meaning: 'The participant knows the outcome.' },
-  { name: 'ask', letter: '?', shape: 'circle', family: 'other', meaning: 'A participant that said yes asks for the outcome.' },
+  {
+    name: 'ask',
+    letter: '?',
+    shape: 'circle',
+    family: 'other',
+    meaning: 'A participant that said yes asks for the outcome.',
+  },
 ];
 
 type Server = Turn<Transaction, Message>;
 
-const isOver = (transaction?: Transaction): boolean => transaction?.stage === 'commit' || transaction?.stage === 'abort';
+const isOver = (transaction?: Transaction): boolean =>
+  transaction?.stage === 'commit' || transaction?.stage === 'abort';
 
 /** This server knows the outcome. The coordinator tells the others. */
 function end(server: Server, stage: Outcome, value: string): void {
@@ -110,8 +148,24 @@ export const rules: Rules<Transaction, Message> = {
   slotName: 'transaction',
   messages,
   settings: {
-    patience: { type: 'number', label: 'Patience', unit: 'µs', min: 1_000, max: 60_000_000, first: 2_000_000, meaning: 'How long a server waits for an answer.' },
-    refuses: { type: 'number', label: 'Says no', unit: '', min: 0, max: NODES_MAX, first: 0, meaning: 'The number of the participant that says no; 0 for none.' },
+    patience: {
+      type: 'number',
+      label: 'Patience',
+      unit: 'µs',
+      min: 1_000,
+      max: 60_000_000,
+      first: 2_000_000,
+      meaning: 'How long a server waits for an answer.',
+    },
+    refuses: {
+      type: 'number',
+      label: 'Says no',
+      unit: '',
+      min: 0,
+      max: NODES_MAX,
+      first: 0,
+      meaning: 'The number of the participant that says no; 0 for none.',
+    },
   },
   proposers: (nodes) => nodes.slice(0, 1),
   roles: (index) => [index === 0 ? 'coordinator' : 'participant'],

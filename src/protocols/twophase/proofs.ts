@@ -14,7 +14,10 @@ export const twophaseProofs: Proofs = {
   fuzz: {
     shape: () => null,
     config: (random: Random, nodes: readonly NodeId[]) => {
-      return { patience: nextInteger(random, 100_000, 3_000_000), refuses: nextFloat(random) < 0.4 ? nextInteger(random, 0, nodes.length) : 0 };
+      return {
+        patience: nextInteger(random, 100_000, 3_000_000),
+        refuses: nextFloat(random) < 0.4 ? nextInteger(random, 0, nodes.length) : 0,
+      };
     },
     duration: () => [500_000, 12_000_000],
     suffices: (_: RulesConfig, nodes: readonly NodeId[], core: readonly NodeId[]) => core.length === nodes.length,

@@ -1,5 +1,16 @@
 /** ZAB in its own words: epochs, a history that a leader adds to, and servers that look, follow or lead. */
-import type { Attempt, Cluster, Election, Explained, Face, Fact, Headline, IslandStatus, ShownRank, Server } from '../../protocol/face.ts';
+import type {
+  Attempt,
+  Cluster,
+  Election,
+  Explained,
+  Face,
+  Fact,
+  Headline,
+  IslandStatus,
+  ShownRank,
+  Server,
+} from '../../protocol/face.ts';
 import type { Rank } from '../../protocol/rank.ts';
 import { nodeList } from '../../protocol/listing.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../../protocol/protocol.ts';
@@ -8,14 +19,22 @@ import type { ZabMessage, Zxid } from './machine/messages.ts';
 import { zxidText } from './machine/zxid.ts';
 import type { EntryView, ZabReplica, ZabSlot } from './machine/view.ts';
 
-const slotMeaning = (slot: number): string => `Transaction ${slot} of the history. Until it is committed, a new leader can have it removed.`;
+const slotMeaning = (slot: number): string =>
+  `Transaction ${slot} of the history. Until it is committed, a new leader can have it removed.`;
 const replicaOf = ({ view }: Pick<Server, 'view'>): ZabReplica | undefined => view?.replica as ZabReplica | undefined;
-const at = (view: Server['view'], slot: number): ZabSlot | undefined => view?.slots.find((one) => one.slot === slot) as ZabSlot | undefined;
+const at = (view: Server['view'], slot: number): ZabSlot | undefined =>
+  view?.slots.find((one) => one.slot === slot) as ZabSlot | undefined;
 
 /** An epoch, in the colour of its leader. */
 function rankOf({ round, node }: Rank): ShownRank {
   const whose = node === 0 ? 'nobody has been heard to lead' : `led by ${nameOf(node)}`;
-  return { text: String(round), order: round, node, meaning: `Epoch ${round}: ${whose}. An epoch has one leader at most.`, name: `epoch ${round}` };
+  return {
+    text: String(round),
+    order: round,
+    node,
+    meaning: `Epoch ${round}: ${whose}. An epoch has one leader at most.`,
+    name: `epoch ${round}`,
+  };
 }
 
 /** The last transaction of a history. */
@@ -26,7 +45,8 @@ function fact(what: string, rank: Rank | null, text = ''): Fact {
 }
 
 /** Of a change of members, which group takes whose place. */
-const readable = (value: string): string => commandOfClient(value).replace(/^(members .*) and (.*)$/, '$1 instead of $2');
+const readable = (value: string): string =>
+  commandOfClient(value).replace(/^(members .*) and (.*)$/, '$1 instead of $2');
 const cellOf = (entry: EntryView | null | undefined): Pick<Fact, 'rank' | 'text'> =>
   fact('', entry?.rank ?? null, entry ? `${zxidText(entry.zxid)} ${readable(entry.value)}` : undefined);
 
@@ -40,7 +60,11 @@ function logRows(view: ReplicaView, up: boolean): readonly [Fact, Fact] {
   const { mode, phase, choice, last } = replica;
   const epoch = fact('epoch', epochOf(replica));
   // A vote for a leader is on no disk.
-  if (mode === 'looking') return [up ? fact('vote', null, choice === 0 ? 'none' : nameOf(choice)) : epoch, fact('last zxid', null, lastText(last))];
+  if (mode === 'looking')
+    return [
+      up ? fact('vote', null, choice === 0 ? 'none' : nameOf(choice)) : epoch,
+      fact('last zxid', null, lastText(last)),
+    ];
   if (phase !== 'broadcast') return [epoch, fact('phase', null, phase === 'synchronization' ? 'syncing' : phase)];
   return [epoch, progressFact('committed', replica)];
 }
@@ -69,17 +93,24 @@ function attempt(_: Cluster, slot: SlotView): Attempt | null {
 /** A change of members counts on the island whose leader has proposed it. */
 function island(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
   const servers = cluster.servers.filter(({ node, answers }) => answers && nodes.includes(node));
-  const groups = servers.flatMap((server) => (server.leads === null ? [] : [replicaOf(server)?.groups ?? []])).find(({ length }) => length > 1);
+  const groups = servers
+    .flatMap((server) => (server.leads === null ? [] : [replicaOf(server)?.groups ?? []]))
+    .find(({ length }) => length > 1);
   return groupsIsland(cluster, servers, groups ?? [cluster.voters], 'server');
 }
 
 /** Who leads, or is about to. */
 function now(cluster: Cluster): Headline {
   const { servers, chosenCount } = cluster;
-  const [leader, ...others] = servers.filter(({ leads }) => leads !== null).sort((a, b) => b.leads!.round - a.leads!.round);
+  const [leader, ...others] = servers
+    .filter(({ leads }) => leads !== null)
+    .sort((a, b) => b.leads!.round - a.leads!.round);
   if (leader === undefined) return nobodyLeads(servers.filter(({ answers }) => answers));
   const progress = progressText(cluster, (replicaOf(leader)?.highest ?? 0) - chosenCount, 'transaction', 'committed');
-  const more = others.length === 0 ? '' : ` ${nodeList(others.map(({ node }) => node))} ${others.length > 1 ? 'have' : 'has'} not noticed that this epoch has begun.`;
+  const more =
+    others.length === 0
+      ? ''
+      : ` ${nodeList(others.map(({ node }) => node))} ${others.length > 1 ? 'have' : 'has'} not noticed that this epoch has begun.`;
   return { text: `${nameOf(leader.node)} leads in epoch ${leader.leads!.round}.`, why: `${progress}${more}` };
 }
 
@@ -107,7 +138,12 @@ function explain(text: string): Explained[] {
   for (const { 0: whole, 1: epoch, 2: slot, 3: of, 4: counter, index } of text.matchAll(SPOKEN)) {
     if (index > from) found.push({ text: text.slice(from, index), meaning: undefined });
     const zxid = `A zxid names a transaction: number ${counter} of epoch ${of}.`;
-    const meaning = epoch !== undefined ? `Epoch ${epoch}: each leader has an epoch of its own, later than all before.` : slot !== undefined ? slotMeaning(Number(slot)) : zxid;
+    const meaning =
+      epoch !== undefined
+        ? `Epoch ${epoch}: each leader has an epoch of its own, later than all before.`
+        : slot !== undefined
+          ? slotMeaning(Number(slot))
+          : zxid;
     found.push({ text: whole, meaning });
     from = index + whole.length;
   }
@@ -145,15 +181,34 @@ export const zabFace: Face = {
     proposer: 'leader',
     asking: 'The leader adds it to its history, and proposes it to its followers.',
     rank: 'epoch',
-    primer: ['Each leader begins a new epoch. A zxid such as (2, 5) is transaction 5 of epoch 2.', 'The leader proposes transactions in order, and commits each when a quorum has it on disk.'],
+    primer: [
+      'Each leader begins a new epoch. A zxid such as (2, 5) is transaction 5 of epoch 2.',
+      'The leader proposes transactions in order, and commits each when a quorum has it on disk.',
+    ],
     phases: ['Discovery and synchronization', 'Broadcast'],
     slot: ['transaction', 'transactions'],
   },
   roles: {
-    leading: { letter: 'L', deed: 'leads', meaning: 'Leading: takes the requests of clients, and proposes them in its epoch.' },
-    following: { letter: 'F', deed: 'follows', meaning: 'Following: takes the history of its leader, and logs what that proposes.' },
-    observing: { letter: 'O', deed: 'observes', meaning: 'Observing: takes the history of the leader, and has no vote.' },
-    looking: { letter: '?', deed: 'looks for a leader', meaning: 'Looking: votes for the server with the latest history that it has heard of.' },
+    leading: {
+      letter: 'L',
+      deed: 'leads',
+      meaning: 'Leading: takes the requests of clients, and proposes them in its epoch.',
+    },
+    following: {
+      letter: 'F',
+      deed: 'follows',
+      meaning: 'Following: takes the history of its leader, and logs what that proposes.',
+    },
+    observing: {
+      letter: 'O',
+      deed: 'observes',
+      meaning: 'Observing: takes the history of the leader, and has no vote.',
+    },
+    looking: {
+      letter: '?',
+      deed: 'looks for a leader',
+      meaning: 'Looking: votes for the server with the latest history that it has heard of.',
+    },
   },
   rolesAt: () => ['looking'],
   costs: {
@@ -168,10 +223,12 @@ export const zabFace: Face = {
   held: (slot) => (slot as ZabSlot).entry,
   replaced: (slot) => (slot as ZabSlot).removed,
   entries: {
-    chosen: 'A quorum has the transaction on disk: every later leader has it. The server delivers it as soon as it hears of that.',
+    chosen:
+      'A quorum has the transaction on disk: every later leader has it. The server delivers it as soon as it hears of that.',
     replaced: 'removed',
     gaveUp: 'removed',
-    replacing: 'The server had another transaction here, which was not committed, until it took over the history of a new leader.',
+    replacing:
+      'The server had another transaction here, which was not committed, until it took over the history of a new leader.',
   },
   election,
   promises,
@@ -213,14 +270,18 @@ export const zabFace: Face = {
         ? { ...fact('votes for', null, 'nobody'), more: 'it has no vote' }
         : { ...fact('votes for', null, nameOf(choice)), more: `${votes.length} of ${goal} agree, as far as it knows` };
     return [
-      { ...fact('current epoch', { round: current, node: leader ?? 0 }, current === 0 ? 'none' : ''), more: accepted > current ? `has accepted epoch ${accepted}` : 'has its history' },
+      {
+        ...fact('current epoch', { round: current, node: leader ?? 0 }, current === 0 ? 'none' : ''),
+        more: accepted > current ? `has accepted epoch ${accepted}` : 'has its history',
+      },
       { ...fact('last zxid', null, lastText(last)), more: 'of its history' },
       ...(up && mode === 'looking' ? [vote] : []),
     ];
   },
   leader: {
     saves: 'one discovery and synchronization',
-    lesson: 'Those are about the whole history, not about one transaction: while an epoch lasts, each further transaction needs a broadcast only.',
+    lesson:
+      'Those are about the whole history, not about one transaction: while an epoch lasts, each further transaction needs a broadcast only.',
   },
   countdown: 'patience',
   island,

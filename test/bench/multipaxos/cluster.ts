@@ -1,4 +1,6 @@
-/** A replicated log as it is measured: one client that always has so many requests under way, puts only, and no latency. */
+/**
+ * A replicated log as it is measured: one client that always has so many requests under way, puts only, and no latency.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -40,7 +42,9 @@ export function loadHeader({ protocol, servers, inFlight, tellAtOnce }: Load): R
       load: { sessions: inFlight, pause: 0, transactions: 0, reads: 0, swaps: 0 },
     },
   });
-  const script = [{ at: 1_000, command: { type: 'request' as const, node: 1, request: { type: 'campaign' as const } } }];
+  const script = [
+    { at: 1_000, command: { type: 'request' as const, node: 1, request: { type: 'campaign' as const } } },
+  ];
   return { ...header, script };
 }
 

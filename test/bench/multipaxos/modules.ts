@@ -8,7 +8,10 @@ export interface LiferaftNode {
   readonly address: string;
   readonly state: number;
   readonly term: number;
-  join(address: string, write: (packet: LiferaftPacket, done: (error?: Error, reply?: LiferaftPacket) => void) => void): void;
+  join(
+    address: string,
+    write: (packet: LiferaftPacket, done: (error?: Error, reply?: LiferaftPacket) => void) => void,
+  ): void;
   on(event: 'commit', listener: () => void): void;
   listeners(event: 'data'): unknown[];
   promote(): Promise<void>;
@@ -60,7 +63,14 @@ export interface PaxosNode {
   readonly scheduler: { readonly events: Procession<object>; check(now: number): void };
   bootstrap(republic: number, now: number, properties: object): void;
   join(republic: number, cookie: number): void;
-  embark(now: number, republic: number, id: string, cookie: number, properties: object, acclimated: boolean): { readonly enqueued: boolean };
+  embark(
+    now: number,
+    republic: number,
+    id: string,
+    cookie: number,
+    properties: object,
+    acclimated: boolean,
+  ): { readonly enqueued: boolean };
   acclimate(): void;
   enqueue(now: number, republic: number, message: object): void;
   event(envelope: object): void;

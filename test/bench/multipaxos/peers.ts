@@ -1,6 +1,7 @@
 /**
- * Peers: consensus libraries for JavaScript, in one process, without threads, sockets or disks. Each is driven as fast as
- * it goes: its messages are calls, its timers never have to fire, and its values are passed on as objects, not written.
+ * Peers: consensus libraries for JavaScript, in one process, without threads, sockets or disks. Each is driven as fast
+ * as it goes: its messages are calls, its timers never have to fire, and its values are passed on as objects, not
+ * written.
  */
 import Raft from '@markwylde/liferaft';
 import PackagedLog from '@markwylde/liferaft/log.js';
@@ -86,7 +87,12 @@ class ArrayLog implements LiferaftLog {
  * Commands that liferaft commits a second.
  * @param packaged with the log that comes with it, over a database in memory; or with plain arrays
  */
-export async function liferaft(servers: number, inFlight: number, commands: number, packaged: boolean): Promise<number> {
+export async function liferaft(
+  servers: number,
+  inFlight: number,
+  commands: number,
+  packaged: boolean,
+): Promise<number> {
   // There are no failures, and so nobody needs to hear of a leader.
   const timers = { 'election min': '1 day', 'election max': '2 days', heartbeat: '1 day' };
   const log = packaged ? { Log: PackagedLog, adapter: memdown, path: '' } : { Log: ArrayLog };
@@ -151,7 +157,8 @@ export function paxosPackage(servers: number, inFlight: number, commands: number
   while (committed < commands) {
     for (; asked - committed < inFlight && asked < commands; asked++) leader.enqueue(island.now, 1, put(asked + 1));
     island.pass();
-    for (let entry = entries.shift(); entry !== null; entry = entries.shift()) if (entry.method === 'entry') committed++;
+    for (let entry = entries.shift(); entry !== null; entry = entries.shift())
+      if (entry.method === 'entry') committed++;
   }
   return commands / ((performance.now() - begun) / 1000);
 }
@@ -176,7 +183,8 @@ class Island {
     }
     this.settle();
     const { majority, minority } = this.leader.government;
-    if (majority.length + minority.length !== servers) throw new Error('the package paxos has not formed its government');
+    if (majority.length + minority.length !== servers)
+      throw new Error('the package paxos has not formed its government');
   }
 
   /** Has every node do what is due, and hands over what it sends. Whether anything was sent. */
@@ -197,7 +205,8 @@ class Island {
       for (let sent = outbox.shift(); sent !== null; sent = outbox.shift()) {
         any = true;
         const responses: Record<string, object> = {};
-        for (const { to, request } of sent.envelopes) responses[to] = apart(this.nodes.get(to)!.node.request(this.now, apart(request)));
+        for (const { to, request } of sent.envelopes)
+          responses[to] = apart(this.nodes.get(to)!.node.request(this.now, apart(request)));
         node.response(this.now, sent.cookie, responses);
       }
       return any;
@@ -213,7 +222,9 @@ class Island {
 /** Copies of those parts of a message that its sender changes later; the rest is shared. */
 function apart<T extends object>(message: T): T {
   const parts = message as { readonly [part: string]: unknown };
-  const copied = ['government', 'minimum', 'unreachable', 'acclimating'].filter((part) => typeof parts[part] === 'object');
+  const copied = ['government', 'minimum', 'unreachable', 'acclimating'].filter(
+    (part) => typeof parts[part] === 'object',
+  );
   const sync = parts['sync'] as { readonly minimum?: object } | undefined;
   return {
     ...message,

@@ -58,7 +58,11 @@ export async function roundTrip(entry: string, bytes: number, count: number, rel
 }
 
 /** Synced writes a second of wall time. @param together so many writers share one sync */
-export async function syncedWrites(bytes: number, together: number, ms: number): Promise<{ readonly file: number; readonly level: number }> {
+export async function syncedWrites(
+  bytes: number,
+  together: number,
+  ms: number,
+): Promise<{ readonly file: number; readonly level: number }> {
   const directory = mkdtempSync(join(tmpdir(), 'synod-bench-'));
   const file = openSync(join(directory, 'log'), 'a');
   const db = new ClassicLevel<string, Uint8Array>(join(directory, 'level'), { valueEncoding: 'view' });

@@ -24,7 +24,10 @@ export interface MutantFigures {
   readonly mutant: Mutant;
   /** Checks by how many seeds' runs they were the first to fail in, the most frequent first. */
   readonly checks: readonly (readonly [name: string, seeds: number])[];
-  /** How many seeds found it, and the fuzz runs it took: the median and the most. Of a control: runs in which nothing failed. */
+  /**
+   * How many seeds found it, and the fuzz runs it took: the median and the most. Of a control: runs in which nothing
+   * failed.
+   */
   readonly seeds: number;
   readonly runs: { readonly median: number; readonly most: number };
   /** The finding of the first seed, made small. */
@@ -68,7 +71,14 @@ function figuresOf(mutant: Mutant): MutantFigures {
 function controlFigures(mutant: Mutant): MutantFigures {
   const { runs, found } = hunt(mutant, 0, CONTROL_RUNS);
   const checks = found === null ? [] : ([[found.violation.check, 1]] as const);
-  return { mutant, checks, seeds: checks.length, runs: { median: runs, most: runs }, shrunk: null, explored: explore(mutant) };
+  return {
+    mutant,
+    checks,
+    seeds: checks.length,
+    runs: { median: runs, most: runs },
+    shrunk: null,
+    explored: explore(mutant),
+  };
 }
 
 function shrunk(found: Found): Found {
@@ -83,7 +93,7 @@ function explore({ protocol, name }: Mutant): Explored | null {
   if (!explorable.includes(protocol)) return null;
   const request: ExploreRequest = { type: 'explore', protocol, mutant: name, ...SCOPE };
   let check: string | null = null;
-  for (const job = exploreJob(request); ; ) {
+  for (const job = exploreJob(request); ;) {
     const { done, value } = job.next();
     if (done === true) {
       const count = (wanted: string): number => value.progress.counts.find((one) => one.name === wanted)!.value;

@@ -7,9 +7,16 @@ import { measureMutants, type Explored, type MutantFigures } from './measure.ts'
  * @param names of the protocols to measure; the tables of others stay; without names, all are measured
  * @param tell is told of each mutant that has been measured
  */
-export function mutantTables(before: string, names: readonly string[], tell: (name: string, done: number, all: number) => void): string {
+export function mutantTables(
+  before: string,
+  names: readonly string[],
+  tell: (name: string, done: number, all: number) => void,
+): string {
   const unknown = names.find((name) => !protocols.some((protocol) => protocol.name === name));
-  if (unknown !== undefined) throw new Error(`there is no protocol called ${unknown}; there are ${protocols.map(({ name }) => name).join(', ')}`);
+  if (unknown !== undefined)
+    throw new Error(
+      `there is no protocol called ${unknown}; there are ${protocols.map(({ name }) => name).join(', ')}`,
+    );
   const isAsked = (name: string): boolean => names.length === 0 || names.includes(name);
   const list = mutants.filter(({ protocol }) => isAsked(protocol));
   const all: MutantFigures[] = [];
@@ -17,9 +24,18 @@ export function mutantTables(before: string, names: readonly string[], tell: (na
     all.push(figures);
     tell(`${figures.mutant.protocol} ${figures.mutant.name}`, all.length, list.length);
   }
-  const known = new Map(before.split(/^(?=### )/m).map((table) => [table.slice(4, table.indexOf('\n')), `${table.trim()}\n`]));
+  const known = new Map(
+    before.split(/^(?=### )/m).map((table) => [table.slice(4, table.indexOf('\n')), `${table.trim()}\n`]),
+  );
   return protocols
-    .map(({ name, title }) => (isAsked(name) ? tableOf(title, all.filter(({ mutant }) => mutant.protocol === name)) : (known.get(title) ?? '')))
+    .map(({ name, title }) =>
+      isAsked(name)
+        ? tableOf(
+            title,
+            all.filter(({ mutant }) => mutant.protocol === name),
+          )
+        : (known.get(title) ?? ''),
+    )
     .filter((table) => table !== '')
     .join('\n');
 }

@@ -13,7 +13,9 @@ afterEach(() => {
   clear();
 });
 
-async function stageOf(protocol: string): Promise<{ readonly bridge: InlineBridge; readonly scope: Scope; readonly element: HTMLElement }> {
+async function stageOf(
+  protocol: string,
+): Promise<{ readonly bridge: InlineBridge; readonly scope: Scope; readonly element: HTMLElement }> {
   const bridge = new InlineBridge({ protocol, nodes: 3, seed: 2 });
   bridge.cluster.runUntil(2_000_000);
   const scope = createScope(bridge);
@@ -28,8 +30,14 @@ async function stageOf(protocol: string): Promise<{ readonly bridge: InlineBridg
 test('every stage shows its own run, and the window keeps its own', async () => {
   const { run, bridge } = await scene({ nodes: 5 });
   const [raft, paxos] = [await stageOf('raft'), await stageOf('multipaxos')];
-  expect([run, raft.scope.run, paxos.scope.run].map(({ protocol }) => protocol.name)).toEqual(['paxos', 'raft', 'multipaxos']);
-  expect([raft, paxos].map(({ element }) => element.querySelectorAll('section[aria-label="Stage"]').length)).toEqual([1, 1]);
+  expect([run, raft.scope.run, paxos.scope.run].map(({ protocol }) => protocol.name)).toEqual([
+    'paxos',
+    'raft',
+    'multipaxos',
+  ]);
+  expect([raft, paxos].map(({ element }) => element.querySelectorAll('section[aria-label="Stage"]').length)).toEqual([
+    1, 1,
+  ]);
   expect(useRun().protocol.name).toBe('paxos');
   await raft.scope.run.command({ type: 'crash', node: 2 });
   expect([raft, paxos].map((one) => one.bridge.commands.length)).toEqual([1, 0]);

@@ -11,7 +11,15 @@ test('the moment that was asked for outlasts older news, and gives way to newer 
   comparison.info = { comparison: 1 } as never;
   vi.spyOn(bridge, 'request').mockResolvedValueOnce({ ok: true, value: 1 } as never);
   const after = async (at: number, seeks: number) => {
-    bridge.emit('compared', { comparison: 1, at, end: 9000, seeks, transport: { playing: false }, measured: [], deeds: [] } as never);
+    bridge.emit('compared', {
+      comparison: 1,
+      at,
+      end: 9000,
+      seeks,
+      transport: { playing: false },
+      measured: [],
+      deeds: [],
+    } as never);
     await settled();
     return comparison.at;
   };

@@ -1,6 +1,15 @@
-/** What a comparison says and draws: the sentence above, the lines of time, and votes in one language for all protocols. */
+/**
+ * What a comparison says and draws: the sentence above, the lines of time, and votes in one language for all protocols.
+ */
 import { describe, expect, test } from 'vitest';
-import { createWorld, readEvents, applyEvent, applyView, type ComparisonNews, type World } from '../../../src/contract/index.ts';
+import {
+  createWorld,
+  readEvents,
+  applyEvent,
+  applyView,
+  type ComparisonNews,
+  type World,
+} from '../../../src/contract/index.ts';
 import { createHeader } from '../../../src/cluster/run.ts';
 import type { Command } from '../../../src/cluster/commands.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
@@ -9,7 +18,12 @@ import { latestVotes } from '../../../renderer/compare/latest-votes.ts';
 import { brokenIn, deedText, headline, isAble } from '../../../renderer/compare/headline.ts';
 import { fromFor, latestFrom, lineOf, SPAN_US, ticksFrom } from '../../../renderer/compare/lines.ts';
 
-function worldOf(protocol: string, us: number, config: object = {}, ...commands: readonly { readonly at: number; readonly command: Command }[]): World {
+function worldOf(
+  protocol: string,
+  us: number,
+  config: object = {},
+  ...commands: readonly { readonly at: number; readonly command: Command }[]
+): World {
   const header = createHeader(protocolNamed(protocol), { nodes: 5, seed: 11, config });
   const cluster = new InlineCluster(header, { observe: true });
   for (const { at, command } of commands) {
@@ -18,7 +32,8 @@ function worldOf(protocol: string, us: number, config: object = {}, ...commands:
   }
   cluster.runUntil(us);
   const world = createWorld(header);
-  for (const event of readEvents(cluster.scheduler.log.since({ chunk: 0, offset: 0, seq: 0, at: 0 })!)) applyEvent(world, event);
+  for (const event of readEvents(cluster.scheduler.log.since({ chunk: 0, offset: 0, seq: 0, at: 0 })!))
+    applyEvent(world, event);
   for (const [node, view] of cluster.views) applyView(world, node, view);
   return world;
 }
@@ -26,7 +41,11 @@ function worldOf(protocol: string, us: number, config: object = {}, ...commands:
 const alone: Command = { type: 'partition', groups: [[1], [2], [3], [4], [5, 16, 17]] };
 
 describe('votes of the latest ballot', () => {
-  test.each([['paxos', /^ballot /], ['multipaxos', /^ballot /], ['raft', /^term /]])('%s', (protocol, rank) => {
+  test.each([
+    ['paxos', /^ballot /],
+    ['multipaxos', /^ballot /],
+    ['raft', /^term /],
+  ])('%s', (protocol, rank) => {
     const votes = latestVotes(worldOf(protocol, 20_000_000))!;
     expect(votes).toMatchObject({ voters: [1, 2, 3, 4, 5], needed: 3 });
     expect(votes.given.length).toBeGreaterThan(0);
@@ -52,32 +71,75 @@ test('the sentence says who can decide, and who cannot', () => {
   expect(headline([stuck(), stuck(b), stuck(c)])).toBe('None of them can decide.');
   const world = worldOf('paxos', 5_000_000);
   expect([isAble(world, [], 5), isAble({ ...world, groups: [[1], [2], [3, 4], [5]] }, [], 5)]).toEqual([true, false]);
-  const gaps = [{ from: 0, until: 9 }, { from: 12, until: null }];
+  const gaps = [
+    { from: 0, until: 9 },
+    { from: 12, until: null },
+  ];
   expect([0, 8, 9, 11, 12, 40].map((at) => isAble(world, gaps, at))).toEqual([false, false, true, true, false, false]);
 });
 
 test('a check that failed is told before anything else', () => {
   const [fine, world] = [worldOf('raft', 1_000_000), worldOf('raft', 1_000_000)];
   world.violations = [{ check: 'Agreement', slot: 1, text: 'two values are chosen', events: [7], seq: 8, at: 9 }];
-  expect([brokenIn([{ title: 'A', world: fine }]), brokenIn([{ title: 'A', world: fine }, { title: 'B', world }])]).toEqual([null, { title: 'B', check: 'Agreement', text: 'two values are chosen' }]);
+  expect([
+    brokenIn([{ title: 'A', world: fine }]),
+    brokenIn([
+      { title: 'A', world: fine },
+      { title: 'B', world },
+    ]),
+  ]).toEqual([null, { title: 'B', check: 'Agreement', text: 'two values are chosen' }]);
 });
 
 test.each<[string, ComparisonNews['deeds'], string]>([
   ['nothing yet', [], 'Drag a node off its island: it leaves in every cluster.'],
-  ['a partition', [{ at: 1_000_000, command: { type: 'partition', groups: [[1, 2, 3, 16], [4], [5, 17]] } }], 'n4 and n5 were cut off 5.4 s ago, in all three at once.'],
-  ['healed', [{ at: 6_390_000, command: { type: 'partition', groups: [[1, 2, 3, 4, 5, 16]] } }], 'The partition was healed just now, in all three at once.'],
-  ['a crash', [{ at: 400_000, command: { type: 'crash', node: 2, point: 'now' } }], 'Crash of n2 6 s ago, in all three at once.'],
+  [
+    'a partition',
+    [{ at: 1_000_000, command: { type: 'partition', groups: [[1, 2, 3, 16], [4], [5, 17]] } }],
+    'n4 and n5 were cut off 5.4 s ago, in all three at once.',
+  ],
+  [
+    'healed',
+    [{ at: 6_390_000, command: { type: 'partition', groups: [[1, 2, 3, 4, 5, 16]] } }],
+    'The partition was healed just now, in all three at once.',
+  ],
+  [
+    'a crash',
+    [{ at: 400_000, command: { type: 'crash', node: 2, point: 'now' } }],
+    'Crash of n2 6 s ago, in all three at once.',
+  ],
 ])('what was done last: %s', (_, deeds, text) => expect(deedText({ at: 6_400_000, deeds }, 3)).toBe(text));
 
 test('a leader that is cut off leads in vain, and reigns again when it is back', () => {
   const world = worldOf('raft', 20_000_000);
   const [term] = world.terms;
-  const line = lineOf(world, [{ from: 0, until: term!.from }, { from: 10_000_000, until: 12_000_000 }], 20_000_000);
-  const led = line.reigns.filter(({ vain }) => !vain).map(({ left, right }) => [left * SPAN_US, right * SPAN_US].map(Math.round));
-  expect(led).toEqual([[term!.from, 10_000_000], [12_000_000, 20_000_000]]);
-  expect(line.gaps.map(({ us, open }) => [us, open])).toEqual([[term!.from, false], [2_000_000, false]]);
+  const line = lineOf(
+    world,
+    [
+      { from: 0, until: term!.from },
+      { from: 10_000_000, until: 12_000_000 },
+    ],
+    20_000_000,
+  );
+  const led = line.reigns
+    .filter(({ vain }) => !vain)
+    .map(({ left, right }) => [left * SPAN_US, right * SPAN_US].map(Math.round));
+  expect(led).toEqual([
+    [term!.from, 10_000_000],
+    [12_000_000, 20_000_000],
+  ]);
+  expect(line.gaps.map(({ us, open }) => [us, open])).toEqual([
+    [term!.from, false],
+    [2_000_000, false],
+  ]);
   expect(line.decisions).toHaveLength(world.chosen.size);
-  expect(ticksFrom(latestFrom(62_000_000)).map(({ text }) => text)).toEqual(['35 s', '40 s', '45 s', '50 s', '55 s', '60 s']);
+  expect(ticksFrom(latestFrom(62_000_000)).map(({ text }) => text)).toEqual([
+    '35 s',
+    '40 s',
+    '45 s',
+    '50 s',
+    '55 s',
+    '60 s',
+  ]);
 });
 
 test('the lines stay under the hand, and move only to show a moment that is out of sight', () => {

@@ -15,10 +15,21 @@ afterEach(clear);
 
 describe('what is said', () => {
   it('of a ballot and an instance in a sentence, not of times and shares', () => {
-    const told = (text: string) => face.explain(text).flatMap(({ text: part, meaning }) => (meaning === undefined ? [] : [[part, meaning.split('.')[1]]]));
-    expect(told('n2 promised 1.4 (instance 3)')).toEqual([['1.4', '4: round 1 of n4'], ['instance 3', '']]);
+    const told = (text: string) =>
+      face
+        .explain(text)
+        .flatMap(({ text: part, meaning }) => (meaning === undefined ? [] : [[part, meaning.split('.')[1]]]));
+    expect(told('n2 promised 1.4 (instance 3)')).toEqual([
+      ['1.4', '4: round 1 of n4'],
+      ['instance 3', ''],
+    ]);
     expect(told('arrives in 1.5 s, loses 0.5 %, clock ×1.5, 2.5× as fast, version 1.2.3')).toEqual([]);
-    expect(face.explain('n2 promised 1.4 (instance 3)').map(({ text }) => text).join('')).toBe('n2 promised 1.4 (instance 3)');
+    expect(
+      face
+        .explain('n2 promised 1.4 (instance 3)')
+        .map(({ text }) => text)
+        .join(''),
+    ).toBe('n2 promised 1.4 (instance 3)');
   });
 
   it('of an instance that nodes no longer show is not that nobody voted', async () => {
@@ -35,8 +46,22 @@ describe('what is said', () => {
 
   it('of how many answers there are, and how many it takes', async () => {
     const told = (more: Partial<Proposing>) => {
-      const proposing: Proposing = { ballot: { round: 1, node: 4 }, phase: 'prepare', wanted: 'red', value: null, promises: [], accepts: [], ...more };
-      return face.attempt(clusterOf(on.run.world!), { slot: 1, chosen: null, promised: null, accepted: null, proposing } as never)!.text;
+      const proposing: Proposing = {
+        ballot: { round: 1, node: 4 },
+        phase: 'prepare',
+        wanted: 'red',
+        value: null,
+        promises: [],
+        accepts: [],
+        ...more,
+      };
+      return face.attempt(clusterOf(on.run.world!), {
+        slot: 1,
+        chosen: null,
+        promised: null,
+        accepted: null,
+        proposing,
+      } as never)!.text;
     };
     expect(told({})).toBe('has 0 of 3 promises');
     expect(told({ promises: [2] })).toBe('has 1 of 3 promises');
@@ -44,7 +69,10 @@ describe('what is said', () => {
     expect(told({ phase: 'accept', value: 'red', accepts: [4] })).toBe('has 1 of 3 votes for "red"');
     await on.run.command({ type: 'configure', config: { quorum: { type: 'counted', phase1: 4, phase2: 2 } } });
     await settled();
-    expect([told({ promises: [1] }), told({ phase: 'accept', accepts: [1] })]).toEqual(['has 1 of 4 promises', 'has 1 of 2 votes for "red"']);
+    expect([told({ promises: [1] }), told({ phase: 'accept', accepts: [1] })]).toEqual([
+      'has 1 of 4 promises',
+      'has 1 of 2 votes for "red"',
+    ]);
   });
 });
 

@@ -1,5 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { completeNetwork, createWorld, directionKey, faceOf, isolate, protocolNamed, whole, type NodeId, type View, type World } from '../../../src/contract/index.ts';
+import {
+  completeNetwork,
+  createWorld,
+  directionKey,
+  faceOf,
+  isolate,
+  protocolNamed,
+  whole,
+  type NodeId,
+  type View,
+  type World,
+} from '../../../src/contract/index.ts';
 import { createHeader } from '../../../src/cluster/run.ts';
 import { clusterOf } from '../../../renderer/model/cluster.ts';
 import { countTexts, dropText, islandStatus, islandText } from '../../../renderer/model/islands.ts';
@@ -28,7 +39,10 @@ describe('what an island can do', () => {
   });
 
   it('says what is missing in all but its shortest form', () => {
-    for (const [protocol, voters] of [['paxos', 'acceptors'], ['raft', 'members']]) {
+    for (const [protocol, voters] of [
+      ['paxos', 'acceptors'],
+      ['raft', 'members'],
+    ]) {
       expect(countTexts(islandStatus(worldOf(5, {}, [], protocol), [4, 5]))).toEqual([
         `2 of 5 ${voters}, 3 needed: one more would do`,
         `2 of 5 ${voters}: one more would do`,
@@ -73,7 +87,9 @@ describe('what an island can do', () => {
     expect(verdict(world, [1, 2, 3, 4])).toBe('4 of 5 acceptors · can choose');
     expect(verdict(world, [1, 2, 3])).toBe('3 of 5 acceptors · phase 2 only');
     expect(verdict(world, [5])).toBe('1 of 5 acceptors · cannot choose');
-    expect(verdict(worldOf(5, { quorum: { type: 'counted', phase1: 2, phase2: 4 } }), [1, 2])).toBe('2 of 5 acceptors · phase 1 only');
+    expect(verdict(worldOf(5, { quorum: { type: 'counted', phase1: 2, phase2: 4 } }), [1, 2])).toBe(
+      '2 of 5 acceptors · phase 1 only',
+    );
     expect(verdict(worldOf(5, { quorum: { type: 'counted', phase1: 2, phase2: 2 } }), [1, 2])).toBe(
       '2 of 5 acceptors · can choose',
     );
@@ -101,7 +117,11 @@ describe('an island whose nodes do not answer', () => {
     expect(verdict(world, [1, 2, 3])).toBe('2 of 3 acceptors · can choose');
     freeze(world, 3);
     expect(islandStatus(world, [1, 2, 3])).toMatchObject({
-      count: '1 of 3 acceptors', needed: '2 needed', countShort: '1/3, needs 2', verdict: 'cannot choose: 2 frozen', able: false,
+      count: '1 of 3 acceptors',
+      needed: '2 needed',
+      countShort: '1/3, needs 2',
+      verdict: 'cannot choose: 2 frozen',
+      able: false,
     });
   });
 
@@ -116,23 +136,47 @@ describe('an island whose nodes do not answer', () => {
     const network = completeNetwork({ loss: { probability: 1 } });
     world.network = network;
     expect(verdict(world, [1, 2, 3])).toBe('3 of 3 acceptors · cannot choose: 100 % loss');
-    for (const [from, to] of [[1, 2], [2, 1]] as const) world.links.set(directionKey(from, to), completeNetwork({}));
+    for (const [from, to] of [
+      [1, 2],
+      [2, 1],
+    ] as const)
+      world.links.set(directionKey(from, to), completeNetwork({}));
     expect(verdict(world, [1, 2, 3])).toBe('3 of 3 acceptors · can choose');
     expect(verdict(Object.assign(worldOf(1), { network }), [1])).toBe('1 of 1 acceptor · can choose');
   });
 
-  it.each(['loss: 0.999', 'loss: 1', 'corruption: 1', 'flapping: 1'])('goes by every fault that can stop all packets: %s', (text) => {
-    const [fault, share] = text.split(': ') as [string, string];
-    const settings = { loss: { probability: +share }, corruption: { share: +share }, flapping: { down: +share } }[fault]!;
-    const world = Object.assign(worldOf(3), { network: completeNetwork({ [fault]: settings }) });
-    expect(verdict(world, [1, 2, 3])).toBe(`3 of 3 acceptors · ${share === '1' ? 'cannot choose: 100 % loss' : 'can choose'}`);
-  });
+  it.each(['loss: 0.999', 'loss: 1', 'corruption: 1', 'flapping: 1'])(
+    'goes by every fault that can stop all packets: %s',
+    (text) => {
+      const [fault, share] = text.split(': ') as [string, string];
+      const settings = { loss: { probability: +share }, corruption: { share: +share }, flapping: { down: +share } }[
+        fault
+      ]!;
+      const world = Object.assign(worldOf(3), { network: completeNetwork({ [fault]: settings }) });
+      expect(verdict(world, [1, 2, 3])).toBe(
+        `3 of 3 acceptors · ${share === '1' ? 'cannot choose: 100 % loss' : 'can choose'}`,
+      );
+    },
+  );
 
   it('says that proposers keep overtaking each other, until something is chosen', () => {
     const world = worldOf(3);
     const trying = (node: NodeId, overtaken: number) => {
-      const proposing = { ballot: { round: 9, node }, phase: 'prepare' as const, wanted: 'x', value: null, promises: [], accepts: [], overtaken };
-      world.nodes.get(node)!.view = { roles: ['proposer', 'acceptor'], leading: false, status: '', slots: [{ slot: 1, promised: null, accepted: null, proposing, chosen: null } as PaxosSlot] };
+      const proposing = {
+        ballot: { round: 9, node },
+        phase: 'prepare' as const,
+        wanted: 'x',
+        value: null,
+        promises: [],
+        accepts: [],
+        overtaken,
+      };
+      world.nodes.get(node)!.view = {
+        roles: ['proposer', 'acceptor'],
+        leading: false,
+        status: '',
+        slots: [{ slot: 1, promised: null, accepted: null, proposing, chosen: null } as PaxosSlot],
+      };
     };
     trying(1, 3);
     trying(2, 0);
@@ -202,8 +246,28 @@ describe('an island of Raft', () => {
     roles: ['follower'],
     leading: false,
     status: '',
-    slots: entries.map((round, i) => ({ slot: i + 1, entry: { rank: { round, node: 1 }, value: '' }, overwritten: null, copies: null, chosen: null }) as RaftSlot),
-    replica: { standing: 'member', term, vote: null, mode: 'follower', votes: [], preVotes: false, goal: 2, leader: null, highest, applied: highest } as unknown as RaftReplica,
+    slots: entries.map(
+      (round, i) =>
+        ({
+          slot: i + 1,
+          entry: { rank: { round, node: 1 }, value: '' },
+          overwritten: null,
+          copies: null,
+          chosen: null,
+        }) as RaftSlot,
+    ),
+    replica: {
+      standing: 'member',
+      term,
+      vote: null,
+      mode: 'follower',
+      votes: [],
+      preVotes: false,
+      goal: 2,
+      leader: null,
+      highest,
+      applied: highest,
+    } as unknown as RaftReplica,
   });
 
   it('says so when terms pass without a leader', () => {
@@ -229,12 +293,18 @@ describe('what a drop would do', () => {
   });
 
   it('says when nothing can be chosen any more', () => {
-    const before = [[1, 2, 3], [4, 5]];
+    const before = [
+      [1, 2, 3],
+      [4, 5],
+    ];
     expect(dropText(worldOf(5), before, [[1, 2], [3], [4, 5]])).toBe('cuts 2 links · no island can choose');
   });
 
   it('says what heals, and what a move from island to island does', () => {
-    const before = [[1, 2, 3], [4, 5]];
+    const before = [
+      [1, 2, 3],
+      [4, 5],
+    ];
     expect(dropText(worldOf(5), before, groups)).toBe('heals 6 links · brings 5 of 5 acceptors together');
     expect(dropText(worldOf(5), before, [[1, 2, 3, 4], [5]])).toBe(
       'cuts 1 link · heals 3 links · leaves 4 of 5 acceptors together',

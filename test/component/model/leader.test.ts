@@ -5,7 +5,13 @@ import { leadingOf } from '../../../renderer/model/leader.ts';
 import { serverRows } from '../../../renderer/model/server-rows.ts';
 import { tablesOf } from '../../../renderer/panels/database/tables.ts';
 
-const term = (node: NodeId, round: number, until: number | null = null): Term => ({ node, rank: { round, node }, from: 0, seq: 0, until });
+const term = (node: NodeId, round: number, until: number | null = null): Term => ({
+  node,
+  rank: { round, node },
+  from: 0,
+  seq: 0,
+  until,
+});
 
 function worldWith(...terms: Term[]): World {
   const world = createWorld(createHeader(protocolNamed('multipaxos'), { nodes: 3, clients: 1, seed: 1 }));
@@ -19,7 +25,11 @@ describe('who leads', () => {
     const world = worldWith(term(2, 5), term(1, 4));
     expect([1, 2, 3].map((node) => leadingOf(world, node))).toEqual(['deposed', 'leader', null]);
     expect(serverRows(world).map(({ leading }) => leading)).toEqual(['deposed', 'leader', null]);
-    expect(tablesOf(world).servers.map(({ leads, deposed }) => [leads, deposed])).toEqual([[false, true], [true, false], [false, false]]);
+    expect(tablesOf(world).servers.map(({ leads, deposed }) => [leads, deposed])).toEqual([
+      [false, true],
+      [true, false],
+      [false, false],
+    ]);
   });
 
   it('may have a lower ballot than one that was over before: disks can be erased', () => {

@@ -25,7 +25,13 @@ describe('a direction of a link', () => {
   it('is open, cut, or parted by the islands', async () => {
     const on = await scene({ us: 1000 });
     await on.run.command({ type: 'cut', links: [{ from: 1, to: 2 }] });
-    await on.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await on.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2, 3],
+        [4, 5],
+      ],
+    });
     await settled();
     const state = (from: number, to: number) => directionState(on.run.world!, from, to, 1000);
     expect([state(1, 2), state(2, 1), state(1, 4)]).toEqual(['cut', 'open', 'parted']);
@@ -60,7 +66,8 @@ describe('a direction of a link', () => {
     const doomed = [];
     for (let i = rows.start; i < rows.end; i++) {
       const { event } = rows.at(i)!;
-      if (event.type === 'send' && event.to !== event.node && isDown(world, event.node, event.to, event.at)) doomed.push(event.packet);
+      if (event.type === 'send' && event.to !== event.node && isDown(world, event.node, event.to, event.at))
+        doomed.push(event.packet);
     }
     const lost = new Set<number>();
     for (let i = rows.start; i < rows.end; i++) {

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { applyEvent, createWorld, isMember, protocolNamed, type RunEvent, type World } from '../../../src/contract/index.ts';
+import {
+  applyEvent,
+  createWorld,
+  isMember,
+  protocolNamed,
+  type RunEvent,
+  type World,
+} from '../../../src/contract/index.ts';
 import type { EventBody } from '../../../src/cluster/events.ts';
 import { createHeader } from '../../../src/cluster/run.ts';
 import { cardOf } from '../../../renderer/stage/cards.ts';
@@ -41,7 +48,8 @@ describe('members', () => {
   it('are the same on the islands: neither a server that was just added nor one that is decided on counts', () => {
     const added: EventBody = { type: 'added', node: 4, groups: [[1, 2, 3, 4, 16]] };
     const up: EventBody = { type: 'start', node: 4, incarnation: 1, disk: 'new' };
-    const counted = (...more: readonly EventBody[]) => islandStatus(worldAfter(added, up, ...more), [1, 2, 3, 4]).countShort;
+    const counted = (...more: readonly EventBody[]) =>
+      islandStatus(worldAfter(added, up, ...more), [1, 2, 3, 4]).countShort;
     expect(counted()).toBe('3/3, needs 2');
     expect(counted(decided, applied(10))).toBe('3/3, needs 2');
     expect(counted(decided, applied(11))).toBe('4/4, needs 3');
@@ -58,7 +66,9 @@ describe('members', () => {
   it('say what taking one out comes to', () => {
     const now = membershipOf(worldAfter());
     expect(removeText(worldAfter(), now, [3])).toBe('removes n3 once there is a leader · then 2 members, majority 2');
-    expect(removeText(worldAfter(leads(1, 1)), now, [2, 3])).toBe('n2 and n3 leave through the log · then 1 member, majority 1');
+    expect(removeText(worldAfter(leads(1, 1)), now, [2, 3])).toBe(
+      'n2 and n3 leave through the log · then 1 member, majority 1',
+    );
     expect(removeText(worldAfter(), now, [5])).toBe('removes n5 at once: not a member');
     expect(removeText(worldAfter(), now, [1, 2, 3])).toBe('the last server cannot be removed');
   });
@@ -95,7 +105,11 @@ describe('leaders', () => {
     const world = worldAfter(leads(1, 4), leads(2, 3), apart);
     expect(leaderOf(world)).toMatchObject({ node: 1, rank: { round: 4, node: 1 } });
     // Every panel names the same one.
-    expect(tablesOf(world).servers.map(({ leads, deposed }) => [leads, deposed])).toEqual([[true, false], [false, true], [false, false]]);
+    expect(tablesOf(world).servers.map(({ leads, deposed }) => [leads, deposed])).toEqual([
+      [true, false],
+      [false, true],
+      [false, false],
+    ]);
     expect(cardOf(world, world.nodes.get(2)!, focus).outdated).toBe('n1 leads with 4.1');
   });
 });

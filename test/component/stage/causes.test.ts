@@ -9,7 +9,8 @@ import { BreakPainter } from '../../../renderer/stage/paint-breaks.ts';
 const room = { left: 0, top: 0, right: 800, bottom: 600 };
 const at = { x: 400, y: 300 };
 const lost = (cause: Loss['cause'], to = 3) => ({ cause, packet: { from: 1, to } }) as Loss;
-const boxAt = (place: typeof at, ...taken: Rect[]) => causesOf([lost('loss')], [place], { type: 10, gap: 12, room, taken })[0]?.box;
+const boxAt = (place: typeof at, ...taken: Rect[]) =>
+  causesOf([lost('loss')], [place], { type: 10, gap: 12, room, taken })[0]?.box;
 
 it('names the link that was cut', () => {
   expect(causesOf([lost('cut', 4)], [at], { type: 10, gap: 12, room, taken: [] })[0]!.text).toBe('link to n4 cut');
@@ -26,12 +27,22 @@ it('is left out where every side is taken', () => {
 });
 
 it('is that of the newest, of several in one place', () => {
-  const causes = causesOf([lost('loss'), lost('dead'), lost('corrupt')], [at, { x: 100, y: 100 }, at], { type: 10, gap: 12, room, taken: [] });
+  const causes = causesOf([lost('loss'), lost('dead'), lost('corrupt')], [at, { x: 100, y: 100 }, at], {
+    type: 10,
+    gap: 12,
+    room,
+    taken: [],
+  });
   expect(Array.from(causes, (cause) => cause?.text)).toEqual([undefined, 'node down', 'wrong checksum']);
 });
 
 it('does not lie on the pieces of another packet', () => {
-  const causes = causesOf([lost('loss'), lost('dead')], [{ x: 400, y: 280 }, at], { type: 10, gap: 12, room, taken: [] });
+  const causes = causesOf([lost('loss'), lost('dead')], [{ x: 400, y: 280 }, at], {
+    type: 10,
+    gap: 12,
+    room,
+    taken: [],
+  });
   expect(Array.from(causes, (cause) => cause?.text)).toEqual(['lost']);
 });
 

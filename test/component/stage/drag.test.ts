@@ -1,9 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { type Groups } from '../../../src/contract/index.ts';
-import { fitsBin, heldNodes, idle, move, press, regroup, release, type Drag, type Target } from '../../../renderer/stage/drag.ts';
+import {
+  fitsBin,
+  heldNodes,
+  idle,
+  move,
+  press,
+  regroup,
+  release,
+  type Drag,
+  type Target,
+} from '../../../renderer/stage/drag.ts';
 
 const whole: Groups = [[1, 2, 3, 4, 5]];
-const parted: Groups = [[1, 2, 3], [4, 5]];
+const parted: Groups = [
+  [1, 2, 3],
+  [4, 5],
+];
 const sea: Target = { type: 'sea' };
 const start = { x: 100, y: 100 };
 const far = { x: 300, y: 200 };
@@ -20,7 +33,16 @@ describe('servers that come and go', () => {
   it('adds the spare server on the island it is dropped on', () => {
     const drag = spare(onto([4, 5]));
     expect(heldNodes(drag)).toEqual([6]);
-    expect(release(drag, parted)).toEqual({ type: 'add', node: 6, beside: 4, groups: [[1, 2, 3], [4, 5, 6]], at: far });
+    expect(release(drag, parted)).toEqual({
+      type: 'add',
+      node: 6,
+      beside: 4,
+      groups: [
+        [1, 2, 3],
+        [4, 5, 6],
+      ],
+      at: far,
+    });
   });
 
   it('adds nothing over the sea, and parts nothing', () => {
@@ -38,7 +60,10 @@ describe('servers that come and go', () => {
   });
 
   it('moves clients from island to island as servers', () => {
-    const groups: Groups = [[1, 2, 16], [3, 17]];
+    const groups: Groups = [
+      [1, 2, 16],
+      [3, 17],
+    ];
     const drag = dragNode(17, groups, onto([1, 2, 16]));
     expect(release(drag, groups)).toMatchObject({ type: 'partition', groups: [[1, 2, 16, 17], [3]] });
   });
@@ -63,7 +88,13 @@ describe('drag', () => {
 
   it('joins a node to the island it is dropped on', () => {
     const outcome = release(dragNode(2, parted, onto([4, 5])), parted);
-    expect(outcome).toMatchObject({ type: 'partition', groups: [[1, 3], [2, 4, 5]] });
+    expect(outcome).toMatchObject({
+      type: 'partition',
+      groups: [
+        [1, 3],
+        [2, 4, 5],
+      ],
+    });
   });
 
   it('changes nothing when a node is dropped back on its own island', () => {

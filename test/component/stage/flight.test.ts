@@ -5,7 +5,17 @@ import type { Loss } from '../../../renderer/feed.ts';
 
 describe('a lost packet', () => {
   const place = { goneAt: 0, gone: 0, held: false };
-  const packet = { packet: 1, from: 1, to: 2, kind: 0, sentAt: 0, due: 100, body: new Uint8Array(), duplicateOf: null, ...place };
+  const packet = {
+    packet: 1,
+    from: 1,
+    to: 2,
+    kind: 0,
+    sentAt: 0,
+    due: 100,
+    body: new Uint8Array(),
+    duplicateOf: null,
+    ...place,
+  };
   const lost = (cause: Loss['cause'], progress: number): Loss => ({ packet, cause, progress, at: 0, when: 50 });
 
   it('breaks where it was lost, or at the node that was down', () => {
@@ -33,7 +43,12 @@ describe('lanes', () => {
 
   function lanes(): Lanes {
     const made = new Lanes(3);
-    for (const [a, b] of [[1, 2], [2, 1], [1, 3]] as const) made.set(a, b, x, y, 30, 30);
+    for (const [a, b] of [
+      [1, 2],
+      [2, 1],
+      [1, 3],
+    ] as const)
+      made.set(a, b, x, y, 30, 30);
     return made;
   }
 

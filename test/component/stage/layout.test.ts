@@ -1,6 +1,14 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { CLIENT_FIRST, isClient, isolate, normalise, whole, type Groups, type NodeId } from '../../../src/contract/index.ts';
+import {
+  CLIENT_FIRST,
+  isClient,
+  isolate,
+  normalise,
+  whole,
+  type Groups,
+  type NodeId,
+} from '../../../src/contract/index.ts';
 import { around, overlaps, type Rect } from '../../../renderer/stage/geometry.ts';
 import { centred, layOut, remember, roomOf, type Layout } from '../../../renderer/stage/layout.ts';
 import { layOutWith } from '../../../renderer/stage/make-room.ts';
@@ -22,7 +30,12 @@ const partition = fc
 const withClients = fc
   .tuple(partition, fc.array(fc.integer({ min: 0, max: 14 }), { minLength: 1, maxLength: 8 }))
   .map(([groups, islands]): Groups =>
-    normalise(groups.map((group, i) => [...group, ...islands.flatMap((at, c) => (at % groups.length === i ? [CLIENT_FIRST + c] : []))])),
+    normalise(
+      groups.map((group, i) => [
+        ...group,
+        ...islands.flatMap((at, c) => (at % groups.length === i ? [CLIENT_FIRST + c] : [])),
+      ]),
+    ),
   );
 
 const stage = fc.record({ width: fc.integer({ min: 480, max: 1500 }), height: fc.integer({ min: 360, max: 1000 }) });
@@ -78,10 +91,15 @@ describe('layout', () => {
   });
 
   it('never overlaps with clients on any of the islands either', () => {
-    const large = fc.record({ width: fc.integer({ min: 600, max: 1500 }), height: fc.integer({ min: 420, max: 1000 }) });
+    const large = fc.record({
+      width: fc.integer({ min: 600, max: 1500 }),
+      height: fc.integer({ min: 420, max: 1000 }),
+    });
     fc.assert(
       fc.property(withClients, large, (groups, size) => {
-        expectNothingOverlaps(layOut({ groups, ...size, memory: null, drop: null, room: roomOf(size.width, size.height, 64) }));
+        expectNothingOverlaps(
+          layOut({ groups, ...size, memory: null, drop: null, room: roomOf(size.width, size.height, 64) }),
+        );
       }),
       { numRuns: 150 },
     );
@@ -134,7 +152,13 @@ describe('layout', () => {
   });
 
   it('stands clients ashore, outside the ring of servers, in the lower corners first', () => {
-    const layout = layOut({ groups: whole([...nodesUpTo(5), 16, 17]), width: 1000, height: 600, memory: null, drop: null });
+    const layout = layOut({
+      groups: whole([...nodesUpTo(5), 16, 17]),
+      width: 1000,
+      height: 600,
+      memory: null,
+      drop: null,
+    });
     const [c1, c2] = [layout.nodes.get(16)!, layout.nodes.get(17)!];
     const { centre } = layout.islands[0]!;
     const ring = Math.max(...nodesUpTo(5).map((node) => layout.nodes.get(node)!.y - centre.y));
@@ -148,22 +172,35 @@ describe('layout', () => {
     const request = { groups: whole(nodesUpTo(5)), width: 1024, height: 520, memory: null, drop: null };
     const card = { left: 300, right: 724, top: 400, bottom: 474 };
     const layout = layOutWith([card], request);
-    for (const { box, caption } of layout.islands) expect([overlaps(box, card), overlaps(caption, card)]).toEqual([false, false]);
+    for (const { box, caption } of layout.islands)
+      expect([overlaps(box, card), overlaps(caption, card)]).toEqual([false, false]);
     const aside = { ...card, left: 0, right: 40 };
     expect(layOutWith([aside], request)).toEqual(layOut(request));
     expect(layOutWith([{ ...card, top: 120 }], request)).toEqual(layOut(request));
   });
 
   it('makes room for two cards at once, beside the one and above the other', () => {
-    const cards = [{ left: 12, right: 236, top: 88, bottom: 250 }, { left: 8, right: 1068, top: 640, bottom: 736 }];
+    const cards = [
+      { left: 12, right: 236, top: 88, bottom: 250 },
+      { left: 8, right: 1068, top: 640, bottom: 736 },
+    ];
     for (const groups of [whole(nodesUpTo(5)), whole(nodesUpTo(15)), [[1, 2, 3], [4, 5], [6]]]) {
       const { islands } = layOutWith(cards, { groups, width: 1080, height: 778, memory: null, drop: null });
-      expect(islands.flatMap(({ box, caption }) => cards.filter((card) => overlaps(box, card) || overlaps(caption, card)))).toEqual([]);
+      expect(
+        islands.flatMap(({ box, caption }) => cards.filter((card) => overlaps(box, card) || overlaps(caption, card))),
+      ).toEqual([]);
     }
   });
 
   it('leaves the dock its room', () => {
-    const layout = layOut({ groups: whole(nodesUpTo(9)), width: 900, height: 500, memory: null, drop: null, room: roomOf(900, 500, 70) });
+    const layout = layOut({
+      groups: whole(nodesUpTo(9)),
+      width: 900,
+      height: 500,
+      memory: null,
+      drop: null,
+      room: roomOf(900, 500, 70),
+    });
     for (const { box } of layout.islands) expect(box.right).toBeLessThanOrEqual(900 - 70 - 11.5);
   });
 
@@ -178,16 +215,28 @@ describe('layout', () => {
 
 it('islands that went out to one side can be moved to the middle together', () => {
   const request = { groups: [[1, 2], [3]], width: 1080, height: 780, drop: null };
-  const aside = layOut({ ...request, memory: { islands: { '1,2': { x: 0.45, y: 0.6 }, '3': { x: 0.1, y: 0.85 } }, nodes: {} } });
+  const aside = layOut({
+    ...request,
+    memory: { islands: { '1,2': { x: 0.45, y: 0.6 }, '3': { x: 0.1, y: 0.85 } }, nodes: {} },
+  });
   const { islands, room } = layOut({ ...request, memory: centred(aside) });
   const all = around(islands.flatMap(({ box, caption }) => [box, caption]));
   expect(all.left - room.left).toBeCloseTo(room.right - all.right, 0);
   expect(all.top - room.top).toBeCloseTo(room.bottom - all.bottom, 0);
-  expect(islands[0]!.centre.x - islands[1]!.centre.x).toBeCloseTo(aside.islands[0]!.centre.x - aside.islands[1]!.centre.x, 0);
+  expect(islands[0]!.centre.x - islands[1]!.centre.x).toBeCloseTo(
+    aside.islands[0]!.centre.x - aside.islands[1]!.centre.x,
+    0,
+  );
 });
 
 it('a low stage stretches a large ring for its words, and keeps sea beside it', () => {
-  const { look, islands } = layOut({ groups: whole([...nodesUpTo(12), 16, 17]), width: 1024, height: 479, memory: null, drop: null });
+  const { look, islands } = layOut({
+    groups: whole([...nodesUpTo(12), 16, 17]),
+    width: 1024,
+    height: 479,
+    memory: null,
+    drop: null,
+  });
   expect(look.form).toBe('small');
   expect(islands[0]!.box.left).toBeGreaterThan(90);
 });
@@ -198,8 +247,16 @@ it('clients stand outside the line around the servers of their island', () => {
       const { look, nodes } = layOut({ groups, ...size, memory: null, drop: null });
       for (const group of groups) {
         const hull = new Float64Array(DIRECTIONS);
-        outline(group.filter((node) => !isClient(node)).map((node) => ({ node, ...nodes.get(node)! })), { ...look, plateWidth: 0 }, look.radius, hull, false);
-        expect(group.filter((node) => isClient(node) && contains(hull, nodes.get(node)!, reachOf(node, look.radius)))).toEqual([]);
+        outline(
+          group.filter((node) => !isClient(node)).map((node) => ({ node, ...nodes.get(node)! })),
+          { ...look, plateWidth: 0 },
+          look.radius,
+          hull,
+          false,
+        );
+        expect(
+          group.filter((node) => isClient(node) && contains(hull, nodes.get(node)!, reachOf(node, look.radius))),
+        ).toEqual([]);
       }
     }),
     { numRuns: 30 },

@@ -28,14 +28,20 @@ describe.each([
     const world = () => on.run.world!;
     const slot = world().chosenCount + 1;
     expect(all('.chip, .tally, .decider')).toEqual([]);
-    await on.run.command({ type: 'request', node: 16, request: { type: 'operate', operation: { type: 'put', key: 'x', value: '3' } } });
+    await on.run.command({
+      type: 'request',
+      node: 16,
+      request: { type: 'operate', operation: { type: 'put', key: 'x', value: '3' } },
+    });
     await until(on, () => slotInFocus(world(), null) === slot);
     return { on, world, slot, leader: leaderOf(world())!.node };
   }
 
   it('shows a slot from its first vote until it is no news any more', async () => {
     const { on, world, slot, leader } = await asked();
-    expect(sentenceOf(on)).toMatch(new RegExp(`^n${leader} leads .* n${leader} has 1 of 3 ${answers} for \\w+ ${slot}\\.$`));
+    expect(sentenceOf(on)).toMatch(
+      new RegExp(`^n${leader} leads .* n${leader} has 1 of 3 ${answers} for \\w+ ${slot}\\.$`),
+    );
     expect(node(leader).querySelectorAll('.tally circle')).toHaveLength(3);
     expect(node(leader).getAttribute('aria-label')).toContain(` x = 3, has 1 of 3 ${answers}`);
 
@@ -43,7 +49,8 @@ describe.each([
     const { quorum } = world().chosen.get(slot)!;
     expect(sentenceOf(on)).toContain(`c1: put x = 3 is ${chosen}. Nobody knows it yet.`);
     expect(all('.decider').map(({ dataset }) => Number(dataset.node))).toEqual(quorum);
-    for (const voter of quorum) expect(node(voter).querySelector('.chip.vote')!.getAttribute('style')).toContain(`--node-${leader})`);
+    for (const voter of quorum)
+      expect(node(voter).querySelector('.chip.vote')!.getAttribute('style')).toContain(`--node-${leader})`);
 
     await play(on, 8_000_000);
     expect(sentenceOf(on)).toMatch(new RegExp(`^n${leader} leads`));
@@ -64,6 +71,8 @@ describe.each([
     const { on, world, slot, leader } = await asked();
     await until(on, () => world().chosen.has(slot));
     expect(headlineOf(world(), slot, false, false, true).rest).toMatch(/ leads /);
-    expect(cardOf(world(), world().nodes.get(leader)!, { slot, picked: false, fast: true, now: 0, leaving: new Map() })).toMatchObject({ vote: '', decider: false, goal: 0 });
+    expect(
+      cardOf(world(), world().nodes.get(leader)!, { slot, picked: false, fast: true, now: 0, leaving: new Map() }),
+    ).toMatchObject({ vote: '', decider: false, goal: 0 });
   });
 });

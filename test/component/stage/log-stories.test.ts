@@ -26,12 +26,16 @@ it('a change of the members of ZAB needs both majorities', async () => {
   const world = on.run.world!;
   const leader = world.nodes.get(3)!;
   expect(tallyAt(world, leader, slotInFocus(world, null))).toMatchObject({ have: 1, goal: 3 });
-  expect(countTexts(islandStatus(world, on.run.actors))[0]).toBe('3 of 3 old and 4 of 4 new members, a majority of each needed');
+  expect(countTexts(islandStatus(world, on.run.actors))[0]).toBe(
+    '3 of 3 old and 4 of 4 new members, a majority of each needed',
+  );
   expect(cardsOf(on)[2]!.vote).toBe('members');
 });
 
 it('a joint configuration is named in full', async () => {
-  expect(sentenceOf(await at('joint-consensus', 5.51))).toMatch(/^A change of members is committed\. .* Members n1 n4 n5 and n1 n2 n3: 4 nodes appended it in term 1\.$/);
+  expect(sentenceOf(await at('joint-consensus', 5.51))).toMatch(
+    /^A change of members is committed\. .* Members n1 n4 n5 and n1 n2 n3: 4 nodes appended it in term 1\.$/,
+  );
 });
 
 it('the badges are about the entry that has a majority and is not committed', async () => {
@@ -42,12 +46,16 @@ it('the badges are about the entry that has a majority and is not committed', as
 
 it('a decision is told while a deposed leader believes that it leads', async () => {
   const on = await at('two-leaders', 11.35);
-  expect(sentenceOf(on)).toMatch(/^c2: put x = "new side" is chosen\. Nobody knows it yet\. n4 leads with ballot 2\.4\..* n1 leads only in its own opinion\.$/);
+  expect(sentenceOf(on)).toMatch(
+    /^c2: put x = "new side" is chosen\. Nobody knows it yet\. n4 leads with ballot 2\.4\..* n1 leads only in its own opinion\.$/,
+  );
   expect(cardsOf(on).map(({ vote }) => vote)).toEqual(expect.arrayContaining(['x = "old side"', 'x = "new side"']));
 });
 
 it('a new leader asks again for what it does not know to be chosen', async () => {
-  expect(sentenceOf(await at('leader-crash', 10.2))).toContain('n4 does not know that slot 3 is chosen, and asks again.');
+  expect(sentenceOf(await at('leader-crash', 10.2))).toContain(
+    'n4 does not know that slot 3 is chosen, and asks again.',
+  );
 });
 
 it('a vote in the table has the colour of what is chosen only when it is', async () => {
@@ -62,7 +70,9 @@ it('a vote in the table has the colour of what is chosen only when it is', async
 
 it('a selected slot does not take the promise for all slots from a server that has no vote in it', async () => {
   const world = (await at('two-leaders', 10.7)).run.world!;
-  expect(cardOf(world, world.nodes.get(3)!, { slot: 1, picked: true, now: world.at, leaving: new Map() })).toMatchObject({ vote: '', what1: 'promised', rank1: '2.4' });
+  expect(
+    cardOf(world, world.nodes.get(3)!, { slot: 1, picked: true, now: world.at, leaving: new Map() }),
+  ).toMatchObject({ vote: '', what1: 'promised', rank1: '2.4' });
 });
 
 it('a restart in a pause says that it waits', async () => {

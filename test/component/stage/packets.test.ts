@@ -5,10 +5,27 @@ import { Packets } from '../../../renderer/stage/packets.ts';
 import { readPalette } from '../../../renderer/stage/palette.ts';
 import { protocolNamed, type PacketWorld, type World } from '../../../src/contract/index.ts';
 
-const packet = { packet: 1, kind: 0, from: 1, to: 2, gone: 0, goneAt: 0, due: 400_000, held: false, duplicateOf: null } as PacketWorld;
+const packet = {
+  packet: 1,
+  kind: 0,
+  from: 1,
+  to: 2,
+  gone: 0,
+  goneAt: 0,
+  due: 400_000,
+  held: false,
+  duplicateOf: null,
+} as PacketWorld;
 let movements: { steps: Keyframe[]; duration: number; startTime: number | null; running: boolean }[] = [];
 
-const worldOf = (...packets: PacketWorld[]) => ({ nodes: new Map([[1, {}], [2, {}]]), packets: new Map(packets.map((one) => [one.packet, one])) }) as unknown as World;
+const worldOf = (...packets: PacketWorld[]) =>
+  ({
+    nodes: new Map([
+      [1, {}],
+      [2, {}],
+    ]),
+    packets: new Map(packets.map((one) => [one.packet, one])),
+  }) as unknown as World;
 
 beforeEach(() => {
   movements = [];
@@ -40,7 +57,9 @@ it('passes each point of its way when a packet that is put there would', () => {
   expect(startTime).toBe(5000);
   const way = steps.slice(0, -2);
   expect(way.map(({ offset }) => Math.round(offset! * duration))).toEqual([0, 150, 300, 450]);
-  expect(way.map(({ transform }) => transform)).toEqual([100_000, 175_000, 250_000, 325_000].map((now) => stage()(now, 0, 0)));
+  expect(way.map(({ transform }) => transform)).toEqual(
+    [100_000, 175_000, 250_000, 325_000].map((now) => stage()(now, 0, 0)),
+  );
 });
 
 it('goes on by itself while the clock keeps its pace, and sets out anew when it does not', () => {
@@ -91,15 +110,27 @@ it.each([
   ['the same in a crowd', 7, 50],
 ])('lets no packet cover another that it travels with: %s', (_, together, others) => {
   const lanes = new Lanes(2);
-  const [x, y] = [[0, 100, 900], [0, 100, 900]];
-  for (const [from, to] of [[1, 2], [2, 1]] as const) lanes.set(from, to, x, y, 40, 40);
+  const [x, y] = [
+    [0, 100, 900],
+    [0, 100, 900],
+  ];
+  for (const [from, to] of [
+    [1, 2],
+    [2, 1],
+  ] as const)
+    lanes.set(from, to, x, y, 40, 40);
   const packets = new Packets(document.createElement('div'), [], readPalette(document.body), lanes, () => 1);
   packets.radius = 10;
   packets.discs = [1, 2].map((node) => ({ node, x: x[node]!, y: y[node]!, reach: 40 }));
-  const all = Array.from({ length: together + others }, (_, i) => ({ ...packet, packet: i + 1, ...(i >= together && { from: 2, to: 1 }) }));
+  const all = Array.from({ length: together + others }, (_, i) => ({
+    ...packet,
+    packet: i + 1,
+    ...(i >= together && { from: 2, to: 1 }),
+  }));
   const { seen, crowded } = packets.seen({ world: worldOf(...all), now: 200_000, playing: true, hidden: new Set() });
   expect(crowded).toBe(others > 0);
   for (let i = 0; i < together; i++) {
-    for (let j = 0; j < i; j++) expect(Math.hypot(seen.x[i]! - seen.x[j]!, seen.y[i]! - seen.y[j]!)).toBeGreaterThan(20);
+    for (let j = 0; j < i; j++)
+      expect(Math.hypot(seen.x[i]! - seen.x[j]!, seen.y[i]! - seen.y[j]!)).toBeGreaterThan(20);
   }
 });

@@ -13,7 +13,7 @@ const partition = (groups: number[][]) => ({ type: 'partition', groups }) as con
 
 /** Nodes swim to their places: waits until they are there. Near the end they take more than one look for a pixel. */
 async function calm(): Promise<ReturnType<typeof places>> {
-  for (let still = 0; still < 5; ) {
+  for (let still = 0; still < 5;) {
     const before = JSON.stringify(places());
     await waited(30);
     still = JSON.stringify(places()) === before ? still + 1 : 0;
@@ -28,7 +28,12 @@ function expectSame(now: ReturnType<typeof places>, then: ReturnType<typeof plac
 /** Two islands, the second of which a hand has moved into a corner. */
 async function parted(): Promise<Scene> {
   const made = await stage();
-  await made.run.command(partition([[1, 2, 3], [4, 5]]));
+  await made.run.command(
+    partition([
+      [1, 2, 3],
+      [4, 5],
+    ]),
+  );
   await calm();
   const caption = one('[data-island="4,5"].caption');
   pointer('pointerdown', caption, { x: 500, y: 300 });
@@ -54,7 +59,12 @@ it('a moment of the past looks as it did, and so does the present after it', asy
   const made = await parted();
   const before = await calm();
   const seq = made.run.liveSeq;
-  await made.run.command(partition([[1, 4], [2, 3, 5]]));
+  await made.run.command(
+    partition([
+      [1, 4],
+      [2, 3, 5],
+    ]),
+  );
   await play(made, 1_000_000);
   const now = await calm();
   useHistory().seek(seq);
@@ -74,7 +84,12 @@ it('what is saved with a run is where its islands stand when it is opened', asyn
   expect(bridge.stage.at(-1)).toEqual({ '1,2,3': expect.anything(), '4,5': expect.anything() });
   const saved = bridge.stage;
   await run.newRun({ nodes: 5, seed: 99 });
-  await run.command(partition([[1, 2, 3], [4, 5]]));
+  await run.command(
+    partition([
+      [1, 2, 3],
+      [4, 5],
+    ]),
+  );
   await calm();
   localStorage.clear();
   bridge.stage = saved;

@@ -16,6 +16,15 @@ it.each([
   expect(card.what2).toBe(what);
   // A number, as the last zxid of a server with a history is.
   const shown = { ...card, goal: 0, value2: ticked ? card.value2 : '1:5' };
-  show(StageNode, { card: shown, form: 'small', side: 'below', selected: false, together: false, lit: false, held: false, quorums: '' });
+  show(StageNode, {
+    card: shown,
+    form: 'small',
+    side: 'below',
+    selected: false,
+    together: false,
+    lit: false,
+    held: false,
+    quorums: '',
+  });
   expect(document.querySelector('.tick') !== null).toBe(ticked);
 });

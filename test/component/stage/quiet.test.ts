@@ -17,7 +17,16 @@ describe('a timer runs down', () => {
   function at(protocol: string, seconds: number, commands: Commands = []) {
     const now = seconds * SECOND;
     const { world } = traced({ protocol, commands, until: now });
-    const ringed = (more = {}) => [...world.nodes.values()].filter((node) => timerLeft({ world, now, countdown: undefined, hiddenTimer: undefined, slow: false, about: null, ...more }, node) !== null).map(({ node }) => node);
+    const ringed = (more = {}) =>
+      [...world.nodes.values()]
+        .filter(
+          (node) =>
+            timerLeft(
+              { world, now, countdown: undefined, hiddenTimer: undefined, slow: false, about: null, ...more },
+              node,
+            ) !== null,
+        )
+        .map(({ node }) => node);
     return { world, ringed, followers: [1, 2, 3, 4, 5].filter((node) => node !== leaderOf(world)?.node) };
   }
 
@@ -31,8 +40,14 @@ describe('a timer runs down', () => {
   it('around a follower that misses its heartbeats, and around all once the leader is down', () => {
     const leader = leaderOf(at('multipaxos', 10).world)!.node;
     const { followers } = at('multipaxos', 10);
-    expect(at('multipaxos', 12.1, [[10 * SECOND, { type: 'cut', links: [{ from: leader, to: followers[0]! }] }]]).ringed().filter((node) => node < 16)).toEqual([followers[0]]);
-    expect(at('multipaxos', 10.1, [[10 * SECOND, { type: 'crash', node: leader, point: 'now' }]]).ringed()).toEqual(expect.arrayContaining(followers));
+    expect(
+      at('multipaxos', 12.1, [[10 * SECOND, { type: 'cut', links: [{ from: leader, to: followers[0]! }] }]])
+        .ringed()
+        .filter((node) => node < 16),
+    ).toEqual([followers[0]]);
+    expect(at('multipaxos', 10.1, [[10 * SECOND, { type: 'crash', node: leader, point: 'now' }]]).ringed()).toEqual(
+      expect.arrayContaining(followers),
+    );
   });
 
   it('always, where the protocol names it: in quarters while heartbeats come', () => {
@@ -40,7 +55,18 @@ describe('a timer runs down', () => {
     expect(ringed({ countdown: 'election' })).toEqual(expect.arrayContaining(followers));
     const follower = world.nodes.get(followers[0]!)!;
     const { setAt, due } = follower.timers.get('election')!;
-    const left = (gone: number) => timerLeft({ world, now: setAt + gone * (due - setAt), countdown: 'election', hiddenTimer: undefined, slow: false, about: null }, follower);
+    const left = (gone: number) =>
+      timerLeft(
+        {
+          world,
+          now: setAt + gone * (due - setAt),
+          countdown: 'election',
+          hiddenTimer: undefined,
+          slow: false,
+          about: null,
+        },
+        follower,
+      );
     expect([0.1, 0.3, 0.6].map(left)).toEqual([1, 0.75, expect.closeTo(0.4)]);
   });
 });
@@ -51,8 +77,27 @@ describe('links', () => {
     const motion = new Motion();
     motion.aim(layOut({ groups: world.groups, width: 1000, height: 700, memory: null, drop: null }), true);
     const context = new SvgContext();
-    const scene = { world, motion, now: world.at, cuts: [], heals: [], lit: null, about: null, hidden: gossipIn(protocol.messages), fast: false, knife: false, stroke: [], struck: [], ...more };
-    new LinkPainter(new Lanes(HIGHEST)).paint(context, scene, { line: 'grey', danger: 'red', warn: 'orange', ok: 'green' } as never);
+    const scene = {
+      world,
+      motion,
+      now: world.at,
+      cuts: [],
+      heals: [],
+      lit: null,
+      about: null,
+      hidden: gossipIn(protocol.messages),
+      fast: false,
+      knife: false,
+      stroke: [],
+      struck: [],
+      ...more,
+    };
+    new LinkPainter(new Lanes(HIGHEST)).paint(context, scene, {
+      line: 'grey',
+      danger: 'red',
+      warn: 'orange',
+      ok: 'green',
+    } as never);
     return context.inside.match(/M[\d-]/g)?.length ?? 0;
   }
 

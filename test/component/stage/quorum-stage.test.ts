@@ -2,7 +2,14 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '../../../renderer/actions.ts';
 import { marksOf, quorumFacts, quorumsShown } from '../../../renderer/stage/quorums.ts';
 import { createHeader } from '../../../src/cluster/run.ts';
-import { createWorld, directionKey, protocolNamed, type ChosenWorld, type NodeId, type World } from '../../../src/contract/index.ts';
+import {
+  createWorld,
+  directionKey,
+  protocolNamed,
+  type ChosenWorld,
+  type NodeId,
+  type World,
+} from '../../../src/contract/index.ts';
 import { one, settled } from '../mounting.ts';
 import { clearStage, layStage, node, stage } from './stage-scene.ts';
 
@@ -18,7 +25,17 @@ const shown = (world: World, node: NodeId | null = null, slot: number | null = n
   quorumsShown(quorumFacts(world, node, slot), steps);
 
 function chosen(world: World, quorum: readonly NodeId[]): void {
-  const facts = { slot: 3, value: 'plum', rank: { round: 1, node: 1 }, quorum, at: 9, seq: 9, learnedFirst: null, knownTo: new Map(), conflict: null };
+  const facts = {
+    slot: 3,
+    value: 'plum',
+    rank: { round: 1, node: 1 },
+    quorum,
+    at: 9,
+    seq: 9,
+    learnedFirst: null,
+    knownTo: new Map(),
+    conflict: null,
+  };
   world.chosen.set(3, { ...facts, sort: 'command' } as ChosenWorld);
 }
 
@@ -39,38 +56,62 @@ describe('the quorums drawn', () => {
   it('can be gone through, round and round', () => {
     const world = worldOf(5, fourAndTwo);
     const quorum = (step: number) => shown(world, null, null, { 1: 0, 2: step }).phases[1].quorum;
-    expect([quorum(1), quorum(9), quorum(10), quorum(-1)]).toEqual([[2, 5], [3, 4], [1, 5], [3, 4]]);
+    expect([quorum(1), quorum(9), quorum(10), quorum(-1)]).toEqual([
+      [2, 5],
+      [3, 4],
+      [1, 5],
+      [3, 4],
+    ]);
   });
 
   it('are those in reach of the node: on its island, up, over links that are not cut', () => {
     const world = worldOf(6, { type: 'grid', rows: 2, columns: 3 }, [1]);
-    expect(shown(world, 6).phases.map(({ quorum }) => quorum)).toEqual([[4, 5, 6], [2, 5]]);
+    expect(shown(world, 6).phases.map(({ quorum }) => quorum)).toEqual([
+      [4, 5, 6],
+      [2, 5],
+    ]);
     world.cuts.add(directionKey(5, 6));
-    expect(shown(world, 6).phases[0]).toMatchObject({ quorum: [1, 2, 3], missing: [1], note: 'out of reach: 1 more needed' });
+    expect(shown(world, 6).phases[0]).toMatchObject({
+      quorum: [1, 2, 3],
+      missing: [1],
+      note: 'out of reach: 1 more needed',
+    });
     // A vote counts, whether the proposer hears of it or not.
     expect(shown(world, 6).phases[1]).toMatchObject({ quorum: [2, 5], missing: [] });
   });
 
   it('say which are out of reach, and draw the nearest', () => {
     const world = worldOf(5, fourAndTwo);
-    world.groups = [[1, 5], [2, 3, 4]];
+    world.groups = [
+      [1, 5],
+      [2, 3, 4],
+    ];
     const { title, phases, meeting } = shown(world, 5);
     expect(title).toBe('Quorums in reach of n5');
     expect(phases[0]).toMatchObject({ quorum: [1, 2, 3, 5], missing: [2, 3], note: 'out of reach: 2 more needed' });
     expect(phases[1]).toMatchObject({ quorum: [1, 5], missing: [] });
     expect(meeting).toBe('');
-    expect([...marksOf(shown(world, 5))]).toEqual([[1, '2'], [5, '2']]);
+    expect([...marksOf(shown(world, 5))]).toEqual([
+      [1, '2'],
+      [5, '2'],
+    ]);
   });
 
   it('are those of the island with most acceptors when no node is selected', () => {
     const world = worldOf(5, { type: 'majority' });
-    world.groups = [[1, 5], [2, 3, 4]];
+    world.groups = [
+      [1, 5],
+      [2, 3, 4],
+    ];
     expect(shown(world).phases[0]).toMatchObject({ quorum: [2, 3, 4], missing: [] });
   });
 
   it('are two that do not meet, if there are any', () => {
     const { phases, meeting, unsafe } = shown(worldOf(4, { type: 'counted', phase1: 2, phase2: 2 }));
-    expect(phases.map(({ quorum }) => quorum)).toEqual([[1, 2], [3, 4]]);
+    expect(phases.map(({ quorum }) => quorum)).toEqual([
+      [1, 2],
+      [3, 4],
+    ]);
     expect([meeting, unsafe]).toEqual(['They do not meet: two values can be chosen.', true]);
   });
 
@@ -151,7 +192,13 @@ describe('the stage', () => {
     made.selection.selectNode(1);
     made.ui.tab = 'node';
     useActions().perform('quorums');
-    await made.run.command({ type: 'partition', groups: [[1, 2], [3, 4, 5]] });
+    await made.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2],
+        [3, 4, 5],
+      ],
+    });
     await settled();
     expect(text('.card .phase1')).toContain('out of reach: 1 more needed');
     expect(lines().map((line) => line.classList.contains('absent'))).toEqual([true, true]);

@@ -24,7 +24,12 @@ describe('the legend', () => {
   });
 
   it('leaves out counts, and then names, where there is no room', () => {
-    expect([300, 220, 150, 80].map((width) => detailWithin(width, ['prepare', 'promise'], [120, 12_000]))).toEqual(['counts', 'names', 'shapes', 'scrolled']);
+    expect([300, 220, 150, 80].map((width) => detailWithin(width, ['prepare', 'promise'], [120, 12_000]))).toEqual([
+      'counts',
+      'names',
+      'shapes',
+      'scrolled',
+    ]);
     expect([999, 1000, 999_999, 3_200_000].map(briefCount)).toEqual(['999', '1k', '999k', '3M']);
   });
 });
@@ -55,7 +60,9 @@ describe('the key to the stage', () => {
   it('gives way to the text of a scenario', async () => {
     await opened('bridge');
     show(StoryPanel);
-    await eventually(() => expect([...document.querySelectorAll('.primer, .lesson')].map(({ className }) => className)).toEqual(['lesson']));
+    await eventually(() =>
+      expect([...document.querySelectorAll('.primer, .lesson')].map(({ className }) => className)).toEqual(['lesson']),
+    );
   });
 });
 
@@ -65,8 +72,18 @@ it.each([
   ['walnut', 'heron', 'full', { word: true, tight: true, own: 'walnut', asked: 'heron' }],
   ['a value that is long', 'red', 'full', { word: false, tight: true, own: 'a value that…', asked: 'red' }],
   ['a value that is long', 'and so is this one', 'medium', { word: false, tight: true, own: 'a va…', asked: 'and s…' }],
-  ['transfer 100 euros to Bob', 'transfer 100 euros to Alice', 'full', { word: false, tight: true, own: '…Bob', asked: '…Alice' }],
-  ['transfer 100 euros to Bob today', 'transfer 100 euros to Alice now', 'small', { word: false, tight: true, own: 'Bo…', asked: 'Ali…' }],
+  [
+    'transfer 100 euros to Bob',
+    'transfer 100 euros to Alice',
+    'full',
+    { word: false, tight: true, own: '…Bob', asked: '…Alice' },
+  ],
+  [
+    'transfer 100 euros to Bob today',
+    'transfer 100 euros to Alice now',
+    'small',
+    { word: false, tight: true, own: 'Bo…', asked: 'Ali…' },
+  ],
   ['order-2026-000017', 'order-2026-000018', 'medium', { word: false, tight: true, own: '…017', asked: '…018' }],
   ['🙂'.repeat(20), '', 'small', { word: false, tight: true, own: '', asked: `${'🙂'.repeat(9)}…` }],
 ] as const)('a wish for %s, then %s, fits a %s plate', (wish, instead, form, line) => {
@@ -91,11 +108,20 @@ it.each([
   ['paxos', ['prepare', 'promise']],
   ['twophase', ['prepare']],
 ])('no vote on a value is hollow in %s', (protocol, hollow) => {
-  expect(protocolNamed(protocol).messages.filter(isHollow).map(({ name }) => name)).toEqual(hollow);
+  expect(
+    protocolNamed(protocol)
+      .messages.filter(isHollow)
+      .map(({ name }) => name),
+  ).toEqual(hollow);
 });
 
 it('long values that begin alike are worn from where they differ', () => {
   const values = ['transfer 100 to Bob', 'transfer 100 to Alice', 'transfer 7 to Bob', 'something else'];
-  expect(values.map((value) => distinct(value, values.join('\n')))).toEqual(['…Bob', '…Alice', '…7 to Bob', 'something else']);
+  expect(values.map((value) => distinct(value, values.join('\n')))).toEqual([
+    '…Bob',
+    '…Alice',
+    '…7 to Bob',
+    'something else',
+  ]);
   expect(distinct(values[0]!)).toBe(values[0]);
 });

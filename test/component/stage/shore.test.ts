@@ -50,7 +50,12 @@ describe('shore', () => {
 
   it('fills the oval of an island, and takes no more room for it', () => {
     const look = looks[0]!;
-    const ring = [{ node: 1, x: 0, y: -150, side: 'above' }, { node: 2, x: 200, y: 0, side: 'right' }, { node: 3, x: 0, y: 150, side: 'below' }, { node: 4, x: -200, y: 0, side: 'left' }] as const;
+    const ring = [
+      { node: 1, x: 0, y: -150, side: 'above' },
+      { node: 2, x: 200, y: 0, side: 'right' },
+      { node: 3, x: 0, y: 150, side: 'below' },
+      { node: 4, x: -200, y: 0, side: 'left' },
+    ] as const;
     const [full, close] = [new Float64Array(DIRECTIONS), new Float64Array(DIRECTIONS)];
     outline(ring, look, look.radius, full);
     outline(ring, look, look.radius, close, false);

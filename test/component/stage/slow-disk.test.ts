@@ -18,7 +18,10 @@ afterEach(clear);
 
 async function begun(protocol: string, enabled = false): Promise<Scene> {
   const on = await scene();
-  await on.run.enter('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7, ...(!enabled && { client: { enabled } }) }));
+  await on.run.enter(
+    'New',
+    on.bridge.request('session:new', { protocol, nodes: 3, seed: 7, ...(!enabled && { client: { enabled } }) }),
+  );
   return on;
 }
 
@@ -26,7 +29,8 @@ async function slow({ run }: Scene, nodes: number[], sync = 3 * SECOND): Promise
   for (const node of nodes) await run.command({ type: 'fault', node, fault: 'slow-disk', settings: { sync } });
 }
 
-const card = ({ run }: Scene, node: number) => cardOf(run.world!, run.world!.nodes.get(node)!, { slot: 1, picked: false, now: 0, leaving: new Map() });
+const card = ({ run }: Scene, node: number) =>
+  cardOf(run.world!, run.world!.nodes.get(node)!, { slot: 1, picked: false, now: 0, leaving: new Map() });
 
 it('a vote is worn and counted once it is synced', async () => {
   const on = await begun('paxos');
@@ -34,7 +38,9 @@ it('a vote is worn and counted once it is synced', async () => {
   for (let step = 0; step < 100 && card(on, 1).vote === ''; step++) await play(on, 0.05 * SECOND);
   await slow(on, [2, 3]);
   await play(on, SECOND);
-  expect(sentenceOf(on)).toBe('n1 needs one more vote. n1 has voted for red at 1.1. Of 3, 2 are enough. n2 and n3 wait for their disks.');
+  expect(sentenceOf(on)).toBe(
+    'n1 needs one more vote. n1 has voted for red at 1.1. Of 3, 2 are enough. n2 and n3 wait for their disks.',
+  );
   expect(card(on, 2)).toMatchObject({ vote: '', saving: true, name: expect.stringContaining('waits for its disk') });
   await play(on, 3 * SECOND);
   expect([card(on, 2).vote, sentenceOf(on)]).toEqual(['red', expect.stringMatching(/^Red is chosen/)]);
@@ -59,14 +65,17 @@ it.each(['multipaxos', 'raft', 'zab'])('a server of %s shows no entry that is no
   const on = await begun(protocol, true);
   await play(on, 6 * SECOND);
   await slow(on, [1, 2, 3], 0.3 * SECOND);
-  const highest = (view: View | null) => view!.slots.findLast((slot) => faceIn(on.run.world!).held(slot) !== null)?.slot ?? 0;
+  const highest = (view: View | null) =>
+    view!.slots.findLast((slot) => faceIn(on.run.world!).held(slot) !== null)?.slot ?? 0;
   let waits = 0;
   for (let step = 0; step < 60; step++) {
     await play(on, 0.2 * SECOND);
     const world = on.run.world!;
     for (const node of world.saves.waiting.keys()) {
       const { view, storage } = world.nodes.get(node)!;
-      expect(highest(view)).toBeLessThanOrEqual(highest(viewOfDisk(world, node, recordsOn(storage, slotReaderOf(protocol)))));
+      expect(highest(view)).toBeLessThanOrEqual(
+        highest(viewOfDisk(world, node, recordsOn(storage, slotReaderOf(protocol)))),
+      );
       waits++;
     }
   }
@@ -76,6 +85,10 @@ it.each(['multipaxos', 'raft', 'zab'])('a server of %s shows no entry that is no
 it('one badge stands for all faults of a small disc, and hides no danger', () => {
   const faults = 'SD is slow\nLD lies: unsafe';
   expect(faultBadges({ frozen: false, saving: false, faults }, 'full').map(({ text }) => text)).toEqual(['LD', 'SD']);
-  expect(faultBadges({ frozen: false, saving: true, faults }, 'tiny')).toEqual([{ state: 'saving', text: '+', unsafe: true }]);
-  expect(faultBadges({ frozen: false, saving: true, faults: 'SD is slow' }, 'tiny')).toEqual([{ state: 'saving', text: '', unsafe: false }]);
+  expect(faultBadges({ frozen: false, saving: true, faults }, 'tiny')).toEqual([
+    { state: 'saving', text: '+', unsafe: true },
+  ]);
+  expect(faultBadges({ frozen: false, saving: true, faults: 'SD is slow' }, 'tiny')).toEqual([
+    { state: 'saving', text: '', unsafe: false },
+  ]);
 });

@@ -32,7 +32,9 @@ function menuItem(text: string): HTMLElement {
 }
 
 async function menuOf(target: Element, at: { x: number; y: number }): Promise<void> {
-  target.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true, clientX: at.x, clientY: at.y, button: 2 }));
+  target.dispatchEvent(
+    new MouseEvent('contextmenu', { bubbles: true, cancelable: true, clientX: at.x, clientY: at.y, button: 2 }),
+  );
   await settled();
 }
 
@@ -214,10 +216,14 @@ describe('faults of nodes on the stage', () => {
   it('are offered in the menu, and shown on the disc', async () => {
     const made = await stage();
     await menuOf(node(2), placeOf(2));
-    menuItem('Clock, disk and pauses').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    menuItem('Clock, disk and pauses').dispatchEvent(
+      new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }),
+    );
     await settled();
     const offers = [...document.querySelectorAll('[role="menuitem"]')].map((item) => item.textContent.trim());
-    expect(offers).toEqual(expect.arrayContaining(['FFreeze for 2 s', 'CSlow clock: half speed', 'LDDisk that lies about syncs (unsafe)']));
+    expect(offers).toEqual(
+      expect.arrayContaining(['FFreeze for 2 s', 'CSlow clock: half speed', 'LDDisk that lies about syncs (unsafe)']),
+    );
     menuItem('FFreeze for 2 s').click();
     await settled();
     expect(node(2).classList).toContain('frozen');

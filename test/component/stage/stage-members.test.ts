@@ -33,7 +33,11 @@ describe('clients on the stage', () => {
     const made = await cluster();
     expect(node(16).classList).toContain('client');
     expect(node(16).getAttribute('aria-label')).toMatch(/^c1, client, up, island of/);
-    await made.run.command({ type: 'request', node: 16, request: { type: 'operate', operation: { type: 'put', key: 'x', value: '3' } } });
+    await made.run.command({
+      type: 'request',
+      node: 16,
+      request: { type: 'operate', operation: { type: 'put', key: 'x', value: '3' } },
+    });
     await play(made, 1000);
     expect(node(16).textContent).toContain('put x = 3');
     useActions().perform('propose', 16);
@@ -65,7 +69,10 @@ describe('leaders on the stage', () => {
     const made = await cluster(undefined, { ...quiet, checkQuorum: false });
     const first = made.run.world!.terms.at(-1)!.node;
     expect(node(first).querySelector('.leader')!.textContent.trim()).toMatch(new RegExp(`^\\d+\\.${first}$`));
-    await made.run.command({ type: 'partition', groups: [[first, 16], [1, 2, 3, 4, 5, 17].filter((other) => other !== first)] });
+    await made.run.command({
+      type: 'partition',
+      groups: [[first, 16], [1, 2, 3, 4, 5, 17].filter((other) => other !== first)],
+    });
     await until(made, 'a second leader', () => document.querySelectorAll('.leader').length === 2);
     expect(node(first).querySelector('.leader')!.classList).toContain('outdated');
     expect(node(first).getAttribute('aria-label')).toMatch(/leading with \d+\.\d+, outdated: n\d leads with/);
@@ -78,7 +85,9 @@ describe('members', () => {
     pointer('pointerdown', one('.spare'), { x: 950, y: 40 });
     pointer('pointermove', one('.stage'), { x: 500, y: 300 });
     await settled();
-    expect(one('.preview').textContent).toMatch(/^n6 joins and catches up · from about slot \d+ on it is a member: 6 members, majority 4$/);
+    expect(one('.preview').textContent).toMatch(
+      /^n6 joins and catches up · from about slot \d+ on it is a member: 6 members, majority 4$/,
+    );
     pointer('pointerup', one('.stage'), { x: 500, y: 300 });
     await settled();
     expect(made.run.nodes).toEqual([1, 2, 3, 4, 5, 6]);
@@ -98,7 +107,9 @@ describe('members', () => {
     await settled();
     const bin = layBin();
     await drag(going, bin);
-    expect(one('.preview').textContent).toMatch(new RegExp(`^n${going} leaves through the log · from about slot \\d+ on 4 members, majority 3$`));
+    expect(one('.preview').textContent).toMatch(
+      new RegExp(`^n${going} leaves through the log · from about slot \\d+ on 4 members, majority 3$`),
+    );
     expect(one('.bin').classList).toContain('on');
     pointer('pointerup', one('.stage'), bin);
     await settled();
@@ -117,7 +128,10 @@ describe('members', () => {
     useActions().perform('keep-server', 3);
     await settled();
     expect(node(3).textContent).not.toContain('leaving');
-    expect(useActions().bind('pull-out-server', 3)).toMatchObject({ title: 'Remove n3 at once (unsafe)', blocked: null });
+    expect(useActions().bind('pull-out-server', 3)).toMatchObject({
+      title: 'Remove n3 at once (unsafe)',
+      blocked: null,
+    });
     useActions().perform('pull-out-server', 3);
     await settled();
     expect(made.run.nodes).toEqual([1, 2, 4, 5]);

@@ -5,7 +5,9 @@ import { clear, one, scene, settled, show, type Scene } from '../mounting.ts';
 
 const SIZE = { width: 1000, height: 620 };
 
-/** happy-dom lays nothing out: the stage is told its size, and events say where they are. To be called before each test. */
+/**
+ * happy-dom lays nothing out: the stage is told its size, and events say where they are. To be called before each test.
+ */
 export function layStage(): void {
   vi.stubGlobal(
     'ResizeObserver',
@@ -52,7 +54,12 @@ export function placeOf(id: number): { x: number; y: number } {
 }
 
 /** A pointer event on an element at a point of the stage. */
-export function pointer(type: string, target: Element, at: { x: number; y: number }, more: PointerEventInit = {}): void {
+export function pointer(
+  type: string,
+  target: Element,
+  at: { x: number; y: number },
+  more: PointerEventInit = {},
+): void {
   const place = { clientX: at.x, clientY: at.y, pointerId: 1, button: 0, bubbles: true, cancelable: true };
   target.dispatchEvent(new PointerEvent(type, { ...place, ...more }));
 }

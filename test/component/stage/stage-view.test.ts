@@ -15,7 +15,9 @@ describe('the stage', () => {
     const slot = run.world!.nodes.get(2)!.view!.slots.at(-1) as PaxosSlot;
     const name = node(2).getAttribute('aria-label')!;
     expect(name).toMatch(/^n2, proposer acceptor learner, up, /);
-    expect(name).toContain(`accepted ${slot.accepted!.ballot.round}.${slot.accepted!.ballot.node} ${slot.accepted!.value}`);
+    expect(name).toContain(
+      `accepted ${slot.accepted!.ballot.round}.${slot.accepted!.ballot.node} ${slot.accepted!.value}`,
+    );
     expect(name).toMatch(/island of n1, n2, n3, n4 and n5$/);
   });
 
@@ -30,7 +32,13 @@ describe('the stage', () => {
   it('says what each island can do', async () => {
     const made = await stage();
     expect(one('.caption').textContent.replace(/\s+/g, ' ').trim()).toBe('Can choose 5 of 5 acceptors, 3 needed');
-    await made.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await made.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2, 3],
+        [4, 5],
+      ],
+    });
     await settled();
     const captions = [...document.querySelectorAll('.caption')].map((caption) => caption.getAttribute('aria-label'));
     expect(captions).toEqual([
@@ -64,7 +72,10 @@ describe('the stage', () => {
     const made = await stage();
     await drag(2, { x: 960, y: 560 });
     expect(one('.preview').textContent).toBe('cuts 4 links · leaves 4 of 5 acceptors together');
-    expect([...document.querySelectorAll('.caption')].map((c) => c.getAttribute('data-island'))).toEqual(['1,3,4,5', '2']);
+    expect([...document.querySelectorAll('.caption')].map((c) => c.getAttribute('data-island'))).toEqual([
+      '1,3,4,5',
+      '2',
+    ]);
     expect(made.run.world!.groups).toHaveLength(1);
     pointer('pointerup', one('.stage'), { x: 960, y: 560 });
     await settled();
@@ -148,7 +159,10 @@ describe('the stage', () => {
     await drag(3, { x: 960, y: 560 });
     pointer('pointerup', one('.stage'), { x: 960, y: 560 });
     await settled();
-    expect(made.run.world!.groups).toEqual([[1, 4, 5], [2, 3]]);
+    expect(made.run.world!.groups).toEqual([
+      [1, 4, 5],
+      [2, 3],
+    ]);
   });
 
   it('opens the inspector for a node that is clicked, or entered from the keyboard', async () => {
@@ -163,7 +177,8 @@ describe('the stage', () => {
 
   it('is one stop of Tab, and arrow keys lead from node to node', async () => {
     const made = await stage();
-    const stops = () => [...document.querySelectorAll<HTMLElement>('[data-node]')].filter((element) => element.tabIndex === 0);
+    const stops = () =>
+      [...document.querySelectorAll<HTMLElement>('[data-node]')].filter((element) => element.tabIndex === 0);
     expect(stops().map((element) => element.dataset.node)).toEqual(['1']);
     node(1).focus();
     press('ArrowRight');
@@ -180,7 +195,13 @@ describe('the stage', () => {
     const made = await stage(0);
     await waited(1700);
     await play(made, 4_000_000);
-    await made.run.command({ type: 'partition', groups: [[1, 2, 3], [4, 5]] });
+    await made.run.command({
+      type: 'partition',
+      groups: [
+        [1, 2, 3],
+        [4, 5],
+      ],
+    });
     await waited(1700);
     const status = one('[role="status"]').textContent;
     expect(status).toMatch(/Instance 1: \w+ is chosen\./);

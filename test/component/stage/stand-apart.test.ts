@@ -12,14 +12,27 @@ const RADIUS = 9.5;
 const REACH = 36;
 
 function ring(count: number, across = 230) {
-  const discs = Array.from({ length: count }, (_, i) => ({ node: i + 1, reach: REACH, x: across * Math.sin((2 * Math.PI * i) / count), y: -across * Math.cos((2 * Math.PI * i) / count) }));
+  const discs = Array.from({ length: count }, (_, i) => ({
+    node: i + 1,
+    reach: REACH,
+    x: across * Math.sin((2 * Math.PI * i) / count),
+    y: -across * Math.cos((2 * Math.PI * i) / count),
+  }));
   const lanes = new Lanes(count);
-  const [x, y] = [[0, ...discs.map((disc) => disc.x)], [0, ...discs.map((disc) => disc.y)]];
+  const [x, y] = [
+    [0, ...discs.map((disc) => disc.x)],
+    [0, ...discs.map((disc) => disc.y)],
+  ];
   for (const a of discs) for (const b of discs) if (a !== b) lanes.set(a.node, b.node, x, y, REACH + 2, REACH + 2);
-  return { discs, lanes, place: (standing: Standing[], words: Rect[] = []) => standApart(standing, { discs, words }, lanes, RADIUS) };
+  return {
+    discs,
+    lanes,
+    place: (standing: Standing[], words: Rect[] = []) => standApart(standing, { discs, words }, lanes, RADIUS),
+  };
 }
 
-const packetOf = (packet: number, from: number, to: number, held = false) => ({ packet, from, to, held, kind: 0, gone: 0, goneAt: 0, due: 1000 }) as PacketWorld;
+const packetOf = (packet: number, from: number, to: number, held = false) =>
+  ({ packet, from, to, held, kind: 0, gone: 0, goneAt: 0, due: 1000 }) as PacketWorld;
 const distance = (a: { x: number; y: number }, b: { x: number; y: number }) => Math.hypot(a.x - b.x, a.y - b.y);
 
 it('finds a place for each of two packets that a node has just sent to eight others', () => {
@@ -38,19 +51,36 @@ it('leaves a packet that covers nothing at its true place', () => {
 
 it('moves a packet out from under words', () => {
   const { place } = ring(4);
-  const [at] = place([{ packet: packetOf(1, 1, 3), progress: 0.2 }], [{ left: -60, right: 60, top: -130, bottom: -110 }]);
+  const [at] = place(
+    [{ packet: packetOf(1, 1, 3), progress: 0.2 }],
+    [{ left: -60, right: 60, top: -130, bottom: -110 }],
+  );
   expect(at!.dot).toBe(false);
   expect(Math.abs(at!.y + 120)).toBeGreaterThanOrEqual(10 + RADIUS);
 });
 
 it('puts no packet on a node or on another packet', () => {
-  const one = fc.record({ from: fc.integer({ min: 0, max: 8 }), ahead: fc.integer({ min: 1, max: 8 }), progress: fc.double({ min: 0, max: 1, noNaN: true }), held: fc.boolean() });
+  const one = fc.record({
+    from: fc.integer({ min: 0, max: 8 }),
+    ahead: fc.integer({ min: 1, max: 8 }),
+    progress: fc.double({ min: 0, max: 1, noNaN: true }),
+    held: fc.boolean(),
+  });
   const { discs, place } = ring(9);
   fc.assert(
     fc.property(fc.array(one, { minLength: 1, maxLength: 60 }), (all) => {
-      const places = place(all.map(({ from, ahead, progress, held }, i) => ({ packet: packetOf(i, from + 1, ((from + ahead) % 9) + 1, held), progress }))).filter(({ dot }) => !dot);
-      expect(Math.min(...places.flatMap((at, i) => places.slice(0, i).map((other) => distance(at, other))))).toBeGreaterThan(2 * RADIUS);
-      expect(Math.min(...places.flatMap((at) => discs.map((disc) => distance(at, disc))))).toBeGreaterThan(REACH + RADIUS);
+      const places = place(
+        all.map(({ from, ahead, progress, held }, i) => ({
+          packet: packetOf(i, from + 1, ((from + ahead) % 9) + 1, held),
+          progress,
+        })),
+      ).filter(({ dot }) => !dot);
+      expect(
+        Math.min(...places.flatMap((at, i) => places.slice(0, i).map((other) => distance(at, other)))),
+      ).toBeGreaterThan(2 * RADIUS);
+      expect(Math.min(...places.flatMap((at) => discs.map((disc) => distance(at, disc))))).toBeGreaterThan(
+        REACH + RADIUS,
+      );
     }),
   );
 });
@@ -66,7 +96,10 @@ it('keeps the order of the packets on a lane', () => {
 it('does not move a held packet for one that comes later', () => {
   const { place } = ring(9);
   const held = [2, 3, 4, 5].map((to) => ({ packet: packetOf(to, 1, to, true), progress: 0.1 }));
-  const later = [{ packet: packetOf(9, 1, 4), progress: 0 }, { packet: packetOf(10, 1, 6, true), progress: 0.05 }];
+  const later = [
+    { packet: packetOf(9, 1, 4), progress: 0 },
+    { packet: packetOf(10, 1, 6, true), progress: 0.05 },
+  ];
   expect(place([...later, ...held]).slice(2)).toEqual(place(held));
 });
 
@@ -76,10 +109,17 @@ function shown(count: number, playing: boolean) {
   const packets = new Packets(document.createElement('div'), [], readPalette(document.body), lanes, () => 1);
   Object.assign(packets, { radius: RADIUS, discs });
   const all = Array.from({ length: count }, (_, i) => packetOf(i, 1, 2 + (i % 8)));
-  const world = { nodes: new Map(discs.map(({ node }) => [node, {}])), packets: new Map(all.map((one) => [one.packet, one])) } as unknown as World;
+  const world = {
+    nodes: new Map(discs.map(({ node }) => [node, {}])),
+    packets: new Map(all.map((one) => [one.packet, one])),
+  } as unknown as World;
   const moment = { world, now: 0, playing, hidden: new Set<number>() };
   const { x, y, dot } = packets.seen(moment).seen;
-  return { out: x.map((_, i) => Math.round(distance({ x: x[i]!, y: y[i]! }, discs[0]!))), dots: dot.filter(Boolean).length, pressed: x.map((_, i) => packets.at(moment, { x: x[i]!, y: y[i]! })!.packet.packet) };
+  return {
+    out: x.map((_, i) => Math.round(distance({ x: x[i]!, y: y[i]! }, discs[0]!))),
+    dots: dot.filter(Boolean).length,
+    pressed: x.map((_, i) => packets.at(moment, { x: x[i]!, y: y[i]! })!.packet.packet),
+  };
 }
 
 it('lets the pointer find each packet where it stands in a pause', () => {

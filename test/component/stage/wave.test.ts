@@ -13,7 +13,10 @@ async function firstDecision(protocol: string) {
   const waved: number[] = [];
   show(
     defineComponent(() => {
-      useCards(() => NOBODY, (node) => waved.push(node));
+      useCards(
+        () => NOBODY,
+        (node) => waved.push(node),
+      );
       return () => null;
     }),
   );

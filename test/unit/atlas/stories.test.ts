@@ -10,14 +10,20 @@ import { eventsOf } from '../../support/events.ts';
 function decidedIn(name: string, from: number, to: number): Record<string, number> {
   const text = readFileSync(new URL(`../../../src/atlas/stories/${name}.yaml`, import.meta.url), 'utf8');
   const { starts } = startOf(parseComparison(text, name), null, 1);
-  return Object.fromEntries(starts.map(({ title, header }) => {
-    const cluster = new InlineCluster(header);
-    cluster.runUntil(to * 1_000_000);
-    expect(cluster.scheduler.violations).toEqual([]);
-    const slots = eventsOf(cluster.scheduler.log).flatMap((event) =>
-      event.at > from * 1_000_000 && (event.type === 'decided' || (event.type === 'chosen' && event.sort === 'command')) ? [event.slot] : []);
-    return [title, new Set(slots).size];
-  }));
+  return Object.fromEntries(
+    starts.map(({ title, header }) => {
+      const cluster = new InlineCluster(header);
+      cluster.runUntil(to * 1_000_000);
+      expect(cluster.scheduler.violations).toEqual([]);
+      const slots = eventsOf(cluster.scheduler.log).flatMap((event) =>
+        event.at > from * 1_000_000 &&
+        (event.type === 'decided' || (event.type === 'chosen' && event.sort === 'command'))
+          ? [event.slot]
+          : [],
+      );
+      return [title, new Set(slots).size];
+    }),
+  );
 }
 
 it('Paxos and Raft at the same partition', () => {

@@ -74,8 +74,15 @@ describe('the tally', () => {
 
   it('names each test that could not be done here, and counts none of them', () => {
     const tally = new Tally();
-    tally.runner({ passed: 3, failed: 0, code: 0, untested: ['the .deb is installed (not here: it needs to run as root)'] });
-    expect(tally.line()).toBe('NOT TESTED: the .deb is installed (not here: it needs to run as root)\n3 passed, 0 failed');
+    tally.runner({
+      passed: 3,
+      failed: 0,
+      code: 0,
+      untested: ['the .deb is installed (not here: it needs to run as root)'],
+    });
+    expect(tally.line()).toBe(
+      'NOT TESTED: the .deb is installed (not here: it needs to run as root)\n3 passed, 0 failed',
+    );
   });
 
   it('counts a runner that broke down, or that ran nothing, as a failure', () => {

@@ -48,15 +48,22 @@ it('waits on Windows until whoever looks at a new file has let go of it', () => 
 
 describe('Node', () => {
   it('has to be what package.json asks for', () => {
-    const manifest = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')) as { engines: { node: string } };
+    const manifest = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')) as {
+      engines: { node: string };
+    };
     expect(manifest.engines.node).toBe('^20.19.0 || >=22.12.0');
-    expect(['20.19.0', '20.20.2', '22.12.0', '24.0.0'].map((version) => nodeProblem(version))).toEqual([null, null, null, null]);
+    expect(['20.19.0', '20.20.2', '22.12.0', '24.0.0'].map((version) => nodeProblem(version))).toEqual([
+      null,
+      null,
+      null,
+      null,
+    ]);
     for (const version of ['18.20.0', '20.18.3', '21.7.0', '22.11.0']) {
       expect(nodeProblem(version)).toBe(`Synod needs Node 20.19, or 22.12 or later. This is ${version}.`);
     }
   });
 
-  it('may be older than Electron\'s tools ask for, and set-up says so', () => {
+  it("may be older than Electron's tools ask for, and set-up says so", () => {
     expect(toleratedNode('20.20.2')).toBe("Electron's tools ask for Node 22.12, and work on 20.20.2");
     expect([toleratedNode('22.12.0'), toleratedNode('24.1.0')]).toEqual(['', '']);
   });
@@ -71,13 +78,15 @@ describe('packages', () => {
   });
 
   it('are signed on macOS by whoever has a certificate, and by nobody else', () => {
-    const mac = (env: Record<string, string>) => builderConfig(electron, '1.0.0', { platform: 'darwin', arch: 'arm64', env }).mac;
+    const mac = (env: Record<string, string>) =>
+      builderConfig(electron, '1.0.0', { platform: 'darwin', arch: 'arm64', env }).mac;
     expect(mac({ CSC_LINK: '' })).toMatchObject({ identity: '-', hardenedRuntime: false, notarize: false });
     expect(mac({ CSC_LINK: 'certificate' })).toEqual({ target: 'dmg', category: 'public.app-category.education' });
   });
 
   it('check their archive on macOS and Windows, where Electron can', () => {
-    const checks = (platform: NodeJS.Platform) => builderConfig(electron, '1.0.0', { platform }).electronFuses?.enableEmbeddedAsarIntegrityValidation;
+    const checks = (platform: NodeJS.Platform) =>
+      builderConfig(electron, '1.0.0', { platform }).electronFuses?.enableEmbeddedAsarIntegrityValidation;
     expect([checks('darwin'), checks('win32'), checks('linux')]).toEqual([true, true, false]);
   });
 

@@ -2,7 +2,15 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
-  existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -98,7 +106,14 @@ describe('unpacking', () => {
     writeFileSync(zip, zipOf(entries));
     const target = join(folder, 'unpacked');
     mkdirSync(target);
-    await expect(unzip(zip, target, (name: string) => `../${name}`, () => {})).rejects.toThrow(/outside its folder/);
+    await expect(
+      unzip(
+        zip,
+        target,
+        (name: string) => `../${name}`,
+        () => {},
+      ),
+    ).rejects.toThrow(/outside its folder/);
     expect(readdirSync(folder).sort()).toEqual(['a.zip', 'unpacked']);
   });
 });
@@ -113,9 +128,18 @@ describe('the lock', () => {
     };
     await Promise.all([
       withLock(folder, () => hold('first')),
-      withLock(folder, () => hold('second'), () => order.push('second waits')),
+      withLock(
+        folder,
+        () => hold('second'),
+        () => order.push('second waits'),
+      ),
     ]);
-    expect(order.filter((entry) => entry !== 'second waits')).toEqual(['first in', 'first out', 'second in', 'second out']);
+    expect(order.filter((entry) => entry !== 'second waits')).toEqual([
+      'first in',
+      'first out',
+      'second in',
+      'second out',
+    ]);
     expect(order).toContain('second waits');
   });
 
@@ -125,10 +149,14 @@ describe('the lock', () => {
     const holder = spawn(process.execPath, ['--input-type=module', '--eval', script]);
     await once(holder.stdout, 'data');
     let waited = false;
-    const mine = withLock(folder, async () => 'mine', () => {
-      waited = true;
-      holder.kill('SIGKILL');
-    });
+    const mine = withLock(
+      folder,
+      async () => 'mine',
+      () => {
+        waited = true;
+        holder.kill('SIGKILL');
+      },
+    );
     expect(await mine).toBe('mine');
     expect(waited).toBe(true);
   });

@@ -31,27 +31,50 @@ describe('the bars of a history', () => {
       expect(own.every(({ call }) => call.client === client)).toBe(true);
       for (const [i, bar] of own.entries()) if (i > 0) expect(bar.from).toBeGreaterThanOrEqual(own[i - 1]!.to);
     }
-    expect(lanes.filter(({ first }) => first).map(({ client }) => client)).toEqual([...new Set(lanes.map(({ client }) => client))]);
+    expect(lanes.filter(({ first }) => first).map(({ client }) => client)).toEqual([
+      ...new Set(lanes.map(({ client }) => client)),
+    ]);
   });
 
   it('have their client in the order of its number, and a lane for each operation at once', () => {
-    const { lanes } = layOut(historyNoted('c10 1-2 get x: nothing; c2 1-9 put x = 1: done; c2 2-3 get x: 1; c2 4-5 get x: 1'));
-    expect(lanes.map(({ client, bars }) => [client, bars.length])).toEqual([['c2', 1], ['c2', 2], ['c10', 1]]);
+    const { lanes } = layOut(
+      historyNoted('c10 1-2 get x: nothing; c2 1-9 put x = 1: done; c2 2-3 get x: 1; c2 4-5 get x: 1'),
+    );
+    expect(lanes.map(({ client, bars }) => [client, bars.length])).toEqual([
+      ['c2', 1],
+      ['c2', 2],
+      ['c10', 1],
+    ]);
   });
 
   it('without an answer go on until the client crashes, or to the end', () => {
     const crash: FaultSpan = { kind: 'down', node: 'c1', text: 'c1 is down', seq: 3, from: 300, to: 500 };
     const calls = historyNoted('c1 1- put x = 1; c2 2- put x = 2; c2 4-5 get x: 1').calls.map((call) => {
-      return { ...call, at: { invoked: 100 * call.invoked, returned: call.result === null ? null : 100 * call.returned } };
+      return {
+        ...call,
+        at: { invoked: 100 * call.invoked, returned: call.result === null ? null : 100 * call.returned },
+      };
     });
     const { bars, to } = layOut({ calls }, [crash], 900);
-    expect(bars.map(({ from, to: end, open }) => [from, end, open])).toEqual([[100, 300, true], [200, 900, true], [400, 500, false]]);
+    expect(bars.map(({ from, to: end, open }) => [from, end, open])).toEqual([
+      [100, 300, true],
+      [200, 900, true],
+      [400, 500, false],
+    ]);
     expect(to).toBe(900);
   });
 
   it('are found by their place', () => {
     const { lanes } = layOut(historyNoted('c1 1-4 put x = 1: done; c1 6-9 get x: 1'));
-    expect([0, 1, 3, 5, 6, 9, 10].map((place) => barAt(lanes[0]!, place, 0.5)?.index ?? null)).toEqual([null, 0, 0, null, 1, 1, null]);
+    expect([0, 1, 3, 5, 6, 9, 10].map((place) => barAt(lanes[0]!, place, 0.5)?.index ?? null)).toEqual([
+      null,
+      0,
+      0,
+      null,
+      1,
+      1,
+      null,
+    ]);
   });
 });
 
@@ -77,9 +100,24 @@ describe('an order in a picture', () => {
 });
 
 describe('a picture', () => {
-  const view = (width: number, scale: number, from: number): PictureView => ({ from, scale, width, height: 400, scroll: 0, laneHeight: 26 });
+  const view = (width: number, scale: number, from: number): PictureView => ({
+    from,
+    scale,
+    width,
+    height: 400,
+    scroll: 0,
+    laneHeight: 26,
+  });
   const drawn = (given: PictureView): Shape[] => {
-    return drawPicture({ picture: layOut(long), view: given, order: null, failure: null, moment: null, pointed: null, placeText: String });
+    return drawPicture({
+      picture: layOut(long),
+      view: given,
+      order: null,
+      failure: null,
+      moment: null,
+      pointed: null,
+      placeText: String,
+    });
   };
 
   it('costs what is in sight, however much there is', () => {
@@ -92,7 +130,15 @@ describe('a picture', () => {
   it('has the line of the order behind what is written on the operations', () => {
     const history = historyNoted('c1 1-4 put x = 1: done; c2 6-9 get x: 1');
     const picture = layOut(history);
-    const shapes = drawPicture({ picture, view: view(NAMES + 1000, 100, 0), order: placeOrder(picture, [0, 1]), failure: null, moment: null, pointed: null, placeText: String });
+    const shapes = drawPicture({
+      picture,
+      view: view(NAMES + 1000, 100, 0),
+      order: placeOrder(picture, [0, 1]),
+      failure: null,
+      moment: null,
+      pointed: null,
+      placeText: String,
+    });
     const line = shapes.findIndex((shape) => shape.type === 'line' && shape.stroke === '--past');
     expect(line).toBeGreaterThan(0);
     expect(line).toBeLessThan(shapes.findIndex((shape) => shape.type === 'text' && shape.text === 'put x = 1 → done'));
@@ -116,7 +162,12 @@ describe('a picture', () => {
   it('has what fits nowhere, the order before it, and the faults of a run beside it', () => {
     const events = eventsOfScenario('stale-read');
     const history = historyOf(events);
-    const svg = pictureText(history, faultsOf(events.filter(isFaultEvent)), checkHistory(history), (us) => `${us / 1e6} s`);
+    const svg = pictureText(
+      history,
+      faultsOf(events.filter(isFaultEvent)),
+      checkHistory(history),
+      (us) => `${us / 1e6} s`,
+    );
     expect(svg).toContain('Not linearizable: no order explains every answer');
     expect(svg).toContain('>✕ get x → old<');
     expect(svg).toContain('>n1 n2 c1 | n3 n4 n5 c2<');
@@ -149,7 +200,9 @@ describe('the faults of a run', () => {
   it('begin and end', () => {
     const spans = faultsOf(eventsOfScenario('stale-read').filter(isFaultEvent));
     expect(spans).toMatchObject([{ kind: 'partition', node: null, from: 6_000_000, to: 30_000_000 }]);
-    const down = faultsOf(eventsOfScenario('crash-and-restart').filter(isFaultEvent)).filter(({ kind }) => kind === 'down');
+    const down = faultsOf(eventsOfScenario('crash-and-restart').filter(isFaultEvent)).filter(
+      ({ kind }) => kind === 'down',
+    );
     expect(down.length).toBeGreaterThan(0);
     for (const { node, from, to, text } of down) {
       expect(text).toBe(`${node} is down`);

@@ -28,7 +28,8 @@ describe('a history with a known verdict', () => {
 
   it('is judged the same by the whole database, where a register would do', () => {
     for (const [model, expected, text] of all) {
-      if (model === 'register') expect([text, checkHistory(historyNoted(text)).type === 'linearizable']).toEqual([text, expected]);
+      if (model === 'register')
+        expect([text, checkHistory(historyNoted(text)).type === 'linearizable']).toEqual([text, expected]);
     }
   });
 });
@@ -36,7 +37,10 @@ describe('a history with a known verdict', () => {
 /** Puts that overlap, of which each value has two. */
 const overlapping = Array.from({ length: 40 }, (_, i) => `c${i} ${i}-1000 put x = ${i % 20}: done`);
 /** Each value can be there twice, and is seen three times with others between: only a search tells. */
-const searched = [...overlapping, ...['1', '2', '1', '2', '1', '2'].map((value, i) => `r ${100 + 2 * i}-${101 + 2 * i} get x: ${value}`)];
+const searched = [
+  ...overlapping,
+  ...['1', '2', '1', '2', '1', '2'].map((value, i) => `r ${100 + 2 * i}-${101 + 2 * i} get x: ${value}`),
+];
 
 describe('what no number of overlapping operations hides', () => {
   const once = overlapping.map((line, i) => line.replace(/= \d+/, `= v${i}`));
@@ -45,8 +49,14 @@ describe('what no number of overlapping operations hides', () => {
     ['a value that was written later', [...overlapping, 'r 1001-1002 get x: late', 'w 1003-1004 put x = late: done']],
     ['a value that a swap found, and nobody wrote', [...overlapping, 'r 1001-1002 cas x: other -> 1: swapped']],
     ['no value, after there was one', [...once, 'r 1001-1002 get x: nothing']],
-    ['a value that was there, was replaced, and is there again', [...once, 'r 100-101 get x: v1', 'r 102-103 get x: v2', 'r 104-105 get x: v1']],
-    ['a value that was committed by nobody', [...overlapping, 't 1-2 begin: #1', 't 3-4 write x = other in #1: done', 'r 1001-1002 get x: other']],
+    [
+      'a value that was there, was replaced, and is there again',
+      [...once, 'r 100-101 get x: v1', 'r 102-103 get x: v2', 'r 104-105 get x: v1'],
+    ],
+    [
+      'a value that was committed by nobody',
+      [...overlapping, 't 1-2 begin: #1', 't 3-4 write x = other in #1: done', 'r 1001-1002 get x: other'],
+    ],
   ])('%s', (_, lines) => {
     const verdict = checkHistory(historyNoted(lines.join('\n')), { statesMax: 100 });
     expect(verdict.type).toBe('violation');
@@ -56,12 +66,16 @@ describe('what no number of overlapping operations hides', () => {
 
 describe('a verdict', () => {
   it('has an order of all that must have taken effect', () => {
-    const verdict = checkHistory(historyNoted('c1 1-9 put x = 1: done; c2 2- put x = 2; c3 3-4 get x: 2; c3 5-6 get x: 1; c4 7- put x = 3'));
+    const verdict = checkHistory(
+      historyNoted('c1 1-9 put x = 1: done; c2 2- put x = 2; c3 3-4 get x: 2; c3 5-6 get x: 1; c4 7- put x = 3'),
+    );
     expect(verdict).toMatchObject({ type: 'linearizable', order: [1, 2, 0, 3] });
   });
 
   it('says which operation fits nowhere, how it would be answered, and what has nothing to do with it', () => {
-    const verdict = checkHistory(historyNoted('c1 1-2 put x = 1: done; c1 3-4 put x = 2: done; c2 5-6 get x: 1; c3 1-2 put y = 1: done'));
+    const verdict = checkHistory(
+      historyNoted('c1 1-2 put x = 1: done; c1 3-4 put x = 2: done; c2 5-6 get x: 1; c3 1-2 put y = 1: done'),
+    );
     expect(verdict).toMatchObject({
       type: 'violation',
       failure: {
@@ -74,8 +88,15 @@ describe('a verdict', () => {
 
   it('is not known when the search gives up', () => {
     const history = historyNoted(searched.join('\n'));
-    expect(checkHistory(history, { statesMax: 1000 })).toMatchObject({ type: 'unknown', states: 1000, limit: 'states' });
-    expect(checkHistory(history, { statesMax: Infinity, bytesMax: 50_000 })).toMatchObject({ type: 'unknown', limit: 'memory' });
+    expect(checkHistory(history, { statesMax: 1000 })).toMatchObject({
+      type: 'unknown',
+      states: 1000,
+      limit: 'states',
+    });
+    expect(checkHistory(history, { statesMax: Infinity, bytesMax: 50_000 })).toMatchObject({
+      type: 'unknown',
+      limit: 'memory',
+    });
     let asked = 0;
     const verdict = checkHistory(history, { statesMax: Infinity, late: () => ++asked === 3 });
     expect(verdict).toMatchObject({ type: 'unknown', limit: 'time' });
@@ -99,8 +120,15 @@ describe('a verdict', () => {
 });
 
 it('takes the history of a run from its events', () => {
-  const invoke = (seq: number, node: number, session: number, operation: string): RunEvent =>
-    ({ type: 'invoke', seq, at: 10 * seq, node, session, sequence: 1, operation });
+  const invoke = (seq: number, node: number, session: number, operation: string): RunEvent => ({
+    type: 'invoke',
+    seq,
+    at: 10 * seq,
+    node,
+    session,
+    sequence: 1,
+    operation,
+  });
   const events: RunEvent[] = [
     invoke(1, 16, 1000, '{"type":"begin"}'),
     invoke(2, 17, 1000, '{"type":"get","key":"x"}'),
@@ -109,7 +137,23 @@ it('takes the history of a run from its events', () => {
     { type: 'return', seq: 5, at: 50, node: 17, session: 1000, sequence: 1, result: '{"type":"value","value":null}' },
   ];
   expect(historyOf(events).calls).toEqual([
-    { client: 'c1', session: 1000, operation: { type: 'begin' }, result: null, invoked: 1, returned: Infinity, at: { invoked: 10, returned: null } },
-    { client: 'c2', session: 1000, operation: { type: 'get', key: 'x' }, result: { type: 'value', value: null }, invoked: 2, returned: 5, at: { invoked: 20, returned: 50 } },
+    {
+      client: 'c1',
+      session: 1000,
+      operation: { type: 'begin' },
+      result: null,
+      invoked: 1,
+      returned: Infinity,
+      at: { invoked: 10, returned: null },
+    },
+    {
+      client: 'c2',
+      session: 1000,
+      operation: { type: 'get', key: 'x' },
+      result: { type: 'value', value: null },
+      invoked: 2,
+      returned: 5,
+      at: { invoked: 20, returned: 50 },
+    },
   ]);
 });

@@ -27,7 +27,10 @@ describe('the disks that events tell of', () => {
     expect(disks.saved(1, ...save('a', 1))).toBe(true);
     expect(disks.saved(1, ...save('b', 2))).toBe(true);
     disks.crash(1);
-    expect(disks.start(1, 'kept')).toEqual([{ key: 'a', value: 1 }, { key: 'b', value: 2 }]);
+    expect(disks.start(1, 'kept')).toEqual([
+      { key: 'a', value: 1 },
+      { key: 'b', value: 2 },
+    ]);
     disks.crash(1);
     expect(disks.start(1, 'last-lost')).toEqual([{ key: 'a', value: 1 }]);
     disks.crash(1);
@@ -101,12 +104,19 @@ describe('what was read from bytes', () => {
   });
 
   it('is one record, in whichever saves it stands', () => {
-    const [one, other, gone] = [{ key: 'log.1', value: { text: 'é' } }, { key: 'log.2', value: 'null' }, { key: 'log.1', value: null }];
+    const [one, other, gone] = [
+      { key: 'log.1', value: { text: 'é' } },
+      { key: 'log.2', value: 'null' },
+      { key: 'log.1', value: null },
+    ];
     const [[first], [second]] = [packedSave([one, other]), packedSave([gone, other])];
     const bytes = Uint8Array.from([...first, ...second]);
     const read = new FactReader(protocolNamed('raft'));
     const saves = [read.records(bytes, 0, first.length), read.records(bytes, first.length, bytes.length)];
-    expect(saves).toEqual([[one, other], [gone, other]]);
+    expect(saves).toEqual([
+      [one, other],
+      [gone, other],
+    ]);
     expect(saves[1]![1]).toBe(saves[0]![1]);
   });
 });
@@ -139,7 +149,11 @@ describe('a monitor', () => {
       const saved = monitor.save();
       kept.push([saved, JSON.stringify(saved, plain)]);
       const found = monitor.found();
-      const next = createMonitor(header, protocolNamed(header.protocol), nextInteger(random, 0, 1) ? saved : structuredClone(saved))!;
+      const next = createMonitor(
+        header,
+        protocolNamed(header.protocol),
+        nextInteger(random, 0, 1) ? saved : structuredClone(saved),
+      )!;
       return Object.assign(next, { news: found });
     });
     expect(JSON.stringify(again.save(), plain)).toBe(JSON.stringify(straight.save(), plain));
@@ -179,7 +193,8 @@ describe('a monitor', () => {
     log.start(0, 1, 1, 'new');
     log.effect('save', 1, 1, fields.bytes, 0, fields.length);
     log.send(2, { from: 1, to: 2, packet: 1, due: 3, kind: 0, bytes: new Uint8Array(0), start: 0, end: 0 });
-    const text = 'event 1 cannot be read: stored.acceptor/1: is not a record of this protocol: the disk is damaged, or another protocol wrote it';
+    const text =
+      'event 1 cannot be read: stored.acceptor/1: is not a record of this protocol: the disk is damaged, or another protocol wrote it';
     expect(monitor.found()).toEqual([{ check: 'WellFormed', slot: 0, text, events: [1] }]);
     log.deliver(3, 2, 1);
     expect(monitor.found()).toEqual([]);
@@ -205,9 +220,13 @@ describe('a monitor', () => {
   });
 });
 
-/** Maps as lists; a disk without its layers, which tell when it was saved; of a page's owner, whose identity counts, nothing. */
+/**
+ * Maps as lists; a disk without its layers, which tell when it was saved; of a page's owner, whose identity counts,
+ * nothing.
+ */
 function plain(key: string, value: unknown): unknown {
   if (key === 'owner') return null;
-  if (key === 'layers') return Object.entries(Object.assign({}, ...(value as readonly Layer[]).map(Object.fromEntries))).sort();
+  if (key === 'layers')
+    return Object.entries(Object.assign({}, ...(value as readonly Layer[]).map(Object.fromEntries))).sort();
   return value instanceof Map ? [...(value as Map<unknown, unknown>)] : value;
 }

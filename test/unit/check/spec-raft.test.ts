@@ -51,7 +51,8 @@ function statesBehind(spec: Specification): number {
     queue.push(state.slice());
   };
   add(queue.pop()!);
-  for (let state = queue.pop(); state !== undefined; state = queue.pop()) spec.successors(state, { next, step: () => add(next), stutter: () => undefined });
+  for (let state = queue.pop(); state !== undefined; state = queue.pop())
+    spec.successors(state, { next, step: () => add(next), stutter: () => undefined });
   return seen.size;
 }
 
@@ -69,10 +70,24 @@ test.each<[string, RaftScope, string, number]>([
 
 /** Figure 8 of the paper with three servers, as far as no rule of commitment plays a part. */
 const figure8 = [
-  'Timeout(s1)', 'Vote(s2, s1, 1)', 'BecomeLeader(s1, 1)', 'ClientRequest(1, v1)',
-  'UpdateTerm(s3, 1)', 'Timeout(s3)', 'Vote(s2, s3, 2)', 'BecomeLeader(s3, 2)', 'ClientRequest(2, v1)',
-  'UpdateTerm(s1, 2)', 'Timeout(s1)', 'Vote(s2, s1, 3)', 'BecomeLeader(s1, 3)', 'Append(s2, 3, 1)',
-  'UpdateTerm(s3, 3)', 'Timeout(s3)', 'Vote(s2, s3, 4)', 'BecomeLeader(s3, 4)',
+  'Timeout(s1)',
+  'Vote(s2, s1, 1)',
+  'BecomeLeader(s1, 1)',
+  'ClientRequest(1, v1)',
+  'UpdateTerm(s3, 1)',
+  'Timeout(s3)',
+  'Vote(s2, s3, 2)',
+  'BecomeLeader(s3, 2)',
+  'ClientRequest(2, v1)',
+  'UpdateTerm(s1, 2)',
+  'Timeout(s1)',
+  'Vote(s2, s1, 3)',
+  'BecomeLeader(s1, 3)',
+  'Append(s2, 3, 1)',
+  'UpdateTerm(s3, 3)',
+  'Timeout(s3)',
+  'Vote(s2, s3, 4)',
+  'BecomeLeader(s3, 4)',
 ];
 
 test('an entry of an older term that a majority has is not committed by that (figure 8)', () => {
@@ -87,7 +102,11 @@ function follow(spec: Specification, actions: readonly string[]): readonly strin
   const next = new Int32Array(spec.words);
   for (const wanted of actions) {
     let found: State | null = null;
-    spec.successors(state, { next, step: (action) => (found ??= spec.describe(action, state) === wanted ? next.slice() : null), stutter: () => undefined });
+    spec.successors(state, {
+      next,
+      step: (action) => (found ??= spec.describe(action, state) === wanted ? next.slice() : null),
+      stutter: () => undefined,
+    });
     expect(found, wanted).not.toBeNull();
     state = found!;
   }

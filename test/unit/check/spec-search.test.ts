@@ -31,12 +31,22 @@ function counter(end: number, changed: Partial<Specification> = {}): Specificati
   };
 }
 
-const below = (limit: number) => ({ name: 'Below', meaning: `It stays below ${limit}.`, holds: ([now]: Int32Array) => now! < limit });
+const below = (limit: number) => ({
+  name: 'Below',
+  meaning: `It stays below ${limit}.`,
+  holds: ([now]: Int32Array) => now! < limit,
+});
 
 describe('search', () => {
   test('counts the initial state, stutters and known states', () => {
     expect(search(counter(4))).toEqual({
-      distinct: 5, generated: 1 + 5 + 4 + 3, depth: 3, frontier: 0, bytes: expect.any(Number), complete: true, violation: null,
+      distinct: 5,
+      generated: 1 + 5 + 4 + 3,
+      depth: 3,
+      frontier: 0,
+      bytes: expect.any(Number),
+      complete: true,
+      violation: null,
     });
   });
 
@@ -104,7 +114,10 @@ describe('visited set', () => {
   test('takes less than 100 bytes a state', () => {
     const { acceptors, values, maxBallot } = { acceptors: 3, values: 2, maxBallot: 2 };
     const quorums = quorumsOf({ type: 'majority' }, acceptors);
-    const outcome = search(specOf('paxos', { voters: acceptors, values, rankMax: maxBallot, quorums, slots: 1 }, null), { properties: [], states: 70_000 });
+    const outcome = search(
+      specOf('paxos', { voters: acceptors, values, rankMax: maxBallot, quorums, slots: 1 }, null),
+      { properties: [], states: 70_000 },
+    );
     expect(outcome.bytes / outcome.distinct).toBeLessThan(100);
   });
 });
@@ -117,7 +130,9 @@ test('fields do not overlap, and lie in one word each', () => {
   fields.forEach((field) => write(state, field, field.mask));
   fields.forEach((field, index) => {
     write(state, field, 0);
-    expect(fields.map((other) => read(state, other))).toEqual(fields.map((other, at) => (at === index ? 0 : other.mask)));
+    expect(fields.map((other) => read(state, other))).toEqual(
+      fields.map((other, at) => (at === index ? 0 : other.mask)),
+    );
     add(state, field, field.mask);
   });
   expect(layout.upTo(4).mask).toBe(7);
@@ -130,7 +145,12 @@ test('sets of bits', () => {
 });
 
 describe('quorums', () => {
-  const sets = (list: readonly number[]): string[] => list.map((set) => bitsOf(set).map((bit) => `n${bit + 1}`).join(''));
+  const sets = (list: readonly number[]): string[] =>
+    list.map((set) =>
+      bitsOf(set)
+        .map((bit) => `n${bit + 1}`)
+        .join(''),
+    );
 
   test('of majorities only the smallest', () => {
     const { phase1, phase2 } = quorumsOf({ type: 'majority' }, 3);
@@ -139,7 +159,17 @@ describe('quorums', () => {
   });
 
   test('in phase 1, a larger one counts if it has an acceptor of no smaller one', () => {
-    const { phase1, phase2 } = quorumsOf({ type: 'sets', phase1: [[1], [2, 3]], phase2: [[1, 2], [1, 3]] }, 3);
+    const { phase1, phase2 } = quorumsOf(
+      {
+        type: 'sets',
+        phase1: [[1], [2, 3]],
+        phase2: [
+          [1, 2],
+          [1, 3],
+        ],
+      },
+      3,
+    );
     expect(sets(phase1)).toEqual(['n1', 'n1n2', 'n1n3', 'n2n3']);
     expect(sets(phase2)).toEqual(['n1n2', 'n1n3']);
   });
@@ -147,7 +177,10 @@ describe('quorums', () => {
 
 describe('steps of the abstract specifications', () => {
   const scope = { acceptors: 3, values: 2, maxBallot: 1, quorums: quorumsOf({ type: 'majority' }, 3) };
-  const at = (votes: number[], maxBal: number[]): Ballots => ({ votes: Int32Array.from(votes), maxBal: Int32Array.from(maxBal) });
+  const at = (votes: number[], maxBal: number[]): Ballots => ({
+    votes: Int32Array.from(votes),
+    maxBal: Int32Array.from(maxBal),
+  });
   // Votes: 1 is (0, v1), 2 is (0, v2), 4 is (1, v1), 8 is (1, v2).
   const now = at([1, 0, 0], [0, 1, 1]);
 
@@ -171,8 +204,21 @@ describe('steps of the abstract specifications', () => {
   });
 
   test('Consensus', () => {
-    expect([[0, 0], [0, 4], [4, 4]].every(([from, to]) => isConsensusStep(from!, to!))).toBe(true);
-    expect([[0, 6], [4, 6], [4, 2], [4, 0]].some(([from, to]) => isConsensusStep(from!, to!))).toBe(false);
+    expect(
+      [
+        [0, 0],
+        [0, 4],
+        [4, 4],
+      ].every(([from, to]) => isConsensusStep(from!, to!)),
+    ).toBe(true);
+    expect(
+      [
+        [0, 6],
+        [4, 6],
+        [4, 2],
+        [4, 0],
+      ].some(([from, to]) => isConsensusStep(from!, to!)),
+    ).toBe(false);
   });
 });
 

@@ -33,13 +33,31 @@ test.each<[string, ZabScope, string, number]>([
 });
 
 test('an epoch that is taken over before its history loses what is committed, with three epochs', () => {
-  const ways = ['Accept(s1, s1, 1)', 'Accept(s2, s1, 1)', 'BeginEpoch(s1, 1)', 'TakeHistory(s2, 1, 0)', 'Propose(1, v1)', 'Accept(s1, s1, 2)', 'TakeHistory(s2, 1, 1)', 'Accept(s3, s1, 2)', 'BeginEpoch(s1, 2)', 'TakeEpoch(s3, 2)', 'Accept(s3, s3, 3)', 'Accept(s2, s3, 3)', 'BeginEpoch(s3, 3)'];
+  const ways = [
+    'Accept(s1, s1, 1)',
+    'Accept(s2, s1, 1)',
+    'BeginEpoch(s1, 1)',
+    'TakeHistory(s2, 1, 0)',
+    'Propose(1, v1)',
+    'Accept(s1, s1, 2)',
+    'TakeHistory(s2, 1, 1)',
+    'Accept(s3, s1, 2)',
+    'BeginEpoch(s1, 2)',
+    'TakeEpoch(s3, 2)',
+    'Accept(s3, s3, 3)',
+    'Accept(s2, s3, 3)',
+    'BeginEpoch(s3, 3)',
+  ];
   const spec = zabSpec(scope(3, 1, 3, 1), rulesOf('epoch-before-history'));
   let state = spec.initial();
   for (const way of ways) {
     const next = new Int32Array(spec.words);
     let found: Int32Array | null = null;
-    spec.successors(state, { next, step: (action) => void (spec.describe(action, state) === way && (found = next.slice())), stutter: () => undefined });
+    spec.successors(state, {
+      next,
+      step: (action) => void (spec.describe(action, state) === way && (found = next.slice())),
+      stutter: () => undefined,
+    });
     expect(found, way).not.toBeNull();
     state = found!;
   }

@@ -7,7 +7,13 @@ import { bitsOf, type Specification } from '../../../src/protocol/specification.
 import type { QuorumSystem } from '../../../src/protocol/quorum.ts';
 import { searchNaively } from '../../support/naive-paxos.ts';
 
-function scope(acceptors: number, values: number, maxBallot: number, slots = 1, system: QuorumSystem = { type: 'majority' }): SpecScope {
+function scope(
+  acceptors: number,
+  values: number,
+  maxBallot: number,
+  slots = 1,
+  system: QuorumSystem = { type: 'majority' },
+): SpecScope {
   return { voters: acceptors, values, rankMax: maxBallot, slots, quorums: quorumsOf(system, acceptors) };
 }
 
@@ -18,7 +24,12 @@ function counts({ distinct, generated, depth }: Outcome): readonly number[] {
   return [distinct, generated, depth];
 }
 
-function found(name: SpecName, where: SpecScope, mutant: string, options: SearchOptions = {}): readonly [string, number] | null {
+function found(
+  name: SpecName,
+  where: SpecScope,
+  mutant: string,
+  options: SearchOptions = {},
+): readonly [string, number] | null {
   const { violation } = search(specOf(name, where, mutant), options);
   return violation && [violation.property, violation.trace.length];
 }
@@ -57,14 +68,27 @@ describe('a naive search counts the same', () => {
     ['2 acceptors, 2 values, ballots 0 to 2', scope(2, 2, 2)],
     ['3 acceptors, 3 values, ballot 0', scope(3, 3, 0)],
     ['3 acceptors, 1 value, q1 1, q2 3', scope(3, 1, 1, 1, counted(1, 3))],
-    ['3 acceptors, n1 decides with any other, and phase 1 knows no better', scope(3, 1, 1, 1, {
-      type: 'sets', phase1: [[1], [2, 3]], phase2: [[1, 2], [1, 3]],
-    })],
+    [
+      '3 acceptors, n1 decides with any other, and phase 1 knows no better',
+      scope(3, 1, 1, 1, {
+        type: 'sets',
+        phase1: [[1], [2, 3]],
+        phase2: [
+          [1, 2],
+          [1, 3],
+        ],
+      }),
+    ],
     ['2 acceptors, 2 slots', scope(2, 2, 1, 2)],
     ['3 acceptors, 2 slots, ballot 0', scope(3, 2, 0, 2)],
     ['2 acceptors, 3 slots, ballot 0', scope(2, 1, 0, 3)],
   ])('%s', (_, where) => {
-    const { distinct, generated, depth } = searchNaively({ ...where, acceptors: where.voters, maxBallot: where.rankMax, quorums: where.quorums.phase1.map(bitsOf) });
+    const { distinct, generated, depth } = searchNaively({
+      ...where,
+      acceptors: where.voters,
+      maxBallot: where.rankMax,
+      quorums: where.quorums.phase1.map(bitsOf),
+    });
     const specs = [specOf('multipaxos', where, null), ...(where.slots === 1 ? [specOf('paxos', where, null)] : [])];
     for (const spec of specs) expect(counts(search(spec))).toEqual([distinct, generated, depth]);
   });
@@ -83,7 +107,9 @@ describe('quorums that need not meet', () => {
 
   test('Paxos implements Voting all the same; Voting does not implement Consensus', () => {
     expect(search(specOf('paxos', unsafe, null), { properties: ['Voting'], states: 30_000 }).violation).toBeNull();
-    expect(search(specOf('voting', unsafe, null), { properties: ['Consensus'] }).violation).toMatchObject({ property: 'Consensus' });
+    expect(search(specOf('voting', unsafe, null), { properties: ['Consensus'] }).violation).toMatchObject({
+      property: 'Consensus',
+    });
   });
 
   test('Multi-Paxos', () => {
@@ -115,7 +141,10 @@ describe('broken specifications are caught', () => {
   };
 
   test('each of them is in the table', () => {
-    const broken = (name: SpecName): string[] => mutantsOf(name).filter((mutant) => mutant.broken).map((mutant) => mutant.name);
+    const broken = (name: SpecName): string[] =>
+      mutantsOf(name)
+        .filter((mutant) => mutant.broken)
+        .map((mutant) => mutant.name);
     expect(broken('paxos')).toEqual(Object.keys(paxos));
     expect(broken('multipaxos')).toEqual(Object.keys(log));
   });
@@ -145,7 +174,11 @@ test('the controls are not flagged', () => {
 });
 
 describe('what can be reached at all', () => {
-  const never = (spec: Specification, what: string, isThere: (chosen: readonly unknown[]) => boolean): Specification => {
+  const never = (
+    spec: Specification,
+    what: string,
+    isThere: (chosen: readonly unknown[]) => boolean,
+  ): Specification => {
     const holds = (state: Int32Array): boolean => !isThere(spec.inspect(state).chosen as readonly unknown[]);
     return { ...spec, steps: [], invariants: [{ name: what, meaning: what, holds }] };
   };
@@ -154,7 +187,12 @@ describe('what can be reached at all', () => {
     const spec = specOf('paxos', scope(3, 2, 1), null);
     const { violation } = search(never(spec, 'nothing is chosen', (chosen) => chosen.length > 0));
     expect(violation!.trace.map((action) => action.slice(0, 7))).toEqual([
-      'Phase1a', 'Phase1b', 'Phase1b', 'Phase2a', 'Phase2b', 'Phase2b',
+      'Phase1a',
+      'Phase1b',
+      'Phase1b',
+      'Phase2a',
+      'Phase2b',
+      'Phase2b',
     ]);
   });
 

@@ -21,7 +21,8 @@ const usual = {
 };
 
 const usualReplay = {
-  type: 'replay', branch: null,
+  type: 'replay',
+  branch: null,
   file: 'a.synod',
   host: 'inline',
   json: false,
@@ -66,7 +67,8 @@ describe('options', () => {
     [['--until-event', '100'], { untilEvent: 100 }],
     [['--only', 'faults'], { only: ['faults'] }],
   ])('replay a.synod %j', (args, options) =>
-    expect(readArguments(['replay', ...args, 'a.synod'])).toEqual({ ...usualReplay, ...options }));
+    expect(readArguments(['replay', ...args, 'a.synod'])).toEqual({ ...usualReplay, ...options }),
+  );
 
   test.each([
     [['walk'], 'there is no command walk; there are run, replay, '],
@@ -103,7 +105,20 @@ describe('options', () => {
 });
 
 test('the help text names every option and every exit code, and fits a terminal', () => {
-  for (const option of ['--seed', '--nodes', '--protocol', '--mutant', '--clients', '--until', '--speed', '--out', '--until-event', '--host', '--only', '--json'])
+  for (const option of [
+    '--seed',
+    '--nodes',
+    '--protocol',
+    '--mutant',
+    '--clients',
+    '--until',
+    '--speed',
+    '--out',
+    '--until-event',
+    '--host',
+    '--only',
+    '--json',
+  ])
     expect(HELP).toContain(option);
   for (const code of Object.values(codes)) expect(HELP).toMatch(RegExp(`[\\s:]${code} `));
   for (const line of HELP.split('\n')) expect(line.length, line).toBeLessThanOrEqual(90);

@@ -13,9 +13,20 @@ import { finish } from '../../../src/host/replay.ts';
 
 /** Jobs are done in this thread: the built ones are not there. */
 vi.mock('../../../src/host/jobs/run-job.ts', () => ({
-  async runJob(plan: { next(): unknown; take(piece: unknown, news: unknown): readonly unknown[]; end(piece: unknown, result: unknown): readonly unknown[]; result(): unknown }, { onNews }: { onNews(news: unknown): void }) {
+  async runJob(
+    plan: {
+      next(): unknown;
+      take(piece: unknown, news: unknown): readonly unknown[];
+      end(piece: unknown, result: unknown): readonly unknown[];
+      result(): unknown;
+    },
+    { onNews }: { onNews(news: unknown): void },
+  ) {
     for (let piece = plan.next() as never; piece !== null; piece = plan.next() as never) {
-      const job: Generator<unknown, unknown> = (piece as { readonly type: string }).type === 'atlas' ? atlasJob(piece, startInline) : exampleJob(piece, startInline);
+      const job: Generator<unknown, unknown> =
+        (piece as { readonly type: string }).type === 'atlas'
+          ? atlasJob(piece, startInline)
+          : exampleJob(piece, startInline);
       let step = job.next();
       for (; step.done !== true; step = job.next()) plan.take(piece, step.value).forEach(onNews);
       plan.end(piece, step.value).forEach(onNews);
@@ -32,12 +43,31 @@ test('what it takes', () => {
   const { question } = usual as { question: Question };
   expect(question.graphs.length).toBe(126);
   expect(question.rows).toContain('raft-basic');
-  expect(read('--protocols', 'raft-checked, multipaxos-classic', '--graphs', 'd4,7', '--seeds', '3', '--seed', '5', '--shard', '2/3')).toMatchObject({
+  expect(
+    read(
+      '--protocols',
+      'raft-checked, multipaxos-classic',
+      '--graphs',
+      'd4,7',
+      '--seeds',
+      '3',
+      '--seed',
+      '5',
+      '--shard',
+      '2/3',
+    ),
+  ).toMatchObject({
     question: { rows: ['multipaxos-classic', 'raft-checked'], graphs: ['7', 'd4'], seed: 5, seeds: 3 },
     shard: { index: 2, of: 3 },
   });
-  expect(read('--merge', 'a.json', 'b.json', '--out', 'all')).toMatchObject({ type: 'atlas-merge', files: ['a.json', 'b.json'], out: 'all', json: false });
-  for (const name of ['protocols', 'graphs', 'seeds', 'seed', 'out', 'shard', 'threads', 'merge', 'json']) expect(HELP).toMatch(new RegExp(`--${name}[ \\n]`));
+  expect(read('--merge', 'a.json', 'b.json', '--out', 'all')).toMatchObject({
+    type: 'atlas-merge',
+    files: ['a.json', 'b.json'],
+    out: 'all',
+    json: false,
+  });
+  for (const name of ['protocols', 'graphs', 'seeds', 'seed', 'out', 'shard', 'threads', 'merge', 'json'])
+    expect(HELP).toMatch(new RegExp(`--${name}[ \\n]`));
 });
 
 test.each([
@@ -57,18 +87,27 @@ test.each([
 });
 
 describe('parts', () => {
-  const question: Question = { rows: ['multipaxos-classic', 'raft-checked'], graphs: ['14', '31', 'd4'], seed: 3, seeds: 2 };
+  const question: Question = {
+    rows: ['multipaxos-classic', 'raft-checked'],
+    graphs: ['14', '31', 'd4'],
+    seed: 3,
+    seeds: 2,
+  };
   const folder = mkdtempSync(join(tmpdir(), 'synod-atlas-'));
   afterAll(() => rmSync(folder, { recursive: true }));
 
   /** Plays cells in this thread, the last first. */
   function played(shard?: { index: number; of: number }): Cell[] {
     const plan = new AtlasPlan(question, placesOf(question, shard).reverse());
-    for (let piece = plan.next(); piece !== null; piece = plan.next()) plan.end(piece, finish(atlasJob(piece, startInline)));
+    for (let piece = plan.next(); piece !== null; piece = plan.next())
+      plan.end(piece, finish(atlasJob(piece, startInline)));
     return [...plan.result()];
   }
   const whole = atlasSummary(question, played(), null);
-  const shards = [1, 2, 3, 4].map((index) => ({ file: `${index}.json`, summary: atlasSummary(question, played({ index, of: 4 }), { index, of: 4 }) }));
+  const shards = [1, 2, 3, 4].map((index) => ({
+    file: `${index}.json`,
+    summary: atlasSummary(question, played({ index, of: 4 }), { index, of: 4 }),
+  }));
   const quietly = async (run: () => Promise<number>): Promise<string> => {
     const printed = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
     try {
@@ -87,7 +126,11 @@ describe('parts', () => {
 
   test.each([2, 3, 5, 6])('%i of them come to the same as one', (of) => {
     const parts = Array.from({ length: of }, (_, i) => ({ index: i + 1, of }));
-    expect(mergedAtlas(parts.map((shard) => ({ file: `${shard.index}.json`, summary: atlasSummary(question, played(shard), shard) })))).toEqual(whole);
+    expect(
+      mergedAtlas(
+        parts.map((shard) => ({ file: `${shard.index}.json`, summary: atlasSummary(question, played(shard), shard) })),
+      ),
+    ).toEqual(whole);
   });
 
   test('are read back as they were written', () => {
@@ -116,14 +159,18 @@ describe('parts', () => {
     expect(readdirSync(join(out, 'runs'))).toHaveLength(whole.cells.length);
     const again = { type: 'atlas', question, shard: null, out, threads: 1, json: true } as const;
     expect(await quietly(() => atlas(again))).toBe(saved);
-    await expect(atlas({ ...again, question: { ...question, seeds: 5 } })).rejects.toThrow('is of another atlas: rows, graphs or seeds differ');
+    await expect(atlas({ ...again, question: { ...question, seeds: 5 } })).rejects.toThrow(
+      'is of another atlas: rows, graphs or seeds differ',
+    );
     writeFileSync(join(out, 'atlas.json'), 'zap');
     await expect(atlas(again)).rejects.toThrow('atlas.json is not JSON. Remove that file, or choose another folder');
   });
 
   test('in words', () => {
     expect(describeAtlas(whole, 'all')).toContain('6 cells, 12 runs. What most runs of a graph came to:');
-    expect(describeAtlas(whole, 'all')).toMatch(/Raft, PreVote \+ CheckQuorum {2}recovers 2, only after healing 1\n.*The poster is in all, with a run for each cell\./);
+    expect(describeAtlas(whole, 'all')).toMatch(
+      /Raft, PreVote \+ CheckQuorum {2}recovers 2, only after healing 1\n.*The poster is in all, with a run for each cell\./,
+    );
     expect(describeAtlas(shards[0]!.summary, null)).toContain('2 cells of 6, 4 runs');
   });
 });

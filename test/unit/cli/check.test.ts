@@ -19,7 +19,16 @@ beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'synod-check-'))));
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => void vi.restoreAllMocks());
 
-const usual = { type: 'check', branch: null, model: null, seconds: 60, megabytes: 1000, states: null, json: false, svg: null } as const;
+const usual = {
+  type: 'check',
+  branch: null,
+  model: null,
+  seconds: 60,
+  megabytes: 1000,
+  states: null,
+  json: false,
+  svg: null,
+} as const;
 
 async function checked(text: string, options: object = {}): Promise<{ code: number; printed: string }> {
   const file = join(folder, 'history.json');
@@ -35,8 +44,31 @@ const noted = (text: string) => historyText(historyNoted(text));
 describe('synod check', () => {
   it('takes a file and a model', () => {
     expect(readArguments(['check', 'a.json'])).toEqual({ ...usual, file: 'a.json' });
-    expect(readArguments(['check', '--json', '--model', 'register', '--states', '100000000', '--seconds', '5', '--memory', '7', 'a.json']))
-      .toEqual({ type: 'check', branch: null, file: 'a.json', model: 'register', seconds: 5, megabytes: 7, states: 100_000_000, json: true, svg: null });
+    expect(
+      readArguments([
+        'check',
+        '--json',
+        '--model',
+        'register',
+        '--states',
+        '100000000',
+        '--seconds',
+        '5',
+        '--memory',
+        '7',
+        'a.json',
+      ]),
+    ).toEqual({
+      type: 'check',
+      branch: null,
+      file: 'a.json',
+      model: 'register',
+      seconds: 5,
+      megabytes: 7,
+      states: 100_000_000,
+      json: true,
+      svg: null,
+    });
     expect(() => readArguments(['check'])).toThrow('a FILE is missing');
     expect(() => readArguments(['check', 'a', 'b'])).toThrow(UsageError);
     expect(() => readArguments(['check', 'a', '--model', 'queue'])).toThrow('database, register, transactions');
@@ -45,7 +77,12 @@ describe('synod check', () => {
   it('prints an order that explains every answer', async () => {
     const { code, printed } = await checked(noted('c1 1-9 put x = 1: done; c2 2-3 get x: nothing'));
     expect(code).toBe(EXIT_OK);
-    expect(printed.split('\n').slice(1, 4).map((line) => line.trim())).toEqual([
+    expect(
+      printed
+        .split('\n')
+        .slice(1, 4)
+        .map((line) => line.trim()),
+    ).toEqual([
       'Linearizable: this order explains every answer (3 states)',
       '1  c2  get x: nothing, from 2 to 3',
       '2  c1  put x = 1: done, from 1 to 9',
@@ -56,20 +93,33 @@ describe('synod check', () => {
     const stale = noted('c1 1-2 put x = 1: done; c1 3-4 put x = 2: done; c2 5-6 get x: 1');
     const { code, printed } = await checked(stale);
     expect(code).toBe(EXIT_VIOLATION);
-    expect(printed).toContain('c2  get x: 1, from 5 to 6 fits nowhere; after 2 operations in this order it would be answered 2');
+    expect(printed).toContain(
+      'c2  get x: 1, from 5 to 6 fits nowhere; after 2 operations in this order it would be answered 2',
+    );
     vi.restoreAllMocks();
     const json = await checked(stale, { json: true });
     expect(JSON.parse(json.printed)).toMatchObject({
       verdict: 'violation',
       model: 'database',
       order: null,
-      violation: { property: 'Linearizability', objects: ['key x'], calls: [0, 1, 2], longest: [{ order: [0, 1], blocked: 2 }] },
+      violation: {
+        property: 'Linearizability',
+        objects: ['key x'],
+        calls: [0, 1, 2],
+        longest: [{ order: [0, 1], blocked: 2 }],
+      },
     });
   });
 
   it('says as JSON that there is no violation', async () => {
     const { printed } = await checked(noted('c1 1-2 put x = 1: done'), { json: true });
-    expect(JSON.parse(printed)).toMatchObject({ type: 'summary', verdict: 'linearizable', operations: 1, order: [0], violation: null });
+    expect(JSON.parse(printed)).toMatchObject({
+      type: 'summary',
+      verdict: 'linearizable',
+      operations: 1,
+      order: [0],
+      violation: null,
+    });
   });
 
   it('says when it does not know, at which limit it stopped, and which option raises that', async () => {
@@ -80,13 +130,22 @@ describe('synod check', () => {
     expect(printed).toContain('The search stopped at its limit of states. Raise it with --states.');
     vi.restoreAllMocks();
     const json = await checked(history, { states: 1, json: true });
-    expect(JSON.parse(json.printed)).toMatchObject({ verdict: 'unknown', limit: { reached: 'states', option: '--states' } });
+    expect(JSON.parse(json.printed)).toMatchObject({
+      verdict: 'unknown',
+      limit: { reached: 'states', option: '--states' },
+    });
   });
 
   it('says when there is nothing to check', async () => {
     const { code, printed } = await checked(noted(''), { json: true });
     expect(code).toBe(EXIT_UNKNOWN);
-    expect(JSON.parse(printed)).toMatchObject({ verdict: 'none', operations: 0, states: 0, order: null, violation: null });
+    expect(JSON.parse(printed)).toMatchObject({
+      verdict: 'none',
+      operations: 0,
+      states: 0,
+      order: null,
+      violation: null,
+    });
   });
 
   it('refuses what is no history, and operations that the model does not have', async () => {
@@ -110,7 +169,10 @@ describe('a saved run', () => {
     expect(stale.code).toBe(EXIT_VIOLATION);
     expect(JSON.parse(stale.printed)).toMatchObject({ operations: 4, violation: { property: 'Linearizability' } });
     vi.restoreAllMocks();
-    const careful = await checked(savedRun('stale-read', (text) => text.replace('reads: local', 'reads: log')), { json: true });
+    const careful = await checked(
+      savedRun('stale-read', (text) => text.replace('reads: local', 'reads: log')),
+      { json: true },
+    );
     expect(careful.code).toBe(EXIT_OK);
     expect(JSON.parse(careful.printed)).toMatchObject({ operations: 4, violation: null });
   });
@@ -129,7 +191,12 @@ describe('a saved run', () => {
   });
 
   it('that is not the one that was saved is not checked', async () => {
-    const changed = savedRun('stale-read').replace(/"digest": "[0-9a-f]/, (found) => found.slice(0, -1) + (found.endsWith('0') ? '1' : '0'));
-    await expect(checked(changed)).rejects.toThrow('it does not replay exactly; synod replay history.json says where it differs');
+    const changed = savedRun('stale-read').replace(
+      /"digest": "[0-9a-f]/,
+      (found) => found.slice(0, -1) + (found.endsWith('0') ? '1' : '0'),
+    );
+    await expect(checked(changed)).rejects.toThrow(
+      'it does not replay exactly; synod replay history.json says where it differs',
+    );
   });
 });

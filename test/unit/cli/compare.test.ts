@@ -31,14 +31,23 @@ test('prints a line for each protocol, the best first', async () => {
   const { code, text } = await printed('--until', '40', '--sort', 'leaderless');
   expect(code).toBe(0);
   expect(text).toMatch(/^The leader is cut off: 40 s of virtual time, seed 11\n\n {2,}Decisions {2}/);
-  for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease']) expect(text).toMatch(new RegExp(`^${title} {2,}\\d`, 'm'));
+  for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
+    expect(text).toMatch(new RegExp(`^${title} {2,}\\d`, 'm'));
 });
 
 test('each run is saved as what it is: it replays to its digest', async () => {
   const { text } = await printed('--until', '30', '--json', '--out', folder, '--svg', join(folder, 'table.svg'));
-  const lines = text.trimEnd().split('\n').map((line) => JSON.parse(line) as { readonly type: string; readonly digest?: string; readonly file?: string });
+  const lines = text
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { readonly type: string; readonly digest?: string; readonly file?: string });
   expect(lines.map(({ type }) => type)).toEqual(['run', 'run', 'run', 'summary']);
-  expect(readdirSync(folder).sort()).toEqual(['multi-paxos.synod', 'raft-with-a-lease.synod', 'raft.synod', 'table.svg']);
+  expect(readdirSync(folder).sort()).toEqual([
+    'multi-paxos.synod',
+    'raft-with-a-lease.synod',
+    'raft.synod',
+    'table.svg',
+  ]);
   for (const { digest, file: saved } of lines.slice(0, 3)) {
     const { run, end, digest: kept } = openRunFile(readFileSync(saved!, 'utf8'), 'a.synod');
     expect(kept).toBe(digest);
@@ -59,6 +68,12 @@ test.each([
 });
 
 test('is listed, with every option', () => {
-  expect(readArguments(['compare', 'a.yaml', '--seeds', '200'])).toMatchObject({ type: 'compare', file: 'a.yaml', seeds: 200, until: null, format: 'text' });
+  expect(readArguments(['compare', 'a.yaml', '--seeds', '200'])).toMatchObject({
+    type: 'compare',
+    file: 'a.yaml',
+    seeds: 200,
+    until: null,
+    format: 'text',
+  });
   for (const name of ['seeds', 'sort', 'csv', 'svg']) expect(HELP).toMatch(new RegExp(`--${name}[ \\n]`));
 });

@@ -43,12 +43,41 @@ async function outcome(...args: string[]): Promise<{ code: number; text: string 
 }
 
 test('a search as it is without options', () => {
-  expect(readArguments(['explore'])).toEqual({ type: 'explore', request, from: null, branch: null, out: null, json: false });
+  expect(readArguments(['explore'])).toEqual({
+    type: 'explore',
+    request,
+    from: null,
+    branch: null,
+    out: null,
+    json: false,
+  });
 });
 
 test('options', () => {
-  const given = ['--nodes', '4', '--proposers=3', '--values', '1', '--max-ballot', '3', '--crashes', '0', '--mutant', 'copy-counted'];
-  const rest = ['--config', '{"nacks":true}', '--states', '9', '--no-symmetry', '--no-reduction', '--out', 'there', '--json'];
+  const given = [
+    '--nodes',
+    '4',
+    '--proposers=3',
+    '--values',
+    '1',
+    '--max-ballot',
+    '3',
+    '--crashes',
+    '0',
+    '--mutant',
+    'copy-counted',
+  ];
+  const rest = [
+    '--config',
+    '{"nacks":true}',
+    '--states',
+    '9',
+    '--no-symmetry',
+    '--no-reduction',
+    '--out',
+    'there',
+    '--json',
+  ];
   expect(readExploreArguments([...given, ...rest])).toEqual({
     type: 'explore',
     request: {
@@ -64,7 +93,8 @@ test('options', () => {
       symmetry: false,
       reduction: false,
     },
-    from: null, branch: null,
+    from: null,
+    branch: null,
     out: 'there',
     json: true,
   });
@@ -73,7 +103,10 @@ test('options', () => {
 test.each([
   [['--nodes', '6'], '--nodes must be a whole number from 1 to 5, not "6"'],
   [['--proposers', '4'], '--proposers must be a whole number from 1 to 3, not "4"'],
-  [['--protocol', 'twophase'], '--protocol must be one that can be explored (paxos, multipaxos, raft, zab), not "twophase"'],
+  [
+    ['--protocol', 'twophase'],
+    '--protocol must be one that can be explored (paxos, multipaxos, raft, zab), not "twophase"',
+  ],
   [['--mutant', 'nothing'], '--mutant: paxos has none called "nothing"'],
   [['--config', '[]'], '--config must be an object as JSON, not "[]"'],
   [['here'], 'synod explore takes options only, not here'],
@@ -84,7 +117,17 @@ test.each([
 
 test('the help text names every option', () => {
   expect(HELP).toContain('by default only the\n                   first node learns, and acceptors refuse silently\n');
-  const names = ['proposers', 'values', 'max-ballot', 'crashes', 'config', 'states', 'no-symmetry', 'no-reduction', 'from'];
+  const names = [
+    'proposers',
+    'values',
+    'max-ballot',
+    'crashes',
+    'config',
+    'states',
+    'no-symmetry',
+    'no-reduction',
+    'from',
+  ];
   for (const name of names) expect(HELP).toContain(`--${name} `);
 });
 
@@ -92,7 +135,14 @@ test('one line of JSON, for a scope without a fault', async () => {
   const { code, text } = await outcome('--max-ballot', '1', '--crashes', '0', '--json');
   expect(code).toBe(EXIT_OK);
   expect(text).toMatch(/^[^\n]*\n$/);
-  expect(JSON.parse(text)).toMatchObject({ distinct: 781, generated: 1519, depth: 13, complete: true, frontier: 0, violation: null });
+  expect(JSON.parse(text)).toMatchObject({
+    distinct: 781,
+    generated: 1519,
+    depth: 13,
+    complete: true,
+    frontier: 0,
+    violation: null,
+  });
 });
 
 test('what is broken is saved as a run and as a scenario, and can be gone on with', async () => {
@@ -116,7 +166,11 @@ test('for people', async () => {
   expect(text).toContain('In a run of the app the checks say: Agreement');
 });
 
-test.each([['multipaxos', '2 proposers'], ['raft', '2 leaders'], ['zab', '2 leaders']])('in the words of %s', async (protocol, who) => {
+test.each([
+  ['multipaxos', '2 proposers'],
+  ['raft', '2 leaders'],
+  ['zab', '2 leaders'],
+])('in the words of %s', async (protocol, who) => {
   const { text } = await outcome('--protocol', protocol, '--states', '1');
   expect(text).toContain(`${protocol}: 3 nodes, ${who}, 2 values, rounds 1 to 2, at most 1 crash\n`);
 });

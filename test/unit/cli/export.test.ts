@@ -35,14 +35,41 @@ const exported = (...args: readonly string[]) => printed(() => exportRun(readExp
 
 describe('synod export', () => {
   it('takes a file and a format', () => {
-    const usual = { type: 'export', file: 'a.synod', format: 'csv', branch: null, only: logGroups, stretch: { from: 0, until: Infinity }, untilEvent: null, out: null };
+    const usual = {
+      type: 'export',
+      file: 'a.synod',
+      format: 'csv',
+      branch: null,
+      only: logGroups,
+      stretch: { from: 0, until: Infinity },
+      untilEvent: null,
+      out: null,
+    };
     expect(readArguments(['export', 'a.synod', '--format', 'csv'])).toEqual(usual);
-    expect(readArguments(['export', 'a.synod', '--format', 'csv', '--only', 'faults,checks', '--until-event', '9', '--branch', 'B', '--out', 'a.csv']))
-      .toEqual({ ...usual, only: ['faults', 'checks'], untilEvent: 9, branch: 'B', out: 'a.csv' });
-    expect(readArguments(['export', 'a.synod', '--format', 'mermaid'])).toMatchObject({ only: ['messages', 'decisions', 'faults', 'requests', 'checks'] });
+    expect(
+      readArguments([
+        'export',
+        'a.synod',
+        '--format',
+        'csv',
+        '--only',
+        'faults,checks',
+        '--until-event',
+        '9',
+        '--branch',
+        'B',
+        '--out',
+        'a.csv',
+      ]),
+    ).toEqual({ ...usual, only: ['faults', 'checks'], untilEvent: 9, branch: 'B', out: 'a.csv' });
+    expect(readArguments(['export', 'a.synod', '--format', 'mermaid'])).toMatchObject({
+      only: ['messages', 'decisions', 'faults', 'requests', 'checks'],
+    });
     expect(() => readArguments(['export', '--format', 'csv'])).toThrow('a FILE is missing');
     expect(() => readArguments(['export', 'a', 'b', '--format', 'csv'])).toThrow('only one FILE');
-    expect(() => readArguments(['export', 'a.synod'])).toThrow('--format is missing: it must be one of jsonl, csv, shiviz, mermaid, plantuml');
+    expect(() => readArguments(['export', 'a.synod'])).toThrow(
+      '--format is missing: it must be one of jsonl, csv, shiviz, mermaid, plantuml',
+    );
     expect(() => readArguments(['export', 'a.synod', '--format', 'pdf'])).toThrow('handout, not "pdf"');
   });
 
@@ -56,7 +83,9 @@ describe('synod export', () => {
     expect(head).toBe('seq,seconds,type,group,nodes,text');
     expect(first).toBe('0,0,start,faults,n1,n1 started');
     expect(rows).toHaveLength(run.end.seq - 1);
-    expect(rows.find((row) => row.includes('heron'))).toContain(String.raw`,0.1,request,requests,n1,"you asked n1: propose ""heron \""blue\"" \u2028 ` + '\ufffd');
+    expect(rows.find((row) => row.includes('heron'))).toContain(
+      String.raw`,0.1,request,requests,n1,"you asked n1: propose ""heron \""blue\"" \u2028 ` + '\ufffd',
+    );
   });
 
   it('stops where it is told, and writes a file', async () => {
@@ -66,13 +95,22 @@ describe('synod export', () => {
   });
 
   it('writes a stretch of virtual time', async () => {
-    const times = (text: string): number[] => text.trimEnd().split('\n').slice(1).map((line) => Number(line.split(',')[1]));
+    const times = (text: string): number[] =>
+      text
+        .trimEnd()
+        .split('\n')
+        .slice(1)
+        .map((line) => Number(line.split(',')[1]));
     const all = times(await exported('--format', 'csv'));
     const some = times(await exported('--format', 'csv', '--from', '0.1', '--until', '0.3'));
     expect(some).toEqual(all.filter((at) => at >= 0.1 && at <= 0.3));
     expect(some.length).toBeGreaterThan(3);
-    expect(() => readExportArguments([file, '--format', 'csv', '--from', '3', '--until', '2'])).toThrow('before --until 2');
-    expect(() => readExportArguments([file, '--format', 'csv', '--from', 'noon'])).toThrow('--from must be a number of seconds, not "noon"');
+    expect(() => readExportArguments([file, '--format', 'csv', '--from', '3', '--until', '2'])).toThrow(
+      'before --until 2',
+    );
+    expect(() => readExportArguments([file, '--format', 'csv', '--from', 'noon'])).toThrow(
+      '--from must be a number of seconds, not "noon"',
+    );
   });
 
   it('says so of a run that does not replay exactly, and writes no file', async () => {
@@ -96,11 +134,20 @@ describe('synod export', () => {
 describe('vector clocks', () => {
   /** What the default expression of ShiViz finds. */
   const events = async (...args: readonly string[]) =>
-    [...(await exported('--format', 'shiviz', ...args)).matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)].map(({ groups }) => {
-      return { text: groups!.event!, host: groups!.host!, clock: JSON.parse(groups!.clock!) as { readonly [host: string]: number } };
-    });
+    [...(await exported('--format', 'shiviz', ...args)).matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)].map(
+      ({ groups }) => {
+        return {
+          text: groups!.event!,
+          host: groups!.host!,
+          clock: JSON.parse(groups!.clock!) as { readonly [host: string]: number },
+        };
+      },
+    );
 
-  it.each([['all', []], ['decisions only', ['--only', 'decisions']]])('count each host from 1, and know of no event that is not there: %s', async (_case, args) => {
+  it.each([
+    ['all', []],
+    ['decisions only', ['--only', 'decisions']],
+  ])('count each host from 1, and know of no event that is not there: %s', async (_case, args) => {
     const counts = new Map<string, number>();
     const all = await events(...args);
     expect(all.length).toBeGreaterThan(20);
@@ -116,7 +163,9 @@ describe('vector clocks', () => {
     const learned = all.find(({ text }) => text.includes('learned that'))!;
     const [, value, holders] = /that (".*") is .* by (.*)$/.exec(learned.text)!;
     for (const node of holders!.split(/, | and /)) {
-      const vote = all.find(({ host, text }) => host === node && text.startsWith(`${node} saved`) && text.includes(`= ${value}`))!;
+      const vote = all.find(
+        ({ host, text }) => host === node && text.startsWith(`${node} saved`) && text.includes(`= ${value}`),
+      )!;
       expect(learned.clock[node]).toBeGreaterThanOrEqual(vote.clock[node]!);
     }
   });
@@ -137,13 +186,23 @@ describe('sequence diagrams', () => {
   it('take no text for a part of the diagram', async () => {
     const odd = shortRunFile(9);
     const value = 'a; b #1 <b>%%{init}%% **bold** [[x]] style:#a;';
-    const journal = odd.run.journal.map((entry) => ('value' in entry.command && entry.command.type === 'propose' ? { ...entry, command: { ...entry.command, value } } : entry));
+    const journal = odd.run.journal.map((entry) =>
+      'value' in entry.command && entry.command.type === 'propose'
+        ? { ...entry, command: { ...entry.command, value } }
+        : entry,
+    );
     writeFileSync(file, runFileText({ ...odd, run: { ...odd.run, journal }, digest: null, marks: [] }));
-    const mermaid = (await exported('--format', 'mermaid', '--until-event', '300')).split('\n').filter((line) => line.includes('init'));
+    const mermaid = (await exported('--format', 'mermaid', '--until-event', '300'))
+      .split('\n')
+      .filter((line) => line.includes('init'));
     expect(mermaid.length).toBeGreaterThan(0);
-    for (const line of mermaid) expect(line.replaceAll(/#\d+;/g, '').slice(line.indexOf(':') + 1)).not.toMatch(/[#;<>%:]/);
-    const plantuml = (await exported('--format', 'plantuml', '--until-event', '300')).split('\n').filter((line) => line.includes('init'));
+    for (const line of mermaid)
+      expect(line.replaceAll(/#\d+;/g, '').slice(line.indexOf(':') + 1)).not.toMatch(/[#;<>%:]/);
+    const plantuml = (await exported('--format', 'plantuml', '--until-event', '300'))
+      .split('\n')
+      .filter((line) => line.includes('init'));
     expect(plantuml.length).toBe(mermaid.length);
-    for (const line of plantuml) expect(line.replaceAll(/<U\+[\dA-F]{4}>/g, '').split(' : ')[1]).not.toMatch(/\*\*|[<>%[\]]/);
+    for (const line of plantuml)
+      expect(line.replaceAll(/<U\+[\dA-F]{4}>/g, '').split(' : ')[1]).not.toMatch(/\*\*|[<>%[\]]/);
   });
 });

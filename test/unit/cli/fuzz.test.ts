@@ -6,7 +6,15 @@ import { UsageError } from '../../../src/cli/argument-values.ts';
 import { HELP, readArguments } from '../../../src/cli/arguments.ts';
 import { mergeShards } from '../../../src/cli/fuzz.ts';
 import { readFuzzArguments, type FuzzOptions } from '../../../src/cli/fuzz-arguments.ts';
-import { describeFinding, describeSummary, findingLine, merged, readSummary, summaryOf, type FuzzSummary } from '../../../src/cli/fuzz-report.ts';
+import {
+  describeFinding,
+  describeSummary,
+  findingLine,
+  merged,
+  readSummary,
+  summaryOf,
+  type FuzzSummary,
+} from '../../../src/cli/fuzz-report.ts';
 import { requestOf } from '../../../src/cli/fuzz-shard.ts';
 import { fuzzJob } from '../../../src/explore/fuzz/fuzz-job.ts';
 import { done } from '../../support/jobs.ts';
@@ -35,7 +43,11 @@ test.each([
 
 test('other things that it does', () => {
   expect(readFuzzArguments(['--list-mutants', '--json'])).toEqual({ type: 'list-mutants', protocol: null, json: true });
-  expect(readFuzzArguments(['--merge', 'a.json', 'b.json'])).toEqual({ type: 'fuzz-merge', files: ['a.json', 'b.json'], json: false });
+  expect(readFuzzArguments(['--merge', 'a.json', 'b.json'])).toEqual({
+    type: 'fuzz-merge',
+    files: ['a.json', 'b.json'],
+    json: false,
+  });
 });
 
 test.each([
@@ -61,13 +73,28 @@ test('the help text names every option', () => {
 });
 
 describe('shards', () => {
-  const options: FuzzOptions = { ...usual, type: 'fuzz', threads: 1, mutant: 'disk-lost-at-restart', runs: 70, shrink: false };
+  const options: FuzzOptions = {
+    ...usual,
+    type: 'fuzz',
+    threads: 1,
+    mutant: 'disk-lost-at-restart',
+    runs: 70,
+    shrink: false,
+  };
 
   function had(given: FuzzOptions): FuzzSummary {
     const { findings, result } = done(fuzzJob(requestOf(given)));
-    return summaryOf(given, result, findings.map((finding) => findingLine(finding, null, null)), 2);
+    return summaryOf(
+      given,
+      result,
+      findings.map((finding) => findingLine(finding, null, null)),
+      2,
+    );
   }
-  const shards = [1, 2, 3].map((index) => ({ name: `${index}.json`, summary: had({ ...options, shard: { index, of: 3 } }) }));
+  const shards = [1, 2, 3].map((index) => ({
+    name: `${index}.json`,
+    summary: had({ ...options, shard: { index, of: 3 } }),
+  }));
 
   test('are the whole, once they are merged, in whatever order', () => {
     const whole = had(options);
@@ -79,7 +106,9 @@ describe('shards', () => {
 
   test('are read from what --json has printed', () => {
     const { summary } = shards[0]!;
-    expect(readSummary(`${JSON.stringify({ type: 'finding' })}\n${JSON.stringify(summary)}\n`, 'a.json')).toEqual(summary);
+    expect(readSummary(`${JSON.stringify({ type: 'finding' })}\n${JSON.stringify(summary)}\n`, 'a.json')).toEqual(
+      summary,
+    );
     expect(() => readSummary('zap', 'a.json')).toThrow('the last line of a.json is not JSON');
     expect(() => readSummary('{"runs":1}', 'a.json')).toThrow('the last line of a.json is not a summary');
   });
@@ -102,8 +131,16 @@ describe('shards', () => {
   test.each([
     ['one is missing', shards.slice(1), 'shard 1/3 is missing'],
     ['one is there twice', [...shards, shards[0]!], 'shard 1/3 is given twice: 1.json, 1.json'],
-    ['one is of other seeds', [shards[0]!, { name: 'b', summary: { ...shards[1]!.summary, seed: 5 } }], 'its seed is 5, not 1'],
-    ['one is of other parts', [shards[0]!, { name: 'b', summary: { ...shards[1]!.summary, shard: { index: 2, of: 4 } } }], 'b is one of 4 shards'],
+    [
+      'one is of other seeds',
+      [shards[0]!, { name: 'b', summary: { ...shards[1]!.summary, seed: 5 } }],
+      'its seed is 5, not 1',
+    ],
+    [
+      'one is of other parts',
+      [shards[0]!, { name: 'b', summary: { ...shards[1]!.summary, shard: { index: 2, of: 4 } } }],
+      'b is one of 4 shards',
+    ],
     ['one has all the runs', [{ name: 'b', summary: { ...shards[0]!.summary, shard: null } }], 'b is not a shard'],
     ['one was interrupted', [{ name: 'b', summary: { ...shards[0]!.summary, complete: false } }], 'b was interrupted'],
   ])('are refused when %s', (_, parts, message) => {
@@ -113,7 +150,14 @@ describe('shards', () => {
 
   test('in words', () => {
     const { summary } = shards[0]!;
-    const finding = { check: 'P1a', text: 'n1 accepted', slot: 1, seed: 5, size: { nodes: 2, commands: 1, packets: 7, events: 20 }, before: null };
+    const finding = {
+      check: 'P1a',
+      text: 'n1 accepted',
+      slot: 1,
+      seed: 5,
+      size: { nodes: 2, commands: 1, packets: 7, events: 20 },
+      before: null,
+    };
     expect(describeFinding({ ...finding, file: 'a.synod', scenario: null })).toBe(
       'seed 5: P1a: n1 accepted (2 nodes, 1 commands, 7 packets, 20 events)\n  a.synod\n',
     );

@@ -20,7 +20,13 @@ test('titles, values and complaints cannot steer the terminal, or pass for other
   cluster.command({ type: 'propose', node: 1, value: nasty });
   cluster.runUntil(3_000_000);
   let output = '';
-  const report = new Report(header, { title: nasty, json: false, only: logGroups, expected: null, write: (text) => (output += text) });
+  const report = new Report(header, {
+    title: nasty,
+    json: false,
+    only: logGroups,
+    expected: null,
+    write: (text) => (output += text),
+  });
   report.begin();
   report.events(cluster.scheduler.log.since(mark)!);
   report.problem('Strange', nasty);

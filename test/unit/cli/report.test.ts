@@ -50,7 +50,9 @@ test('a line per event, in words, and a summary', async () => {
   const left = '"crash" at 0.6 s was skipped: n2 is down already. The run continues.';
   expect(lines).toContain(`! A command of the scenario could not be carried out: ${left}`);
   expect(lines.at(-6)).toMatch(/^Ended at 00:01\.000 of virtual time, after \d+ events$/);
-  expect(lines.at(-5)).toMatch(/^ {2}chosen {3}in 1: "red", ballot 1\.1, accepted by n1, n2 and n3; known to n1 and n3$/);
+  expect(lines.at(-5)).toMatch(
+    /^ {2}chosen {3}in 1: "red", ballot 1\.1, accepted by n1, n2 and n3; known to n1 and n3$/,
+  );
   expect(lines.at(-4)).toMatch(
     /^ {2}packets {2}\d+ sent, 0 duplicated, \d+ arrived; lost: 0 on a link, 0 at a cut, \d+ at a node that was down$/,
   );
@@ -98,11 +100,14 @@ test('JSON Lines: the run, its events, the summary', async () => {
 });
 
 test('of a replicated log: its clients, who came, and who knows what among those who are there', async () => {
-  const { header } = scenarioRun(parseScenario(
-    'synod: 1\ntitle: A log\nprotocol: multipaxos\nnodes: 2\nclients: 1\nseed: 3\nnetwork: lan\nuntil: 20 s\ncommands:\n' +
-      '  - { at: 9 s, type: add }\n  - { at: 12 s, type: remove, node: n2 }\n  - { at: 13 s, type: request, node: c1, request: { type: operate, operation: put x = 1 } }\n',
-    'log.yaml',
-  ), 0);
+  const { header } = scenarioRun(
+    parseScenario(
+      'synod: 1\ntitle: A log\nprotocol: multipaxos\nnodes: 2\nclients: 1\nseed: 3\nnetwork: lan\nuntil: 20 s\ncommands:\n' +
+        '  - { at: 9 s, type: add }\n  - { at: 12 s, type: remove, node: n2 }\n  - { at: 13 s, type: request, node: c1, request: { type: operate, operation: put x = 1 } }\n',
+      'log.yaml',
+    ),
+    0,
+  );
   const lines: string[] = [];
   const write = (text: string): void => void lines.push(...text.split('\n').slice(0, -1));
   const report = new Report(header, { title: '', json: false, only: logGroups, expected: null, write });
@@ -130,22 +135,44 @@ test.each([
   ['Agreement violated', EXIT_OK],
   ['never two values', EXIT_VIOLATION],
   ['two values\n  - pink chosen', EXIT_BROKEN],
-])('a check that fails is said, and ends the command with its code unless it is expected: %s', async (expected, code) => {
-  const scenario = scenarioRun(parseScenario(unsafe(expected), 'ones.yaml'), 0);
-  const { signal } = new AbortController();
-  const printed = async (json: boolean): Promise<{ readonly code: number; readonly text: string }> => {
-    let text = '';
-    const report = new Report(scenario.header, { title: '', json, only: [], expected: scenario.expected, write: (more) => (text += more) });
-    const listener = { events: report.events.bind(report), problem: report.problem.bind(report) };
-    const { end, digest } = await driveInline({ header: scenario.header, until: 9_000_000, speed: 'max', signal, listener });
-    return { code: conclude(report, { at: end.at, digest }), text };
-  };
-  const [plain, json] = [await printed(false), await printed(true)];
-  expect([plain.code, json.code]).toEqual([code, code]);
-  expect(plain.text).toMatch(/\n {2}VIOLATED Agreement, event \d+: two values are chosen in instance 1: 1\.\d = "\w+", accepted by n\d, and 1\.\d = "\w+", accepted by n\d\n/);
-  const violation = { check: expect.any(String) as unknown, slot: 1, events: expect.any(Array) as unknown, seq: expect.any(Number) as unknown };
-  expect(JSON.parse(json.text.trim().split('\n').at(-1)!)).toMatchObject({ type: 'summary', violation });
-});
+])(
+  'a check that fails is said, and ends the command with its code unless it is expected: %s',
+  async (expected, code) => {
+    const scenario = scenarioRun(parseScenario(unsafe(expected), 'ones.yaml'), 0);
+    const { signal } = new AbortController();
+    const printed = async (json: boolean): Promise<{ readonly code: number; readonly text: string }> => {
+      let text = '';
+      const report = new Report(scenario.header, {
+        title: '',
+        json,
+        only: [],
+        expected: scenario.expected,
+        write: (more) => (text += more),
+      });
+      const listener = { events: report.events.bind(report), problem: report.problem.bind(report) };
+      const { end, digest } = await driveInline({
+        header: scenario.header,
+        until: 9_000_000,
+        speed: 'max',
+        signal,
+        listener,
+      });
+      return { code: conclude(report, { at: end.at, digest }), text };
+    };
+    const [plain, json] = [await printed(false), await printed(true)];
+    expect([plain.code, json.code]).toEqual([code, code]);
+    expect(plain.text).toMatch(
+      /\n {2}VIOLATED Agreement, event \d+: two values are chosen in instance 1: 1\.\d = "\w+", accepted by n\d, and 1\.\d = "\w+", accepted by n\d\n/,
+    );
+    const violation = {
+      check: expect.any(String) as unknown,
+      slot: 1,
+      events: expect.any(Array) as unknown,
+      seq: expect.any(Number) as unknown,
+    };
+    expect(JSON.parse(json.text.trim().split('\n').at(-1)!)).toMatchObject({ type: 'summary', violation });
+  },
+);
 
 function summary(text: string, json = false): string {
   const { title, header, until, expected } = scenarioRun(parseScenario(`synod: 1\ntitle: T\n${text}`, 'a.yaml'), 1);
@@ -160,12 +187,15 @@ function summary(text: string, json = false): string {
 }
 
 test('the summary has the words of the protocol, and no ballot where there is none', () => {
-  const text = 'protocol: twophase\nnodes: 3\nuntil: 9 s\ncommands: [{ at: 1 ms, type: propose, node: n1, value: red }]\n';
+  const text =
+    'protocol: twophase\nnodes: 3\nuntil: 9 s\ncommands: [{ at: 1 ms, type: propose, node: n1, value: red }]\n';
   expect(summary(text)).toContain('\n  decided  in 1: "commit red"; known to all\n');
   expect(JSON.parse(summary(text, true))).toMatchObject({ chosen: [{ value: 'commit red', ballot: null }] });
 });
 
 test('a run in which nobody proposed says so', () => {
   expect(summary('protocol: paxos\nuntil: 1 s\n')).toContain('  chosen   nothing: nobody proposed a value\n');
-  expect(summary('protocol: paxos\nuntil: 1 s\ncommands: [{ at: 900 ms, type: propose, node: n1, value: red }]\n')).toContain('  chosen   nothing\n');
+  expect(
+    summary('protocol: paxos\nuntil: 1 s\ncommands: [{ at: 900 ms, type: propose, node: n1, value: red }]\n'),
+  ).toContain('  chosen   nothing\n');
 });

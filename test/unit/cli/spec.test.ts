@@ -21,7 +21,20 @@ const usual = {
 test('a search as it is without options', () => expect(readArguments(['spec', 'paxos'])).toEqual(usual));
 
 test('options', () => {
-  const given = ['multipaxos', '--acceptors', '2', '--values=1', '--max-ballot', '0', '--slots', '3', '--q1', '1', '--q2', '2'];
+  const given = [
+    'multipaxos',
+    '--acceptors',
+    '2',
+    '--values=1',
+    '--max-ballot',
+    '0',
+    '--slots',
+    '3',
+    '--q1',
+    '1',
+    '--q2',
+    '2',
+  ];
   const rest = ['--mutant', 'accept-without-check', '--only', 'Agreement, Paxos', '--states', '9', '--json'];
   expect(readSpecArguments([...given, ...rest])).toEqual({
     type: 'spec',
@@ -37,18 +50,49 @@ test('options', () => {
 });
 
 test('the help text names every option', () => {
-  const names = ['acceptors', 'values', 'max-ballot', 'slots', 'q1', 'q2', 'quorum', 'mutant', 'only', 'states', 'json', 'servers', 'max-term', 'entries', 'symmetry'];
+  const names = [
+    'acceptors',
+    'values',
+    'max-ballot',
+    'slots',
+    'q1',
+    'q2',
+    'quorum',
+    'mutant',
+    'only',
+    'states',
+    'json',
+    'servers',
+    'max-term',
+    'entries',
+    'symmetry',
+  ];
   for (const name of names) expect(HELP).toContain(`--${name} `);
 });
 
 test('Raft has words of its own', () => {
-  const { scope, symmetry } = readSpecArguments(['raft', '--servers', '5', '--max-term', '3', '--entries', '1', '--symmetry']);
+  const { scope, symmetry } = readSpecArguments([
+    'raft',
+    '--servers',
+    '5',
+    '--max-term',
+    '3',
+    '--entries',
+    '1',
+    '--symmetry',
+  ]);
   expect(scope).toMatchObject({ voters: 5, values: 1, rankMax: 3, slots: 1 });
   expect(symmetry).toBe(true);
 });
 
 test('any quorum system', () => {
-  const { scope } = readSpecArguments(['paxos', '--acceptors', '4', '--quorum', '{"type":"grid","rows":2,"columns":2}']);
+  const { scope } = readSpecArguments([
+    'paxos',
+    '--acceptors',
+    '4',
+    '--quorum',
+    '{"type":"grid","rows":2,"columns":2}',
+  ]);
   expect(scope.quorums.phase2).toEqual([0b0101, 0b1010]);
 });
 
@@ -102,25 +146,57 @@ describe('synod spec', () => {
   }
 
   test('prints the counts, these four first', async () => {
-    const { code, text } = await run('paxos', '--acceptors', '3', '--values', '2', '--max-ballot', '1', '--q1', '2', '--q2', '2', '--json');
+    const { code, text } = await run(
+      'paxos',
+      '--acceptors',
+      '3',
+      '--values',
+      '2',
+      '--max-ballot',
+      '1',
+      '--q1',
+      '2',
+      '--q2',
+      '2',
+      '--json',
+    );
     expect(code).toBe(EXIT_OK);
-    expect(text).toMatch(/^\{"distinct":3921,"generated":23563,"depth":17,"violation":null,"complete":true,[^\n]*\}\n$/);
+    expect(text).toMatch(
+      /^\{"distinct":3921,"generated":23563,"depth":17,"violation":null,"complete":true,[^\n]*\}\n$/,
+    );
     expect(JSON.parse(text)).toMatchObject({ spec: 'paxos', mutant: null, frontier: 0 });
   });
 
   test('prints what is broken, and how it came about', async () => {
     const { code, text } = await run('paxos', '--acceptors', '4', '--q1', '2', '--q2', '2', '--json');
     expect(code).toBe(EXIT_VIOLATION);
-    expect(JSON.parse(text)).toMatchObject({ complete: false, violation: { property: 'Agreement', state: { chosen: ['v1', 'v2'] } } });
+    expect(JSON.parse(text)).toMatchObject({
+      complete: false,
+      violation: { property: 'Agreement', state: { chosen: ['v1', 'v2'] } },
+    });
   });
 
   test('in words', async () => {
     const { code, text } = await run('multipaxos', '--mutant', 'higher-slots-not-reported', '--only', 'Agreement');
     expect(code).toBe(EXIT_VIOLATION);
-    expect(text).toContain('multipaxos: 3 acceptors, 2 values, ballots 0 to 1, 2 slots, quorums: any 2 of 3 in both phases, broken: ');
+    expect(text).toContain(
+      'multipaxos: 3 acceptors, 2 values, ballots 0 to 1, 2 slots, quorums: any 2 of 3 in both phases, broken: ',
+    );
     expect(text).toContain('Agreement is broken: At most one value is chosen in each slot.\n   1  Phase1a(0)\n');
     expect(text).toMatch(/\n {2}12 {2}Phase2b\(a\d, s2, \d, v\d\)\n {6}maxBal: /);
-    const whole = await run('voting', '--max-ballot', '0', '--acceptors', '4', '--q1', '2', '--q2', '2', '--only', 'Agreement');
+    const whole = await run(
+      'voting',
+      '--max-ballot',
+      '0',
+      '--acceptors',
+      '4',
+      '--q1',
+      '2',
+      '--q2',
+      '2',
+      '--only',
+      'Agreement',
+    );
     expect(whole.code).toBe(EXIT_OK);
     expect(whole.text).toContain('(unsafe: they need not meet)');
     expect(whole.text).toMatch(/All states were searched. In all of them:\n {2}At most one value is chosen.\n$/);
@@ -130,7 +206,9 @@ describe('synod spec', () => {
     ['raft', 'raft: 3 servers, 1 value, terms 1 to 2, logs of up to 2 entries\n'],
     ['zab', 'zab: 3 servers, 1 value, epochs 1 to 2, histories of up to 2 transactions\n'],
     ['consensus', 'consensus: 2 values\n'],
-  ])('says what it searches in the words of %s', async (name, first) => expect((await run(name, '--states', '1')).text).toContain(first));
+  ])('says what it searches in the words of %s', async (name, first) =>
+    expect((await run(name, '--states', '1')).text).toContain(first),
+  );
 
   test('an interruption ends it with what it has', async () => {
     const running = run('paxos', '--max-ballot', '5', '--json');

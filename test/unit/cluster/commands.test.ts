@@ -12,16 +12,46 @@ import { createRandom } from '../../../src/protocol/random.ts';
 
 describe('commands', () => {
   it.each([
-    [{ type: 'propose', node: 1 }, { type: 'propose', node: 1 }],
-    [{ type: 'propose', node: 15, value: '  red ', slot: 3 }, { type: 'propose', node: 15, value: 'red', slot: 3 }],
-    [{ type: 'crash', node: 2 }, { type: 'crash', node: 2, point: 'now' }],
-    [{ type: 'crash', node: 2, point: 'after-save' }, { type: 'crash', node: 2, point: 'after-save' }],
-    [{ type: 'restart', node: 2 }, { type: 'restart', node: 2, disk: 'kept' }],
-    [{ type: 'partition', groups: [[1], []] }, { type: 'partition', groups: [[1], []] }],
-    [{ type: 'network', settings: {} }, { type: 'network', settings: {} }],
-    [{ type: 'client', settings: {} }, { type: 'client', settings: {} }],
-    [{ type: 'configure', config: {} }, { type: 'configure', config: {} }],
-    [{ type: 'died', node: 1, error: '' }, { type: 'died', node: 1, error: '' }],
+    [
+      { type: 'propose', node: 1 },
+      { type: 'propose', node: 1 },
+    ],
+    [
+      { type: 'propose', node: 15, value: '  red ', slot: 3 },
+      { type: 'propose', node: 15, value: 'red', slot: 3 },
+    ],
+    [
+      { type: 'crash', node: 2 },
+      { type: 'crash', node: 2, point: 'now' },
+    ],
+    [
+      { type: 'crash', node: 2, point: 'after-save' },
+      { type: 'crash', node: 2, point: 'after-save' },
+    ],
+    [
+      { type: 'restart', node: 2 },
+      { type: 'restart', node: 2, disk: 'kept' },
+    ],
+    [
+      { type: 'partition', groups: [[1], []] },
+      { type: 'partition', groups: [[1], []] },
+    ],
+    [
+      { type: 'network', settings: {} },
+      { type: 'network', settings: {} },
+    ],
+    [
+      { type: 'client', settings: {} },
+      { type: 'client', settings: {} },
+    ],
+    [
+      { type: 'configure', config: {} },
+      { type: 'configure', config: {} },
+    ],
+    [
+      { type: 'died', node: 1, error: '' },
+      { type: 'died', node: 1, error: '' },
+    ],
   ])('%j are taken', (given, read) => {
     expect(commandSchema.parse(given)).toEqual(read);
   });
@@ -87,7 +117,8 @@ describe('commands', () => {
 describe('speeds', () => {
   it('go from 1/64 to 64, or as fast as possible', () => {
     for (const speed of [1 / 64, 1, 64, 'max']) expect(speedSchema.safeParse(speed).success).toBe(true);
-    for (const speed of [0, -1, 65, Number.NaN, Infinity, 'fast', null]) expect(speedSchema.safeParse(speed).success).toBe(false);
+    for (const speed of [0, -1, 65, Number.NaN, Infinity, 'fast', null])
+      expect(speedSchema.safeParse(speed).success).toBe(false);
   });
 });
 
@@ -128,7 +159,9 @@ describe('the header of a run', () => {
 
 describe('what a protocol has fixed for a run', () => {
   it('is not changed while it goes on, not even for nodes that come up later', () => {
-    const cluster = new InlineCluster(createHeader(protocolNamed('multipaxos'), { nodes: 3, seed: 1, config: { window: 4 } }));
+    const cluster = new InlineCluster(
+      createHeader(protocolNamed('multipaxos'), { nodes: 3, seed: 1, config: { window: 4 } }),
+    );
     cluster.runUntil(1_000_000);
     expect(() => cluster.command({ type: 'configure', config: { window: 8 } })).toThrow(
       'the window stays at 4: a membership change takes effect that many slots later. To use another window, start a new run',

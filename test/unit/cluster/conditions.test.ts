@@ -111,7 +111,7 @@ describe('a command at a condition', () => {
 
       const chopped = new InlineCluster({ ...header, script: all });
       const random = createRandom(seed, 4);
-      for (let now = 0; now < until; ) {
+      for (let now = 0; now < until;) {
         now = Math.min(until, now + nextInteger(random, 1, 300_000));
         chopped.runUntil(now);
       }
@@ -133,8 +133,26 @@ describe('a script', () => {
   const told: UnnumberedEvent[] = [
     { at: 10, type: 'send', node: 1, packet: 1, to: 2, due: 20, kind: kind('prepare'), body: new Uint8Array() },
     { at: 20, type: 'deliver', node: 2, packet: 1 },
-    { at: 30, type: 'chosen', node: 2, slot: 1, value: 'red', rank: { round: 1, node: 1 }, quorum: [], sort: 'command' },
-    { at: 40, type: 'chosen', node: 2, slot: 2, value: 'blue', rank: { round: 1, node: 1 }, quorum: [], sort: 'command' },
+    {
+      at: 30,
+      type: 'chosen',
+      node: 2,
+      slot: 1,
+      value: 'red',
+      rank: { round: 1, node: 1 },
+      quorum: [],
+      sort: 'command',
+    },
+    {
+      at: 40,
+      type: 'chosen',
+      node: 2,
+      slot: 2,
+      value: 'blue',
+      rank: { round: 1, node: 1 },
+      quorum: [],
+      sort: 'command',
+    },
     { at: 100, type: 'note', node: 1, text: '' },
   ];
   const prepared: Pattern = { type: 'message', kind: kind('prepare'), happens: 'delivered', from: 1, to: 2 };

@@ -7,7 +7,12 @@ import { puppet, puppetHeader, told, type Action } from '../../support/puppet.ts
 
 const MS = 1000;
 const STEP: readonly Action[] = [
-  ['note', 'one'], ['save', 'a', 1], ['note', 'two'], ['send', 2, [['note', 'heard']]], ['save', 'b', 2], ['note', 'three'],
+  ['note', 'one'],
+  ['save', 'a', 1],
+  ['note', 'two'],
+  ['send', 2, [['note', 'heard']]],
+  ['save', 'b', 2],
+  ['note', 'three'],
 ];
 
 function crashing(point: CrashPoint) {
@@ -79,8 +84,13 @@ describe('a crash', () => {
     cluster.command({ type: 'crash', node: 1, point: 'after-step' });
     cluster.command({ type: 'propose', node: 1, value: told(['note', 'never asked']) });
     cluster.runUntil(20 * MS);
-    expect(eventsOf(cluster.scheduler.log, from).flatMap((event) => (event.type === 'lost' ? [[event.at, event.cause, event.progress]] : []))).toEqual([
-      [MS, 'dead', 1], [2 * MS, 'dead', 1],
+    expect(
+      eventsOf(cluster.scheduler.log, from).flatMap((event) =>
+        event.type === 'lost' ? [[event.at, event.cause, event.progress]] : [],
+      ),
+    ).toEqual([
+      [MS, 'dead', 1],
+      [2 * MS, 'dead', 1],
     ]);
     expect(eventsOf(cluster.scheduler.log, from).filter(({ type }) => type === 'note')).toEqual([]);
     expect(cluster.scheduler.stateOf(1)).toMatchObject({ inputs: [], given: [], selfPackets: [] });
@@ -93,7 +103,11 @@ describe('a crash', () => {
     cluster.command({ type: 'propose', node: 1, value: told(['note', 'lost with it'], ['throw', 'on purpose']) });
     cluster.runUntil(MS);
     expect(eventsOf(cluster.scheduler.log).at(-1)).not.toMatchObject({ type: 'note', text: 'lost with it' });
-    expect(eventsOf(cluster.scheduler.log).find(({ type }) => type === 'crash')).toMatchObject({ node: 1, point: 'now', error: 'TypeError: on purpose' });
+    expect(eventsOf(cluster.scheduler.log).find(({ type }) => type === 'crash')).toMatchObject({
+      node: 1,
+      point: 'now',
+      error: 'TypeError: on purpose',
+    });
     expect(cluster.inspect(1).disk).toEqual({ k: 1 });
     expect(cluster.inspect(2).up).toBe(true);
   });
@@ -109,7 +123,8 @@ describe('a restart', () => {
     cluster.command({ type: 'restart', node: 1, disk });
     cluster.runUntil(11 * MS);
     expect(eventsOf(cluster.scheduler.log, from)).toMatchObject([
-      { type: 'start', node: 1, incarnation: 2, disk }, { type: 'note', text: said },
+      { type: 'start', node: 1, incarnation: 2, disk },
+      { type: 'note', text: said },
     ]);
     // Restarted once more it has the rest again, or nothing for ever.
     cluster.command({ type: 'crash', node: 1, point: 'now' });
@@ -150,7 +165,12 @@ describe('a thread that ended by itself', () => {
     const cluster = new InlineCluster(puppetHeader(2), { protocol: puppet });
     cluster.runUntil(MS);
     cluster.command({ type: 'died', node: 1, error: 'out of memory' });
-    expect(eventsOf(cluster.scheduler.log).at(-1)).toMatchObject({ type: 'crash', node: 1, point: 'now', error: 'out of memory' });
+    expect(eventsOf(cluster.scheduler.log).at(-1)).toMatchObject({
+      type: 'crash',
+      node: 1,
+      point: 'now',
+      error: 'out of memory',
+    });
     const { digest } = cluster;
     cluster.command({ type: 'died', node: 1, error: 'again' });
     expect(cluster.digest).toBe(digest);

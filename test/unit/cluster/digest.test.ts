@@ -18,21 +18,36 @@ describe('the digest', () => {
   });
 
   it('changes with any bit of any byte', () => {
-    fc.assert(fc.property(records, fc.nat(), fc.nat({ max: 7 }), (list, place, bit) => {
-      const bytes = list.flat();
-      fc.pre(bytes.length > 0);
-      let at = place % bytes.length;
-      const changed = list.map((record) => record.map((one) => (at-- === 0 ? one ^ (1 << bit) : one)));
-      expect(digestOf(...changed)).not.toBe(digestOf(...list));
-    }));
+    fc.assert(
+      fc.property(records, fc.nat(), fc.nat({ max: 7 }), (list, place, bit) => {
+        const bytes = list.flat();
+        fc.pre(bytes.length > 0);
+        let at = place % bytes.length;
+        const changed = list.map((record) => record.map((one) => (at-- === 0 ? one ^ (1 << bit) : one)));
+        expect(digestOf(...changed)).not.toBe(digestOf(...list));
+      }),
+    );
   });
 
   it('changes with where records end, how many there are, and their order', () => {
-    expect(new Set([
-      digestOf([1, 2, 3]), digestOf([1], [2, 3]), digestOf([1, 2], [3]), digestOf([1, 2, 3], []), digestOf([], [1, 2, 3]),
-      digestOf([1, 2, 3, 0]), digestOf([0, 1, 2, 3]), digestOf([2, 3], [1]), digestOf(), digestOf([]), digestOf([], []),
-      digestOf([0, 0, 0, 0]), digestOf([0, 0, 0, 0, 0, 0, 0, 0]), digestOf([0, 0, 0, 0], [0, 0, 0, 0]),
-    ]).size).toBe(14);
+    expect(
+      new Set([
+        digestOf([1, 2, 3]),
+        digestOf([1], [2, 3]),
+        digestOf([1, 2], [3]),
+        digestOf([1, 2, 3], []),
+        digestOf([], [1, 2, 3]),
+        digestOf([1, 2, 3, 0]),
+        digestOf([0, 1, 2, 3]),
+        digestOf([2, 3], [1]),
+        digestOf(),
+        digestOf([]),
+        digestOf([], []),
+        digestOf([0, 0, 0, 0]),
+        digestOf([0, 0, 0, 0, 0, 0, 0, 0]),
+        digestOf([0, 0, 0, 0], [0, 0, 0, 0]),
+      ]).size,
+    ).toBe(14);
   });
 
   it('can be asked for at any time, and takes a stretch of a larger buffer', () => {

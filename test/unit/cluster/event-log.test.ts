@@ -35,7 +35,16 @@ describe('the event log', () => {
     const kept = log.send(0, { from: 1, packet: 1, to: 2, due: 5, kind: 0, bytes: mine, start: 1, end: 3 });
     mine.fill(0);
     for (let i = 0; i < 20_000; i++) log.deliver(i, 1, i);
-    const large = log.send(20_000, { from: 1, packet: 2, to: 2, due: 30_000, kind: 0, bytes: new Uint8Array(200_000).fill(3), start: 0, end: 200_000 });
+    const large = log.send(20_000, {
+      from: 1,
+      packet: 2,
+      to: 2,
+      due: 30_000,
+      kind: 0,
+      bytes: new Uint8Array(200_000).fill(3),
+      start: 0,
+      end: 200_000,
+    });
     expect([...kept.bytes.subarray(kept.start, kept.start + 2)]).toEqual([8, 7]);
     expect(large.bytes[large.start + 199_999]).toBe(3);
   });
@@ -151,10 +160,16 @@ describe('reading', () => {
   });
 
   it('refuses numbers that name nothing', () => {
-    const of = (...bytes: number[]) => () => [...readEvents({ firstSeq: 0, count: 1, baseAt: 0, bytes: new Uint8Array(bytes) })];
+    const of =
+      (...bytes: number[]) =>
+      () => [...readEvents({ firstSeq: 0, count: 1, baseAt: 0, bytes: new Uint8Array(bytes) })];
     expect(of(99, 0)).toThrow(new CodecError('no event has this number'));
     const [start, lost, crash] = ['start', 'lost', 'crash'].map((type) => eventTypes.indexOf(type as 'start'));
-    for (const bytes of [[start!, 0, 1, 1, 5], [lost!, 0, 1, 7, 0], [crash!, 0, 1, 4, 0]]) {
+    for (const bytes of [
+      [start!, 0, 1, 1, 5],
+      [lost!, 0, 1, 7, 0],
+      [crash!, 0, 1, 4, 0],
+    ]) {
       expect(of(...bytes)).toThrow(new CodecError('a field has a number without a name'));
     }
   });

@@ -1,7 +1,8 @@
 /**
- * The digests of some runs of every released engine, as they have to stay: a run file is only a header and commands, and
- * one that was saved yesterday must be the same run tomorrow. When an engine is released, its digests are added here
- * (`UPDATE_GOLDEN=1` prints them); those that stand here never change. docs/compatibility.md says how to keep them.
+ * The digests of some runs of every released engine, as they have to stay: a run file is only a header and commands,
+ * and one that was saved yesterday must be the same run tomorrow. When an engine is released, its digests are added
+ * here (`UPDATE_GOLDEN=1` prints them); those that stand here never change. docs/compatibility.md says how to keep
+ * them.
  */
 import { expect, it } from 'vitest';
 import { commandSchema } from '../../../src/cluster/commands.ts';
@@ -26,9 +27,19 @@ const everything: readonly unknown[] = [
   { type: 'propose', node: 3, value: 'red' },
   { type: 'link', from: 1, to: 2, settings: { loss: { probability: 0.5 }, jitter: { max: 90_000 } } },
   { type: 'link', from: 2, to: 1, settings: { latency: { distribution: 'log-normal', min: 1000 } } },
-  { type: 'link', from: 3, to: 1, settings: { latency: { distribution: 'trace', trace: [5000, 900_000] }, order: { ordering: 'fifo' } } },
+  {
+    type: 'link',
+    from: 3,
+    to: 1,
+    settings: { latency: { distribution: 'trace', trace: [5000, 900_000] }, order: { ordering: 'fifo' } },
+  },
   { type: 'link', from: 4, to: 5, settings: { bandwidth: { rate: 100, queue: 2 }, corruption: { share: 0.3 } } },
-  { type: 'link', from: 5, to: 4, settings: { flapping: { down: 0.5, period: 700_000 }, duplication: { probability: 0.4 } } },
+  {
+    type: 'link',
+    from: 5,
+    to: 4,
+    settings: { flapping: { down: 0.5, period: 700_000 }, duplication: { probability: 0.4 } },
+  },
   { type: 'fault', node: 1, fault: 'clock', settings: { rate: 2 } },
   { type: 'fault', node: 2, fault: 'slow-disk', settings: { sync: 250_000 } },
   { type: 'fault', node: 3, fault: 'freeze', settings: { duration: 1_200_000 } },
@@ -36,7 +47,13 @@ const everything: readonly unknown[] = [
   { type: 'cut-pattern', pattern: 'bridge', nodes: [4] },
   { type: 'mend' },
   { type: 'crash', node: 2, point: 'after-save' },
-  { type: 'partition', groups: [[1, 2], [3, 4, 5]] },
+  {
+    type: 'partition',
+    groups: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+  },
   { type: 'partition', groups: [[1, 2, 3, 4, 5]] },
   { type: 'restart', node: 2, disk: 'kept' },
   { type: 'fault', node: 4, fault: 'lying-disk', settings: { lies: 'yes' } },
@@ -58,12 +75,24 @@ const everything: readonly unknown[] = [
 /** Commands that only a replicated log has, and one of every kind of operation. */
 const ofLog: readonly unknown[] = [
   { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'begin' } } },
-  { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'write', transaction: 1, key: 'x', value: '1' } } },
+  {
+    type: 'request',
+    node: 16,
+    request: { type: 'operate', operation: { type: 'write', transaction: 1, key: 'x', value: '1' } },
+  },
   { type: 'request', node: 17, request: { type: 'operate', operation: { type: 'commit', transaction: 1 }, server: 2 } },
   { type: 'request', node: 17, request: { type: 'operate', operation: { type: 'get', key: 'x' }, reads: 'quorum' } },
-  { type: 'request', node: 17, request: { type: 'operate', operation: { type: 'get', key: 'x' }, reads: 'local', server: 3 } },
+  {
+    type: 'request',
+    node: 17,
+    request: { type: 'operate', operation: { type: 'get', key: 'x' }, reads: 'local', server: 3 },
+  },
   { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'put', key: 'y', value: '2' } } },
-  { type: 'request', node: 16, request: { type: 'operate', operation: { type: 'cas', key: 'y', expected: '2', value: '3' } } },
+  {
+    type: 'request',
+    node: 16,
+    request: { type: 'operate', operation: { type: 'cas', key: 'y', expected: '2', value: '3' } },
+  },
   { type: 'add' },
   { type: 'partition', groups: [[1, 2, 3, 4, 5, 6], [17]] },
   { type: 'cut-pattern', pattern: 'deaf', nodes: [16] },

@@ -11,16 +11,35 @@ import { runOf } from '../../support/scenarios.ts';
 
 describe('a command that names the leader', () => {
   it('has the node that leads in its place', () => {
-    expect(resolved({ type: 'crash', node: LEADER, point: 'now' }, 3)).toEqual({ type: 'crash', node: 3, point: 'now' });
-    const cut = { type: 'cut', links: [{ from: LEADER, to: 2 }, { from: 2, to: LEADER }] } as const;
-    expect(resolved({ ...cut, links: [...cut.links] }, 1)).toEqual({ type: 'cut', links: [{ from: 1, to: 2 }, { from: 2, to: 1 }] });
+    expect(resolved({ type: 'crash', node: LEADER, point: 'now' }, 3)).toEqual({
+      type: 'crash',
+      node: 3,
+      point: 'now',
+    });
+    const cut = {
+      type: 'cut',
+      links: [
+        { from: LEADER, to: 2 },
+        { from: 2, to: LEADER },
+      ],
+    } as const;
+    expect(resolved({ ...cut, links: [...cut.links] }, 1)).toEqual({
+      type: 'cut',
+      links: [
+        { from: 1, to: 2 },
+        { from: 2, to: 1 },
+      ],
+    });
     const change = { type: 'request', node: LEADER, request: { type: 'change-members', remove: [LEADER] } } as const;
     expect(resolved(change, 2)).toEqual({ type: 'request', node: 2, request: { type: 'change-members', remove: [2] } });
   });
 
   it('puts the leader into one island only', () => {
     const apart = { type: 'partition', groups: [[LEADER], [1, 2, 3]] } as const;
-    expect(resolved({ type: 'partition', groups: apart.groups.map((group) => [...group]) }, 2)).toEqual({ type: 'partition', groups: [[2], [1, 3]] });
+    expect(resolved({ type: 'partition', groups: apart.groups.map((group) => [...group]) }, 2)).toEqual({
+      type: 'partition',
+      groups: [[2], [1, 3]],
+    });
   });
 
   it('does not take a value for it', () => {
@@ -58,7 +77,15 @@ describe.each(['paxos', 'multipaxos'])('in a scenario of %s', (protocol) => {
 
   it('stays the word in a saved run, which replays exactly', () => {
     const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
-    const text = runFileText({ title: 'T', app: '0.1.0', run: cluster.run(), end, digest: cluster.digest, marks: [], expect: null });
+    const text = runFileText({
+      title: 'T',
+      app: '0.1.0',
+      run: cluster.run(),
+      end,
+      digest: cluster.digest,
+      marks: [],
+      expect: null,
+    });
     const opened = openRunFile(text, 'saved.synod');
     expect(opened.run).toEqual(cluster.run());
     expect(opened.run.header.script?.at(-1)?.command).toMatchObject({ type: 'crash', node: 'leader' });

@@ -25,7 +25,13 @@ const COPY = 10;
 function cluster(settings: object = {}): InlineCluster {
   const network = completeNetwork({ latency: { distribution: 'constant', min: LATENCY } });
   const config = { learnEvery: 60_000_000 };
-  const header = createHeader(protocolNamed('paxos'), { nodes: 4, seed: 1, network, config, client: { enabled: false } });
+  const header = createHeader(protocolNamed('paxos'), {
+    nodes: 4,
+    seed: 1,
+    network,
+    config,
+    client: { enabled: false },
+  });
   const one = new InlineCluster(header);
   one.runUntil(PROPOSED);
   one.command({ type: 'network', settings: completeNetwork(settings, network) });
@@ -60,14 +66,34 @@ const short = (events: readonly RunEvent[]) => events.map(({ seq: _seq, at: _at,
 describe('a command on cuts', () => {
   it('cuts directions, and what was on them is lost where it is', () => {
     const one = cluster();
-    const events = give(one, { type: 'cut', links: [{ from: 1, to: 3 }, { from: 3, to: 1 }] });
+    const events = give(one, {
+      type: 'cut',
+      links: [
+        { from: 1, to: 3 },
+        { from: 3, to: 1 },
+      ],
+    });
     expect(short(events)).toEqual([
-      { type: 'cut', links: [{ from: 1, to: 3 }, { from: 3, to: 1 }] },
+      {
+        type: 'cut',
+        links: [
+          { from: 1, to: 3 },
+          { from: 3, to: 1 },
+        ],
+      },
       { type: 'lost', packet: P3, cause: 'cut', progress: 0.5 },
     ]);
-    expect(short(give(one, { type: 'mend', links: [{ from: 1, to: 3 }, { from: 1, to: 4 }] }))).toEqual([
-      { type: 'mend', links: [{ from: 1, to: 3 }] },
-    ]);
+    expect(
+      short(
+        give(one, {
+          type: 'mend',
+          links: [
+            { from: 1, to: 3 },
+            { from: 1, to: 4 },
+          ],
+        }),
+      ),
+    ).toEqual([{ type: 'mend', links: [{ from: 1, to: 3 }] }]);
     expect(short(give(one, { type: 'mend' }))).toEqual([{ type: 'mend', links: [{ from: 3, to: 1 }] }]);
   });
 
@@ -76,8 +102,17 @@ describe('a command on cuts', () => {
     const [cut, ...lost] = short(give(one, { type: 'cut-pattern', pattern: 'one-way', nodes: [1] }));
     expect(cut).toEqual({ type: 'cut', links: [2, 3, 4].map((to) => ({ from: 1, to })) });
     expect(lost).toHaveLength(3);
-    expect(short(give(one, { type: 'cut-pattern', pattern: 'knife', nodes: [4, 1, 4] }))).toEqual([{ type: 'cut', links: [{ from: 4, to: 1 }] }]);
-    expect(short(give(one, { type: 'cut-pattern', pattern: 'ring' }))[0]).toMatchObject({ type: 'cut', links: [{ from: 2, to: 4 }, { from: 3, to: 1 }, { from: 4, to: 2 }] });
+    expect(short(give(one, { type: 'cut-pattern', pattern: 'knife', nodes: [4, 1, 4] }))).toEqual([
+      { type: 'cut', links: [{ from: 4, to: 1 }] },
+    ]);
+    expect(short(give(one, { type: 'cut-pattern', pattern: 'ring' }))[0]).toMatchObject({
+      type: 'cut',
+      links: [
+        { from: 2, to: 4 },
+        { from: 3, to: 1 },
+        { from: 4, to: 2 },
+      ],
+    });
   });
 
   it('that cannot be carried out is refused with the reason, and nothing has changed', () => {
@@ -88,7 +123,10 @@ describe('a command on cuts', () => {
       [{ type: 'cut', links: [{ from: 1, to: 5 }] }, /there is no n5/],
       [{ type: 'mend', links: [{ from: 2, to: 1 }] }, /none of these links was cut individually/],
       [{ type: 'mend', links: [{ from: 9, to: 1 }] }, /there is no n9/],
-      [{ type: 'cut-pattern', pattern: 'star', nodes: [] }, /there is no pattern star; there are one-way, deaf, bridge, ring, knife/],
+      [
+        { type: 'cut-pattern', pattern: 'star', nodes: [] },
+        /there is no pattern star; there are one-way, deaf, bridge, ring, knife/,
+      ],
       [{ type: 'cut-pattern', pattern: 'toString', nodes: [] }, /there is no pattern toString/],
       [{ type: 'cut-pattern', pattern: 'knife', nodes: [1] }, /knife needs 2 nodes; 1 were named/],
       [{ type: 'cut-pattern', pattern: 'deaf', nodes: [] }, /deaf needs 1 to 23 nodes; 0 were named/],
@@ -111,10 +149,15 @@ describe('settings of a direction', () => {
     const [link] = give(one, { type: 'link', from: 2, to: 1, settings: { loss: { probability: 1 } } });
     const { settings } = one.scheduler.router;
     expect(link).toMatchObject({ type: 'link', from: 2, to: 1, settings: { ...settings, loss: { probability: 1 } } });
-    const [network, again] = give(one, { type: 'network', settings: { jitter: { max: 9 }, loss: { probability: 0.5 } } });
+    const [network, again] = give(one, {
+      type: 'network',
+      settings: { jitter: { max: 9 }, loss: { probability: 0.5 } },
+    });
     expect(network).toMatchObject({ type: 'network', settings: { jitter: { max: 9 }, loss: { probability: 0.5 } } });
     expect(again).toMatchObject({ type: 'link', settings: { jitter: { max: 9 }, loss: { probability: 1 } } });
-    expect(give(one, { type: 'link', from: 2, to: 1, settings: null })).toMatchObject([{ type: 'link', settings: null }]);
+    expect(give(one, { type: 'link', from: 2, to: 1, settings: null })).toMatchObject([
+      { type: 'link', settings: null },
+    ]);
     expect(give(one, { type: 'network', settings: {} })).toHaveLength(1);
   });
 });
@@ -122,20 +165,42 @@ describe('settings of a direction', () => {
 describe('single packets', () => {
   it('are held, go on, are delivered, dropped, doubled and delayed, and the log says so', () => {
     const one = cluster();
-    expect(short(give(one, { type: 'packet', packet: P2, action: 'hold' }))).toEqual([{ type: 'held', packet: P2, progress: 0.5 }]);
-    expect(short(give(one, { type: 'packet', packet: P3, action: 'drop' }))).toEqual([{ type: 'lost', packet: P3, cause: 'dropped', progress: 0.5 }]);
-    expect(short(give(one, { type: 'packet', packet: P4, action: 'delay', by: 7000 }))).toEqual([{ type: 'retimed', packet: P4, due: NOW + 57_000 }]);
+    expect(short(give(one, { type: 'packet', packet: P2, action: 'hold' }))).toEqual([
+      { type: 'held', packet: P2, progress: 0.5 },
+    ]);
+    expect(short(give(one, { type: 'packet', packet: P3, action: 'drop' }))).toEqual([
+      { type: 'lost', packet: P3, cause: 'dropped', progress: 0.5 },
+    ]);
+    expect(short(give(one, { type: 'packet', packet: P4, action: 'delay', by: 7000 }))).toEqual([
+      { type: 'retimed', packet: P4, due: NOW + 57_000 },
+    ]);
     expect(short(give(one, { type: 'packet', packet: P2, action: 'delay', by: 5000 }))).toEqual([
       { type: 'retimed', packet: P2, due: NOW + 55_000 },
       { type: 'held', packet: P2, progress: 0.5 },
     ]);
-    expect(short(give(one, { type: 'packet', packet: P4, action: 'duplicate' }))).toEqual([{ type: 'duplicate', packet: COPY, of: P4, due: NOW + 57_000 + 13_375 }]);
-    expect(short(give(one, { type: 'packet', packet: COPY, action: 'deliver' }))).toEqual([{ type: 'retimed', packet: COPY, due: NOW }]);
+    expect(short(give(one, { type: 'packet', packet: P4, action: 'duplicate' }))).toEqual([
+      { type: 'duplicate', packet: COPY, of: P4, due: NOW + 57_000 + 13_375 },
+    ]);
+    expect(short(give(one, { type: 'packet', packet: COPY, action: 'deliver' }))).toEqual([
+      { type: 'retimed', packet: COPY, due: NOW },
+    ]);
     one.runUntil(NOW + 1000);
-    expect(eventsOf(one.scheduler.log)).toContainEqual({ seq: expect.any(Number), at: NOW, type: 'deliver', node: 4, packet: COPY });
-    expect(short(give(one, { type: 'packet', packet: P2, action: 'release' }))).toEqual([{ type: 'retimed', packet: P2, due: NOW + 56_000 }]);
+    expect(eventsOf(one.scheduler.log)).toContainEqual({
+      seq: expect.any(Number),
+      at: NOW,
+      type: 'deliver',
+      node: 4,
+      packet: COPY,
+    });
+    expect(short(give(one, { type: 'packet', packet: P2, action: 'release' }))).toEqual([
+      { type: 'retimed', packet: P2, due: NOW + 56_000 },
+    ]);
     one.runUntil(NOW + 56_001);
-    expect(eventsOf(one.scheduler.log).some((event) => event.type === 'deliver' && event.packet === P2 && event.at === NOW + 56_000)).toBe(true);
+    expect(
+      eventsOf(one.scheduler.log).some(
+        (event) => event.type === 'deliver' && event.packet === P2 && event.at === NOW + 56_000,
+      ),
+    ).toBe(true);
   });
 
   it('are all held in hold mode, in flight and sent, until they are dealt with or it is off', () => {
@@ -148,9 +213,15 @@ describe('single packets', () => {
     one.runUntil(2 * PROPOSED);
     const events = eventsOf(one.scheduler.log);
     const answer = events.findIndex((event) => event.type === 'send' && event.node === 3 && event.at > NOW - 1);
-    expect(short(events.slice(answer, answer + 2))).toMatchObject([{ type: 'send', to: 1 }, { type: 'held', progress: 0 }]);
+    expect(short(events.slice(answer, answer + 2))).toMatchObject([
+      { type: 'send', to: 1 },
+      { type: 'held', progress: 0 },
+    ]);
     const copies = short(give(one, { type: 'packet', packet: P2, action: 'duplicate' }));
-    expect(copies).toMatchObject([{ type: 'duplicate', of: P2 }, { type: 'held', progress: 0.5 }]);
+    expect(copies).toMatchObject([
+      { type: 'duplicate', of: P2 },
+      { type: 'held', progress: 0.5 },
+    ]);
     const released = short(give(one, { type: 'hold', on: false }));
     expect(released[0]).toEqual({ type: 'hold', on: false });
     expect(released.slice(1).every((event) => event.type === 'retimed')).toBe(true);
@@ -170,7 +241,12 @@ describe('a full queue and a wrong checksum', () => {
     const events = eventsOf(corrupt.scheduler.log);
     const delivered = events.filter((event) => event.type === 'deliver' && event.at > PROPOSED);
     expect(delivered).toEqual([]);
-    expect(short(events.filter(({ type }) => type === 'lost'))).toContainEqual({ type: 'lost', packet: P2, cause: 'corrupt', progress: 1 });
+    expect(short(events.filter(({ type }) => type === 'lost'))).toContainEqual({
+      type: 'lost',
+      packet: P2,
+      cause: 'corrupt',
+      progress: 1,
+    });
   });
 });
 
@@ -198,11 +274,17 @@ describe('the world', () => {
           reach.groups,
           reach.cuts.map(({ from, to }) => directionKey(from, to)),
         ]);
-        const own = new Map<number, NetworkSettings>(overrides.map(([key, override]) => [key, completeNetwork(override, router.settings)]));
+        const own = new Map<number, NetworkSettings>(
+          overrides.map(([key, override]) => [key, completeNetwork(override, router.settings)]),
+        );
         expect(world.links).toEqual(own);
         for (const packet of [...traffic.moving, ...traffic.held]) {
           const shown = world.packets.get(packet.packet)!;
-          expect(shown, `seed ${seed}, packet ${packet.packet}`).toMatchObject({ from: packet.from, to: packet.to, held: packet.held });
+          expect(shown, `seed ${seed}, packet ${packet.packet}`).toMatchObject({
+            from: packet.from,
+            to: packet.to,
+            held: packet.held,
+          });
           if (!packet.held) expect(shown.due).toBe(packet.due);
           // The log keeps progress in ten-thousandths.
           expect(Math.abs(packetProgress(shown, now) - packetProgress(packet, now))).toBeLessThan(0.0002);

@@ -1,4 +1,6 @@
-/** Faults of nodes as commands: what is refused, what the events tell, and what a crash in the middle of them leaves. */
+/**
+ * Faults of nodes as commands: what is refused, what the events tell, and what a crash in the middle of them leaves.
+ */
 import { describe, expect, it } from 'vitest';
 import { CommandError, type Command } from '../../../src/cluster/commands.ts';
 import type { RestartDisk, RunEvent } from '../../../src/cluster/events.ts';
@@ -19,13 +21,19 @@ const ask = (node: number, ...actions: Action[]): Command => ({ type: 'propose',
 function line(event: RunEvent): string {
   const where = 'node' in event ? ` n${event.node}` : '';
   const what =
-    event.type === 'note' ? ` ${event.text}`
-    : event.type === 'timer' ? ` ${event.name}`
-    : event.type === 'save' ? ` ${event.records.map(({ key }) => key).join(' ')}`
-    : event.type === 'lost' ? ` ${event.cause} ${event.progress}`
-    : event.type === 'crash' ? ` ${event.point} ${event.error}`
-    : event.type === 'fault' ? ` ${event.fault}`
-    : '';
+    event.type === 'note'
+      ? ` ${event.text}`
+      : event.type === 'timer'
+        ? ` ${event.name}`
+        : event.type === 'save'
+          ? ` ${event.records.map(({ key }) => key).join(' ')}`
+          : event.type === 'lost'
+            ? ` ${event.cause} ${event.progress}`
+            : event.type === 'crash'
+              ? ` ${event.point} ${event.error}`
+              : event.type === 'fault'
+                ? ` ${event.fault}`
+                : '';
   return `${event.at / MS} ${event.type}${where}${what}`.trim();
 }
 
@@ -73,13 +81,21 @@ describe('a command about a fault', () => {
   });
 
   it('is one event with complete settings; what is not named stays', () => {
-    const { cluster } = story(1, 5, [[1, fault(1, 'clock', { rate: 2 }), fault(1, 'clock')], [2, slow(1, 3)]]);
+    const { cluster } = story(1, 5, [
+      [1, fault(1, 'clock', { rate: 2 }), fault(1, 'clock')],
+      [2, slow(1, 3)],
+    ]);
     expect(eventsOf(cluster.scheduler.log).filter(({ type }) => type === 'fault')).toMatchObject([
       { at: MS, node: 1, fault: 'clock', settings: { rate: 2 } },
       { at: MS, node: 1, fault: 'clock', settings: { rate: 2 } },
       { at: 2 * MS, node: 1, fault: 'slow-disk', settings: { sync: 3 * MS } },
     ]);
-    expect(cluster.scheduler.stateOf(1).conditions).toEqual({ clockRate: 2, diskDelay: 3 * MS, diskFull: false, diskLies: false });
+    expect(cluster.scheduler.stateOf(1).conditions).toEqual({
+      clockRate: 2,
+      diskDelay: 3 * MS,
+      diskFull: false,
+      diskLies: false,
+    });
   });
 
   it('outlives a crash, and can be about a node that is down', () => {
@@ -87,10 +103,21 @@ describe('a command about a fault', () => {
       [1, slow(1, 5)],
       [2, { type: 'crash', node: 1, point: 'now' }],
       [3, fault(1, 'clock', { rate: 0.5 })],
-      [4, { type: 'restart', node: 1, disk: 'kept' }, ask(1, ['save', 'a', 1], ['timer', 't', 4 * MS, [['note', 'late']]])],
+      [
+        4,
+        { type: 'restart', node: 1, disk: 'kept' },
+        ask(1, ['save', 'a', 1], ['timer', 't', 4 * MS, [['note', 'late']]]),
+      ],
     ]);
     expect(lines.slice(3)).toEqual([
-      '4 start n1', '4 note n1 up with []', '4 request n1', '4 save n1 a', '9 synced n1', '9 setTimer n1', '17 timer n1 t', '17 note n1 late',
+      '4 start n1',
+      '4 note n1 up with []',
+      '4 request n1',
+      '4 save n1 a',
+      '9 synced n1',
+      '9 setTimer n1',
+      '17 timer n1 t',
+      '17 note n1 late',
     ]);
   });
 });
@@ -100,12 +127,33 @@ describe('a frozen node', () => {
     const { lines } = story(2, 30, [
       [1, ask(1, ['timer', 't', 5 * MS, [['note', 'tick']]])],
       [2, freeze(1, 10), ask(1, ['note', 'asked'])],
-      [3, ask(2, ['send', 1, [['note', 'heard'], ['send', 2, [['note', 'answered']]]]])],
+      [
+        3,
+        ask(2, [
+          'send',
+          1,
+          [
+            ['note', 'heard'],
+            ['send', 2, [['note', 'answered']]],
+          ],
+        ]),
+      ],
     ]);
     expect(lines).toEqual([
-      '1 request n1', '1 setTimer n1', '2 fault n1 freeze', '3 request n2', '3 send n2',
-      '12 request n1', '12 note n1 asked', '12 deliver n1', '12 note n1 heard', '12 send n1', '12 timer n1 t', '12 note n1 tick',
-      '13 deliver n2', '13 note n2 answered',
+      '1 request n1',
+      '1 setTimer n1',
+      '2 fault n1 freeze',
+      '3 request n2',
+      '3 send n2',
+      '12 request n1',
+      '12 note n1 asked',
+      '12 deliver n1',
+      '12 note n1 heard',
+      '12 send n1',
+      '12 timer n1 t',
+      '12 note n1 tick',
+      '13 deliver n2',
+      '13 note n2 answered',
     ]);
   });
 
@@ -118,8 +166,18 @@ describe('a frozen node', () => {
       [9, { type: 'restart', node: 1, disk: 'kept' }],
     ]);
     expect(lines).toEqual([
-      '2 fault n1 freeze', '3 request n2', '3 send n2', '3 send n2', '6.5 request n2', '6.5 send n2',
-      '7 crash n1 now', '7 lost dead 1', '7 lost dead 1', '7.5 lost dead 1', '9 start n1', '9 note n1 up with []',
+      '2 fault n1 freeze',
+      '3 request n2',
+      '3 send n2',
+      '3 send n2',
+      '6.5 request n2',
+      '6.5 send n2',
+      '7 crash n1 now',
+      '7 lost dead 1',
+      '7 lost dead 1',
+      '7.5 lost dead 1',
+      '9 start n1',
+      '9 note n1 up with []',
     ]);
   });
 
@@ -132,7 +190,11 @@ describe('a frozen node', () => {
   });
 
   it('frozen again is so for the longer of the two', () => {
-    const { lines } = story(1, 30, [[2, freeze(1, 10), ask(1, ['note', 'asked'])], [5, freeze(1, 2)], [6, freeze(1, 9)]]);
+    const { lines } = story(1, 30, [
+      [2, freeze(1, 10), ask(1, ['note', 'asked'])],
+      [5, freeze(1, 2)],
+      [6, freeze(1, 9)],
+    ]);
     expect(lines.slice(3)).toEqual(['15 request n1', '15 note n1 asked']);
   });
 
@@ -148,43 +210,82 @@ describe('a frozen node', () => {
     cluster.command({ type: 'partition', groups: [[1], [2]] });
     cluster.runUntil(30 * MS);
     const said = eventsOf(cluster.scheduler.log).filter(({ type }) => type === 'note' || type === 'lost');
-    expect(said.slice(2)).toMatchObject([{ type: 'lost', cause: 'cut' }, { type: 'note', text: 'early' }]);
+    expect(said.slice(2)).toMatchObject([
+      { type: 'lost', cause: 'cut' },
+      { type: 'note', text: 'early' },
+    ]);
     expect(replay(cluster.run(), 30 * MS, { protocol: puppet }).digest).toBe(cluster.digest);
   });
 });
 
 describe('a slow disk', () => {
-  const step: Action[] = [['note', 'before'], ['save', 'a', 1], ['send', 2, [['note', 'heard']]], ['save', 'b', 2], ['note', 'after']];
+  const step: Action[] = [
+    ['note', 'before'],
+    ['save', 'a', 1],
+    ['send', 2, [['note', 'heard']]],
+    ['save', 'b', 2],
+    ['note', 'after'],
+  ];
 
   it('makes each save wait, the rest of the step with it, and whatever comes in', () => {
-    const { lines, cluster } = story(2, 30, [[1, slow(1, 4)], [2, ask(1, ...step), ask(1, ['note', 'next'])]]);
+    const { lines, cluster } = story(2, 30, [
+      [1, slow(1, 4)],
+      [2, ask(1, ...step), ask(1, ['note', 'next'])],
+    ]);
     expect(lines).toEqual([
-      '1 fault n1 slow-disk', '2 request n1', '2 note n1 before', '2 save n1 a',
-      '6 synced n1', '6 send n1', '6 save n1 b', '7 deliver n2', '7 note n2 heard',
-      '10 synced n1', '10 note n1 after', '10 request n1', '10 note n1 next',
+      '1 fault n1 slow-disk',
+      '2 request n1',
+      '2 note n1 before',
+      '2 save n1 a',
+      '6 synced n1',
+      '6 send n1',
+      '6 save n1 b',
+      '7 deliver n2',
+      '7 note n2 heard',
+      '10 synced n1',
+      '10 note n1 after',
+      '10 request n1',
+      '10 note n1 next',
     ]);
     expect(cluster.inspect(1).disk).toEqual({ a: 1, b: 2 });
   });
 
-  it.each<[ms: number, disk: object]>([[3, {}], [6, {}], [7, { a: 1 }], [10, { a: 1 }], [11, { a: 1, b: 2 }]])(
-    'of a node that crashes at %i ms has only what it had synced: %j',
-    (ms, disk) => {
-      const { cluster } = story(2, 30, [[1, slow(1, 4)], [2, ask(1, ...step)], [ms, { type: 'crash', node: 1, point: 'now' }]]);
-      expect(cluster.inspect(1)).toEqual({ up: false, memory: null, disk });
-    },
-  );
+  it.each<[ms: number, disk: object]>([
+    [3, {}],
+    [6, {}],
+    [7, { a: 1 }],
+    [10, { a: 1 }],
+    [11, { a: 1, b: 2 }],
+  ])('of a node that crashes at %i ms has only what it had synced: %j', (ms, disk) => {
+    const { cluster } = story(2, 30, [
+      [1, slow(1, 4)],
+      [2, ask(1, ...step)],
+      [ms, { type: 'crash', node: 1, point: 'now' }],
+    ]);
+    expect(cluster.inspect(1)).toEqual({ up: false, memory: null, disk });
+  });
 
   it('has a crash after a save strike when it has synced, before what follows', () => {
     const { lines, cluster } = story(2, 30, [
       [1, slow(1, 4), { type: 'crash', node: 1, point: 'after-save' }],
       [2, ask(1, ...step), ask(1, ['note', 'never'])],
     ]);
-    expect(lines.slice(1)).toEqual(['2 request n1', '2 note n1 before', '2 save n1 a', '6 synced n1', '6 crash n1 after-save']);
+    expect(lines.slice(1)).toEqual([
+      '2 request n1',
+      '2 note n1 before',
+      '2 save n1 a',
+      '6 synced n1',
+      '6 crash n1 after-save',
+    ]);
     expect(cluster.inspect(1).disk).toEqual({ a: 1 });
   });
 
   it('of a frozen node has synced when the node goes on', () => {
-    const { lines } = story(2, 30, [[1, slow(1, 4)], [2, ask(1, ['save', 'a', 1], ['note', 'after'])], [3, freeze(1, 20)]]);
+    const { lines } = story(2, 30, [
+      [1, slow(1, 4)],
+      [2, ask(1, ['save', 'a', 1], ['note', 'after'])],
+      [3, freeze(1, 20)],
+    ]);
     expect(lines.slice(3)).toEqual(['3 fault n1 freeze', '23 synced n1', '23 note n1 after']);
   });
 });
@@ -193,13 +294,26 @@ describe('a full disk', () => {
   it('ends the node at its next save; with room again it comes back with what it had', () => {
     const { lines, cluster } = story(2, 30, [
       [1, ask(1, ['save', 'a', 1])],
-      [2, fault(1, 'full-disk', { full: 'yes' }), ask(1, ['note', 'well']), ask(1, ['note', 'one'], ['save', 'b', 1], ['note', 'never'])],
+      [
+        2,
+        fault(1, 'full-disk', { full: 'yes' }),
+        ask(1, ['note', 'well']),
+        ask(1, ['note', 'one'], ['save', 'b', 1], ['note', 'never']),
+      ],
       [3, fault(1, 'full-disk', { full: 'no' }), { type: 'restart', node: 1, disk: 'kept' }, ask(1, ['save', 'c', 1])],
     ]);
     expect(lines.slice(2)).toEqual([
-      '2 fault n1 full-disk', '2 request n1', '2 note n1 well', '2 request n1', '2 note n1 one',
+      '2 fault n1 full-disk',
+      '2 request n1',
+      '2 note n1 well',
+      '2 request n1',
+      '2 note n1 one',
       '2 crash n1 now its disk is full: b could not be saved',
-      '3 fault n1 full-disk', '3 start n1', '3 note n1 up with [{"key":"a","value":1}]', '3 request n1', '3 save n1 c',
+      '3 fault n1 full-disk',
+      '3 start n1',
+      '3 note n1 up with [{"key":"a","value":1}]',
+      '3 request n1',
+      '3 save n1 c',
     ]);
     expect(cluster.inspect(1).disk).toEqual({ a: 1, c: 1 });
     // It came out of the run itself.
@@ -264,14 +378,18 @@ describe('a corrupted packet', () => {
     const network = { ...puppetHeader(2).network, corruption: { share: 1 } };
     const cluster = new InlineCluster(puppetHeader(2, { network }), { protocol: puppet });
     cluster.runUntil(MS);
-    for (let i = 0; i < 50; i++) cluster.command(ask(1, ['send', 2, [['note', 'garbled']]], ['send', 1, [['note', 'to myself']]]));
+    for (let i = 0; i < 50; i++)
+      cluster.command(ask(1, ['send', 2, [['note', 'garbled']]], ['send', 1, [['note', 'to myself']]]));
     cluster.runUntil(10 * MS);
     const events = eventsOf(cluster.scheduler.log);
     const lost = events.filter((event) => event.type === 'lost');
     expect(lost).toHaveLength(50);
     for (const event of lost) expect(event).toMatchObject({ at: 2 * MS, cause: 'corrupt', progress: 1 });
     const notes = events.flatMap((event) => (event.type === 'note' ? [event.text] : []));
-    expect([notes.includes('garbled'), notes.filter((text) => text === 'to myself')]).toEqual([false, Array(50).fill('to myself')]);
+    expect([notes.includes('garbled'), notes.filter((text) => text === 'to myself')]).toEqual([
+      false,
+      Array(50).fill('to myself'),
+    ]);
     expect(cluster.scheduler.delivered).toBe(0);
   });
 });

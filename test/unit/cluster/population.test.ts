@@ -20,7 +20,11 @@ function puppets(nodes = 3, choices: Parameters<typeof puppetHeader>[1] = {}): I
   return cluster;
 }
 
-const act = (node: number, ...actions: Action[]): Command => ({ type: 'request', node, request: { slot: 0, value: told(...actions) } });
+const act = (node: number, ...actions: Action[]): Command => ({
+  type: 'request',
+  node,
+  request: { slot: 0, value: told(...actions) },
+});
 
 /** What has happened since `seq`, briefly. */
 function since(cluster: InlineCluster, seq: number): string[] {
@@ -28,7 +32,14 @@ function since(cluster: InlineCluster, seq: number): string[] {
     .slice(seq)
     .map((event) => {
       const node = 'node' in event ? ` ${nameOf(event.node)}` : '';
-      const more = event.type === 'note' ? event.text : event.type === 'lost' ? event.cause : 'groups' in event ? JSON.stringify(event.groups) : '';
+      const more =
+        event.type === 'note'
+          ? event.text
+          : event.type === 'lost'
+            ? event.cause
+            : 'groups' in event
+              ? JSON.stringify(event.groups)
+              : '';
       return `${event.type}${node}${more === '' ? '' : ` ${more}`}`;
     });
 }
@@ -94,7 +105,13 @@ describe('a server that is added', () => {
     const setups = () => {
       const found = scheduler.operations.flatMap((one) => (one.type === 'spawn' ? [one.setup] : []));
       scheduler.operations = [];
-      return found.map(({ node, nodes, peers, clients, incarnation }) => ({ node, nodes, peers, clients, incarnation }));
+      return found.map(({ node, nodes, peers, clients, incarnation }) => ({
+        node,
+        nodes,
+        peers,
+        clients,
+        incarnation,
+      }));
     };
     const founders = { nodes: [1, 2, 3], clients: [C1, C2] };
     const first = setups();
@@ -153,16 +170,31 @@ describe('a server that is taken away', () => {
     // By hand, too; parting the others does not catch it.
     happens(cluster, 5 * MS + 1, act(3, ['send', 2, []]), { type: 'hold', on: true });
     expect(happens(cluster, 5 * MS + 2, { type: 'partition', groups: [[1], [3]] })).toEqual(['partition [[1],[3]]']);
-    const packet = eventsOf(cluster.scheduler.log).findLast(({ type }) => type === 'send') as { readonly packet: number };
-    expect(happens(cluster, 6 * MS, { type: 'packet', packet: packet.packet, action: 'deliver', by: 1 })).toEqual(['retimed', 'lost dead']);
+    const packet = eventsOf(cluster.scheduler.log).findLast(({ type }) => type === 'send') as {
+      readonly packet: number;
+    };
+    expect(happens(cluster, 6 * MS, { type: 'packet', packet: packet.packet, action: 'deliver', by: 1 })).toEqual([
+      'retimed',
+      'lost dead',
+    ]);
   });
 
   it('leaves nothing of its own to the network: cuts, settings of links, and the least latency', () => {
     const slow = { latency: { distribution: 'constant', min: 5000, max: 5000 } };
     const cluster = puppets(3);
     const { router } = cluster.scheduler;
-    for (const [from, to] of [[1, 3], [3, 1]] as const) cluster.command({ type: 'link', from, to, settings: slow });
-    cluster.command({ type: 'cut', links: [{ from: 2, to: 3 }, { from: 1, to: 2 }] });
+    for (const [from, to] of [
+      [1, 3],
+      [3, 1],
+    ] as const)
+      cluster.command({ type: 'link', from, to, settings: slow });
+    cluster.command({
+      type: 'cut',
+      links: [
+        { from: 2, to: 3 },
+        { from: 1, to: 2 },
+      ],
+    });
     const world = createWorld(puppetHeader(3));
     happens(cluster, 2, { type: 'remove', node: 3 });
     for (const event of eventsOf(cluster.scheduler.log)) applyEvent(world, event);
@@ -181,7 +213,11 @@ describe('a number that comes back', () => {
     cluster.command({ type: 'fault', node: 2, fault: 'full-disk', settings: { full: 'yes' } });
     cluster.command({ type: 'crash', node: 2, point: 'after-step' });
     expect(happens(cluster, 3, { type: 'remove', node: 2 }, { type: 'add', node: 2 })).toEqual([
-      'crash n2', 'removed n2 [[1]]', 'added n2 [[1,2]]', 'start n2', 'note n2 up with []',
+      'crash n2',
+      'removed n2 [[1]]',
+      'added n2 [[1,2]]',
+      'start n2',
+      'note n2 up with []',
     ]);
     const last = eventsOf(cluster.scheduler.log).findLast(({ type }) => type === 'start');
     expect(last).toMatchObject({ node: 2, incarnation: 2, disk: 'new' });
@@ -192,12 +228,25 @@ describe('a number that comes back', () => {
   it('gets what was on its way to the number, but for what the sea lies between now', () => {
     const cluster = puppets(3);
     const hello: Action[] = [['note', 'hello']];
-    happens(cluster, 2, act(1, ['send', 3, hello]), act(2, ['send', 3, hello]), act(3, ['send', 1, hello], ['send', 2, hello]));
+    happens(
+      cluster,
+      2,
+      act(1, ['send', 3, hello]),
+      act(2, ['send', 3, hello]),
+      act(3, ['send', 1, hello], ['send', 2, hello]),
+    );
     cluster.command({ type: 'remove', node: 3 });
     cluster.command({ type: 'partition', groups: [[1], [2]] });
     expect(happens(cluster, 5 * MS, { type: 'add', node: 3, beside: 2 })).toEqual([
-      'added n3 [[1],[2,3]]', 'lost cut', 'lost cut', 'start n3', 'note n3 up with []',
-      'deliver n2', 'note n2 hello', 'deliver n3', 'note n3 hello',
+      'added n3 [[1],[2,3]]',
+      'lost cut',
+      'lost cut',
+      'start n3',
+      'note n3 up with []',
+      'deliver n2',
+      'note n2 hello',
+      'deliver n3',
+      'note n3 hello',
     ]);
   });
 
@@ -215,7 +264,19 @@ describe('a number that comes back', () => {
 });
 
 describe('a run in which servers come and go', () => {
-  const again: Action[] = [['timer', 'tick', 300, [['send', 1, []], ['send', 2, []], ['send', 4, []], ['save', 'n', 1]]]];
+  const again: Action[] = [
+    [
+      'timer',
+      'tick',
+      300,
+      [
+        ['send', 1, []],
+        ['send', 2, []],
+        ['send', 4, []],
+        ['save', 'n', 1],
+      ],
+    ],
+  ];
   const script = [
     { at: 100, command: act(1, ...again) },
     { at: 400, command: { type: 'add' } },
@@ -249,13 +310,32 @@ describe('a run in which servers come and go', () => {
 describe('clients', () => {
   it('are actors: they start after the servers, send, are cut off, crash, and come back', () => {
     const cluster = puppets(2, { clients: 2 });
-    expect(since(cluster, 0).filter((line) => line.startsWith('start'))).toEqual(['start n1', 'start n2', 'start c1', 'start c2']);
-    const asked = happens(cluster, 3 * MS, act(C1, ['send', 2, [['note', 'asked'], ['send', C1, [['note', 'answered']]]]]));
+    expect(since(cluster, 0).filter((line) => line.startsWith('start'))).toEqual([
+      'start n1',
+      'start n2',
+      'start c1',
+      'start c2',
+    ]);
+    const asked = happens(
+      cluster,
+      3 * MS,
+      act(C1, [
+        'send',
+        2,
+        [
+          ['note', 'asked'],
+          ['send', C1, [['note', 'answered']]],
+        ],
+      ]),
+    );
     expect(asked.filter((line) => line.startsWith('note'))).toEqual(['note n2 asked', 'note c1 answered']);
     expect(refusal(cluster, { type: 'restart', node: C1, disk: 'kept' })).toBe('c1 is up; crash it first');
     expect(happens(cluster, 4 * MS, { type: 'crash', node: C1, point: 'now' })).toEqual(['crash c1']);
     expect(refusal(cluster, act(C1))).toBe('c1 is down; restart it, or ask another');
-    expect(happens(cluster, 5 * MS, { type: 'restart', node: C1, disk: 'kept' })).toEqual(['start c1', 'note c1 up with []']);
+    expect(happens(cluster, 5 * MS, { type: 'restart', node: C1, disk: 'kept' })).toEqual([
+      'start c1',
+      'note c1 up with []',
+    ]);
     expect(refusal(cluster, act(18))).toBe('there is no c3; there are n1, n2, c1, c2');
   });
 
@@ -268,7 +348,9 @@ describe('clients', () => {
     expect(parted([1, 2, 3, 4, 5], [C1])).toBe('partition [[1,2,3,4,5,17],[16]]');
     expect(parted([1, 2, 3, 4, 5])).toBe('partition [[1,2,3,4,5,16,17]]');
     expect(refusal(cluster, { type: 'partition', groups: [[1, 2, 3, 4], [C1]] })).toBe('n5 is in no group');
-    expect(refusal(cluster, { type: 'partition', groups: [[1, 2, 3, 4, 5, 18]] })).toBe('c3 is not a node of this cluster');
+    expect(refusal(cluster, { type: 'partition', groups: [[1, 2, 3, 4, 5, 18]] })).toBe(
+      'c3 is not a node of this cluster',
+    );
   });
 
   it('can be deaf, mute and cut off by the knife; the bridge and the ring are drawn between servers', () => {
@@ -284,18 +366,25 @@ describe('clients', () => {
     expect(cut('one-way', 1)).toEqual(['n1→n2', 'n1→n3', 'n1→n4', 'n1→c1']);
     expect(cut('ring')).toEqual(['n1→n3', 'n2→n4', 'n3→n1', 'n4→n2']);
     expect(cut('bridge', 1)).not.toEqual([]);
-    expect(refusal(cluster, { type: 'cut-pattern', pattern: 'bridge', nodes: [C1] })).toBe('bridge is drawn between servers; c1 is a client');
+    expect(refusal(cluster, { type: 'cut-pattern', pattern: 'bridge', nodes: [C1] })).toBe(
+      'bridge is drawn between servers; c1 is a client',
+    );
   });
 });
 
 describe('a request', () => {
   it('is checked by the protocol, and refused for one that is down', () => {
-    const cluster = new InlineCluster(createHeader(protocolNamed('paxos'), { nodes: 2, seed: 1, client: { enabled: false } }));
+    const cluster = new InlineCluster(
+      createHeader(protocolNamed('paxos'), { nodes: 2, seed: 1, client: { enabled: false } }),
+    );
     expect(refusal(cluster, { type: 'request', node: 1, request: { type: 'dance' } })).toMatch(/^request\.type: /);
     const propose: Command = { type: 'request', node: 1, request: { type: 'propose', instance: 1, value: 'red' } };
     cluster.command(propose);
     cluster.runUntil(1);
-    expect(eventsOf(cluster.scheduler.log).find(({ type }) => type === 'request')).toMatchObject({ client: 'you', node: 1 });
+    expect(eventsOf(cluster.scheduler.log).find(({ type }) => type === 'request')).toMatchObject({
+      client: 'you',
+      node: 1,
+    });
     cluster.command({ type: 'crash', node: 1, point: 'now' });
     expect(refusal(cluster, propose)).toBe('n1 is down; restart it, or ask another');
   });

@@ -12,7 +12,9 @@ test('half a character is a replacement character, in runs of this engine', () =
 });
 
 test('a value with half a character is the same everywhere', () => {
-  const cluster = new InlineCluster(createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1, client: { enabled: false } }));
+  const cluster = new InlineCluster(
+    createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1, client: { enabled: false } }),
+  );
   const { log } = cluster.scheduler;
   const mark = log.mark();
   cluster.command({ type: 'propose', node: 1, value: 'heron \ud800' });

@@ -7,10 +7,17 @@ import { replay } from '../../../src/host/replay.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 
 const S = 1_000_000;
-const retire = (node: number, how: object = {}) => ({ type: 'retire', node, replace: false, cancel: false, ...how }) as const;
+const retire = (node: number, how: object = {}) =>
+  ({ type: 'retire', node, replace: false, cancel: false, ...how }) as const;
 
 function cluster(options: object = {}): InlineCluster {
-  const header = createHeader(protocolNamed('multipaxos'), { nodes: 5, clients: 1, seed: 7, config: { load: { sessions: 0 } }, ...options });
+  const header = createHeader(protocolNamed('multipaxos'), {
+    nodes: 5,
+    clients: 1,
+    seed: 7,
+    config: { load: { sessions: 0 } },
+    ...options,
+  });
   return new InlineCluster(header);
 }
 
@@ -98,7 +105,9 @@ describe('a server that is to leave', () => {
     for (let at = 1; at <= 60; at++) {
       run.runUntil(at * 500_000);
       if (at % 7 === 0) run.command({ type: 'crash', node: run.scheduler.roles.leader ?? 16, point: 'now' });
-      if (at % 7 === 2) for (const node of [1, 3, 4, 5, 16]) if (!run.scheduler.stateOf(node).up) run.command({ type: 'restart', node, disk: 'kept' });
+      if (at % 7 === 2)
+        for (const node of [1, 3, 4, 5, 16])
+          if (!run.scheduler.stateOf(node).up) run.command({ type: 'restart', node, disk: 'kept' });
       if (at === 30) run.command(retire(3));
     }
     run.runUntil(90 * S);

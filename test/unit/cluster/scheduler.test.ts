@@ -12,14 +12,29 @@ import { eventsOf } from '../../support/events.ts';
 import { puppet, puppetHeader, told, type Action } from '../../support/puppet.ts';
 
 const MS = 1000;
-const paxos = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 5, config: { roles: [['proposer', 'acceptor', 'learner'], ['acceptor', 'learner'], ['acceptor', 'learner']] } });
+const paxos = createHeader(protocolNamed('paxos'), {
+  nodes: 3,
+  seed: 5,
+  config: {
+    roles: [
+      ['proposer', 'acceptor', 'learner'],
+      ['acceptor', 'learner'],
+      ['acceptor', 'learner'],
+    ],
+  },
+});
 
 function puppets(nodes = 3, choices: Parameters<typeof puppetHeader>[1] = {}) {
   return new InlineCluster(puppetHeader(nodes, choices), { protocol: puppet });
 }
 
-const propose = (node: number, ...actions: Parameters<typeof told>): Command => ({ type: 'propose', node, value: told(...actions) });
-const brief = (event: RunEvent) => `${event.at} ${event.type} ${'node' in event ? `n${event.node}` : ''}${event.type === 'note' ? ` ${event.text}` : ''}`;
+const propose = (node: number, ...actions: Parameters<typeof told>): Command => ({
+  type: 'propose',
+  node,
+  value: told(...actions),
+});
+const brief = (event: RunEvent) =>
+  `${event.at} ${event.type} ${'node' in event ? `n${event.node}` : ''}${event.type === 'note' ? ` ${event.text}` : ''}`;
 
 describe('a command that cannot be carried out', () => {
   const refused: [string, Command, RegExp][] = [
@@ -31,9 +46,21 @@ describe('a command that cannot be carried out', () => {
     ['restarts a node that is up', { type: 'restart', node: 1, disk: 'erased' }, /n1 is up; crash it first/],
     ['restarts a node that is not there', { type: 'restart', node: 4, disk: 'kept' }, /there is no n4/],
     ['parts the nodes and leaves one out', { type: 'partition', groups: [[1], [2]] }, /n3 is in no group/],
-    ['sets a network that cannot be', { type: 'network', settings: { loss: { probability: 3 } } }, /network\.loss\.probability/],
-    ['has the client ask a node that is not there', { type: 'client', settings: { proposers: [1, 7] } }, /there is no n7/],
-    ['configures what there is not', { type: 'configure', config: { colour: 'red' } }, /config\.colour: there is no such field/],
+    [
+      'sets a network that cannot be',
+      { type: 'network', settings: { loss: { probability: 3 } } },
+      /network\.loss\.probability/,
+    ],
+    [
+      'has the client ask a node that is not there',
+      { type: 'client', settings: { proposers: [1, 7] } },
+      /there is no n7/,
+    ],
+    [
+      'configures what there is not',
+      { type: 'configure', config: { colour: 'red' } },
+      /config\.colour: there is no such field/,
+    ],
     ['is about the death of a node that is not there', { type: 'died', node: 8, error: '' }, /there is no n8/],
   ];
 
@@ -75,7 +102,12 @@ describe('a command that cannot be carried out', () => {
   });
 
   it('and what is no refusal is thrown on', () => {
-    const broken = { ...puppet, proposers: () => { throw new TypeError('broken'); } };
+    const broken = {
+      ...puppet,
+      proposers: () => {
+        throw new TypeError('broken');
+      },
+    };
     const script = [{ at: 1, command: { type: 'propose' as const, node: 1 } }];
     const scripted = new InlineCluster({ ...puppetHeader(1), script }, { protocol: broken });
     expect(() => scripted.runUntil(10)).toThrow(TypeError);
@@ -106,7 +138,11 @@ describe('the place of a command', () => {
     expect(place).toEqual({ at: 0, seq: 4 });
     cluster.runUntil(MS);
     expect(eventsOf(cluster.scheduler.log).map(brief)).toEqual([
-      '0 start n1', '0 note n1 up with []', '0 start n2', '0 note n2 up with []', '0 crash n3',
+      '0 start n1',
+      '0 note n1 up with []',
+      '0 start n2',
+      '0 note n2 up with []',
+      '0 crash n3',
     ]);
     expect(replay(cluster.run(), MS, { protocol: puppet }).digest).toBe(cluster.digest);
   });
@@ -128,7 +164,9 @@ describe('the order of events', () => {
       const cluster = puppets(3);
       cluster.runUntil(10);
       cluster.command(propose(3, ['send', 2, [['note', 'from n3']]], ['send', 1, [['note', 'from n3']]]));
-      cluster.command(propose(1, ['timer', 't', MS, [['note', 'timer']]], ['send', 2, [['note', 'from n1']]], ['send', 3, []]));
+      cluster.command(
+        propose(1, ['timer', 't', MS, [['note', 'timer']]], ['send', 2, [['note', 'from n1']]], ['send', 3, []]),
+      );
       cluster.command({ type: 'crash', node: 3, point: 'after-step' });
       advance(cluster);
       return cluster;
@@ -138,9 +176,20 @@ describe('the order of events', () => {
       while (cluster.step(2 * MS));
     });
     expect(single.digest).toBe(whole.digest);
-    expect(eventsOf(whole.scheduler.log).filter(({ at }) => at > 10).map(brief)).toEqual([
-      '1010 deliver n1', '1010 note n1 from n3', '1010 timer n1', '1010 note n1 timer',
-      '1010 deliver n2', '1010 note n2 from n1', '1010 deliver n2', '1010 note n2 from n3', '1010 lost ',
+    expect(
+      eventsOf(whole.scheduler.log)
+        .filter(({ at }) => at > 10)
+        .map(brief),
+    ).toEqual([
+      '1010 deliver n1',
+      '1010 note n1 from n3',
+      '1010 timer n1',
+      '1010 note n1 timer',
+      '1010 deliver n2',
+      '1010 note n2 from n1',
+      '1010 deliver n2',
+      '1010 note n2 from n3',
+      '1010 lost ',
     ]);
   });
 
@@ -164,10 +213,26 @@ describe('the order of events', () => {
       };
     });
     whole.runUntil(10);
-    expect(windows).toEqual([[false, 1, 3], [false, 1, 2], [false, 1, 2]]);
-    expect(eventsOf(whole.scheduler.log).filter(({ at }) => at === 2).map(brief)).toEqual([
-      '2 deliver n1', '2 send n1', '2 deliver n1', '2 note n1 home',
-      '2 deliver n1', '2 send n1', '2 deliver n1', '2 note n1 home', '2 deliver n2', '2 note n2 too',
+    expect(windows).toEqual([
+      [false, 1, 3],
+      [false, 1, 2],
+      [false, 1, 2],
+    ]);
+    expect(
+      eventsOf(whole.scheduler.log)
+        .filter(({ at }) => at === 2)
+        .map(brief),
+    ).toEqual([
+      '2 deliver n1',
+      '2 send n1',
+      '2 deliver n1',
+      '2 note n1 home',
+      '2 deliver n1',
+      '2 send n1',
+      '2 deliver n1',
+      '2 note n1 home',
+      '2 deliver n2',
+      '2 note n2 too',
     ]);
     const single = play((cluster) => {
       while (cluster.step(10));
@@ -200,7 +265,14 @@ describe('an output that is none', () => {
   ])('%j is refused', (bytes, reason) => {
     const scheduler = new Scheduler(puppetHeader(1), puppet);
     const window = scheduler.plan(MS, false)!;
-    const output = { node: 1, bytes: Uint8Array.from(bytes), nextDue: Infinity, blockedUntil: 0, busy: false, view: null };
+    const output = {
+      node: 1,
+      bytes: Uint8Array.from(bytes),
+      nextDue: Infinity,
+      blockedUntil: 0,
+      busy: false,
+      view: null,
+    };
     expect(() => scheduler.merge(window, [output])).toThrow(reason);
   });
 });

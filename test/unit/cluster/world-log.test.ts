@@ -27,32 +27,102 @@ function goOn(world: World, ...events: UnnumberedEvent[]): World {
 
 const fold = (...events: UnnumberedEvent[]): World => goOn(createWorld(header), ...events);
 
-const lead = (at: number, node: number, round: number, on = true): UnnumberedEvent => ({ at, type: 'lead', node, rank: { round, node }, on });
-const crash = (at: number, node: number): UnnumberedEvent => ({ at, type: 'crash', node, point: 'now', error: '' });
-const send = (packet: number, kind: number): UnnumberedEvent => ({ at: 1, type: 'send', node: 1, packet, to: 2, due: 9, kind, body: new Uint8Array() });
-const learned = (slot: number, sort: 'command' | 'no-op' | 'members' = 'command'): UnnumberedEvent => ({
-  at: 5, type: 'chosen', node: 1, slot, value: `value ${slot}`, rank: { round: 1, node: 1 }, quorum: [1, 2], sort,
+const lead = (at: number, node: number, round: number, on = true): UnnumberedEvent => ({
+  at,
+  type: 'lead',
+  node,
+  rank: { round, node },
+  on,
 });
-const invoke = (at: number, sequence: number, client = C1): UnnumberedEvent => ({ at, type: 'invoke', node: client, session: 7, sequence, operation: '{"type":"begin"}' });
-const answer = (at: number, sequence: number, client = C1): UnnumberedEvent => ({ at, type: 'return', node: client, session: 7, sequence, result: '{"type":"done"}' });
+const crash = (at: number, node: number): UnnumberedEvent => ({ at, type: 'crash', node, point: 'now', error: '' });
+const send = (packet: number, kind: number): UnnumberedEvent => ({
+  at: 1,
+  type: 'send',
+  node: 1,
+  packet,
+  to: 2,
+  due: 9,
+  kind,
+  body: new Uint8Array(),
+});
+const learned = (slot: number, sort: 'command' | 'no-op' | 'members' = 'command'): UnnumberedEvent => ({
+  at: 5,
+  type: 'chosen',
+  node: 1,
+  slot,
+  value: `value ${slot}`,
+  rank: { round: 1, node: 1 },
+  quorum: [1, 2],
+  sort,
+});
+const invoke = (at: number, sequence: number, client = C1): UnnumberedEvent => ({
+  at,
+  type: 'invoke',
+  node: client,
+  session: 7,
+  sequence,
+  operation: '{"type":"begin"}',
+});
+const answer = (at: number, sequence: number, client = C1): UnnumberedEvent => ({
+  at,
+  type: 'return',
+  node: client,
+  session: 7,
+  sequence,
+  result: '{"type":"done"}',
+});
 
 describe('who is there', () => {
   it('are the servers and the clients of the header, and who was added and not taken away', () => {
     const world = fold();
     expect([...world.nodes.keys()]).toEqual([1, 2, 3, 16, 17]);
     expect(world.groups).toEqual([[1, 2, 3, 16, 17]]);
-    goOn(world, { at: 1, type: 'added', node: 4, groups: [[1, 2, 3, 4], [16, 17]] }, { at: 1, type: 'start', node: 4, incarnation: 1, disk: 'new' });
+    goOn(
+      world,
+      {
+        at: 1,
+        type: 'added',
+        node: 4,
+        groups: [
+          [1, 2, 3, 4],
+          [16, 17],
+        ],
+      },
+      { at: 1, type: 'start', node: 4, incarnation: 1, disk: 'new' },
+    );
     expect(world.nodes.get(4)).toMatchObject({ up: true, incarnation: 1, disk: 'new', applied: 0, view: null });
-    expect(world.groups).toEqual([[1, 2, 3, 4], [16, 17]]);
-    goOn(world, { at: 2, type: 'removed', node: 1, groups: [[2, 3, 4], [16, 17]] });
+    expect(world.groups).toEqual([
+      [1, 2, 3, 4],
+      [16, 17],
+    ]);
+    goOn(world, {
+      at: 2,
+      type: 'removed',
+      node: 1,
+      groups: [
+        [2, 3, 4],
+        [16, 17],
+      ],
+    });
     expect([...world.nodes.keys()]).toEqual([2, 3, 16, 17, 4]);
-    expect(() => goOn(world, { at: 3, type: 'start', node: 1, incarnation: 2, disk: 'kept' })).toThrow('n1 is not a node of this run');
+    expect(() => goOn(world, { at: 3, type: 'start', node: 1, incarnation: 2, disk: 'kept' })).toThrow(
+      'n1 is not a node of this run',
+    );
   });
 
   it('forget, with a server that is taken away, its cuts and the settings of its links', () => {
     const { network } = header;
     const world = fold(
-      { at: 1, type: 'cut', links: [{ from: 1, to: 2 }, { from: 2, to: 3 }, { from: C1, to: 2 }, { from: C1, to: 3 }] },
+      {
+        at: 1,
+        type: 'cut',
+        links: [
+          { from: 1, to: 2 },
+          { from: 2, to: 3 },
+          { from: C1, to: 2 },
+          { from: C1, to: 3 },
+        ],
+      },
       { at: 1, type: 'link', from: 2, to: C1, settings: network },
       { at: 1, type: 'link', from: C1, to: 3, settings: network },
       { at: 2, type: 'removed', node: 2, groups: [[1, 3, 16, 17]] },
@@ -63,7 +133,14 @@ describe('who is there', () => {
 
 describe('terms of office', () => {
   it('begin, and end by word, by another of the same node, or by a crash; nobody else ends them', () => {
-    const world = fold(lead(10, 1, 1), lead(20, 2, 2), lead(30, 1, 1, false), lead(40, 2, 4), crash(50, 2), crash(60, 3));
+    const world = fold(
+      lead(10, 1, 1),
+      lead(20, 2, 2),
+      lead(30, 1, 1, false),
+      lead(40, 2, 4),
+      crash(50, 2),
+      crash(60, 3),
+    );
     expect(world.terms).toEqual([
       { node: 1, rank: { round: 1, node: 1 }, from: 10, seq: 0, until: 30, untilSeq: 2 },
       { node: 2, rank: { round: 2, node: 2 }, from: 20, seq: 1, until: 40, untilSeq: 3 },
@@ -72,7 +149,11 @@ describe('terms of office', () => {
     expect(goOn(world, lead(70, 3, 9, false)).terms).toHaveLength(3);
   });
 
-  it.each([['multipaxos', 'n2 with 3.2'], ['raft', 'n2 in term 3'], ['zab', 'n2 in epoch 3']])('differ between branches in the words of %s', (protocol, b) => {
+  it.each([
+    ['multipaxos', 'n2 with 3.2'],
+    ['raft', 'n2 in term 3'],
+    ['zab', 'n2 in epoch 3'],
+  ])('differ between branches in the words of %s', (protocol, b) => {
     const start = (): World => createWorld(createHeader(protocolNamed(protocol), { nodes: 3, seed: 1 }));
     expect(differencesOf(start(), goOn(start(), lead(10, 2, 3)))).toEqual([{ what: 'Leader', a: 'nobody', b }]);
   });
@@ -94,7 +175,8 @@ describe('terms of office', () => {
 describe('what a state machine has taken in', () => {
   it('goes up to a slot, and back to nothing when the server crashes', () => {
     const world = fold(
-      { at: 1, type: 'apply', node: 2, from: 1, to: 3, by: 'log' }, { at: 2, type: 'apply', node: 2, from: 4, to: 90, by: 'snapshot' },
+      { at: 1, type: 'apply', node: 2, from: 1, to: 3, by: 'log' },
+      { at: 2, type: 'apply', node: 2, from: 4, to: 90, by: 'snapshot' },
       { at: 2, type: 'apply', node: 3, from: 1, to: 1, by: 'log' },
     );
     expect([1, 2, 3].map((node) => world.nodes.get(node)!.applied)).toEqual([0, 90, 1]);
@@ -105,7 +187,13 @@ describe('what a state machine has taken in', () => {
 
 describe('the members', () => {
   it('are those of the highest slot that anybody has learned of', () => {
-    const told = (node: number, slot: number, members: number[]): UnnumberedEvent => ({ at: slot, type: 'members', node, slot, members });
+    const told = (node: number, slot: number, members: number[]): UnnumberedEvent => ({
+      at: slot,
+      type: 'members',
+      node,
+      slot,
+      members,
+    });
     const world = fold();
     expect(world.members).toBeNull();
     goOn(world, told(1, 10, [1, 2]), told(2, 30, [2, 3]), told(3, 20, [1, 2, 3]), told(1, 30, [9]), crash(40, 2));
@@ -116,7 +204,10 @@ describe('the members', () => {
 describe('special slots', () => {
   it('are those that hold no command, the latest of them, whatever is let go of', () => {
     const world = fold(learned(1), learned(2, 'no-op'), learned(3, 'members'), learned(4));
-    expect([...world.special]).toEqual([[2, 'no-op'], [3, 'members']]);
+    expect([...world.special]).toEqual([
+      [2, 'no-op'],
+      [3, 'members'],
+    ]);
     expect(world.chosen.get(2)).toMatchObject({ sort: 'no-op' });
     goOn(world, ...Array.from({ length: SPECIAL_KEPT_MAX }, (_, i) => learned(5 + i, 'no-op')));
     expect(world.special.size).toBe(SPECIAL_KEPT_MAX);
@@ -129,7 +220,14 @@ describe('operations', () => {
     const world = fold(invoke(10, 1), invoke(11, 1, C1 + 1), invoke(20, 2), answer(30, 1));
     expect([...world.operations.keys()]).toEqual(['16.7.1', '17.7.1', '16.7.2']);
     expect(world.operations.get(operationKey({ client: C1, session: 7, sequence: 1 }))).toEqual({
-      client: C1, session: 7, sequence: 1, operation: '{"type":"begin"}', result: '{"type":"done"}', from: 10, until: 30, lost: false,
+      client: C1,
+      session: 7,
+      sequence: 1,
+      operation: '{"type":"begin"}',
+      result: '{"type":"done"}',
+      from: 10,
+      until: 30,
+      lost: false,
     });
     expect(world.operations.get('16.7.2')).toMatchObject({ result: null, until: null });
     expect(world.counters).toMatchObject({ invoked: 3, returned: 1 });
@@ -144,7 +242,11 @@ describe('operations', () => {
     const world = fold(invoke(0, 1));
     for (let i = 2; i <= OPERATIONS_KEPT_MAX + 50; i++) goOn(world, invoke(i, i), answer(i, i));
     expect(world.operations.size).toBe(OPERATIONS_KEPT_MAX);
-    expect([world.operations.has('16.7.1'), world.operations.has('16.7.51'), world.operations.has('16.7.52')]).toEqual([true, false, true]);
+    expect([world.operations.has('16.7.1'), world.operations.has('16.7.51'), world.operations.has('16.7.52')]).toEqual([
+      true,
+      false,
+      true,
+    ]);
     // An answer to one that was let go is counted, and does not bring it back.
     goOn(world, answer(900, 20));
     expect([world.operations.has('16.7.20'), world.counters.returned]).toEqual([false, OPERATIONS_KEPT_MAX + 50]);
@@ -158,15 +260,35 @@ describe('operations', () => {
 
 describe('two worlds forked from one', () => {
   it('go on apart', () => {
-    const world = fold(lead(1, 1, 1), invoke(1, 1), learned(1, 'no-op'), { at: 2, type: 'apply', node: 1, from: 1, to: 1, by: 'log' });
+    const world = fold(lead(1, 1, 1), invoke(1, 1), learned(1, 'no-op'), {
+      at: 2,
+      type: 'apply',
+      node: 1,
+      from: 1,
+      to: 1,
+      by: 'log',
+    });
     const fork = forkWorld(world);
     const before = structuredClone(fork);
     goOn(world, answer(3, 1), invoke(3, 2), crash(4, C1), lead(5, 2, 2), lead(6, 1, 1, false), learned(2, 'members'));
-    goOn(world, { at: 7, type: 'members', node: 1, slot: 9, members: [1] }, { at: 7, type: 'apply', node: 1, from: 2, to: 2, by: 'log' });
-    goOn(world, { at: 8, type: 'added', node: 4, groups: [[1, 2, 3, 4, 16, 17]] }, { at: 9, type: 'removed', node: 3, groups: [[1, 2, 4, 16, 17]] });
+    goOn(
+      world,
+      { at: 7, type: 'members', node: 1, slot: 9, members: [1] },
+      { at: 7, type: 'apply', node: 1, from: 2, to: 2, by: 'log' },
+    );
+    goOn(
+      world,
+      { at: 8, type: 'added', node: 4, groups: [[1, 2, 3, 4, 16, 17]] },
+      { at: 9, type: 'removed', node: 3, groups: [[1, 2, 4, 16, 17]] },
+    );
     expect(fork).toEqual(before);
     const later = structuredClone(world);
-    goOn(fork, answer(3, 1), crash(4, 1), lead(5, 3, 3), learned(2), { at: 7, type: 'removed', node: 2, groups: [[1, 3, 16, 17]] });
+    goOn(fork, answer(3, 1), crash(4, 1), lead(5, 3, 3), learned(2), {
+      at: 7,
+      type: 'removed',
+      node: 2,
+      groups: [[1, 3, 16, 17]],
+    });
     expect(world).toEqual(later);
   });
 });
@@ -180,7 +302,10 @@ it('the world of random runs of a log agrees with what the engine knows', () => 
     const { scheduler, views } = cluster;
     const world = createWorld(bare);
     for (const event of eventsOf(scheduler.log)) applyEvent(world, event);
-    expect([...world.nodes.keys()].sort((a, b) => a - b), `seed ${seed}`).toEqual(scheduler.actors);
+    expect(
+      [...world.nodes.keys()].sort((a, b) => a - b),
+      `seed ${seed}`,
+    ).toEqual(scheduler.actors);
     expect(world.groups).toEqual(scheduler.router.groups);
     expect(world.cuts.size).toBe(scheduler.router.save().reach.cuts.length);
     expect([...world.links.keys()].length).toBe(scheduler.router.ownLinks().length);
@@ -192,7 +317,9 @@ it('the world of random runs of a log agrees with what the engine knows', () => 
       if (view.replica !== undefined) expect(applied, `seed ${seed}, n${node}`).toBe(view.replica.applied);
       const leads = world.terms.some((term) => term.node === node && term.until === null);
       expect(leads, `seed ${seed}, n${node}`).toBe(view.leading);
-      const waiting = [...world.operations.values()].filter((one) => one.client === node && one.result === null && !one.lost);
+      const waiting = [...world.operations.values()].filter(
+        (one) => one.client === node && one.result === null && !one.lost,
+      );
       if (view.client !== undefined) expect(waiting.length, `seed ${seed}`).toBe(view.client.waitingCount);
     }
   }

@@ -24,15 +24,42 @@ function fold(...events: UnnumberedEvent[]): World {
   return world;
 }
 
-const start = (node: number, incarnation = 1): UnnumberedEvent => ({ at: 0, type: 'start', node, incarnation, disk: 'new' });
-const send = (packet: number, due: number): UnnumberedEvent => ({ at: 1, type: 'send', node: 1, packet, to: 2, due, kind: 2, body: new Uint8Array([packet]) });
+const start = (node: number, incarnation = 1): UnnumberedEvent => ({
+  at: 0,
+  type: 'start',
+  node,
+  incarnation,
+  disk: 'new',
+});
+const send = (packet: number, due: number): UnnumberedEvent => ({
+  at: 1,
+  type: 'send',
+  node: 1,
+  packet,
+  to: 2,
+  due,
+  kind: 2,
+  body: new Uint8Array([packet]),
+});
 const chosen = (node: number, value = 'red', quorum = [1, 2], slot = 1): UnnumberedEvent => ({
-  at: 9, type: 'chosen', node, slot, value, rank: { round: 1, node: 1 }, quorum, sort: 'command',
+  at: 9,
+  type: 'chosen',
+  node,
+  slot,
+  value,
+  rank: { round: 1, node: 1 },
+  quorum,
+  sort: 'command',
 });
 /** An acceptor saves its vote, in a ballot of n1. */
 const vote = (node: number, value = 'red', slot = 1, round = 1): UnnumberedEvent => {
   const ballot = { round, node: 1 };
-  return { at: 8, type: 'save', node, records: [slotRecord(slot, { promised: ballot, acceptedBallot: ballot, acceptedValue: value })] };
+  return {
+    at: 8,
+    type: 'save',
+    node,
+    records: [slotRecord(slot, { promised: ballot, acceptedBallot: ballot, acceptedValue: value })],
+  };
 };
 const crash = (node: number, error = ''): UnnumberedEvent => ({ at: 10, type: 'crash', node, point: 'now', error });
 
@@ -49,9 +76,20 @@ describe('nodes', () => {
 
   it('have timers until they fire, are cancelled, are set anew or the node crashes', () => {
     const set = (name: string, due: number): UnnumberedEvent => ({ at: 3, type: 'setTimer', node: 1, name, due });
-    const world = fold(start(1), set('a', 10), set('b', 20), set('c', 30), set('a', 15), { at: 10, type: 'timer', node: 1, name: 'b' }, {
-      at: 10, type: 'cancelTimer', node: 1, name: 'c',
-    });
+    const world = fold(
+      start(1),
+      set('a', 10),
+      set('b', 20),
+      set('c', 30),
+      set('a', 15),
+      { at: 10, type: 'timer', node: 1, name: 'b' },
+      {
+        at: 10,
+        type: 'cancelTimer',
+        node: 1,
+        name: 'c',
+      },
+    );
     expect([...world.nodes.get(1)!.timers]).toEqual([['a', { setAt: 3, due: 15 }]]);
     applyEvent(world, { seq: 7, ...crash(1) } as never);
     expect(world.nodes.get(1)!.timers.size).toBe(0);
@@ -83,14 +121,37 @@ describe('nodes', () => {
 describe('packets', () => {
   it('are in flight from when they are sent until they arrive or are lost', () => {
     const world = fold(
-      start(1), send(1, 50), send(2, 60), send(3, 70), { at: 1, type: 'duplicate', packet: 4, of: 3, due: 65 },
-      { at: 50, type: 'deliver', node: 2, packet: 1 }, { at: 55, type: 'lost', packet: 2, cause: 'cut', progress: 0.5 },
+      start(1),
+      send(1, 50),
+      send(2, 60),
+      send(3, 70),
+      { at: 1, type: 'duplicate', packet: 4, of: 3, due: 65 },
+      { at: 50, type: 'deliver', node: 2, packet: 1 },
+      { at: 55, type: 'lost', packet: 2, cause: 'cut', progress: 0.5 },
     );
     expect([...world.packets.keys()]).toEqual([3, 4]);
-    expect(world.packets.get(4)).toMatchObject({ from: 1, to: 2, kind: 2, sentAt: 1, due: 65, duplicateOf: 3, body: new Uint8Array([3]) });
+    expect(world.packets.get(4)).toMatchObject({
+      from: 1,
+      to: 2,
+      kind: 2,
+      sentAt: 1,
+      due: 65,
+      duplicateOf: 3,
+      body: new Uint8Array([3]),
+    });
     expect(world.packets.get(3)!.duplicateOf).toBeNull();
-    expect(world.counters).toEqual({ sent: 3, delivered: 1, duplicated: 1, byKind: [undefined, undefined, 3], lost: { loss: 0, cut: 1, dead: 0, corrupt: 0, queue: 0, dropped: 0, broken: 0 }, invoked: 0, returned: 0 });
-    expect(() => applyEvent(world, { seq: 7, at: 60, type: 'duplicate', packet: 5, of: 1, due: 70 })).toThrow('packet 1 was duplicated');
+    expect(world.counters).toEqual({
+      sent: 3,
+      delivered: 1,
+      duplicated: 1,
+      byKind: [undefined, undefined, 3],
+      lost: { loss: 0, cut: 1, dead: 0, corrupt: 0, queue: 0, dropped: 0, broken: 0 },
+      invoked: 0,
+      returned: 0,
+    });
+    expect(() => applyEvent(world, { seq: 7, at: 60, type: 'duplicate', packet: 5, of: 1, due: 70 })).toThrow(
+      'packet 1 was duplicated',
+    );
   });
 });
 
@@ -104,7 +165,10 @@ describe('what is chosen', () => {
     applyEvent(world, { seq: 4, ...crash(1) } as never);
     expect([...known().knownTo.keys()]).toEqual([2]);
     applyEvent(world, { seq: 5, ...chosen(1), at: 20 } as never);
-    expect([...known().knownTo]).toEqual([[2, 9], [1, 20]]);
+    expect([...known().knownTo]).toEqual([
+      [2, 9],
+      [1, 20],
+    ]);
     // Worlds of different moments share it.
     expect([...before.knownTo.keys()]).toEqual([1, 2]);
   });
@@ -122,14 +186,22 @@ describe('what is chosen', () => {
     const world = fold(vote(1), vote(2, 'red', 2), vote(1), vote(1, 'red', 1, 2));
     expect(world.chosen.size).toBe(0);
     const [decided] = applyEvent(world, { ...vote(3), seq: 4 } as never);
-    expect(decided).toMatchObject({ slot: 1, value: 'red', quorum: [1, 3], seq: 4, learnedFirst: null, knownTo: new Map() });
+    expect(decided).toMatchObject({
+      slot: 1,
+      value: 'red',
+      quorum: [1, 3],
+      seq: 4,
+      learnedFirst: null,
+      knownTo: new Map(),
+    });
     expect(applyEvent(world, { ...vote(2), seq: 5 } as never)).toEqual([]);
     expect([world.chosenCount, acceptedBy(world.votes!, 1, 'red')]).toEqual([1, [1, 2, 3]]);
     expect(acceptedBy(world.votes!, 1, 'blue')).toEqual([]);
   });
 
   it('counts a vote when the disk says that it is saved: a slow one later, a full one never, one that lies at once', () => {
-    const fault = (name: string, settings: object): UnnumberedEvent => ({ at: 1, type: 'fault', node: 2, fault: name, settings } as UnnumberedEvent);
+    const fault = (name: string, settings: object): UnnumberedEvent =>
+      ({ at: 1, type: 'fault', node: 2, fault: name, settings }) as UnnumberedEvent;
     const chosenBy = (...events: UnnumberedEvent[]) => [...fold(start(1), start(2), vote(1), ...events).chosen.keys()];
     const slow = fault('slow-disk', { sync: 1000 });
     expect(chosenBy(slow, vote(2))).toEqual([]);
@@ -145,16 +217,23 @@ describe('what is chosen', () => {
   });
 
   it('against another value is a conflict', () => {
-    expect(fold(chosen(1), chosen(3, 'blue')).chosen.get(1)).toMatchObject({ value: 'red', conflict: { value: 'blue', nodes: [3] } });
+    expect(fold(chosen(1), chosen(3, 'blue')).chosen.get(1)).toMatchObject({
+      value: 'red',
+      conflict: { value: 'blue', nodes: [3] },
+    });
     // Every learner that takes the other value to be chosen is told apart from those that do not.
-    expect(fold(chosen(1), chosen(3, 'blue'), chosen(2, 'blue')).chosen.get(1)!.conflict).toEqual({ value: 'blue', nodes: [2, 3] });
+    expect(fold(chosen(1), chosen(3, 'blue'), chosen(2, 'blue')).chosen.get(1)!.conflict).toEqual({
+      value: 'blue',
+      nodes: [2, 3],
+    });
     expect(fold(chosen(1), chosen(3, 'blue'), chosen(3)).chosen.get(1)!.conflict).toEqual({ value: 'blue', nodes: [] });
   });
 
   it('is kept for a bounded number of slots, those in conflict always', () => {
     const world = fold(chosen(1, 'red'), chosen(2, 'blue'));
     let seq = 2;
-    const learn = (node: number, slot: number) => applyEvent(world, { seq: seq++, ...chosen(node, 'red', [], slot) } as never);
+    const learn = (node: number, slot: number) =>
+      applyEvent(world, { seq: seq++, ...chosen(node, 'red', [], slot) } as never);
     for (let slot = 2; slot <= CHOSEN_KEPT_MAX + 10; slot++) learn(1, slot);
     expect(world.chosen.size).toBe(CHOSEN_KEPT_MAX);
     expect(world.chosenCount).toBe(CHOSEN_KEPT_MAX + 10);
@@ -170,9 +249,20 @@ describe('what is chosen', () => {
 
 describe('the rest', () => {
   it('requests wait until they are answered or their node crashes', () => {
-    const request = (id: number, node: number): UnnumberedEvent => ({ at: 2, type: 'request', node, request: id, client: 'you', body: '{}' });
+    const request = (id: number, node: number): UnnumberedEvent => ({
+      at: 2,
+      type: 'request',
+      node,
+      request: id,
+      client: 'you',
+      body: '{}',
+    });
     const world = fold(start(1), request(1, 1), request(2, 1), request(3, 2), {
-      at: 3, type: 'reply', node: 1, request: 1, reply: { ok: true, text: 'done' },
+      at: 3,
+      type: 'reply',
+      node: 1,
+      request: 1,
+      reply: { ok: true, text: 'done' },
     });
     expect([...world.requests.keys()]).toEqual([2, 3]);
     applyEvent(world, { seq: 5, ...crash(1) } as never);
@@ -184,9 +274,12 @@ describe('the rest', () => {
     const network = { ...header.network, loss: { probability: 1 } };
     const config = { ...(header.config as object), backoff: false };
     const world = fold(
-      { at: 1, type: 'partition', groups: [[1], [2, 3]] }, { at: 1, type: 'network', settings: network },
-      { at: 1, type: 'client', settings }, { at: 1, type: 'configure', config },
-      { at: 2, type: 'note', node: 1, text: '' }, { at: 2, type: 'save', node: 1, records: [] },
+      { at: 1, type: 'partition', groups: [[1], [2, 3]] },
+      { at: 1, type: 'network', settings: network },
+      { at: 1, type: 'client', settings },
+      { at: 1, type: 'configure', config },
+      { at: 2, type: 'note', node: 1, text: '' },
+      { at: 2, type: 'save', node: 1, records: [] },
     );
     expect(world).toMatchObject({ groups: [[1], [2, 3]], network, client: settings, config, seq: 6, at: 2 });
   });

@@ -37,11 +37,14 @@ commands:
   expect(one!.header.config).toMatchObject({ electionMin: 9_000_000 });
   expect(other!.header.config).not.toMatchObject({ electionMin: 9_000_000 });
   expect(other!.header.mutant).toBe('vote-not-stored');
-  for (const field of ['seed', 'nodes', 'network', 'script'] as const) expect(one!.header[field]).toEqual(other!.header[field]);
+  for (const field of ['seed', 'nodes', 'network', 'script'] as const)
+    expect(one!.header[field]).toEqual(other!.header[field]);
 });
 
 test('a proposal goes to a log as what a client writes', () => {
-  const [paxos, raft, multipaxos] = startsOf(`${three}commands:\n  - { at: 1 s, type: propose, node: n2, value: red }\n`);
+  const [paxos, raft, multipaxos] = startsOf(
+    `${three}commands:\n  - { at: 1 s, type: propose, node: n2, value: red }\n`,
+  );
   expect(paxos!.header.script).toEqual([{ at: 1_000_000, command: { type: 'propose', node: 2, value: 'red' } }]);
   const written = { type: 'operate', operation: { type: 'put', key: 'x', value: 'red' }, server: 2 };
   expect(raft!.header.script).toEqual([{ at: 1_000_000, command: { type: 'request', node: 16, request: written } }]);
@@ -49,16 +52,58 @@ test('a proposal goes to a log as what a client writes', () => {
 });
 
 test('clients are left out of islands where there are none', () => {
-  const [paxos, raft] = startsOf(`${three}clients: 1\ncommands:\n  - { at: 1 s, type: partition, groups: [[n1, n2, n3, c1], [n4, n5]] }\n`);
-  expect(paxos!.header).toMatchObject({ clients: 0, script: [{ command: { groups: [[1, 2, 3], [4, 5]] } }] });
-  expect(raft!.header).toMatchObject({ clients: 1, script: [{ command: { groups: [[1, 2, 3, 16], [4, 5]] } }] });
+  const [paxos, raft] = startsOf(
+    `${three}clients: 1\ncommands:\n  - { at: 1 s, type: partition, groups: [[n1, n2, n3, c1], [n4, n5]] }\n`,
+  );
+  expect(paxos!.header).toMatchObject({
+    clients: 0,
+    script: [
+      {
+        command: {
+          groups: [
+            [1, 2, 3],
+            [4, 5],
+          ],
+        },
+      },
+    ],
+  });
+  expect(raft!.header).toMatchObject({
+    clients: 1,
+    script: [
+      {
+        command: {
+          groups: [
+            [1, 2, 3, 16],
+            [4, 5],
+          ],
+        },
+      },
+    ],
+  });
 });
 
 test.each([
-  ['what a protocol has no word for', `${three}commands:\n  - { at: 1 s, type: request, node: c1, request: { type: operate, operation: put x = 1 } }\n`, 'line 8: commands[0] is for a client, and Single-decree Paxos has none'],
-  ['a place in a log', `${three}commands:\n  - { at: 1 s, type: propose, node: n1, value: red, slot: 3 }\n`, 'line 8: commands[0] must leave the slot out: in a log the leader decides where a value goes (Raft, Multi-Paxos)'],
-  ['a setting, at its entry', `${head}compare:\n  - protocol: raft\n  - protocol: raft\n    config: { window: 3 }\n`, 'line 6: compare[1].config'],
-  ['what is wrong for all, once', `${three}nodes: 40\n`, 'test.yaml, line 7: nodes must be a whole number from 1 to 15, not 40'],
+  [
+    'what a protocol has no word for',
+    `${three}commands:\n  - { at: 1 s, type: request, node: c1, request: { type: operate, operation: put x = 1 } }\n`,
+    'line 8: commands[0] is for a client, and Single-decree Paxos has none',
+  ],
+  [
+    'a place in a log',
+    `${three}commands:\n  - { at: 1 s, type: propose, node: n1, value: red, slot: 3 }\n`,
+    'line 8: commands[0] must leave the slot out: in a log the leader decides where a value goes (Raft, Multi-Paxos)',
+  ],
+  [
+    'a setting, at its entry',
+    `${head}compare:\n  - protocol: raft\n  - protocol: raft\n    config: { window: 3 }\n`,
+    'line 6: compare[1].config',
+  ],
+  [
+    'what is wrong for all, once',
+    `${three}nodes: 40\n`,
+    'test.yaml, line 7: nodes must be a whole number from 1 to 15, not 40',
+  ],
   ['one protocol', `${head}compare:\n  - protocol: raft\n`, 'compare must be a list of 2 to 4 entries'],
   ['settings for nobody', `${three}config: { nacks: true }\n`, 'line 7: config belongs to each entry of "compare"'],
   ['a scenario', `${head}protocol: raft\n`, 'there is nothing to compare'],
@@ -77,5 +122,7 @@ test('the example of the manual does what it says', () => {
 });
 
 test('a scenario of one run says where a comparison belongs', () => {
-  expect(() => parseScenario(three, 'a.yaml')).toThrow('a.yaml, line 4: the file compares several protocols: synod compare a.yaml');
+  expect(() => parseScenario(three, 'a.yaml')).toThrow(
+    'a.yaml, line 4: the file compares several protocols: synod compare a.yaml',
+  );
 });

@@ -10,7 +10,10 @@ const page = readFileSync(join(import.meta.dirname, '../../../docs/compare.md'),
 function cells(heading: string, title: string): readonly string[] {
   const table = page.slice(page.indexOf(heading));
   const line = table.split('\n').find((one) => one.startsWith(`| ${title} |`))!;
-  return line.split('|').slice(2, -1).map((cell) => cell.trim());
+  return line
+    .split('|')
+    .slice(2, -1)
+    .map((cell) => cell.trim());
 }
 
 describe('a decision', () => {
@@ -18,7 +21,11 @@ describe('a decision', () => {
     const costs = SERVERS.map((servers) => decisionCost(protocol, servers));
     const [{ delays, all }] = costs as [(typeof costs)[number]];
     for (const cost of costs) expect(cost).toMatchObject({ delays, all });
-    expect(cells('## What a decision costs', title).slice(0, 3)).toEqual([costs.map(({ messages }) => messages).join(', '), String(delays), all === null ? 'later' : String(all)]);
+    expect(cells('## What a decision costs', title).slice(0, 3)).toEqual([
+      costs.map(({ messages }) => messages).join(', '),
+      String(delays),
+      all === null ? 'later' : String(all),
+    ]);
   });
 
   test('takes as many messages as follow from its steps', () => {
@@ -34,7 +41,10 @@ describe('a decision', () => {
 
 test.each(LED)('a first leader of %s', (protocol) => {
   const costs = SERVERS.map((servers) => electionCost(protocol, servers));
-  expect(cells('**A first leader**', PROTOCOLS[protocol]).slice(0, 2)).toEqual([costs.map(({ messages }) => messages).join(', '), String(costs[0]!.delays)]);
+  expect(cells('**A first leader**', PROTOCOLS[protocol]).slice(0, 2)).toEqual([
+    costs.map(({ messages }) => messages).join(', '),
+    String(costs[0]!.delays),
+  ]);
   if (protocol === 'zab') return;
   const polite = electionCost(protocol, 5, false);
   expect(polite).toEqual({ messages: 2 * costs[1]!.messages, delays: 2 * costs[1]!.delays });

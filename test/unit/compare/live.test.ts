@@ -1,4 +1,6 @@
-/** Clusters that are watched together: faults strike them at the same virtual time, and each stays a run that replays. */
+/**
+ * Clusters that are watched together: faults strike them at the same virtual time, and each stays a run that replays.
+ */
 import { beforeEach, expect, test } from 'vitest';
 import type { Command } from '../../../src/cluster/commands.ts';
 import { createHeader } from '../../../src/cluster/run.ts';
@@ -11,7 +13,11 @@ import { comparisonText } from '../../../src/scenario/comparison-text.ts';
 import { parseComparison } from '../../../src/scenario/comparison.ts';
 
 const names = ['paxos', 'raft', 'multipaxos'];
-const starts = names.map((name) => ({ title: name, header: createHeader(protocolNamed(name), { nodes: 5, seed: 4 }), expected: null }));
+const starts = names.map((name) => ({
+  title: name,
+  header: createHeader(protocolNamed(name), { nodes: 5, seed: 4 }),
+  expected: null,
+}));
 
 let wall: number;
 let told: FromLive[];
@@ -20,7 +26,13 @@ let live: LiveComparison;
 beforeEach(() => {
   wall = 0;
   told = [];
-  live = new LiveComparison(7, starts, { playing: true, speed: 4 }, (message) => told.push(message), () => wall);
+  live = new LiveComparison(
+    7,
+    starts,
+    { playing: true, speed: 4 },
+    (message) => told.push(message),
+    () => wall,
+  );
 });
 
 /** Lets so much wall time pass, ms. */
@@ -50,7 +62,17 @@ test('keep the same pace, and tell of it', () => {
 
 test('a fault strikes all of them at the same virtual time, and every run replays to its digest', () => {
   pass(1300);
-  const followed: Followed = ask('command', { cluster: 1, all: true, command: { type: 'partition', groups: [[1, 2, 16], [3, 4, 5, 17]] } });
+  const followed: Followed = ask('command', {
+    cluster: 1,
+    all: true,
+    command: {
+      type: 'partition',
+      groups: [
+        [1, 2, 16],
+        [3, 4, 5, 17],
+      ],
+    },
+  });
   expect(followed.refused).toEqual([]);
   pass(700);
   for (const one of runs()) {
@@ -58,13 +80,23 @@ test('a fault strikes all of them at the same virtual time, and every run replay
     expect(replay(one.run, one.end.at).digest).toBe(one.digest);
   }
   // Single-decree Paxos has no clients.
-  expect(commandsOf(runs()[0]!)[0]!.command).toEqual({ type: 'partition', groups: [[1, 2], [3, 4, 5]] });
+  expect(commandsOf(runs()[0]!)[0]!.command).toEqual({
+    type: 'partition',
+    groups: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+  });
 });
 
 test('a proposal is a client’s request elsewhere; what others have no word for is said', () => {
   pass(100);
-  expect(ask('command', { cluster: 0, all: true, command: { type: 'propose', node: 2, value: 'red' } }).refused).toEqual([]);
-  expect(commandsOf(runs()[1]!)).toMatchObject([{ command: { type: 'request', node: 16, request: { operation: { type: 'put', value: 'red' } } } }]);
+  expect(
+    ask('command', { cluster: 0, all: true, command: { type: 'propose', node: 2, value: 'red' } }).refused,
+  ).toEqual([]);
+  expect(commandsOf(runs()[1]!)).toMatchObject([
+    { command: { type: 'request', node: 16, request: { operation: { type: 'put', value: 'red' } } } },
+  ]);
   const operate: Command = { type: 'request', node: 16, request: { type: 'operate', operation: 'get x' } };
   const { refused } = ask('command', { cluster: 1, all: true, command: operate });
   expect(refused).toHaveLength(1);
@@ -74,7 +106,9 @@ test('a proposal is a client’s request elsewhere; what others have no word for
 test('what one cannot do, none does; what is done to one alone, only that has', () => {
   pass(100);
   ask('command', { cluster: 2, all: false, command: { type: 'crash', node: 1, point: 'now' } });
-  expect(() => ask('command', { cluster: 2, all: true, command: { type: 'crash', node: 1, point: 'now' } })).toThrow(/n1/);
+  expect(() => ask('command', { cluster: 2, all: true, command: { type: 'crash', node: 1, point: 'now' } })).toThrow(
+    /n1/,
+  );
   expect(runs().map((one) => commandsOf(one).length)).toEqual([0, 0, 1]);
 });
 
@@ -96,7 +130,12 @@ test('frames come to who is attached, a snapshot first, until there are too many
   ask('attach', { cluster: 1 });
   pass(2000);
   const frames = told.flatMap((message) => (message.type === 'frames' ? message.frames : []));
-  expect(frames.map(({ cluster, frame }) => [cluster, frame.run, frame.world !== null])).toEqual([[1, 2, true], [1, 2, false], [1, 2, false], [1, 2, false]]);
+  expect(frames.map(({ cluster, frame }) => [cluster, frame.run, frame.world !== null])).toEqual([
+    [1, 2, true],
+    [1, 2, false],
+    [1, 2, false],
+    [1, 2, false],
+  ]);
   live.hear({ type: 'acknowledge', frames: [{ cluster: 1, frame: 4 }] });
   pass(50);
   expect(told.filter(({ type }) => type === 'frames').length).toBeGreaterThan(4);
@@ -105,11 +144,25 @@ test('frames come to who is attached, a snapshot first, until there are too many
 test('a comparison is written as a scenario that does the same', () => {
   pass(500);
   ask('command', { cluster: 0, all: true, command: { type: 'propose', node: 3, value: 'red' } });
-  ask('command', { cluster: 0, all: true, command: { type: 'partition', groups: [[1, 2], [3, 4, 5]] } });
+  ask('command', {
+    cluster: 0,
+    all: true,
+    command: {
+      type: 'partition',
+      groups: [
+        [1, 2],
+        [3, 4, 5],
+      ],
+    },
+  });
   ask('command', { cluster: 1, all: false, command: { type: 'crash', node: 1, point: 'now' } });
   pass(500);
   const before = runs();
-  const text = comparisonText('Cut', starts.map(({ title }, i) => ({ title, run: before[i]!.run })), before[0]!.end.at);
+  const text = comparisonText(
+    'Cut',
+    starts.map(({ title }, i) => ({ title, run: before[i]!.run })),
+    before[0]!.end.at,
+  );
   const again = startOf(parseComparison(text, 'cut.yaml'), null, 0);
   expect(again).toMatchObject({ title: 'Cut', seed: 4, until: before[0]!.end.at });
   expect(again.starts.map(({ title }) => title)).toEqual(names);

@@ -10,11 +10,15 @@ import { spreadsOf } from '../../../src/compare/spread.ts';
 import { parseComparison } from '../../../src/scenario/comparison.ts';
 import { eventsOf } from '../../support/events.ts';
 
-const comparison = startOf(parseComparison(readFileSync(join(import.meta.dirname, 'leader-cut-off.yaml'), 'utf8'), 'leader-cut-off.yaml'), null, 0);
+const comparison = startOf(
+  parseComparison(readFileSync(join(import.meta.dirname, 'leader-cut-off.yaml'), 'utf8'), 'leader-cut-off.yaml'),
+  null,
+  0,
+);
 
 function played(start: ComparedStart, until: number, step = until): ComparedCluster {
   const one = new ComparedCluster(start);
-  for (let at = 0; at < until; ) one.runUntil((at = Math.min(until, at + step)));
+  for (let at = 0; at < until;) one.runUntil((at = Math.min(until, at + step)));
   return one;
 }
 
@@ -59,8 +63,14 @@ commands:
 `;
   const { starts } = startOf(parseComparison(text, 'a.yaml'), null, 0);
   for (const { title, header } of starts) {
-    const config = title === 'Raft' ? { ...(header.config as object), load: { ...(header.config as { load: object }).load, sessions: 0 } } : header.config;
-    const { median, decisions } = played({ title, header: { ...header, config }, expected: null }, 30_000_000).measured();
+    const config =
+      title === 'Raft'
+        ? { ...(header.config as object), load: { ...(header.config as { load: object }).load, sessions: 0 } }
+        : header.config;
+    const { median, decisions } = played(
+      { title, header: { ...header, config }, expected: null },
+      30_000_000,
+    ).measured();
     // Two-phase commit gives up, which is a decision; the others wait.
     if (title === 'Two-phase commit') expect([median!.open, decisions]).toEqual([false, 1]);
     else expect([median, decisions]).toEqual([{ us: 18_000_000, open: true }, 0]);

@@ -9,8 +9,18 @@ import { replay } from '../../../src/host/replay.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 
 const script = [{ at: 3_000_000, command: { type: 'crash', node: 4, point: 'now' } as const }];
-const starts = ['paxos', 'raft', 'zab'].map((name) => ({ title: name, header: { ...createHeader(protocolNamed(name), { nodes: 5, seed: 4 }), script }, expected: null }));
-const cutOff: Command = { type: 'partition', groups: [[1, 2, 16, 17], [3, 4, 5]] };
+const starts = ['paxos', 'raft', 'zab'].map((name) => ({
+  title: name,
+  header: { ...createHeader(protocolNamed(name), { nodes: 5, seed: 4 }), script },
+  expected: null,
+}));
+const cutOff: Command = {
+  type: 'partition',
+  groups: [
+    [1, 2, 16, 17],
+    [3, 4, 5],
+  ],
+};
 
 let wall: number;
 let told: FromLive[];
@@ -19,7 +29,13 @@ let live: LiveComparison;
 beforeEach(() => {
   wall = 0;
   told = [];
-  live = new LiveComparison(1, starts, { playing: true, speed: 8 }, (message) => told.push(message), () => wall);
+  live = new LiveComparison(
+    1,
+    starts,
+    { playing: true, speed: 8 },
+    (message) => told.push(message),
+    () => wall,
+  );
   starts.forEach((_, cluster) => ask('attach', { cluster }));
 });
 
@@ -29,7 +45,11 @@ function pass(ms: number): void {
     const before = told.length;
     live.turn();
     for (const message of told.slice(before)) {
-      if (message.type === 'frames') live.hear({ type: 'acknowledge', frames: message.frames.map(({ cluster, frame }) => ({ cluster, frame: frame.frame })) });
+      if (message.type === 'frames')
+        live.hear({
+          type: 'acknowledge',
+          frames: message.frames.map(({ cluster, frame }) => ({ cluster, frame: frame.frame })),
+        });
     }
   }
 }
@@ -44,7 +64,10 @@ function ask<T extends keyof LiveRequests>(type: T, argument: LiveRequests[T]['a
 const runs = (): readonly LiveRun[] => ask('runs', null);
 
 /** What the window shows by now. */
-function shown(): { readonly news: ComparisonNews; readonly worlds: readonly { readonly seq: number; readonly groups: readonly unknown[] }[] } {
+function shown(): {
+  readonly news: ComparisonNews;
+  readonly worlds: readonly { readonly seq: number; readonly groups: readonly unknown[] }[];
+} {
   pass(250);
   const news = told.findLast((message) => message.type === 'news') as Extract<FromLive, { type: 'news' }>;
   const worlds = starts.map((_, cluster) => {
@@ -55,12 +78,25 @@ function shown(): { readonly news: ComparisonNews; readonly worlds: readonly { r
 }
 
 /** The same clusters, played up to a time and never looked at. */
-function afresh(at: number, commands: readonly { readonly at: number; readonly command: Command }[] = []): readonly ComparedCluster[] {
+function afresh(
+  at: number,
+  commands: readonly { readonly at: number; readonly command: Command }[] = [],
+): readonly ComparedCluster[] {
   return starts.map((start, i) => {
     const one = new ComparedCluster(start);
     for (const { at: given, command } of commands) {
       one.runUntil(given);
-      one.cluster.command(i === 0 ? { ...command, groups: [[1, 2], [3, 4, 5]] } as Command : command);
+      one.cluster.command(
+        i === 0
+          ? ({
+              ...command,
+              groups: [
+                [1, 2],
+                [3, 4, 5],
+              ],
+            } as Command)
+          : command,
+      );
     }
     one.runUntil(at);
     return one;
@@ -77,7 +113,9 @@ test('shows all clusters as they were at one virtual time, and then as they are'
     const { news, worlds } = shown();
     expect([news.at, news.end, news.transport.playing]).toEqual([moment, end, false]);
     const same = afresh(moment, moment < at ? [] : [{ at, command: cutOff }]);
-    expect(worlds.map(({ seq, groups }) => [seq, groups.length])).toEqual(same.map(({ measures: { world } }) => [world.seq, world.groups.length]));
+    expect(worlds.map(({ seq, groups }) => [seq, groups.length])).toEqual(
+      same.map(({ measures: { world } }) => [world.seq, world.groups.length]),
+    );
     expect(news.measured).toEqual(same.map((one) => one.measured()));
   }
   ask('seek', { at: null });
@@ -98,7 +136,9 @@ test('what is done in the past, all clusters continue from; undo returns to what
   expect(live.now).toBeGreaterThan(9_000_000);
   const other = runs();
   for (const one of other) {
-    expect(one.run.journal.filter(({ scripted }) => scripted === undefined)).toMatchObject([{ at, command: { type: 'partition' } }]);
+    expect(one.run.journal.filter(({ scripted }) => scripted === undefined)).toMatchObject([
+      { at, command: { type: 'partition' } },
+    ]);
     expect(replay(one.run, one.end.at).digest).toBe(one.digest);
   }
   expect(ask('undo', { redo: false })).toEqual(cutOff);
@@ -114,7 +154,10 @@ test('undo takes back the last command in all clusters, and only that', () => {
   ask('command', { cluster: 1, all: true, command: cutOff });
   ask('command', { cluster: 2, all: false, command: { type: 'crash', node: 1, point: 'now' } });
   const { at } = ask('command', { cluster: 2, all: true, command: { type: 'crash', node: 2, point: 'now' } });
-  const commands = (): readonly string[] => runs().map(({ run }) => run.journal.flatMap(({ command, scripted }) => (scripted === undefined ? [command.type] : [])).join(' '));
+  const commands = (): readonly string[] =>
+    runs().map(({ run }) =>
+      run.journal.flatMap(({ command, scripted }) => (scripted === undefined ? [command.type] : [])).join(' '),
+    );
   expect(commands()).toEqual(['partition crash', 'partition crash', 'partition crash crash']);
   ask('undo', { redo: false });
   expect(commands()).toEqual(['partition', 'partition', 'partition crash']);

@@ -5,16 +5,37 @@ import type { Measured } from '../../../src/compare/measured.ts';
 import { tableCsv, tableSvg, tableText } from '../../../src/compare/table.ts';
 
 const measured: Measured = {
-  at: 60_000_000, events: 900, decisions: 20, messages: 250, bytes: 24_200, median: { us: 1_080_000, open: false },
-  p99: { us: 5_400_000, open: true }, leaderless: 2_900_000, elections: 1, staleReads: 2, violations: 0,
+  at: 60_000_000,
+  events: 900,
+  decisions: 20,
+  messages: 250,
+  bytes: 24_200,
+  median: { us: 1_080_000, open: false },
+  p99: { us: 5_400_000, open: true },
+  leaderless: 2_900_000,
+  elections: 1,
+  staleReads: 2,
+  violations: 0,
 };
 const raft = { title: 'Raft', measured };
-const paxos = { title: '=Paxos, "plain"', measured: { ...measured, decisions: 0, leaderless: null, elections: null, median: null } };
+const paxos = {
+  title: '=Paxos, "plain"',
+  measured: { ...measured, decisions: 0, leaderless: null, elections: null, median: null },
+};
 const fast = { title: 'Fast', measured: { ...measured, decisions: 40, elections: 3 } };
 const all = [paxos, raft, fast];
 
 test('cells say what is not known, and what is not over', () => {
-  expect(columns.map((column) => cellText(column, measured))).toEqual(['20', '12.5', '1.21 kB', '1.08 s', '> 5.4 s', '2.9 s', '1', '2']);
+  expect(columns.map((column) => cellText(column, measured))).toEqual([
+    '20',
+    '12.5',
+    '1.21 kB',
+    '1.08 s',
+    '> 5.4 s',
+    '2.9 s',
+    '1',
+    '2',
+  ]);
   expect(columns.map((column) => cellText(column, paxos.measured)).slice(0, 4)).toEqual(['0', '–', '–', '–']);
 });
 
@@ -34,11 +55,14 @@ test('as text, the columns are aligned', () => {
 
 test('as CSV, a title is neither a formula nor two cells', () => {
   const [head, first] = tableCsv(all).split('\r\n');
-  expect(head).toBe('title,at_us,decisions,messages,bytes,median_us,median_open,p99_us,p99_open,leaderless_us,elections,stale_reads');
+  expect(head).toBe(
+    'title,at_us,decisions,messages,bytes,median_us,median_open,p99_us,p99_open,leaderless_us,elections,stale_reads',
+  );
   expect(first).toBe('"\'=Paxos, ""plain""",60000000,0,,,,false,5400000,true,,,2');
 });
 
 test('as a picture, it has every run and column', () => {
   const svg = tableSvg(all, 'The leader is cut off');
-  for (const text of ['The leader is cut off', 'Raft', 'Fast', ...columns.map(({ title }) => title)]) expect(svg).toContain(`>${text}<`);
+  for (const text of ['The leader is cut off', 'Raft', 'Fast', ...columns.map(({ title }) => title)])
+    expect(svg).toContain(`>${text}<`);
 });

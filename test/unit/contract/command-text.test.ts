@@ -4,5 +4,13 @@ import { commandText } from '../../../src/contract/command-text.ts';
 
 test('a command of a script names the leader in words', () => {
   expect(commandText({ type: 'restart', node: LEADER, disk: 'kept' } as never)).toBe('restart of the leader');
-  expect(commandText({ type: 'partition', groups: [[LEADER, 16], [2, 3]] })).toBe('partition the leader and c1 | n2 and n3');
+  expect(
+    commandText({
+      type: 'partition',
+      groups: [
+        [LEADER, 16],
+        [2, 3],
+      ],
+    }),
+  ).toBe('partition the leader and c1 | n2 and n3');
 });

@@ -5,8 +5,17 @@ const SECOND = 1_000_000;
 
 describe('times on an axis', () => {
   it('are as exact as their distance needs', () => {
-    expect([0.2, 0.4, 1, 1.2].map((at) => tickText(at * SECOND, 0.2 * SECOND))).toEqual(['200 ms', '400 ms', '1 s', '1.2 s']);
-    expect([12_000_050, 65_200_000, 120_000_000].map((at) => tickText(at, 50))).toEqual(['12.00005 s', '1 min 5.2 s', '2 min']);
+    expect([0.2, 0.4, 1, 1.2].map((at) => tickText(at * SECOND, 0.2 * SECOND))).toEqual([
+      '200 ms',
+      '400 ms',
+      '1 s',
+      '1.2 s',
+    ]);
+    expect([12_000_050, 65_200_000, 120_000_000].map((at) => tickText(at, 50))).toEqual([
+      '12.00005 s',
+      '1 min 5.2 s',
+      '2 min',
+    ]);
   });
 
   it('are never written like their neighbours', () => {

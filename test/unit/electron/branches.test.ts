@@ -5,10 +5,15 @@ import { createHeader, type Run } from '../../../src/cluster/run.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });
-const crash = (at: number, seq: number): JournalEntry => ({ at, seq, command: { type: 'crash', node: 1, point: 'now' } });
+const crash = (at: number, seq: number): JournalEntry => ({
+  at,
+  seq,
+  command: { type: 'crash', node: 1, point: 'now' },
+});
 const run = (...journal: JournalEntry[]): Run => ({ header, journal });
 const tree = (): Branches => Branches.of(run(), { at: 0, seq: 0 });
-const names = (branches: Branches) => branches.list().map(({ id, name, parent, current }) => ({ id, name, parent, current }));
+const names = (branches: Branches) =>
+  branches.list().map(({ id, name, parent, current }) => ({ id, name, parent, current }));
 
 test('a run begins as a tree of one branch, which goes on', () => {
   expect(tree().list()).toEqual([
@@ -48,7 +53,11 @@ test('a deleted branch gives its children to its parent, and has them again when
     { id: 3, name: 'Branch 3 at 0.000 s', parent: 1, current: true },
   ]);
   branches.restore(deleted);
-  expect(names(branches)).toMatchObject([{ id: 1 }, { id: 2, name: 'Two', parent: 1 }, { id: 3, parent: 2, current: true }]);
+  expect(names(branches)).toMatchObject([
+    { id: 1 },
+    { id: 2, name: 'Two', parent: 1 },
+    { id: 3, parent: 2, current: true },
+  ]);
 });
 
 test('without the root, its children have no parent', () => {
@@ -57,7 +66,10 @@ test('without the root, its children have no parent', () => {
   const root = branches.delete(1);
   expect(names(branches)).toMatchObject([{ id: 2, parent: null }]);
   branches.restore(root);
-  expect(names(branches)).toMatchObject([{ id: 1, parent: null }, { id: 2, parent: 1 }]);
+  expect(names(branches)).toMatchObject([
+    { id: 1, parent: null },
+    { id: 2, parent: 1 },
+  ]);
 });
 
 test('a branch restored after its parent is gone stands by itself', () => {
@@ -67,7 +79,10 @@ test('a branch restored after its parent is gone stands by itself', () => {
   const middle = branches.delete(2);
   branches.delete(1);
   branches.restore(middle);
-  expect(names(branches)).toMatchObject([{ id: 2, parent: null }, { id: 3, parent: 2 }]);
+  expect(names(branches)).toMatchObject([
+    { id: 2, parent: null },
+    { id: 3, parent: 2 },
+  ]);
 });
 
 test('the branch that goes on is never deleted, and what is not there is refused', () => {

@@ -21,19 +21,23 @@ test('whoever attaches while the first run is beginning waits for it', async () 
   expect(await service.attach()).toEqual(await beginning);
 });
 
-test.each(['ends', 'answers'])('whoever attaches to a run that is replaced before it %s gets the new one', async (how) => {
-  const { options, clusters } = testService();
-  const service = new ClusterService(options);
-  await service.begin(start());
-  let settle: (() => void) | null = null;
-  clusters[0]!.attach = () => new Promise((answer, end) => (settle = how === 'ends' ? () => end(new Error('the cluster was closed')) : answer));
-  const attaching = service.attach();
-  await expect.poll(() => settle).not.toBeNull();
-  await service.begin(start(4));
-  settle!();
-  expect(await attaching).toMatchObject({ run: 2 });
-  expect(clusters[1]!.attached).toBe(1);
-});
+test.each(['ends', 'answers'])(
+  'whoever attaches to a run that is replaced before it %s gets the new one',
+  async (how) => {
+    const { options, clusters } = testService();
+    const service = new ClusterService(options);
+    await service.begin(start());
+    let settle: (() => void) | null = null;
+    clusters[0]!.attach = () =>
+      new Promise((answer, end) => (settle = how === 'ends' ? () => end(new Error('the cluster was closed')) : answer));
+    const attaching = service.attach();
+    await expect.poll(() => settle).not.toBeNull();
+    await service.begin(start(4));
+    settle!();
+    expect(await attaching).toMatchObject({ run: 2 });
+    expect(clusters[1]!.attached).toBe(1);
+  },
+);
 
 test('whoever attaches to a run whose threads do not start is told why', async () => {
   const { options, clusters } = testService();

@@ -116,7 +116,9 @@ export class TestCluster implements Cluster {
     const end = { at: now, seq: log.seq };
     const { digest } = log;
     const events = log.since(this.#told.mark);
-    histories.get(this.#port)?.follow(this.#port, { from: this.#told.commands, entries, events, end, digest, total: log.seq });
+    histories
+      .get(this.#port)
+      ?.follow(this.#port, { from: this.#told.commands, entries, events, end, digest, total: log.seq });
     this.#told = this.#now();
     this.onJournal(entries, { end, digest });
   }
@@ -288,5 +290,17 @@ export function testService() {
     send: (channel, message) => sent.push({ channel, message }),
     onDocument: (document) => documents.push(document),
   };
-  return { options, clusters, histories: opened, journals, problems, sent, documents, discarded, reported, failures, loadFailures };
+  return {
+    options,
+    clusters,
+    histories: opened,
+    journals,
+    problems,
+    sent,
+    documents,
+    discarded,
+    reported,
+    failures,
+    loadFailures,
+  };
 }

@@ -20,18 +20,27 @@ function setUp() {
   const parts: ComparisonParts = {
     service: {
       open: async (_what: string, earlier: EarlierRun) => opened.push(earlier),
-      tasks: { run: (_title: string, work: (control: unknown) => unknown) => work({ progress: () => undefined, signal: new AbortController().signal }) },
+      tasks: {
+        run: (_title: string, work: (control: unknown) => unknown) =>
+          work({ progress: () => undefined, signal: new AbortController().signal }),
+      },
       tell: (problem: Problem) => problems.push(problem),
       setTransport: async () => null,
     } as never,
     start: ({ comparison, starts, transport }, listener) => {
       let answer: FromLive | null = null;
       lost = listener.lost;
-      const own = new LiveComparison(comparison, starts, transport, (message) => {
-        if (message.type === 'frames') listener.frames(message);
-        else if (message.type === 'news') listener.news(message);
-        else answer = message;
-      }, () => wall);
+      const own = new LiveComparison(
+        comparison,
+        starts,
+        transport,
+        (message) => {
+          if (message.type === 'frames') listener.frames(message);
+          else if (message.type === 'news') listener.news(message);
+          else answer = message;
+        },
+        () => wall,
+      );
       live = own;
       running++;
       return {
@@ -44,7 +53,8 @@ function setUp() {
       };
     },
     repeat: async (plan) => {
-      for (let piece = plan.next(); piece !== null; piece = plan.next()) for (const result of sweepJob({ ...piece, until: 1_000_000 })) plan.take(piece, result);
+      for (let piece = plan.next(); piece !== null; piece = plan.next())
+        for (const result of sweepJob({ ...piece, until: 1_000_000 })) plan.take(piece, result);
       return plan.result();
     },
     send: (channel, message) => void sent.push({ channel, message }),
@@ -53,7 +63,15 @@ function setUp() {
   const pass = (ms: number): void => {
     for (const end = wall + ms; wall < end; wall += 5) live!.turn();
   };
-  return { comparisons: new Comparisons(parts), problems, sent, opened, pass, running: () => running, lose: (error: Error) => lost(error) };
+  return {
+    comparisons: new Comparisons(parts),
+    problems,
+    sent,
+    opened,
+    pass,
+    running: () => running,
+    lose: (error: Error) => lost(error),
+  };
 }
 
 const choices = { clusters: [{ protocol: 'raft' }, { protocol: 'paxos' }], nodes: 3, clients: 1, seed: 6, network: {} };
@@ -61,7 +79,12 @@ const choices = { clusters: [{ protocol: 'raft' }, { protocol: 'paxos' }], nodes
 test('begins with what a person chose, and tells the window', async () => {
   const { comparisons, sent } = setUp();
   const info = await comparisons.beginChosen(choices);
-  expect(info.clusters.map(({ title, session: { header } }) => [title, header.protocol, header.seed, header.clients])).toEqual([['Raft', 'raft', 6, 1], ['Single-decree Paxos', 'paxos', 6, 0]]);
+  expect(
+    info.clusters.map(({ title, session: { header } }) => [title, header.protocol, header.seed, header.clients]),
+  ).toEqual([
+    ['Raft', 'raft', 6, 1],
+    ['Single-decree Paxos', 'paxos', 6, 0],
+  ]);
   expect(sent).toEqual([{ channel: 'comparison', message: info }]);
   expect(comparisons.state).toBe(info);
 });

@@ -1,8 +1,23 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { chromiumFolder, dataFolderProblem, launchName, lockProblem, removeOlderRuns } from '../../../electron/main/data-folder.ts';
+import {
+  chromiumFolder,
+  dataFolderProblem,
+  launchName,
+  lockProblem,
+  removeOlderRuns,
+} from '../../../electron/main/data-folder.ts';
 
 /** A process that has ended: it cannot have this number. */
 const GONE = 2 ** 22 + 1;
@@ -19,8 +34,13 @@ test('a folder that can be used is made, whatever is in its name; others are tol
   expect(dataFolderProblem(strange)).toBe('');
   expect(readdirSync(strange)).toEqual([]);
   writeFileSync(join(folder, 'file'), '');
-  expect(dataFolderProblem(join(folder, 'file', 'data'))).toMatch(/cannot be written: part of the path is a file, not a folder\. .*--user-data-dir DIR$/);
-  if (existsSync('/sys/kernel')) expect(dataFolderProblem('/sys/synod')).toMatch(/^Synod keeps its data in \/sys\/synod, which cannot be written: .*\. .*--user-data-dir DIR$/);
+  expect(dataFolderProblem(join(folder, 'file', 'data'))).toMatch(
+    /cannot be written: part of the path is a file, not a folder\. .*--user-data-dir DIR$/,
+  );
+  if (existsSync('/sys/kernel'))
+    expect(dataFolderProblem('/sys/synod')).toMatch(
+      /^Synod keeps its data in \/sys\/synod, which cannot be written: .*\. .*--user-data-dir DIR$/,
+    );
 });
 
 test('while another machine has the shared folder open, this one has a place of its own in it for Chromium', () => {
@@ -49,7 +69,13 @@ test('while another machine has the shared folder open, this one has a place of 
 test('what launches have left behind is removed, but for those that run, here or elsewhere', async () => {
   const folder = scratch();
   const [host, , time] = launchName().split('~') as [string, string, string];
-  const names = { own: `${launchName()}-1`, gone: `${host}~${GONE}~${time}-1`, old: 'mj2k3l-1', there: `elsewhere~${GONE}~${time}-1`, long: `elsewhere~${GONE}~${time}-2` };
+  const names = {
+    own: `${launchName()}-1`,
+    gone: `${host}~${GONE}~${time}-1`,
+    old: 'mj2k3l-1',
+    there: `elsewhere~${GONE}~${time}-1`,
+    long: `elsewhere~${GONE}~${time}-2`,
+  };
   for (const name of Object.values(names)) mkdirSync(join(folder, name, 'n1'), { recursive: true });
   utimesSync(join(folder, names.long), 1, 1);
   await removeOlderRuns(folder, (error) => expect(error).toBeUndefined());

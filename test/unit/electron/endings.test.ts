@@ -1,4 +1,6 @@
-/** What stays of a run when another takes its place, or the app ends: all of it if somebody did something, else nothing. */
+/**
+ * What stays of a run when another takes its place, or the app ends: all of it if somebody did something, else nothing.
+ */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ClusterService } from '../../../electron/main/cluster-service.ts';
 import { libraryRun, recentRun, usualRun } from '../../../electron/main/runs.ts';

@@ -37,7 +37,11 @@ beforeEach(async () => {
   };
   files = new Files(
     service,
-    { open: () => answer('open'), save: (title, proposed) => answer(`${title}: ${proposed}`), replace: async (name) => (await answer(`Replace ${name}`)) === 'yes' },
+    {
+      open: () => answer('open'),
+      save: (title, proposed) => answer(`${title}: ${proposed}`),
+      replace: async (name) => (await answer(`Replace ${name}`)) === 'yes',
+    },
     appInfo,
     path('errors.log'),
   );
@@ -82,7 +86,10 @@ test('what is done while the file is written is not in it, and it is said so', a
 
 test('a saved run opens with the same events; its expectations too', async () => {
   const scenario = path('lesson.yaml');
-  writeFileSync(scenario, 'synod: 1\ntitle: Lesson\nprotocol: paxos\nnodes: 3\nseed: 5\nuntil: 10 s\nexpect: [never two values]\n');
+  writeFileSync(
+    scenario,
+    'synod: 1\ntitle: Lesson\nprotocol: paxos\nnodes: 3\nseed: 5\nuntil: 10 s\nexpect: [never two values]\n',
+  );
   await files.openPath(scenario, null);
   live().pass(SECOND);
   await service.command(crash(1));
@@ -126,7 +133,13 @@ test('a run is saved with all its branches, and each of them opens again', async
   answers = [path('tree.synod'), path('tree.synod')];
   await files.save(false);
   const { tree } = parseRunFile(readFileSync(path('tree.synod'), 'utf8'), 'tree.synod');
-  expect(tree).toMatchObject({ front: 2, branches: [{ id: 1, end: first.end }, { id: 2, name: 'What if', parent: 1, end: second.end }] });
+  expect(tree).toMatchObject({
+    front: 2,
+    branches: [
+      { id: 1, end: first.end },
+      { id: 2, name: 'What if', parent: 1, end: second.end },
+    ],
+  });
 
   expect(await files.open()).toMatchObject({ branch: 2, readOnly: '' });
   expect(await live().snapshot()).toMatchObject({ run: second.run, digest: second.digest });
@@ -142,7 +155,9 @@ test('a run is told by what it holds, whatever its name', async () => {
   await expect(readRunOrScenario(path('mine.json'), 3)).rejects.toThrow('has its seed already');
   writeFileSync(path('scenario.synod'), 'synod: 1\ntitle: Bad\n');
   await expect(readRunOrScenario(path('scenario.synod'), null)).rejects.toThrow('scenario.synod, line 1');
-  await expect(readRunOrScenario(path('nowhere.synod'), null)).rejects.toThrow('nowhere.synod: the file cannot be read');
+  await expect(readRunOrScenario(path('nowhere.synod'), null)).rejects.toThrow(
+    'nowhere.synod: the file cannot be read',
+  );
   await expect(readRunOrScenario(folder, null)).rejects.toThrow('it is a folder');
 });
 
@@ -174,12 +189,17 @@ test('going to a moment pauses the run, and only reading one does not', async ()
 });
 
 test('a comparison is begun beside the run, which stays', async () => {
-  writeFileSync(path('both.yaml'), 'synod: 1\ntitle: Both\ncompare: [{ protocol: paxos }, { protocol: raft }]\nseed: 3\n');
+  writeFileSync(
+    path('both.yaml'),
+    'synod: 1\ntitle: Both\ncompare: [{ protocol: paxos }, { protocol: raft }]\nseed: 3\n',
+  );
   const begun: unknown[] = [];
   files.onComparison = async (start) => begun.push(start);
   const before = await service.attach();
   expect(await files.openPath(path('both.yaml'), null)).toBeNull();
-  expect(begun).toMatchObject([{ title: 'Both', seed: 3, starts: [{ title: 'Single-decree Paxos' }, { title: 'Raft' }] }]);
+  expect(begun).toMatchObject([
+    { title: 'Both', seed: 3, starts: [{ title: 'Single-decree Paxos' }, { title: 'Raft' }] },
+  ]);
   expect((await service.attach()).run).toBe(before.run);
 });
 
@@ -209,7 +229,16 @@ test('a fork of what is known to be exact goes on and is saved as it goes; its p
 });
 
 describe('of a run that was executed again', () => {
-  const loaded = { at: 5, seq: 2500, digest: 'a', divergence: null, marks: [{ seq: 1000, digest: 'x' }, { seq: 2000, digest: 'y' }] };
+  const loaded = {
+    at: 5,
+    seq: 2500,
+    digest: 'a',
+    divergence: null,
+    marks: [
+      { seq: 1000, digest: 'x' },
+      { seq: 2000, digest: 'y' },
+    ],
+  };
   const saved = { digest: 'a', marks: [], readOnly: '' };
 
   test('the same digest says that it is exact; none says nothing against it', () => {
@@ -218,7 +247,10 @@ describe('of a run that was executed again', () => {
   });
 
   test('digests on the way tell up to where it is', () => {
-    const marks = [{ seq: 1000, digest: 'x' }, { seq: 2000, digest: 'z' }];
+    const marks = [
+      { seq: 1000, digest: 'x' },
+      { seq: 2000, digest: 'z' },
+    ];
     expect(verdictOn(loaded, { ...saved, digest: 'b', marks })).toMatchObject({ exactUpTo: 1000 });
     expect(verdictOn(loaded, { ...saved, digest: 'b' })).toMatchObject({ exactUpTo: 0 });
   });
@@ -226,7 +258,10 @@ describe('of a run that was executed again', () => {
   test('a command without its place, and another engine, have their reasons', () => {
     const divergence = 'the run has diverged';
     expect(verdictOn({ ...loaded, divergence }, saved).readOnly).toContain(`${divergence}. It is shown up to there.`);
-    expect(verdictOn(loaded, { ...saved, readOnly: 'Another engine.' })).toEqual({ readOnly: 'Another engine.', exactUpTo: 2500 });
+    expect(verdictOn(loaded, { ...saved, readOnly: 'Another engine.' })).toEqual({
+      readOnly: 'Another engine.',
+      exactUpTo: 2500,
+    });
   });
 });
 
@@ -263,8 +298,14 @@ test('a scenario of the run is offered under its title, and opens', async () => 
 
 test('the picture of a history, and a history, are saved under the title of the run', async () => {
   answers = [path('a'), path('b.json')];
-  expect([await files.saveHistory('svg', '<svg/>'), await files.saveHistory('json', '{}')]).toEqual(['a.svg', 'b.json']);
-  expect(asked).toEqual(['Save Picture: two-three-who-wins-history.svg', 'Save History: two-three-who-wins-history.json']);
+  expect([await files.saveHistory('svg', '<svg/>'), await files.saveHistory('json', '{}')]).toEqual([
+    'a.svg',
+    'b.json',
+  ]);
+  expect(asked).toEqual([
+    'Save Picture: two-three-who-wins-history.svg',
+    'Save History: two-three-who-wins-history.json',
+  ]);
   expect([readFileSync(path('a.svg'), 'utf8'), readFileSync(path('b.json'), 'utf8')]).toEqual(['<svg/>', '{}']);
   expect(await files.saveHistory('svg', '<svg/>')).toBeNull();
 });
@@ -275,12 +316,19 @@ test('dialogs that are dismissed change nothing', async () => {
 });
 
 test('what a scenario may have meant otherwise is told in the window, one thing at a time', async () => {
-  writeFileSync(path('odd.yaml'), 'synod: 1\ntitle: Odd\nprotocol: paxos\nnodes: 3\nuntil: 30\nnetwork:\n  latency: { min: 200 ms, max: 100 ms }\n');
+  writeFileSync(
+    path('odd.yaml'),
+    'synod: 1\ntitle: Odd\nprotocol: paxos\nnodes: 3\nuntil: 30\nnetwork:\n  latency: { min: 200 ms, max: 100 ms }\n',
+  );
   await files.openPath(path('odd.yaml'), null);
   await service.attach();
   const told = world.sent.filter(({ channel }) => channel === 'problem').map(({ message }) => message);
   expect(told).toEqual([
-    { title: 'Please check', detail: expect.stringMatching(/^odd\.yaml, line 5: until was read as 30 µs/), warning: true },
+    {
+      title: 'Please check',
+      detail: expect.stringMatching(/^odd\.yaml, line 5: until was read as 30 µs/),
+      warning: true,
+    },
     { title: 'Please check', detail: expect.stringMatching(/^odd\.yaml, line 7: .*below its min/), warning: true },
   ]);
 });
@@ -288,19 +336,31 @@ test('what a scenario may have meant otherwise is told in the window, one thing 
 test('a report has the run, the log and the version, and nothing that tells who somebody is', async () => {
   await service.command(crash(1));
   const { home, user, host } = thisPerson();
-  writeFileSync(path('errors.log'), `Error: ${home}/x.synod is gone\n    at ${HOMES}anna/x.js on ${host}, C:\\Users\\anna\\x.js by ${user}\n`);
+  writeFileSync(
+    path('errors.log'),
+    `Error: ${home}/x.synod is gone\n    at ${HOMES}anna/x.js on ${host}, C:\\Users\\anna\\x.js by ${user}\n`,
+  );
   answers = [path('report.json')];
   expect(await files.saveReport()).toBe('report.json');
   expect(asked).toEqual(['Report a Problem: synod-report.json']);
-  const report = JSON.parse(readFileSync(path('report.json'), 'utf8')) as { readonly run: object; readonly log: readonly string[] };
-  expect(report).toMatchObject({ synod: 'report', ...appInfo, log: ['Error: ~/x.synod is gone', expect.stringContaining(`at ${HOMES}user/x.js on host, C:\\Users\\user\\x.js`)] });
+  const report = JSON.parse(readFileSync(path('report.json'), 'utf8')) as {
+    readonly run: object;
+    readonly log: readonly string[];
+  };
+  expect(report).toMatchObject({
+    synod: 'report',
+    ...appInfo,
+    log: ['Error: ~/x.synod is gone', expect.stringContaining(`at ${HOMES}user/x.js on host, C:\\Users\\user\\x.js`)],
+  });
   const { run } = await live().snapshot();
   expect(parseRunFile(JSON.stringify(report.run), 'report').run).toEqual(run);
 });
 
 test('a name is found as a word only, in whatever alphabet', () => {
   const person = { home: `${HOMES}jo`, user: 'jo', host: 'лаба-1' };
-  expect(withoutPerson(`jo’s job at ${HOMES}jo/a on лаба-1, лаба-12`, person)).toBe('user’s job at ~/a on host, лаба-12');
+  expect(withoutPerson(`jo’s job at ${HOMES}jo/a on лаба-1, лаба-12`, person)).toBe(
+    'user’s job at ~/a on host, лаба-12',
+  );
   expect(withoutPerson('/opt/x', { home: '/', user: 'x', host: '' })).toBe('/opt/x');
 });
 

@@ -46,7 +46,10 @@ test('both can be chosen while nobody has voted; each future opens', async () =>
   expect(answer.basis).toBe('all');
   expect(values(answer)).toEqual(['blue', 'red']);
   for (const { steps } of answer.outcomes) expect(steps).toBe(3);
-  expect(await futures.open('blue')).toMatchObject({ title: 'A future in which blue is chosen', transport: { playing: false } });
+  expect(await futures.open('blue')).toMatchObject({
+    title: 'A future in which blue is chosen',
+    transport: { playing: false },
+  });
   await expect(futures.open('gold')).rejects.toThrow('this future is no longer at hand');
 });
 
@@ -74,7 +77,9 @@ test('the decision is told with a future in which it goes otherwise', async () =
   const { end } = await service.snapshot();
   expect(decision.at).toBeLessThan(end.at);
   expect(['red', 'blue']).toContain(decision.otherwise);
-  expect(await futures.open(' otherwise')).toMatchObject({ title: `A future in which ${decision.otherwise} is chosen` });
+  expect(await futures.open(' otherwise')).toMatchObject({
+    title: `A future in which ${decision.otherwise} is chosen`,
+  });
 });
 
 test('where the futures cannot be searched, some are played, and it is said why', async () => {

@@ -1,4 +1,7 @@
-/** A page that has been taken over can send whatever it likes: 10,000 messages that make no sense, and nothing acts on one. */
+/**
+ * A page that has been taken over can send whatever it likes: 10,000 messages that make no sense, and nothing acts on
+ * one.
+ */
 import { expect, test } from 'vitest';
 import { answerRequests, type RequestEvent, type RequestHandlers } from '../../../electron/main/ipc.ts';
 import { windowRequests, type Answer, type WindowChannel } from '../../../src/contract/contract.ts';
@@ -14,7 +17,22 @@ const sound: readonly unknown[] = [
   { type: 'partition', groups: [[1, 2], [3]] },
   { type: 'network', settings: { loss: { probability: 0.1 } } },
   { nodes: 5, seed: 1, protocol: 'paxos', config: {}, network: {}, client: {} },
-  { run: 1, seq: 5, before: 1, after: 1, node: 1, frame: 2, branch: 1, name: 'x', a: 1, b: 2, id: 'x', as: true, playing: true, speed: 1 },
+  {
+    run: 1,
+    seq: 5,
+    before: 1,
+    after: 1,
+    node: 1,
+    frame: 2,
+    branch: 1,
+    name: 'x',
+    a: 1,
+    b: 2,
+    id: 'x',
+    as: true,
+    playing: true,
+    speed: 1,
+  },
 ];
 
 const deep = (): unknown => {
@@ -33,10 +51,14 @@ const strange: readonly (() => unknown)[] = [
 ]; // prettier-ignore
 
 function spoilt(random: Random, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || nextInteger(random, 0, 3) === 0) return nextItem(random, strange)();
+  if (typeof value !== 'object' || value === null || nextInteger(random, 0, 3) === 0)
+    return nextItem(random, strange)();
   const copy = structuredClone(value) as Record<string, unknown>;
   const keys = Object.keys(copy);
-  const key = keys.length === 0 || nextInteger(random, 0, 9) === 0 ? nextItem(random, ['type', 'node', 'strange', '0']) : nextItem(random, keys);
+  const key =
+    keys.length === 0 || nextInteger(random, 0, 9) === 0
+      ? nextItem(random, ['type', 'node', 'strange', '0'])
+      : nextItem(random, keys);
   if (nextInteger(random, 0, 5) === 0) delete copy[key];
   else copy[key] = spoilt(random, copy[key]);
   return copy;
@@ -45,11 +67,18 @@ function spoilt(random: Random, value: unknown): unknown {
 test('malformed messages are refused, each with a sentence, and reach nobody', async () => {
   const reached: string[] = [];
   const reported: unknown[] = [];
-  const handlers = Object.fromEntries(channels.map((channel) => [channel, () => void reached.push(channel)])) as unknown as RequestHandlers;
+  const handlers = Object.fromEntries(
+    channels.map((channel) => [channel, () => void reached.push(channel)]),
+  ) as unknown as RequestHandlers;
   const listeners = new Map<string, (event: RequestEvent, ...args: unknown[]) => unknown>();
-  answerRequests({ handle: (channel, listener) => void listeners.set(channel, listener) }, handlers, (id) => id === 7, (error) => reported.push(error));
+  answerRequests(
+    { handle: (channel, listener) => void listeners.set(channel, listener) },
+    handlers,
+    (id) => id === 7,
+    (error) => reported.push(error),
+  );
   const random = createRandom(0x19c);
-  for (let sent = 0; sent < MESSAGES; ) {
+  for (let sent = 0; sent < MESSAGES;) {
     const channel = nextItem(random, channels);
     const argument = spoilt(random, nextItem(random, sound));
     // Now and then one makes sense by chance.

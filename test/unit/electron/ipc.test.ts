@@ -26,14 +26,39 @@ beforeEach(async () => {
   listeners = new Map();
   const never: Dialogs = { open: async () => null, save: async () => null, replace: () => Promise.resolve(false) };
   const files = new Files(service, never, appInfo, '/nowhere/errors.log');
-  const lab = new Lab({ service, files, startJob: () => Promise.reject(new Error('no threads here')), cores: 2, send: () => undefined, report: world.options.engine.report });
+  const lab = new Lab({
+    service,
+    files,
+    startJob: () => Promise.reject(new Error('no threads here')),
+    cores: 2,
+    send: () => undefined,
+    report: world.options.engine.report,
+  });
   const recent = new Recent({ service, folder: '/nowhere', onList: () => {}, report: world.options.engine.report });
   const futures = new Futures({ service, startJob: () => Promise.reject(new Error('no threads here')), cores: 2 });
   const noThread = (): never => {
     throw new Error('no threads here');
   };
-  const comparisons = new Comparisons({ service, start: noThread, repeat: noThread, send: () => undefined, report: world.options.engine.report });
-  const parts = { service, files, lab, futures, comparisons, copy: async () => null, recent, info: {} as never, present: () => {}, zoom: () => {}, drop: async () => undefined };
+  const comparisons = new Comparisons({
+    service,
+    start: noThread,
+    repeat: noThread,
+    send: () => undefined,
+    report: world.options.engine.report,
+  });
+  const parts = {
+    service,
+    files,
+    lab,
+    futures,
+    comparisons,
+    copy: async () => null,
+    recent,
+    info: {} as never,
+    present: () => {},
+    zoom: () => {},
+    drop: async () => undefined,
+  };
   const handlers: RequestHandlers = {
     ...requestHandlers(parts),
     'app:info': () => {
@@ -185,6 +210,9 @@ describe('refused, whatever is asked', () => {
 });
 
 test('an error of the program itself is an answer too, and is recorded', async () => {
-  expect(await ask('app:info')).toEqual({ ok: false, error: 'Synod has an internal error: the disk is on fire. Try again. If it happens again, please report it' });
+  expect(await ask('app:info')).toEqual({
+    ok: false,
+    error: 'Synod has an internal error: the disk is on fire. Try again. If it happens again, please report it',
+  });
   expect(world.reported).toHaveLength(1);
 });

@@ -51,7 +51,11 @@ beforeEach(async () => {
   await service.begin(usualRun({ nodes: 3, seed: 1 }));
   const files = new Files(
     service,
-    { open: async () => null, save: async (_title, proposed) => join(folder, proposed), replace: () => Promise.resolve(true) },
+    {
+      open: async () => null,
+      save: async (_title, proposed) => join(folder, proposed),
+      replace: () => Promise.resolve(true),
+    },
     appInfo,
     join(folder, 'errors.log'),
   );
@@ -86,7 +90,12 @@ function finding(seed: number): Finding {
   const { log } = cluster.scheduler;
   const size = { nodes: 3, commands: 1, packets: 30, events: log.seq };
   return {
-    violation: { check: 'Agreement', slot: 1, text: '"red" and "blue" are both chosen in instance 1', events: [3, log.seq - 1] },
+    violation: {
+      check: 'Agreement',
+      slot: 1,
+      text: '"red" and "blue" are both chosen in instance 1',
+      events: [3, log.seq - 1],
+    },
     run: cluster.run(),
     end: { at: cluster.now, seq: log.seq },
     seed,
@@ -100,7 +109,14 @@ describe('a job', () => {
   test('is begun on all cores but one, and says how it stands', () => {
     const news = lab.fuzz(wanted);
     expect(jobs[0]).toMatchObject({ request: { type: 'fuzz', ...wanted }, threads: 3 });
-    expect(news).toMatchObject({ job: 1, kind: 'fuzz', state: 'running', found: 0, findings: [], progress: { done: null } });
+    expect(news).toMatchObject({
+      job: 1,
+      kind: 'fuzz',
+      state: 'running',
+      found: 0,
+      findings: [],
+      progress: { done: null },
+    });
     expect(lab.state()).toEqual([news]);
   });
 
@@ -130,7 +146,11 @@ describe('a job', () => {
       [0, [1, 7], [2, 8]],
       [2, [3, 9]],
     ]);
-    expect(told[0]!.findings[1]).toMatchObject({ violation: { check: 'Agreement' }, before: { nodes: 5 }, testable: false });
+    expect(told[0]!.findings[1]).toMatchObject({
+      violation: { check: 'Agreement' },
+      before: { nodes: 5 },
+      testable: false,
+    });
     expect(JSON.stringify(told)).not.toContain('journal');
     expect(lab.state()[0]!.findings).toHaveLength(3);
   });
@@ -152,7 +172,9 @@ describe('a job', () => {
     jobs[0]!.end(result(120, false));
     await settled();
     jobs[0]!.tell({ type: 'finding', finding: finding(8) });
-    expect(lab.state()).toMatchObject([{ state: 'cancelled', why: '', complete: false, found: 1, progress: { counts: [{ value: 120 }] } }]);
+    expect(lab.state()).toMatchObject([
+      { state: 'cancelled', why: '', complete: false, found: 1, progress: { counts: [{ value: 120 }] } },
+    ]);
     expect(lab.cancel()).toBeNull();
   });
 
@@ -184,7 +206,10 @@ describe('a job', () => {
     await settled();
     await lab.explore(scope);
     expect(() => lab.fuzz(wanted)).toThrow('the search is running');
-    expect(lab.state().map(({ kind, state }) => [kind, state])).toEqual([['fuzz', 'over'], ['explore', 'running']]);
+    expect(lab.state().map(({ kind, state }) => [kind, state])).toEqual([
+      ['fuzz', 'over'],
+      ['explore', 'running'],
+    ]);
   });
 
   test('ends when another run is begun, and before the program does', async () => {
@@ -220,12 +245,16 @@ describe('the search', () => {
   });
 
   test('is refused for a protocol of which there is no model', async () => {
-    await expect(lab.explore({ ...scope, protocol: 'twophase' })).rejects.toThrow('Two-phase commit cannot be searched exhaustively');
+    await expect(lab.explore({ ...scope, protocol: 'twophase' })).rejects.toThrow(
+      'Two-phase commit cannot be searched exhaustively',
+    );
     expect(jobs).toEqual([]);
   });
 
   test('cannot have more proposers than nodes', async () => {
-    await expect(lab.explore({ ...scope, proposers: 4 })).rejects.toThrow('proposers: there cannot be more of them than nodes');
+    await expect(lab.explore({ ...scope, proposers: 4 })).rejects.toThrow(
+      'proposers: there cannot be more of them than nodes',
+    );
     expect(jobs).toEqual([]);
   });
 });
@@ -260,7 +289,13 @@ describe('a finding', () => {
   test('opens as the run that goes on, paused where it ends; nothing of it is in a file', async () => {
     const { run, end } = finding(7);
     const session = await lab.open(1);
-    expect(session).toMatchObject({ run: 2, transport: { playing: false }, title: 'Agreement violated: Single-decree Paxos, seed 7', file: '', readOnly: '' });
+    expect(session).toMatchObject({
+      run: 2,
+      transport: { playing: false },
+      title: 'Agreement violated: Single-decree Paxos, seed 7',
+      file: '',
+      readOnly: '',
+    });
     expect(await service.snapshot()).toMatchObject({ run, end });
     expect(service.document).toMatchObject({ path: null, edited: true });
     expect(world.clusters[0]!.closed).toBe(true);
@@ -281,7 +316,9 @@ describe('a finding', () => {
     expect(saved).toMatchObject({ title: 'Agreement violated: Single-decree Paxos, seed 7', run, end });
     expect(saved.digest).toMatch(/^[0-9a-f]{16}$/);
     expect(await lab.saveScenario(1)).toBe('agreement-violated-single-decree-paxos-seed-7.yaml');
-    expect(readFileSync(join(folder, 'agreement-violated-single-decree-paxos-seed-7.yaml'), 'utf8')).toBe(finding(7).scenario);
+    expect(readFileSync(join(folder, 'agreement-violated-single-decree-paxos-seed-7.yaml'), 'utf8')).toBe(
+      finding(7).scenario,
+    );
     await expect(lab.saveScenario(2)).rejects.toThrow('cannot be written as a scenario');
   });
 });

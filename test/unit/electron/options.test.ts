@@ -22,7 +22,16 @@ test('the data folder is named with a blank or with =', () => {
 
 describe('options', () => {
   test('nothing said', () => {
-    const nothing = { file: null, seed: null, nodes: null, protocol: null, clients: null, help: false, version: false, unknown: [] };
+    const nothing = {
+      file: null,
+      seed: null,
+      nodes: null,
+      protocol: null,
+      clients: null,
+      help: false,
+      version: false,
+      unknown: [],
+    };
     expect(readOptions([])).toEqual(nothing);
     expect(readOptions(['--'])).toEqual(nothing);
   });

@@ -61,8 +61,13 @@ describe('a fork', () => {
     world.clusters[0]!.frame(7);
     live().frame(1);
     const told = world.sent.map(({ channel, message }) => [channel, (message as { run?: number }).run]);
-    expect(told.filter(([channel]) => channel === 'session' || channel === 'frame')).toEqual([['session', 2], ['frame', 2]]);
-    expect(told.findIndex(([channel]) => channel === 'session')).toBeLessThan(told.findIndex(([channel]) => channel === 'branches'));
+    expect(told.filter(([channel]) => channel === 'session' || channel === 'frame')).toEqual([
+      ['session', 2],
+      ['frame', 2],
+    ]);
+    expect(told.findIndex(([channel]) => channel === 'session')).toBeLessThan(
+      told.findIndex(([channel]) => channel === 'branches'),
+    );
     const news = messages('timeline') as TimelineNews[];
     expect(news.map(({ run, reset }) => [run, reset])).toEqual([[2, true]]);
   });
@@ -112,7 +117,10 @@ describe('a branch', () => {
     expect(await live().snapshot()).toMatchObject({ digest: left.digest, end: left.end, run: left.run });
     await service.switchTo(2);
     expect(await live().snapshot()).toMatchObject({ digest: forked.digest, end: forked.end, run: forked.run });
-    expect(branches().map(({ id, current }) => [id, current])).toEqual([[1, false], [2, true]]);
+    expect(branches().map(({ id, current }) => [id, current])).toEqual([
+      [1, false],
+      [2, true],
+    ]);
   });
 
   test('goes on as if it had never been left', async () => {
@@ -137,7 +145,10 @@ describe('a branch', () => {
     const comparison = await service.compare(1, 2);
     expect(comparison).toMatchObject({ a: 1, b: 2, first: { a: 'n1 crashed' } });
     expect(comparison.common).toBeGreaterThanOrEqual(seq);
-    expect(comparison.differences).toEqual([{ what: 'n1', a: 'down', b: 'up' }, { what: 'n3', a: 'up', b: 'down' }]);
+    expect(comparison.differences).toEqual([
+      { what: 'n1', a: 'down', b: 'up' },
+      { what: 'n3', a: 'up', b: 'down' },
+    ]);
   });
 
   test('is compared up to the moment at which the shorter one ends', async () => {
@@ -179,7 +190,10 @@ describe('undo', () => {
     expect(live().journal.map(({ command }) => command)).toEqual([crash(1)]);
     expect((await live().snapshot()).end).toEqual({ at, seq });
     expect((await service.inspect(2)).up).toBe(true);
-    expect(branches().map(({ id, parent }) => [id, parent])).toEqual([[1, null], [2, 1]]);
+    expect(branches().map(({ id, parent }) => [id, parent])).toEqual([
+      [1, null],
+      [2, 1],
+    ]);
   });
 
   test('again and again, and leaves no empty branches behind', async () => {
@@ -191,7 +205,10 @@ describe('undo', () => {
       '',
     ]);
     expect(live().journal).toEqual([]);
-    expect(branches().map(({ id, parent }) => [id, parent])).toEqual([[1, null], [4, 1]]);
+    expect(branches().map(({ id, parent }) => [id, parent])).toEqual([
+      [1, null],
+      [4, 1],
+    ]);
     // What was taken back is not lost.
     await service.switchTo(1);
     expect(live().journal).toHaveLength(3);
@@ -223,7 +240,10 @@ describe('undo', () => {
     await service.fork({ run: 1, seq: 0 });
     await play(2);
     expect([await service.undo(), await service.undo()]).toEqual(['crash of n2', 'fork']);
-    expect(branches().map(({ id, current }) => [id, current])).toEqual([[1, true], [2, false]]);
+    expect(branches().map(({ id, current }) => [id, current])).toEqual([
+      [1, true],
+      [2, false],
+    ]);
   });
 
   test('takes a deletion and a name back', async () => {
@@ -231,7 +251,10 @@ describe('undo', () => {
     await service.rename(1, 'First');
     await service.delete(1);
     expect(await service.undo()).toBe('deletion of “First”');
-    expect(branches()).toMatchObject([{ id: 1, name: 'First' }, { id: 2, parent: 1 }]);
+    expect(branches()).toMatchObject([
+      { id: 1, name: 'First' },
+      { id: 2, parent: 1 },
+    ]);
     expect(await service.undo()).toBe('renaming of “Branch 1”');
     expect(branches()).toMatchObject([{ id: 1, name: 'Branch 1' }, { id: 2 }]);
   });
@@ -284,7 +307,13 @@ describe('the autosave', () => {
     await play(2);
     await service.rename(2, 'What if');
     const saved = journal().sessions.at(-1)!;
-    expect(saved).toMatchObject({ live: 2, branches: [{ id: 1, digest: left.digest, end: left.end }, { id: 2, name: 'What if' }] });
+    expect(saved).toMatchObject({
+      live: 2,
+      branches: [
+        { id: 1, digest: left.digest, end: left.end },
+        { id: 2, name: 'What if' },
+      ],
+    });
     const [, branch] = saved.branches;
     expect(branch!.run.journal).toEqual(live().journal);
     expect(branch!.end.seq).toBeGreaterThanOrEqual(branch!.run.journal.at(-1)!.seq);
@@ -305,7 +334,17 @@ describe('the autosave', () => {
     const { recentRun } = await import('../../../electron/main/runs.ts');
     const saved = journal().sessions.at(-1)!;
     const { run, end, digest: known } = saved.branches[1]!;
-    const session = { ...saved, process: { pid: 1, start: '', host: '' }, readOnly: '', closed: false, lost: '', unmarked: [], run, end, digest: known };
+    const session = {
+      ...saved,
+      process: { pid: 1, start: '', host: '' },
+      readOnly: '',
+      closed: false,
+      lost: '',
+      unmarked: [],
+      run,
+      end,
+      digest: known,
+    };
     const info = await service.open('Restoring the run', recentRun(structuredClone(session)));
     expect(info).toMatchObject({ branch: 2, readOnly: '', file: '', transport: { playing: false } });
     expect(branches().map(({ id, parent }) => [id, parent])).toEqual(before.map(({ id, parent }) => [id, parent]));
@@ -360,7 +399,12 @@ describe('redo', () => {
 });
 
 describe('a run in which servers come and go', () => {
-  const header = createHeader(protocolNamed('multipaxos'), { nodes: 3, clients: 1, seed: 2, config: { load: { pause: 400_000 } } });
+  const header = createHeader(protocolNamed('multipaxos'), {
+    nodes: 3,
+    clients: 1,
+    seed: 2,
+    config: { load: { pause: 400_000 } },
+  });
 
   beforeEach(async () => {
     await service.begin({ title: '', header, expected: null });
@@ -393,7 +437,10 @@ describe('a run in which servers come and go', () => {
     await service.command({ type: 'crash', node: 4, point: 'now' });
     live().pass(SECOND);
     const { run, journal } = live();
-    expect(await service.inspectPast({ run, seq: live().engine.scheduler.log.seq, node: 4 })).toMatchObject({ up: false, memory: null });
+    expect(await service.inspectPast({ run, seq: live().engine.scheduler.log.seq, node: 4 })).toMatchObject({
+      up: false,
+      memory: null,
+    });
     await expect(service.inspectPast({ run, seq: journal[0]!.seq, node: 4 })).rejects.toThrow('there is no n4');
     await expect(service.inspect(17)).rejects.toThrow('there is no c2: the cluster has 1 client');
   });

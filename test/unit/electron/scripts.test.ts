@@ -98,7 +98,16 @@ describe('the script goes on', () => {
     const text = runFileText({ title: 'Scripted', app: '', run, end, digest, marks, expect: null });
     const file = parseRunFile(text, 'half.synod');
     const judge = (loaded: Parameters<typeof verdictOn>[0]) => verdictOn(loaded, file);
-    const earlier = { title: '', run: file.run, end: file.end, expected: null, path: null, branches: null, edited: false, judge };
+    const earlier = {
+      title: '',
+      run: file.run,
+      end: file.end,
+      expected: null,
+      path: null,
+      branches: null,
+      edited: false,
+      judge,
+    };
     expect(await service.open('Opening', earlier)).toMatchObject({ readOnly: '' });
     await expectWhole();
   });

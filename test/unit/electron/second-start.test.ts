@@ -31,7 +31,11 @@ test.each([
   { args: ['a.yaml'], folder: '/' },
 ])('instead of %j, the command line that Electron hands over counts', (given) => {
   expect(askedFile(given, ELSEWHERE, '/data/ada', false)).toEqual({ file: 'b.yaml', folder: '/data/ada', seed: null });
-  expect(askedFile(given, ['electron', '/app', 'b.yaml'], '/x', true)).toEqual({ file: 'b.yaml', folder: '/x', seed: null });
+  expect(askedFile(given, ['electron', '/app', 'b.yaml'], '/x', true)).toEqual({
+    file: 'b.yaml',
+    folder: '/x',
+    seed: null,
+  });
 });
 
 test('what cannot be understood only brings the window to the front', () => {

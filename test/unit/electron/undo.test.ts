@@ -65,7 +65,13 @@ test('every command has words', () => {
     partition: { type: 'partition', groups: [[1], [2]] },
     network: { type: 'network', settings: {} },
     link: { type: 'link', from: 1, to: 2, settings: null },
-    cut: { type: 'cut', links: [{ from: 1, to: 2 }, { from: 2, to: 1 }] },
+    cut: {
+      type: 'cut',
+      links: [
+        { from: 1, to: 2 },
+        { from: 2, to: 1 },
+      ],
+    },
     'cut-pattern': { type: 'cut-pattern', pattern: 'ring', nodes: [] },
     mend: { type: 'mend' },
     fault: { type: 'fault', node: 1, fault: 'freeze', settings: {} },

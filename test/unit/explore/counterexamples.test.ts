@@ -57,7 +57,10 @@ const shortest: Record<string, readonly [check: string, length: number]> = {
 
 describe('what is broken is found, and seen by the live checks in a run', () => {
   // The search is the same for what takes three ballots to show; without refusals it is shorter.
-  const given = (mutant: string): Partial<ExploreRequest> => ({ mutant, ...(mutant === 'any-reported-value' && { config: { nacks: false }, crashes: 0 }) });
+  const given = (mutant: string): Partial<ExploreRequest> => ({
+    mutant,
+    ...(mutant === 'any-reported-value' && { config: { nacks: false }, crashes: 0 }),
+  });
   const broken = mutantsOf('paxos').filter(({ control }) => control !== true);
   test('every mutant has its line', () => expect(broken.map(({ name }) => name)).toEqual(Object.keys(shortest)));
   test.each(broken.map(({ name }) => name))('%s', (mutant) => {
@@ -77,7 +80,11 @@ describe('what is broken is found, and seen by the live checks in a run', () => 
     if (finding.scenario !== null) expect(parseScenario(finding.scenario, 'found.yaml').mutant).toBe(mutant);
   });
 
-  test.each(mutantsOf('paxos').filter(({ control }) => control === true).map(({ name }) => name))('not %s, which is harmless', (mutant) => {
+  test.each(
+    mutantsOf('paxos')
+      .filter(({ control }) => control === true)
+      .map(({ name }) => name),
+  )('not %s, which is harmless', (mutant) => {
     const harmless = explored({ mutant, rounds: 1, values: 1 });
     expect(harmless.complete).toBe(true);
     expect(harmless.counterexample).toBeNull();
@@ -123,7 +130,10 @@ describe('from a run on', () => {
   test('what has happened before is known: nothing is broken that is not', () => {
     const { header } = explored({ mutant: 'quorum-of-one' }).counterexample!.finding.run;
     const { mutant: _, ...right } = header;
-    const cluster = new InlineCluster({ ...right, config: { ...(right.config as object), quorum: { type: 'majority' } } });
+    const cluster = new InlineCluster({
+      ...right,
+      config: { ...(right.config as object), quorum: { type: 'majority' } },
+    });
     cluster.runUntil(100_000);
     cluster.command({ type: 'propose', node: 1, value: 'mine', slot: 1 });
     cluster.runUntil(250_000);
@@ -153,7 +163,13 @@ test('as a job it tells how it goes on, what it has found, and how it ended', ()
   expect(news[0]).toMatchObject({ type: 'progress', progress: { done: null } });
   expect(news.filter(({ type }) => type === 'finding')).toHaveLength(1);
   expect(next.value.complete).toBe(false);
-  expect(next.value.progress.counts.map(({ name }) => name)).toEqual(['distinct states', 'generated', 'depth', 'frontier', 'bytes']);
+  expect(next.value.progress.counts.map(({ name }) => name)).toEqual([
+    'distinct states',
+    'generated',
+    'depth',
+    'frontier',
+    'bytes',
+  ]);
   // It passes between threads.
   expect(structuredClone(news)).toEqual(news);
 });
@@ -161,7 +177,11 @@ test('as a job it tells how it goes on, what it has found, and how it ended', ()
 test.each<[string, Partial<ExploreRequest>, string]>([
   ['another protocol', { protocol: 'twophase' }, 'twophase cannot be explored; paxos, multipaxos, raft, zab can'],
   ['no such mutant', { mutant: 'nothing' }, 'has none called "nothing"'],
-  ['no such property', { only: ['Agreement', 'Nothing'] }, 'there is no property "Nothing"; there are Agreement, Validity'],
+  [
+    'no such property',
+    { only: ['Agreement', 'Nothing'] },
+    'there is no property "Nothing"; there are Agreement, Validity',
+  ],
   ['more proposers than nodes', { nodes: 2, proposers: 3 }, '2 nodes cannot have 3 proposers'],
 ])('%s is refused', (_, change, text) => {
   expect(() => new Exploration({ ...usual, ...change })).toThrow(ProtocolError);

@@ -13,13 +13,29 @@ const propose = (node: number, value: string): Command => ({ type: 'propose', no
 
 /** Two want something, and nobody has voted yet, unless it has gone on for longer. */
 function begun(until: number, nodes = 3): BegunRun {
-  const { cluster } = traced({ nodes, seed: 3, until, commands: [[100_000, propose(1, 'red')], [120_000, propose(3, 'blue')]] });
+  const { cluster } = traced({
+    nodes,
+    seed: 3,
+    until,
+    commands: [
+      [100_000, propose(1, 'red')],
+      [120_000, propose(3, 'blue')],
+    ],
+  });
   return { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
 }
 
 describe('a sample of futures', () => {
   it('ends in either value, each with a run that comes to it, and is the same every time', () => {
-    const request = { type: 'futures', protocol: 'paxos', from: begun(300_000, 5), slot: 1, futures: 40, seed: 1, first: true } as const;
+    const request = {
+      type: 'futures',
+      protocol: 'paxos',
+      from: begun(300_000, 5),
+      slot: 1,
+      futures: 40,
+      seed: 1,
+      first: true,
+    } as const;
     const { result, findings } = done(jobOf(request));
     expect(result.progress.counts.reduce((sum, { value }) => sum + value, 0)).toBe(40);
     expect(result.progress.counts.map(({ name }) => name).sort()).toEqual(['blue', 'red']);
@@ -44,8 +60,21 @@ describe('the adversary', () => {
     ['multipaxos', 4_100_000, 1],
     ['zab', 4_440_000, 1],
   ])('keeps a place in the log of %s open', (protocol, until, slot) => {
-    const put = (value: string, server: number): Command => ({ type: 'request', node: 16, request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server } });
-    const { cluster } = traced({ protocol, nodes: 3, seed: 4, until, commands: [[4_060_000, put('red', 3)], [4_061_000, put('blue', 1)]] });
+    const put = (value: string, server: number): Command => ({
+      type: 'request',
+      node: 16,
+      request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server },
+    });
+    const { cluster } = traced({
+      protocol,
+      nodes: 3,
+      seed: 4,
+      until,
+      commands: [
+        [4_060_000, put('red', 3)],
+        [4_061_000, put('blue', 1)],
+      ],
+    });
     const from = { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq }, settled: true };
     const { result, findings } = done(jobOf({ type: 'adversary', protocol, from, slot, steps: 10 }));
     expect([count(result, 'steps'), result.complete]).toEqual([10, true]);
@@ -56,7 +85,13 @@ describe('the adversary', () => {
   });
 
   it('is beaten by two-phase commit, whose coordinator waits for the last answer or not at all', () => {
-    const { cluster } = traced({ protocol: 'twophase', nodes: 3, seed: 4, until: 150_000, commands: [[100_000, propose(1, 'pay')]] });
+    const { cluster } = traced({
+      protocol: 'twophase',
+      nodes: 3,
+      seed: 4,
+      until: 150_000,
+      commands: [[100_000, propose(1, 'pay')]],
+    });
     const from = { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq }, settled: true };
     const { result } = done(jobOf({ type: 'adversary', protocol: 'twophase', from, slot: 1, steps: 30 }));
     expect(count(result, 'steps')).toBeGreaterThan(0);
@@ -64,7 +99,9 @@ describe('the adversary', () => {
   });
 
   it('can do nothing once a value is chosen', () => {
-    const { result, findings } = done(jobOf({ type: 'adversary', protocol: 'paxos', from: begun(9 * SECOND), slot: 1, steps: 25 }));
+    const { result, findings } = done(
+      jobOf({ type: 'adversary', protocol: 'paxos', from: begun(9 * SECOND), slot: 1, steps: 25 }),
+    );
     expect([count(result, 'steps'), result.complete, findings]).toEqual([0, false, []]);
   });
 });

@@ -49,33 +49,47 @@ describe('its runs', () => {
 
   it('are refused for a protocol that the fuzzer does not know', () => {
     const viewstamped = { protocol: 'viewstamped', mutant: null };
-    expect(() => drawFuzzRun(viewstamped, 1)).toThrow(`protocol: viewstamped cannot be fuzzed; ${fuzzable.join(', ')} can`);
+    expect(() => drawFuzzRun(viewstamped, 1)).toThrow(
+      `protocol: viewstamped cannot be fuzzed; ${fuzzable.join(', ')} can`,
+    );
   });
 
-  it.each(['paxos', 'multipaxos'])('have a timer by every name that the protocol lists, and none by another (%s)', (protocol) => {
-    const { timers } = protocolNamed(protocol);
-    const set = new Map<string, NodeId>();
-    for (let seed = 1; seed <= 25; seed++) {
-      for (const event of finish(executing(drawFuzzRun({ protocol, mutant: null }, seed))).events()) {
-        if (event.type === 'setTimer') set.set(event.name, event.node);
+  it.each(['paxos', 'multipaxos'])(
+    'have a timer by every name that the protocol lists, and none by another (%s)',
+    (protocol) => {
+      const { timers } = protocolNamed(protocol);
+      const set = new Map<string, NodeId>();
+      for (let seed = 1; seed <= 25; seed++) {
+        for (const event of finish(executing(drawFuzzRun({ protocol, mutant: null }, seed))).events()) {
+          if (event.type === 'setTimer') set.set(event.name, event.node);
+        }
       }
-    }
-    expect([...set].filter(([name, node]) => !timers(node, 10_000).includes(name))).toEqual([]);
-    expect([1, CLIENT_FIRST].flatMap((node) => timers(node, 1)).filter((name) => !set.has(name))).toEqual([]);
-  });
+      expect([...set].filter(([name, node]) => !timers(node, 10_000).includes(name))).toEqual([]);
+      expect([1, CLIENT_FIRST].flatMap((node) => timers(node, 1)).filter((name) => !set.has(name))).toEqual([]);
+    },
+  );
 
-  it.each(['paxos', 'multipaxos'])('are healed for some servers only, or with some links cut in one direction (%s)', (protocol) => {
-    const healed = Array.from({ length: 100 }, (_, seed) => drawFuzzRun({ protocol, mutant: null }, seed)).flatMap(({ header, liveness }) => {
-      const commands = (header.script ?? []).flatMap((one) => ('at' in one && one.at === liveness?.at ? [one.command] : []));
-      return commands.length === 0 ? [] : [commands.find(({ type }) => type === 'cut')];
-    });
-    const isOneWay = (command: Command | undefined): boolean => {
-      if (command?.type !== 'cut') return false;
-      return command.links.some(({ from, to }) => !command.links.some((other) => other.from === to && other.to === from));
-    };
-    expect(healed.filter(isOneWay).length).toBeGreaterThan(5);
-    expect(healed.filter((cut) => cut === undefined).length).toBeGreaterThan(20);
-  });
+  it.each(['paxos', 'multipaxos'])(
+    'are healed for some servers only, or with some links cut in one direction (%s)',
+    (protocol) => {
+      const healed = Array.from({ length: 100 }, (_, seed) => drawFuzzRun({ protocol, mutant: null }, seed)).flatMap(
+        ({ header, liveness }) => {
+          const commands = (header.script ?? []).flatMap((one) =>
+            'at' in one && one.at === liveness?.at ? [one.command] : [],
+          );
+          return commands.length === 0 ? [] : [commands.find(({ type }) => type === 'cut')];
+        },
+      );
+      const isOneWay = (command: Command | undefined): boolean => {
+        if (command?.type !== 'cut') return false;
+        return command.links.some(
+          ({ from, to }) => !command.links.some((other) => other.from === to && other.to === from),
+        );
+      };
+      expect(healed.filter(isOneWay).length).toBeGreaterThan(5);
+      expect(healed.filter((cut) => cut === undefined).length).toBeGreaterThan(20);
+    },
+  );
 });
 
 describe('a sound protocol', () => {
@@ -102,7 +116,9 @@ describe('a protocol that is broken', () => {
   it('is found out', () => {
     expect(finding.violation.check).toBe('P1a');
     expect(finding.seed).toBeGreaterThan(0);
-    expect(findings.map(({ violation }) => violation.check)).toEqual([...new Set(findings.map(({ violation }) => violation.check))]);
+    expect(findings.map(({ violation }) => violation.check)).toEqual([
+      ...new Set(findings.map(({ violation }) => violation.check)),
+    ]);
   });
 
   it('by a run that is made small', () => {

@@ -1,4 +1,7 @@
-/** The exhaustive search of Multi-Paxos: nothing is broken in scopes that are searched to their end, and what is broken is found. */
+/**
+ * The exhaustive search of Multi-Paxos: nothing is broken in scopes that are searched to their end, and what is broken
+ * is found.
+ */
 import { describe, expect, test } from 'vitest';
 import type { ExploreRequest } from '../../../src/explore/job.ts';
 import { Exploration } from '../../../src/explore/search/explore-job.ts';
@@ -30,7 +33,11 @@ test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
   // A leader that has only one other to ask is told of all that there is.
   ['two servers, two commands, every takeover', { nodes: 2, rounds: 2, statesMax: 1_000_000 }, ['fills a gap']],
   ['two servers that crash', { nodes: 2, rounds: 2, values: 1, crashes: 1, statesMax: 1_000_000 }, ['fills a gap']],
-  ['how far all is chosen is told at once', { nodes: 2, values: 1, rounds: 2, config: { tellAtOnce: true } }, ['two slots', 'fills a gap']],
+  [
+    'how far all is chosen is told at once',
+    { nodes: 2, values: 1, rounds: 2, config: { tellAtOnce: true } },
+    ['two slots', 'fills a gap'],
+  ],
 ])('all of a scope, and nothing is broken: %s', (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);
@@ -79,7 +86,11 @@ describe('what is broken is found, and seen by the live checks in a run', () => 
     expect(finding.run.header.mutant).toBe(mutant);
   });
 
-  test.each(mutantsOf('multipaxos').filter(({ control }) => control === true).map(({ name }) => name))('not %s, which is harmless', (mutant) => {
+  test.each(
+    mutantsOf('multipaxos')
+      .filter(({ control }) => control === true)
+      .map(({ name }) => name),
+  )('not %s, which is harmless', (mutant) => {
     const harmless = explored({ mutant, nodes: 2, values: 1, crashes: 1 });
     expect(harmless.complete).toBe(true);
     expect(harmless.counterexample).toBeNull();
@@ -92,6 +103,8 @@ test('it goes on from no run', () => {
 });
 
 test('it looks at no property that it does not know', () => {
-  expect(() => new Exploration({ ...usual, only: ['SameState'] })).toThrow('there is no property "SameState"; there are Agreement, ');
+  expect(() => new Exploration({ ...usual, only: ['SameState'] })).toThrow(
+    'there is no property "SameState"; there are Agreement, ',
+  );
   expect(new Exploration({ ...usual, only: ['AppliedInOrder'] }).complete).toBe(false);
 });

@@ -1,4 +1,6 @@
-/** What can still come to be committed in ZAB: searched group by group, and held against what random futures come to. */
+/**
+ * What can still come to be committed in ZAB: searched group by group, and held against what random futures come to.
+ */
 import { describe, expect, it, test } from 'vitest';
 import { readEvents } from '../../../src/cluster/event-log.ts';
 import type { Command } from '../../../src/cluster/commands.ts';
@@ -14,8 +16,15 @@ const SECOND = 1_000_000;
 /** Of the client that is asked. */
 const CLIENT = 16;
 const RED = 'c1.1500#1 put x = red';
-const put = (value: string): Command => ({ type: 'request', node: CLIENT, request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server: 3 } });
-const apart = (...groups: readonly (readonly number[])[]): Command => ({ type: 'partition', groups: groups.map((group) => [...group]) });
+const put = (value: string): Command => ({
+  type: 'request',
+  node: CLIENT,
+  request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server: 3 },
+});
+const apart = (...groups: readonly (readonly number[])[]): Command => ({
+  type: 'partition',
+  groups: groups.map((group) => [...group]),
+});
 
 type Given = readonly (readonly [at: number, command: Command])[];
 
@@ -24,8 +33,10 @@ function begun(until: number, given: Given = [], { seed = 3, nodes = 3 } = {}): 
   return { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq }, settled: true };
 }
 
-const outlook = (from: BegunRun, slot: number): Done => done(jobOf({ type: 'outlook', protocol: 'zab', from, slot, statesMax: 100_000 }));
-const endsOf = ({ findings }: Done): readonly string[] => findings.map(({ violation: { check, text } }) => (check === 'free' ? check : text)).sort();
+const outlook = (from: BegunRun, slot: number): Done =>
+  done(jobOf({ type: 'outlook', protocol: 'zab', from, slot, statesMax: 100_000 }));
+const endsOf = ({ findings }: Done): readonly string[] =>
+  findings.map(({ violation: { check, text } }) => (check === 'free' ? check : text)).sort();
 
 /** What is decided at the end of the run that shows it. */
 function decidedIn({ run, end, violation }: Finding): string | undefined {
@@ -38,10 +49,14 @@ function decidedIn({ run, end, violation }: Finding): string | undefined {
 function loggedAt(slot: number, given: Given, more: { readonly seed?: number; readonly nodes?: number } = {}): number {
   const from = begun(8 * SECOND, given, more);
   const events = readEvents(startFrom(from.header, from).scheduler.log.since(BEGINNING)!);
-  return [...events].find((event) => event.type === 'save' && event.records.some(({ key }) => key === `log.${slot}`))!.at;
+  return [...events].find((event) => event.type === 'save' && event.records.some(({ key }) => key === `log.${slot}`))!
+    .at;
 }
 
-const ASKED: Given = [[4 * SECOND, put('red')], [4 * SECOND + 1, put('blue')]];
+const ASKED: Given = [
+  [4 * SECOND, put('red')],
+  [4 * SECOND + 1, put('blue')],
+];
 
 describe('every future of a transaction', () => {
   const alone = loggedAt(1, ASKED, { seed: 4 }) + 1000;
@@ -68,13 +83,20 @@ describe('every future of a transaction', () => {
   });
 
   it('has what was sent across a cut arrive nowhere', () => {
-    const { result, findings } = outlook(begun(4_400_000, [...ASKED, [4_300_000, apart([3], [1, 2, CLIENT])]], { seed: 4 }), 1);
+    const { result, findings } = outlook(
+      begun(4_400_000, [...ASKED, [4_300_000, apart([3], [1, 2, CLIENT])]], { seed: 4 }),
+      1,
+    );
     expect([result.complete, findings.length > 0]).toEqual([true, true]);
     for (const finding of findings) expect(decidedIn(finding)).toBe(finding.violation.text);
   });
 });
 
-test.each([[3, 4], [3, 6], [5, 5]])('nothing else comes of random futures of %i servers, seed %i', (nodes, seed) => {
+test.each([
+  [3, 4],
+  [3, 6],
+  [5, 5],
+])('nothing else comes of random futures of %i servers, seed %i', (nodes, seed) => {
   const at = loggedAt(1, ASKED, { nodes, seed });
   for (const until of [at + 1000, at + 300_000, at + 600_000]) {
     const from = begun(until, ASKED, { nodes, seed });

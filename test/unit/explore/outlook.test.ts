@@ -15,7 +15,11 @@ import { replayed, traced } from '../../support/traced.ts';
 const SECOND = 1_000_000;
 const STATES_MAX = 300_000;
 const propose = (node: number, value: string): Command => ({ type: 'propose', node, value, slot: 1 });
-const put = (value: string): Command => ({ type: 'request', node: 16, request: { type: 'operate', operation: { type: 'put', key: 'x', value } } });
+const put = (value: string): Command => ({
+  type: 'request',
+  node: 16,
+  request: { type: 'operate', operation: { type: 'put', key: 'x', value } },
+});
 
 interface Begun {
   readonly protocol?: string;
@@ -24,15 +28,22 @@ interface Begun {
   readonly commands?: readonly (readonly [number, Command])[];
 }
 
-const DUEL = [[100_000, propose(1, 'red')], [120_000, propose(3, 'blue')]] as const;
+const DUEL = [
+  [100_000, propose(1, 'red')],
+  [120_000, propose(3, 'blue')],
+] as const;
 
 function begun(until: number, { nodes = 3, seed = 3, commands = DUEL, ...more }: Begun = {}): BegunRun {
   const { cluster } = traced({ nodes, seed, commands, until, ...more });
   return { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq }, settled: true };
 }
 
-const outlook = (from: BegunRun, slot = 1): Done => done(jobOf({ type: 'outlook', protocol: from.header.protocol, from, slot, statesMax: STATES_MAX }));
-const valuesOf = ({ findings, result }: Done): readonly string[] => [...new Set([...findings.map(({ violation }) => violation.text), ...result.sometimes.map(({ name }) => name)])].sort();
+const outlook = (from: BegunRun, slot = 1): Done =>
+  done(jobOf({ type: 'outlook', protocol: from.header.protocol, from, slot, statesMax: STATES_MAX }));
+const valuesOf = ({ findings, result }: Done): readonly string[] =>
+  [
+    ...new Set([...findings.map(({ violation }) => violation.text), ...result.sometimes.map(({ name }) => name)]),
+  ].sort();
 
 /** What is decided at the end of the run that shows it. */
 function decidedIn({ run, end, violation }: Finding): string | undefined {
@@ -74,18 +85,31 @@ describe('every future', () => {
   });
 });
 
-/** Whether anything else can be decided, by the other search: everybody begins rounds, and answers come when they like. */
+/**
+ * Whether anything else can be decided, by the other search: everybody begins rounds, and answers come when they like.
+ */
 function canBeOther(from: BegunRun, slot: number, besides: string): boolean | null {
   const begun = outlookFrom(startFrom(from.header, from), slot, { besides: [besides] });
   const locals = new Locals(begun.model);
-  const search = new Search(begun.model, { crashes: 0, statesMax: STATES_MAX, symmetry: false, reduction: true }, locals, startOf(begun, locals));
+  const search = new Search(
+    begun.model,
+    { crashes: 0, statesMax: STATES_MAX, symmetry: false, reduction: true },
+    locals,
+    startOf(begun, locals),
+  );
   while (search.advance(10_000));
   return search.found() !== null ? true : search.complete ? false : null;
 }
 
 test.each([
   ...[250_000, 400_000, 550_000, 700_000, 900_000].map((until, seed) => ({ until, seed, slot: 1 })),
-  ...[4_100_000, 4_200_000, 4_350_000].map((until, seed) => ({ until, seed, protocol: 'raft', slot: 2, commands: [[4_060_000, put('red')]] as const })),
+  ...[4_100_000, 4_200_000, 4_350_000].map((until, seed) => ({
+    until,
+    seed,
+    protocol: 'raft',
+    slot: 2,
+    commands: [[4_060_000, put('red')]] as const,
+  })),
 ])('what is left out changes nothing: %o', ({ until, slot, ...more }) => {
   const from = begun(until, more);
   const outcomes = valuesOf(outlook(from, slot));
@@ -96,7 +120,8 @@ test.each([
 });
 
 describe('the decision', () => {
-  const decision = (from: BegunRun): Done => done(jobOf({ type: 'decision', protocol: from.header.protocol, from, slot: 1, statesMax: STATES_MAX }));
+  const decision = (from: BegunRun): Done =>
+    done(jobOf({ type: 'decision', protocol: from.header.protocol, from, slot: 1, statesMax: STATES_MAX }));
 
   it('is the event after which nothing else can be chosen, and before which something can', () => {
     const from = begun(9 * SECOND);

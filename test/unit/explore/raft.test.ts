@@ -1,4 +1,7 @@
-/** The exhaustive search of Raft: nothing is broken in scopes that are searched to their end, and what is broken is found. */
+/**
+ * The exhaustive search of Raft: nothing is broken in scopes that are searched to their end, and what is broken is
+ * found.
+ */
 import { describe, expect, test } from 'vitest';
 import { createHeader } from '../../../src/cluster/run.ts';
 import type { ExploreRequest } from '../../../src/explore/job.ts';
@@ -60,7 +63,9 @@ describe('what is broken is found, and seen by the live checks in a run', () => 
 });
 
 test('it goes on from a run: whoever can lead may, and nobody breaks what was committed', () => {
-  const cluster = new InlineCluster(createHeader(protocolNamed('raft'), { nodes: 3, seed: 3, config: { load: { sessions: 0 } } }));
+  const cluster = new InlineCluster(
+    createHeader(protocolNamed('raft'), { nodes: 3, seed: 3, config: { load: { sessions: 0 } } }),
+  );
   cluster.runUntil(6_000_000);
   const { header, journal } = cluster.run();
   const from = { header, journal, end: { at: cluster.now, seq: cluster.scheduler.log.seq } };

@@ -1,4 +1,7 @@
-/** The exhaustive search counts what there is: as a search that is as plain as can be, and with everything that makes it smaller on or off. */
+/**
+ * The exhaustive search counts what there is: as a search that is as plain as can be, and with everything that makes it
+ * smaller on or off.
+ */
 import { describe, expect, test } from 'vitest';
 import type { ExploreRequest } from '../../../src/explore/job.ts';
 import { Locals } from '../../../src/explore/search/locals.ts';
@@ -41,7 +44,14 @@ describe('as many states as a search that clones everything', () => {
     const { model } = scopeOf({ ...usual, ...change });
     const { nodes, values, config } = model;
     const { proposers, rounds, crashes } = { ...usual, ...change };
-    const naive = exploreNaively({ nodes, values, config: config as PaxosConfig, proposers: nodes.slice(0, proposers), rounds, crashes });
+    const naive = exploreNaively({
+      nodes,
+      values,
+      config: config as PaxosConfig,
+      proposers: nodes.slice(0, proposers),
+      rounds,
+      crashes,
+    });
     expect({ distinct: progress.distinct, depth: progress.depth }).toEqual(naive);
   });
 });
@@ -58,7 +68,11 @@ describe('what makes it smaller leaves nothing out', () => {
     expect(plain.complete).toBe(true);
     const asleep = searched({ ...scope, reduction: true });
     // The same states, as near; fewer ways between them.
-    expect(asleep.progress).toMatchObject({ distinct: plain.progress.distinct, depth: plain.progress.depth, frontier: 0 });
+    expect(asleep.progress).toMatchObject({
+      distinct: plain.progress.distinct,
+      depth: plain.progress.depth,
+      frontier: 0,
+    });
     expect(asleep.progress.generated).toBeLessThan(plain.progress.generated);
     for (const reduction of [false, true]) {
       const folded = searched({ ...scope, symmetry: true, reduction });

@@ -30,8 +30,16 @@ function never({ sometimes }: Exploration): readonly string[] {
 }
 
 test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
-  ['three servers in one epoch, with a crash or a broken connection', { crashes: 1 }, ['two leaders', 'another history', 'handed on']],
-  ['two servers in two epochs, and two requests', { nodes: 2, values: 2, rounds: 2, crashes: 1 }, ['two leaders', 'another history']],
+  [
+    'three servers in one epoch, with a crash or a broken connection',
+    { crashes: 1 },
+    ['two leaders', 'another history', 'handed on'],
+  ],
+  [
+    'two servers in two epochs, and two requests',
+    { nodes: 2, values: 2, rounds: 2, crashes: 1 },
+    ['two leaders', 'another history'],
+  ],
 ])('all of a scope, and nothing is broken: %s', (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);
@@ -66,7 +74,13 @@ describe('what is broken is found, and seen by the live checks in a run', () => 
 
 /** A run of three servers, one second after the last of these commands. */
 function begun(mutant: string | undefined, ...commands: readonly Command[]): ExploreRequest['from'] {
-  const header = createHeader(protocolNamed('zab'), { nodes: 3, clients: 1, seed: 3, config: { load: { sessions: 0 } }, ...(mutant !== undefined && { mutant }) });
+  const header = createHeader(protocolNamed('zab'), {
+    nodes: 3,
+    clients: 1,
+    seed: 3,
+    config: { load: { sessions: 0 } },
+    ...(mutant !== undefined && { mutant }),
+  });
   const cluster = new InlineCluster(header);
   cluster.runUntil(8_000_000);
   for (const command of commands) {
@@ -76,12 +90,28 @@ function begun(mutant: string | undefined, ...commands: readonly Command[]): Exp
   return { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
 }
 
-const put = (value: string): Command => ({ type: 'request', node: 16, request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server: 3 } });
+const put = (value: string): Command => ({
+  type: 'request',
+  node: 16,
+  request: { type: 'operate', operation: { type: 'put', key: 'x', value }, server: 3 },
+});
 
 describe('from a run on', () => {
   test.each<[string, readonly Command[]]>([
     ['with a proposal on its way', [put('red')]],
-    ['cut in two, where connections are about to break', [{ type: 'partition', groups: [[1, 2], [3, 16]] }, put('red')]],
+    [
+      'cut in two, where connections are about to break',
+      [
+        {
+          type: 'partition',
+          groups: [
+            [1, 2],
+            [3, 16],
+          ],
+        },
+        put('red'),
+      ],
+    ],
     ['with a server that is down', [put('red'), { type: 'crash', node: 2, point: 'now' }]],
   ])('%s: nothing is broken', (_, commands) => {
     const exploration = explored({ from: begun(undefined, ...commands), statesMax: 20_000 });

@@ -28,7 +28,10 @@ test('that of a newer Synod is left alone, with what to do', () => {
   expect(readFileSync(join(folder, 'data.json'), 'utf8')).toBe(text);
 });
 
-test.each(['', '{', '[]', 'null', '{"synod":"data","version":"2"}'])('a marker that is damaged (%s) locks nobody out', (text) => {
-  writeFileSync(join(folder, 'data.json'), text);
-  expect(claimDataFolder(folder, '0.1.0')).toBeNull();
-});
+test.each(['', '{', '[]', 'null', '{"synod":"data","version":"2"}'])(
+  'a marker that is damaged (%s) locks nobody out',
+  (text) => {
+    writeFileSync(join(folder, 'data.json'), text);
+    expect(claimDataFolder(folder, '0.1.0')).toBeNull();
+  },
+);

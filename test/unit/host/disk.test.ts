@@ -21,11 +21,26 @@ function after(how: RestartDisk, ...saves: Save[]) {
 describe('a disk', () => {
   it('keeps the last write, deletes, and gives the rest by key', () => {
     const disk = new Disk();
-    const changes = disk.commit([save(['b', '1'], ['a', '[2]']), save(['b', '3'], ['c', '4']), save(['c', null], ['d', null])]);
-    expect(disk.load()).toEqual([{ key: 'a', value: [2] }, { key: 'b', value: 3 }]);
+    const changes = disk.commit([
+      save(['b', '1'], ['a', '[2]']),
+      save(['b', '3'], ['c', '4']),
+      save(['c', null], ['d', null]),
+    ]);
+    expect(disk.load()).toEqual([
+      { key: 'a', value: [2] },
+      { key: 'b', value: 3 },
+    ]);
     expect(changes).toEqual({
-      records: new Map([['b', '3'], ['a', '[2]'], ['c', null], ['d', null]]),
-      undo: [['c', '4'], ['d', null]],
+      records: new Map([
+        ['b', '3'],
+        ['a', '[2]'],
+        ['c', null],
+        ['d', null],
+      ]),
+      undo: [
+        ['c', '4'],
+        ['d', null],
+      ],
     });
     expect(disk.commit([])).toBeNull();
     expect(disk.start('kept')).toBeNull();
@@ -91,7 +106,14 @@ describe('a disk that lies', () => {
     const disk = new Disk();
     disk.commit([save(['a', '1']), lie(['a', '2'], ['b', '2']), lie(['c', '2'])]);
     const changes = disk.commit([save(['a', '3'])]);
-    expect(changes).toEqual({ records: new Map([['a', '3'], ['b', '2'], ['c', '2']]), undo: [['a', '2']] });
+    expect(changes).toEqual({
+      records: new Map([
+        ['a', '3'],
+        ['b', '2'],
+        ['c', '2'],
+      ]),
+      undo: [['a', '2']],
+    });
     disk.crash();
     expect(held(disk)).toEqual({ a: 3, b: 2, c: 2 });
     disk.start('last-lost');
@@ -143,7 +165,8 @@ describe('a moment of a disk', () => {
         }
       }
       const sorted = (one: ReadonlyMap<string, string>) => [...one].sort();
-      for (const moment of moments) expect(sorted(new Layers(moment.layers).all()), `seed ${seed}`).toEqual(sorted(moment.map));
+      for (const moment of moments)
+        expect(sorted(new Layers(moment.layers).all()), `seed ${seed}`).toEqual(sorted(moment.map));
       expect(sorted(layers.all())).toEqual(sorted(map));
     }
   });

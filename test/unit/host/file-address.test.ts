@@ -12,9 +12,17 @@ test('an address of a file is its path', () => {
 });
 
 test('a path stays as it is', () => {
-  for (const path of ['a.yaml', '/tmp/100%20.yaml', 'C:\\runs\\a.synod', 'file.yaml', 'file:odd']) expect(pathOf(path)).toBe(path);
+  for (const path of ['a.yaml', '/tmp/100%20.yaml', 'C:\\runs\\a.synod', 'file.yaml', 'file:odd'])
+    expect(pathOf(path)).toBe(path);
 });
 
 test('an address that can be no file here is no path', () => {
-  for (const address of ['https://example.org/a.yaml', 'smb://host/a.synod', 'file:///C:/a%2Fb', 'file:///C:/a%00b', 'file://%/a']) expect(pathOf(address)).toBeNull();
+  for (const address of [
+    'https://example.org/a.yaml',
+    'smb://host/a.synod',
+    'file:///C:/a%2Fb',
+    'file:///C:/a%00b',
+    'file://%/a',
+  ])
+    expect(pathOf(address)).toBeNull();
 });

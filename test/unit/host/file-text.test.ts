@@ -44,7 +44,9 @@ describe('what does not is refused, with what to do', () => {
   });
 
   test('a picture, or a workbook', () => {
-    expect(refusalOf(Buffer.from('89504e470d0a1a0a0000000d49484452000005a0', 'hex')).message).toBe('this is not a text file');
+    expect(refusalOf(Buffer.from('89504e470d0a1a0a0000000d49484452000005a0', 'hex')).message).toBe(
+      'this is not a text file',
+    );
     expect(refusalOf(Buffer.from('504b0304140006000800000021b5d7', 'hex')).message).toBe('this is not a text file');
   });
 

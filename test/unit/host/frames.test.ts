@@ -28,7 +28,11 @@ function source(nodes = 1) {
     next: () => frames.next(cluster.now, transport),
     /** Lets some events happen: a request, and notes. */
     happen(count: number) {
-      cluster.command({ type: 'propose', node: 1, value: told(...Array.from({ length: count - 1 }, () => ['note', 'x'] as const)) });
+      cluster.command({
+        type: 'propose',
+        node: 1,
+        value: told(...Array.from({ length: count - 1 }, () => ['note', 'x'] as const)),
+      });
       cluster.runUntil(cluster.now + 1);
     },
   };
@@ -60,8 +64,18 @@ it('nodes of a fast run show themselves ten times a second, and at once when it 
     frames.acknowledge(frame);
     return { due, viewsPending };
   };
-  const [shown, pending] = [{ due: [1], viewsPending: false }, { due: [], viewsPending: true }];
-  expect([at(0, 16), at(99, 16), at(100, 16), at(101, 2), at(102, 16), at(103, 16, false)]).toEqual([shown, pending, shown, shown, pending, shown]);
+  const [shown, pending] = [
+    { due: [1], viewsPending: false },
+    { due: [], viewsPending: true },
+  ];
+  expect([at(0, 16), at(99, 16), at(100, 16), at(101, 2), at(102, 16), at(103, 16, false)]).toEqual([
+    shown,
+    pending,
+    shown,
+    shown,
+    pending,
+    shown,
+  ]);
   frames.attach();
   expect(at(104, 16)).toEqual(shown);
 });
@@ -121,19 +135,33 @@ describe('a frame', () => {
   it('has the views that changed; a snapshot has all', () => {
     const { frames, next } = source(3);
     const view = (status: string): View => ({ roles: [], leading: false, status, slots: [] });
-    const output = (node: number, one: View | null) => ({ node, bytes: new Uint8Array(), nextDue: 0, blockedUntil: 0, busy: false, view: one });
+    const output = (node: number, one: View | null) => ({
+      node,
+      bytes: new Uint8Array(),
+      nextDue: 0,
+      blockedUntil: 0,
+      busy: false,
+      view: one,
+    });
     frames.attach();
     expect(next()!.views).toEqual([]);
     frames.take(output(1, view('a')));
     frames.take(output(2, view('b')));
     frames.take(output(1, view('c')));
     frames.take(output(3, null));
-    expect(next()!.views).toEqual([{ node: 1, view: view('c') }, { node: 2, view: view('b') }]);
+    expect(next()!.views).toEqual([
+      { node: 1, view: view('c') },
+      { node: 2, view: view('b') },
+    ]);
     frames.take(output(2, view('d')));
     expect(next()!.views).toEqual([{ node: 2, view: view('d') }]);
     expect(next()!.views).toEqual([]);
     frames.attach();
-    expect(next()!.views.map(({ node }) => node).sort()).toEqual([1, 2]);
+    expect(
+      next()!
+        .views.map(({ node }) => node)
+        .sort(),
+    ).toEqual([1, 2]);
   });
 
   it('is the watcher’s own: what he folds into it changes no other', () => {

@@ -29,7 +29,14 @@ function held(name: string) {
 test('it has the history of the run from its beginning, with its faults and a verdict', () => {
   const { ask, end, events } = held('stale-read');
   const told = ask();
-  expect(told).toMatchObject({ run: 1, seq: end.seq, head: end.seq, checked: 4, full: false, verdict: { type: 'violation' } });
+  expect(told).toMatchObject({
+    run: 1,
+    seq: end.seq,
+    head: end.seq,
+    checked: 4,
+    full: false,
+    verdict: { type: 'violation' },
+  });
   expect(told.calls.map(({ call }) => call)).toEqual(historyOf(events).calls);
   expect(told.faults).toMatchObject([{ kind: 'partition', text: 'n1 n2 c1 | n3 n4 n5 c2' }]);
 });
@@ -48,7 +55,9 @@ test('it tells what happened since, or nothing but the verdict', () => {
   const { ask, events } = held('stale-read');
   const { calls } = historyOf(events);
   const since = calls[2]!.returned;
-  expect(ask({ since }).calls.map(({ index }) => index)).toEqual(calls.flatMap(({ returned }, index) => (returned >= since ? [index] : [])));
+  expect(ask({ since }).calls.map(({ index }) => index)).toEqual(
+    calls.flatMap(({ returned }, index) => (returned >= since ? [index] : [])),
+  );
   expect(ask({ since: null })).toMatchObject({ calls: [], faults: [], checked: 4, verdict: { type: 'violation' } });
 });
 

@@ -76,10 +76,15 @@ describe('a moment', () => {
         // The same moment, come to one event after the other from the beginning.
         const stepped = new InlineCluster(real.run.header, { observe: true });
         const place = { at: moment.at, seq: shownAt(real, seq) };
-        const steps = replayTo(stepped, real.run.journal.filter((entry) => entry.seq < place.seq), place);
+        const steps = replayTo(
+          stepped,
+          real.run.journal.filter((entry) => entry.seq < place.seq),
+          place,
+        );
         finish(steps);
         for (const { node, view } of moment.views) {
-          if (stepped.scheduler.nodes.get(node)?.up === true) expect(stepped.views.get(node), `seed ${seed}`).toEqual(view);
+          if (stepped.scheduler.nodes.get(node)?.up === true)
+            expect(stepped.views.get(node), `seed ${seed}`).toEqual(view);
         }
         for (const node of stepped.scheduler.actors) expect(history.inspect(seq, node)).toEqual(stepped.inspect(node));
       }
@@ -87,15 +92,28 @@ describe('a moment', () => {
   });
 
   it('shows a vote, and what a node has learned, from the very event that tells of it', () => {
-    const { cluster } = traced({ commands: [[0, { type: 'propose', node: 1, value: 'red', slot: 1 }]], until: 5_000_000 });
+    const { cluster } = traced({
+      commands: [[0, { type: 'propose', node: 1, value: 'red', slot: 1 }]],
+      until: 5_000_000,
+    });
     const events = eventsOf(cluster.scheduler.log);
-    const history = historyOf({ run: cluster.run(), end: { at: cluster.now, seq: events.length }, digest: cluster.digest, events });
+    const history = historyOf({
+      run: cluster.run(),
+      end: { at: cluster.now, seq: events.length },
+      digest: cluster.digest,
+      events,
+    });
     const slotAt = (seq: number) => history.seek(seq, 0, 0).views.find(({ node }) => node === 2)!.view.slots[0];
-    const vote = events.find((event) => event.type === 'save' && event.node === 2 && JSON.stringify(event).includes('red'))!.seq;
+    const vote = events.find(
+      (event) => event.type === 'save' && event.node === 2 && JSON.stringify(event).includes('red'),
+    )!.seq;
     const learned = events.find((event) => event.type === 'chosen' && event.node === 2)!.seq;
     expect([slotAt(vote), slotAt(vote + 1)]).toMatchObject([{ accepted: null }, { accepted: { value: 'red' } }]);
     expect([slotAt(learned), slotAt(learned + 1)]).toMatchObject([{ chosen: null }, { chosen: { value: 'red' } }]);
-    expect([vote, vote + 1].map((seq) => JSON.stringify(history.inspect(seq, 2).disk).includes('red'))).toEqual([false, true]);
+    expect([vote, vote + 1].map((seq) => JSON.stringify(history.inspect(seq, 2).disk).includes('red'))).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it('beyond what has been executed is refused', () => {
@@ -135,7 +153,10 @@ describe('loading', () => {
     branch.command({ type: 'network', settings: { loss: { probability: 0.5 } } });
     branch.runUntil(real.end.at);
     const other = { at: branch.now, seq: branch.scheduler.log.seq };
-    const loads = [[branch.run(), other, branch.digest], [real.run, real.end, real.digest]] as const;
+    const loads = [
+      [branch.run(), other, branch.digest],
+      [real.run, real.end, real.digest],
+    ] as const;
     for (const [run, end, digest] of [...loads, ...loads]) {
       expect(finish(history.load(run, end, 2, null))).toEqual({ ...end, digest, marks: [], divergence: null });
     }
@@ -151,7 +172,9 @@ describe('loading', () => {
     const { journal } = real.run;
     const changed = journal.map((entry, i) => (i === journal.length - 1 ? { ...entry, seq: entry.seq + 1 } : entry));
     const history = new History({ protocolOf });
-    const loaded = finish(history.load({ ...real.run, journal: changed }, { ...real.end, seq: real.end.seq + 99 }, 1, null));
+    const loaded = finish(
+      history.load({ ...real.run, journal: changed }, { ...real.end, seq: real.end.seq + 99 }, 1, null),
+    );
     expect(loaded.divergence).toContain('the run has diverged before event');
     expect(history.seek(loaded.seq, 10, 10).seq).toBe(loaded.seq);
   });
@@ -208,7 +231,11 @@ describe('following', () => {
   it('compares by digest what the router had to let go of', () => {
     const news = followed(3, (batch) => ({ ...batch, events: null }))!;
     expect(news.exactness.state).toBe('exact');
-    const wrong = followed(3, (batch) => ({ ...batch, events: null, digest: batch.end.seq > 200 ? '?' : batch.digest }))!;
+    const wrong = followed(3, (batch) => ({
+      ...batch,
+      events: null,
+      digest: batch.end.seq > 200 ? '?' : batch.digest,
+    }))!;
     expect(wrong.exactness).toMatchObject({ state: 'diverged', divergence: { happened: null, replayed: null } });
   });
 
@@ -229,7 +256,10 @@ describe('following', () => {
     expect(broken).toBeGreaterThan(0);
     const { divergence, state, checked } = news.exactness;
     expect([state, checked, divergence?.seq, news.seq]).toEqual(['diverged', broken, broken, broken]);
-    expect(divergence?.replayed).toMatchObject({ event: { type: 'deliver', seq: broken }, packet: { to: expect.any(Number) } });
+    expect(divergence?.replayed).toMatchObject({
+      event: { type: 'deliver', seq: broken },
+      packet: { to: expect.any(Number) },
+    });
     expect(divergence?.happened).toMatchObject({ event: { type: 'deliver', seq: broken } });
     expect(divergence?.happened).not.toEqual(divergence?.replayed);
   });
@@ -254,7 +284,9 @@ describe('comparing', () => {
     expect(same).toMatchObject({ common: real.end.seq, first: { a: null, b: null } });
     const sent = real.events.filter(({ type }) => type === 'send').length;
     expect(same.messages.reduce((sum, { a }) => sum + a, 0)).toBe(sent);
-    expect(() => finish(history.compareBranches(one, { ...one, end: { ...one.end, seq: one.end.seq + 5 } }))).toThrow('diverged');
+    expect(() => finish(history.compareBranches(one, { ...one, end: { ...one.end, seq: one.end.seq + 5 } }))).toThrow(
+      'diverged',
+    );
   });
 
   it('says how runs from different headers differ', () => {
@@ -295,16 +327,35 @@ describe('the timeline', () => {
     finish(history.load(cluster.run(), end, 1, null));
     const { marks } = history.news()!;
     const kinds = marks.filter(({ kind }) => kind !== 'chosen' && kind !== 'learned').map(({ kind }) => kind);
-    const wanted = ['command', 'crash', 'restart', 'cut', 'heal', 'cut', 'heal', 'fault', 'command', 'command', 'command', 'command', 'crash'];
+    const wanted = [
+      'command',
+      'crash',
+      'restart',
+      'cut',
+      'heal',
+      'cut',
+      'heal',
+      'fault',
+      'command',
+      'command',
+      'command',
+      'command',
+      'crash',
+    ];
     expect(kinds).toEqual(wanted);
     expect(marks.map(({ seq }) => seq)).toEqual(marks.map(({ seq }) => seq).sort((a, b) => a - b));
     const chosen = marks.filter(({ kind }) => kind === 'chosen');
     const first = eventsOf(cluster.scheduler.log).filter((event) => event.type === 'chosen');
     expect(chosen.length).toBe(new Set(first.map(({ slot }) => slot)).size);
-    expect(chosen[0]).toMatchObject({ text: expect.stringMatching(/^".+" is chosen in instance \d+$/), node: expect.any(Number) });
+    expect(chosen[0]).toMatchObject({
+      text: expect.stringMatching(/^".+" is chosen in instance \d+$/),
+      node: expect.any(Number),
+    });
     // The vote that decided, and then the first learner.
     const learned = marks.filter(({ kind }) => kind === 'learned');
-    expect(learned.map(({ seq }) => seq)).toEqual(first.filter((one, i) => first.findIndex(({ slot }) => slot === one.slot) === i).map(({ seq }) => seq));
+    expect(learned.map(({ seq }) => seq)).toEqual(
+      first.filter((one, i) => first.findIndex(({ slot }) => slot === one.slot) === i).map(({ seq }) => seq),
+    );
     expect(learned[0]!.text).toMatch(/^n\d is the first to learn that ".+" is chosen in instance \d+$/);
     expect(chosen[0]!.seq).toBeLessThan(learned[0]!.seq);
   });

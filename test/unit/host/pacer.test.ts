@@ -8,7 +8,12 @@ function paced(speed: Speed, virtual = 0) {
 }
 
 describe('the pacer', () => {
-  it.each<[Speed, number]>([[1, 10_000], [2, 20_000], [1 / 64, 156], [64, 640_000]])('at speed %d lets 10 ms be %d µs', (speed, gone) => {
+  it.each<[Speed, number]>([
+    [1, 10_000],
+    [2, 20_000],
+    [1 / 64, 156],
+    [64, 640_000],
+  ])('at speed %d lets 10 ms be %d µs', (speed, gone) => {
     const { wall, pacer } = paced(speed, 500);
     expect(pacer.limit(500)).toBe(500);
     wall.ms += 10;

@@ -20,13 +20,32 @@ const digest = '0123456789abcdef';
 const start = { at: 0, seq: 0 };
 
 const branchOf = (journal: readonly JournalEntry[], more: Partial<SessionBranch> = {}): SessionBranch => ({
-  ...{ id: 1, name: 'Branch 1', parent: null, forkedAt: null, chosen: 0, run: { header, journal }, end: file.end, digest: file.digest },
+  ...{
+    id: 1,
+    name: 'Branch 1',
+    parent: null,
+    forkedAt: null,
+    chosen: 0,
+    run: { header, journal },
+    end: file.end,
+    digest: file.digest,
+  },
   ...more,
 });
-const sessionOf = (...branches: SessionBranch[]): Session => ({ title: 'A session', app: '0.1.0', branches, live: branches.at(-1)!.id });
+const sessionOf = (...branches: SessionBranch[]): Session => ({
+  title: 'A session',
+  app: '0.1.0',
+  branches,
+  live: branches.at(-1)!.id,
+});
 
 const whole = branchOf(commands);
-const fork = branchOf(commands.slice(0, 2), { id: 2, name: 'What if', parent: 1, forkedAt: { at: commands[1]!.at, seq: commands[1]!.seq } });
+const fork = branchOf(commands.slice(0, 2), {
+  id: 2,
+  name: 'What if',
+  parent: 1,
+  forkedAt: { at: commands[1]!.at, seq: commands[1]!.seq },
+});
 const touched = sessionText(sessionOf(whole), gone);
 
 function scratch(): string {
@@ -51,7 +70,15 @@ describe('recent runs', () => {
     leave(folder, 'one', sessionText(sessionOf(whole, fork), gone, true));
     const [found, ...more] = await recentRuns(folder);
     expect(more).toEqual([]);
-    expect(found).toMatchObject({ id: 'one', title: 'A session', commands: 2, branches: 2, at: file.end.at, closed: true, lost: '' });
+    expect(found).toMatchObject({
+      id: 'one',
+      title: 'A session',
+      commands: 2,
+      branches: 2,
+      at: file.end.at,
+      closed: true,
+      lost: '',
+    });
     expect(new Date(found!.saved).getTime()).toBeGreaterThan(0);
     const { branches, run, end } = await recover(folder, 'one');
     expect(branches).toEqual([whole, fork]);
@@ -65,7 +92,10 @@ describe('recent runs', () => {
     const folder = scratch();
     leave(folder, 'closed', sessionText({ ...sessionOf(whole), title: '' }, gone, true));
     leave(folder, 'cut-off', sessionText({ ...sessionOf(whole), title: '' }, gone), 1);
-    expect((await recentRuns(folder)).map(({ name, closed }) => [name, closed])).toEqual([['Single-decree Paxos, 3 nodes', true], ['Single-decree Paxos, 3 nodes', false]]);
+    expect((await recentRuns(folder)).map(({ name, closed }) => [name, closed])).toEqual([
+      ['Single-decree Paxos, 3 nodes', true],
+      ['Single-decree Paxos, 3 nodes', false],
+    ]);
   });
 
   test(`the latest ${RECENT_MAX} stay`, async () => {
@@ -92,7 +122,11 @@ describe('recent runs', () => {
 
   test('a run that goes on is left out, in this process and in others; when it is kept, it is there', async () => {
     const folder = scratch();
-    const journal = new SessionJournal({ folder, session: sessionOf(branchOf([], { end: start })), onProblem: () => {} });
+    const journal = new SessionJournal({
+      folder,
+      session: sessionOf(branchOf([], { end: start })),
+      onProblem: () => {},
+    });
     await journal.append({ entries: [commands[0]!], ...commands[0]!, digest });
     leave(folder, 'other', sessionText(sessionOf(whole), { pid: process.ppid, start: '', host: hostname() }));
     expect(await recentRuns(folder)).toEqual([]);
@@ -122,7 +156,11 @@ describe('recent runs', () => {
 
   test('what is half written is cleared away when whoever wrote it has ended', async () => {
     const folder = scratch();
-    const names = [`x.journal.${gone.pid}.tmp`, `.synod-${gone.pid}-0123abcd.tmp`, `.synod-${process.pid}-0123abcd.tmp`];
+    const names = [
+      `x.journal.${gone.pid}.tmp`,
+      `.synod-${gone.pid}-0123abcd.tmp`,
+      `.synod-${process.pid}-0123abcd.tmp`,
+    ];
     for (const name of [...names, '.synod-1-new.tmp']) writeFileSync(join(folder, name), 'half');
     for (const name of names) utimesSync(join(folder, name), 1, 1);
     await recentRuns(folder);
@@ -146,16 +184,23 @@ describe('a damaged journal', () => {
     const text = Buffer.from(sessionText(sessionOf(whole, fork), gone));
     let shortened = 0;
     for (let at = 0; at < text.length; at++) {
-      text[at]! ^= 1 << at % 8;
+      text[at]! ^= 1 << (at % 8);
       const session = parseSession(text.toString(), 'flipped');
-      text[at]! ^= 1 << at % 8;
-      expect(session.branches.map(({ id, name, parent }) => [id, name, parent])).toEqual([[1, 'Branch 1', null], [2, 'What if', 1]]);
+      text[at]! ^= 1 << (at % 8);
+      expect(session.branches.map(({ id, name, parent }) => [id, name, parent])).toEqual([
+        [1, 'Branch 1', null],
+        [2, 'What if', 1],
+      ]);
       for (const [index, branch] of [whole, fork].entries()) {
         const read = session.branches[index]!.run.journal;
         expect(read).toEqual(branch.run.journal.slice(0, read.length));
         const missing = branch.run.journal.length - read.length;
         if (missing > 0) shortened++;
-        expect(session.lost.includes(`“${branch.name}” has lost its last ${missing === 1 ? 'command' : `${missing} commands`}.`)).toBe(missing > 0);
+        expect(
+          session.lost.includes(
+            `“${branch.name}” has lost its last ${missing === 1 ? 'command' : `${missing} commands`}.`,
+          ),
+        ).toBe(missing > 0);
       }
     }
     expect(shortened).toBeGreaterThan(100);
@@ -169,11 +214,19 @@ describe('a damaged journal', () => {
 
   test('stays, is offered, and is kept beside the run that was opened from it', async () => {
     const folder = scratch();
-    leave(folder, 'damaged', sessionText(sessionOf(whole), gone).replace(`"of":[1,${commands.length - 1}]`, '"of":[1,77]'));
+    leave(
+      folder,
+      'damaged',
+      sessionText(sessionOf(whole), gone).replace(`"of":[1,${commands.length - 1}]`, '"of":[1,77]'),
+    );
     leave(folder, 'hopeless', 'not a journal', 1);
     expect(await recentRuns(folder)).toMatchObject([
       { id: 'damaged', lost: '“Branch 1” has lost its last command.', commands: commands.length - 1 },
-      { id: 'hopeless', branches: 0, lost: expect.stringContaining('Nothing of it can be read: hopeless.journal, line 1') },
+      {
+        id: 'hopeless',
+        branches: 0,
+        lost: expect.stringContaining('Nothing of it can be read: hopeless.journal, line 1'),
+      },
     ]);
     const recovered = await recover(folder, 'damaged');
     // Right after its last command, for the mark counted the one that is lost.
@@ -186,7 +239,9 @@ describe('a damaged journal', () => {
 
   test('wherever the writing was interrupted, all commands before it are there, and nobody is alarmed', async () => {
     const begin = sessionText(sessionOf(branchOf([], { end: start, digest: null })), gone);
-    const records = commands.map((entry, index) => [entryText(entry, [1, index]), markText({ ...entry, digest }, [1, index + 1])]).flat();
+    const records = commands
+      .map((entry, index) => [entryText(entry, [1, index]), markText({ ...entry, digest }, [1, index + 1])])
+      .flat();
     const text = begin + records.join('');
     const ends = commands.map((_, index) => (begin + records.slice(0, 2 * index + 1).join('')).length - 1);
     for (let length = begin.length; length <= text.length; length++) {
@@ -195,19 +250,28 @@ describe('a damaged journal', () => {
       expect(session.lost).toBe('');
     }
     // What a power cut can leave at the end of a file.
-    expect(parseSession(text + '\0'.repeat(5000), 'torn')).toMatchObject({ lost: '', branches: [{ run: file.run, digest }] });
+    expect(parseSession(text + '\0'.repeat(5000), 'torn')).toMatchObject({
+      lost: '',
+      branches: [{ run: file.run, digest }],
+    });
   });
 
   const v1 = (...lines: object[]): string =>
     [{ synod: 'journal', version: 1, app: '0.1.0', process: { pid: gone.pid, start: '' }, title: '', header }, ...lines]
       .map((line) => `${JSON.stringify(line)}\n`)
       .join('');
-  const named = (id: number, parent: number | null) => ({ branch: { id, name: `Branch ${id}`, parent, forkedAt: null, chosen: 0 } });
+  const named = (id: number, parent: number | null) => ({
+    branch: { id, name: `Branch ${id}`, parent, forkedAt: null, chosen: 0 },
+  });
   const mark = { mark: { ...file.end, digest: null } };
 
   test('of version 1 has no checksums; its branches are offered, and a damaged line is told', () => {
     const text = v1(named(1, null), ...commands, mark, named(2, 1), commands[0]!, mark);
-    expect(parseSession(text, 'old')).toMatchObject({ lost: '', live: 2, branches: [{ run: { journal: commands } }, { run: { journal: [commands[0]] } }] });
+    expect(parseSession(text, 'old')).toMatchObject({
+      lost: '',
+      live: 2,
+      branches: [{ run: { journal: commands } }, { run: { journal: [commands[0]] } }],
+    });
     const lines = text.split('\n');
     lines[2] = lines[2]!.replace('"at"', '"at');
     const session = parseSession(lines.join('\n'), 'old');
@@ -216,8 +280,16 @@ describe('a damaged journal', () => {
   });
 
   test.each([
-    ['a command of nobody', v1(named(1, null), { ...commands[0]!, command: { type: 'crash', node: 9, point: 'now' } }, mark), 'there is no n9'],
-    ['time that goes back', v1(named(1, null), { mark: { at: 9, seq: 9, digest: null } }, { mark: { at: 8, seq: 9, digest: null } }), 'mark.at must be at least 9'],
+    [
+      'a command of nobody',
+      v1(named(1, null), { ...commands[0]!, command: { type: 'crash', node: 9, point: 'now' } }, mark),
+      'there is no n9',
+    ],
+    [
+      'time that goes back',
+      v1(named(1, null), { mark: { at: 9, seq: 9, digest: null } }, { mark: { at: 8, seq: 9, digest: null } }),
+      'mark.at must be at least 9',
+    ],
     ['a branch twice', v1(named(1, null), mark, named(1, null), mark), 'One of its branches cannot be read'],
   ])('with %s is offered up to there, with the reason', (_case, text, reason) => {
     const session = parseSession(text, 'a.journal');
@@ -229,11 +301,19 @@ describe('a damaged journal', () => {
   test.each([
     ['nothing', '', 'the file is empty'],
     ['something else', '{"synod":"run"}', 'line 1: this is not a session journal'],
-    ['a newer version', head.replace('"version":1', '"version":9'), 'line 1: version: the file has version 9, written by Synod 0.1.0'],
+    [
+      'a newer version',
+      head.replace('"version":1', '"version":9'),
+      'line 1: version: the file has version 9, written by Synod 0.1.0',
+    ],
     ['a wrong header', head.replace('"seed":7', '"seed":"x"'), 'line 1: header.seed must be a whole number'],
     ['no branch', head, 'the journal has no branch'],
     ['a key of prototypes', head.replace('"pid"', '"__proto__"'), 'cannot be the name of a field'],
-    ['a process that is none', head.replace(`"pid":${gone.pid}`, '"pid":-1'), 'line 1: process.pid must be a whole number'],
+    [
+      'a process that is none',
+      head.replace(`"pid":${gone.pid}`, '"pid":-1'),
+      'line 1: process.pid must be a whole number',
+    ],
   ])('with %s is refused, with its line', (_case, text, message) => {
     expect(() => parseSession(text, 'a.journal')).toThrow(RunFileError);
     expect(() => parseSession(text, 'a.journal')).toThrow(message);

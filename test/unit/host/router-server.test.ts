@@ -10,7 +10,8 @@ import { eventually } from '../../support/eventually.ts';
 
 const MS = 1000;
 const header = puppetHeader(2);
-const frames = (cluster: FakeCluster) => cluster.told.filter((one): one is Extract<FromRouter, { type: 'frame' }> => one.type === 'frame');
+const frames = (cluster: FakeCluster) =>
+  cluster.told.filter((one): one is Extract<FromRouter, { type: 'frame' }> => one.type === 'frame');
 const died = async (cluster: FakeCluster) => {
   const { journal } = await cluster.ask<Run>({ type: 'run' });
   return journal.flatMap(({ command }) => (command.type === 'died' ? [[command.node, command.error]] : []));
@@ -38,7 +39,9 @@ describe('requests', () => {
 
   it('that cannot be met are refused with the reason', async () => {
     const cluster = new FakeCluster(header);
-    await expect(cluster.ask({ type: 'command', command: { type: 'crash', node: 9, point: 'now' } })).rejects.toThrow('there is no n9');
+    await expect(cluster.ask({ type: 'command', command: { type: 'crash', node: 9, point: 'now' } })).rejects.toThrow(
+      'there is no n9',
+    );
     await expect(cluster.ask({ type: 'inspect', node: 9 })).rejects.toThrow('there is no n9');
     expect(await died(cluster)).toEqual([]);
   });
@@ -82,7 +85,15 @@ describe('a node', () => {
     vi.advanceTimersByTime(1000);
     await done;
     expect(await died(cluster)).toEqual([[1, 'did not finish a step within 20 s']]);
-    nodes.get(1)!.say({ type: 'output', node: 1, bytes: new Uint8Array([99]), nextDue: 5, blockedUntil: 0, busy: false, view: null });
+    nodes.get(1)!.say({
+      type: 'output',
+      node: 1,
+      bytes: new Uint8Array([99]),
+      nextDue: 5,
+      blockedUntil: 0,
+      busy: false,
+      view: null,
+    });
     await cluster.ask({ type: 'command', command: { type: 'restart', node: 1, disk: 'kept' } });
     await cluster.ask({ type: 'runUntil', until: 3 * MS });
     expect(await cluster.ask({ type: 'inspect', node: 1 })).toMatchObject({ up: true });
@@ -215,7 +226,10 @@ describe('frames', () => {
     const views = new Map<number, unknown>();
     for (let i = 0; i < 20; i++) {
       const node = 1 + (i % 2);
-      const command = i === 17 ? ({ type: 'crash', node, point: 'now' } as const) : ({ type: 'propose', node, value: told(['note', String(i)]) } as const);
+      const command =
+        i === 17
+          ? ({ type: 'crash', node, point: 'now' } as const)
+          : ({ type: 'propose', node, value: told(['note', String(i)]) } as const);
       if (i < 18 || node === 1) {
         await cluster.ask({ type: 'command', command });
         inline.command(command);
@@ -248,9 +262,16 @@ describe('a violation', () => {
     const quorum = { type: 'counted', phase1: 1, phase2: 1 };
     const paxos = protocolNamed('paxos');
     const bare = createHeader(paxos, { nodes: 3, seed: 1, config: { quorum }, client: { enabled: false } });
-    const proposals = [1, 2, 3].map((node) => ({ at: 1000, command: { type: 'propose', node, slot: 1, value: `v${node}` } as const }));
+    const proposals = [1, 2, 3].map((node) => ({
+      at: 1000,
+      command: { type: 'propose', node, slot: 1, value: `v${node}` } as const,
+    }));
     const unsafe = { ...bare, script: proposals };
-    const cluster = new FakeCluster(unsafe, { protocol: paxos, observe: true, transport: { playing: true, speed: 'max' } });
+    const cluster = new FakeCluster(unsafe, {
+      protocol: paxos,
+      observe: true,
+      transport: { playing: true, speed: 'max' },
+    });
     const inline = new InlineCluster(unsafe);
     inline.runUntil(10_000 * MS);
     const [first] = inline.scheduler.violations;

@@ -23,7 +23,9 @@ function read(text: string): Promise<string> {
 }
 
 test('the marks around a text that was copied with them are named', async () => {
-  await expect(read(`\`\`\`yaml\n${yaml}\`\`\`\n`)).rejects.toThrow('a.yaml, line 1: ``` is from the page that this text was copied from: remove the lines that begin with it');
+  await expect(read(`\`\`\`yaml\n${yaml}\`\`\`\n`)).rejects.toThrow(
+    'a.yaml, line 1: ``` is from the page that this text was copied from: remove the lines that begin with it',
+  );
   expect(await read(yaml)).toBe(yaml);
 });
 
@@ -36,11 +38,21 @@ describe('a file for another command', () => {
   beforeAll(() => void (run = runFileText(shortRunFile())));
 
   test('is known by its first fields', () => {
-    expect([run, yaml, json, history, 'hello', '{}', '[]'].map(kindOf)).toEqual(['run', 'scenario', 'scenario', 'history', null, null, null]);
+    expect([run, yaml, json, history, 'hello', '{}', '[]'].map(kindOf)).toEqual([
+      'run',
+      'scenario',
+      'scenario',
+      'history',
+      null,
+      null,
+      null,
+    ]);
   });
 
   test('is refused with the command that takes it', () => {
-    expect(() => mustBe(['scenario'], 'a', run)).toThrow(new UsageError('a is a saved run; to replay it: synod replay a'));
+    expect(() => mustBe(['scenario'], 'a', run)).toThrow(
+      new UsageError('a is a saved run; to replay it: synod replay a'),
+    );
     expect(() => mustBe(['run', 'history'], 'a', yaml)).toThrow('a is a scenario; to run it: synod run a');
     expect(() => mustBe(['run'], 'a', history)).toThrow('a is a history; to check it: synod check a');
     expect(() => mustBe(['run'], 'a', '{"synod":"journal","version":1}\n')).toThrow('a is the journal of a session');

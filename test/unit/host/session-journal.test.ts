@@ -1,4 +1,14 @@
-import { chmodSync, statSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync, mkdirSync, unlinkSync } from 'node:fs';
+import {
+  chmodSync,
+  statSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+  mkdirSync,
+  unlinkSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -61,14 +71,26 @@ function read(journal: SessionJournal) {
   return parseSession(readFileSync(journal.path, 'utf8'), 'journal');
 }
 
-const news = (...entries: JournalEntry[]) => ({ entries, at: entries.at(-1)!.at, seq: entries.at(-1)!.seq + 2, digest });
+const news = (...entries: JournalEntry[]) => ({
+  entries,
+  at: entries.at(-1)!.at,
+  seq: entries.at(-1)!.seq + 2,
+  digest,
+});
 const [first, second, third] = file.run.journal as [JournalEntry, JournalEntry, JournalEntry];
 
 describe('what was synced is found', () => {
   test('commands, and how far the run had got', async () => {
     const { journal } = begin(scratch());
     await journal.append(news(first));
-    expect(read(journal)).toMatchObject({ title: 'A session', app: '0.1.0', live: 1, lost: '', closed: false, readOnly: '' });
+    expect(read(journal)).toMatchObject({
+      title: 'A session',
+      app: '0.1.0',
+      live: 1,
+      lost: '',
+      closed: false,
+      readOnly: '',
+    });
     await journal.append(news(second));
     await journal.append({ entries: [], at: 900_000, seq: 5000, digest });
     const session = read(journal);
@@ -99,13 +121,25 @@ describe('what was synced is found', () => {
     const { journal } = begin(scratch());
     await journal.append(news(first, second));
     const parent = branchOf([first, second], { end: { at: second.at, seq: second.seq }, digest });
-    const fork = branchOf([first], { id: 2, name: 'Later', parent: 1, forkedAt: { at: first.at, seq: first.seq + 50 }, end: { at: first.at, seq: first.seq + 50 } });
+    const fork = branchOf([first], {
+      id: 2,
+      name: 'Later',
+      parent: 1,
+      forkedAt: { at: first.at, seq: first.seq + 50 },
+      end: { at: first.at, seq: first.seq + 50 },
+    });
     await journal.replace(sessionOf([parent, fork]));
     await journal.append(news({ ...third, seq: 600 }));
     const session = read(journal);
     expect(session.live).toBe(2);
     expect(session.branches[0]).toEqual(parent);
-    expect(session.branches[1]).toMatchObject({ id: 2, name: 'Later', parent: 1, end: { at: third.at, seq: 602 }, digest });
+    expect(session.branches[1]).toMatchObject({
+      id: 2,
+      name: 'Later',
+      parent: 1,
+      end: { at: third.at, seq: 602 },
+      digest,
+    });
     expect(session.branches[1]!.run.journal).toHaveLength(2);
     await journal.replace(sessionOf(session.branches, 1));
     await journal.append(news(third));
@@ -117,7 +151,9 @@ describe('what was synced is found', () => {
     const { journal } = begin(scratch(), { markEveryMs: 50 });
     await journal.flush();
     const before = readFileSync(journal.path, 'utf8').length;
-    const marks = Array.from({ length: 40 }, (_, index) => journal.append({ entries: [], at: index, seq: index + 1, digest }));
+    const marks = Array.from({ length: 40 }, (_, index) =>
+      journal.append({ entries: [], at: index, seq: index + 1, digest }),
+    );
     await Promise.all(marks);
     expect(read(journal).branches[0]!.end).toEqual({ at: 39, seq: 40 });
     expect(readFileSync(journal.path, 'utf8').slice(before).split('\n').length).toBeLessThan(10);
@@ -146,7 +182,12 @@ test('whoever comes while the file is looked at is told when his command is sync
         late ??= journal.append(news(second));
         return real.stat();
       };
-      return { write: real.write.bind(real), datasync: () => real.datasync(), stat: stat as typeof real.stat, close: () => real.close() };
+      return {
+        write: real.write.bind(real),
+        datasync: () => real.datasync(),
+        stat: stat as typeof real.stat,
+        close: () => real.close(),
+      };
     },
   };
   const { journal } = begin(scratch(), { files });

@@ -1,4 +1,6 @@
-/** What the system refuses, tried for real where that can be done, is a sentence with a remedy: no code, no stack trace. */
+/**
+ * What the system refuses, tried for real where that can be done, is a sentence with a remedy: no code, no stack trace.
+ */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,12 +20,24 @@ function scratch(): string {
   return folder;
 }
 
-const messageOf = (work: Promise<unknown>): Promise<string> => work.then(() => '', (error: Error) => error.message);
+const messageOf = (work: Promise<unknown>): Promise<string> =>
+  work.then(
+    () => '',
+    (error: Error) => error.message,
+  );
 
 test.each([
-  ['file/a', 'part of the path is a file, not a folder. Check the path.', 'part of the path is a file, not a folder. Check the path.'],
+  [
+    'file/a',
+    'part of the path is a file, not a folder. Check the path.',
+    'part of the path is a file, not a folder. Check the path.',
+  ],
   ['folder', 'it is a folder. Use another name.', 'it is a folder'],
-  ['nowhere/a', 'that folder does not exist. Create it, or use another folder.', 'there is no such file. Check the path.'],
+  [
+    'nowhere/a',
+    'that folder does not exist. Create it, or use another folder.',
+    'there is no such file. Check the path.',
+  ],
   ['circle', 'its links go round in a circle. Use another name.', 'its links go round in a circle. Check the path.'],
   ['x'.repeat(300), 'the name is too long. Use a shorter name.', 'the name is too long. Check the path.'],
 ])('%s', async (name, writing, reading) => {
@@ -32,7 +46,26 @@ test.each([
   expect(await messageOf(readRunText(path))).toContain(reading);
 });
 
-const common = ['ENOSPC', 'EDQUOT', 'EFBIG', 'EACCES', 'EPERM', 'EROFS', 'ENOENT', 'ENOTDIR', 'EISDIR', 'ENAMETOOLONG', 'ELOOP', 'EMFILE', 'ENFILE', 'EBUSY', 'ETXTBSY', 'EIO', 'ESTALE', 'ETIMEDOUT'];
+const common = [
+  'ENOSPC',
+  'EDQUOT',
+  'EFBIG',
+  'EACCES',
+  'EPERM',
+  'EROFS',
+  'ENOENT',
+  'ENOTDIR',
+  'EISDIR',
+  'ENAMETOOLONG',
+  'ELOOP',
+  'EMFILE',
+  'ENFILE',
+  'EBUSY',
+  'ETXTBSY',
+  'EIO',
+  'ESTALE',
+  'ETIMEDOUT',
+];
 
 test.each(common)('%s has a reason and a remedy, the same in the window and on the command line', (code) => {
   if (code in constants.errno === false) return;

@@ -1,6 +1,15 @@
 /** Files are written whole or not at all, wherever a person wants them, and refusals say what to do. */
 import { execFileSync } from 'node:child_process';
-import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
@@ -40,7 +49,11 @@ describe('a link', () => {
 });
 
 test('a bug while a file is written stays a bug', async () => {
-  const text = { [Symbol.toPrimitive]: () => { throw new TypeError('a bug'); } } as unknown as string;
+  const text = {
+    [Symbol.toPrimitive]: () => {
+      throw new TypeError('a bug');
+    },
+  } as unknown as string;
   const failure = await saveText(path('a'), text).catch((error: unknown) => error);
   expect(failure).toBeInstanceOf(Error);
   expect(failure).not.toBeInstanceOf(WriteError);
@@ -59,7 +72,9 @@ test.skipIf(process.platform === 'win32')('pipes and devices are refused, and st
   symlinkSync('/dev/null', path('link'));
   for (const name of ['pipe', 'link']) {
     for (const attempt of [() => saveText(path(name), 'x'), () => checkTarget(path(name))]) {
-      await expect(attempt()).rejects.toThrow(`“${name}” could not be saved in ${folder}: it is a pipe, a device or a socket.`);
+      await expect(attempt()).rejects.toThrow(
+        `“${name}” could not be saved in ${folder}: it is a pipe, a device or a socket.`,
+      );
     }
   }
   expect(lstatSync(path('pipe')).isFIFO()).toBe(true);
@@ -70,7 +85,9 @@ test('whether a file can be saved is known before, and asking leaves nothing beh
   await checkTarget(path('new'));
   mkdirSync(path('taken'));
   await expect(checkTarget(path('taken'))).rejects.toThrow('it is a folder. Use another name.');
-  await expect(checkTarget(path('nowhere/a'))).rejects.toThrow('that folder does not exist. Create it, or use another folder.');
+  await expect(checkTarget(path('nowhere/a'))).rejects.toThrow(
+    'that folder does not exist. Create it, or use another folder.',
+  );
   await expect(checkTarget(path('x'.repeat(300)))).rejects.toThrow(WriteError);
   expect(readdirSync(folder)).toEqual(['taken']);
 });

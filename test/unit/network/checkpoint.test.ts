@@ -42,7 +42,9 @@ function happen(net: Router, random: Random, at: number): unknown {
   }
   switch (nextInteger(random, 0, 11)) {
     case 0:
-      return net.part(from === to ? [nodes] : [[from, to], nodes.filter((node) => node !== from && node !== to)]).map(plain);
+      return net
+        .part(from === to ? [nodes] : [[from, to], nodes.filter((node) => node !== from && node !== to)])
+        .map(plain);
     case 1: {
       const { links, picks } = nextItem(random, cutFaults);
       const cut = net.cut(links(nodes, nodes.slice(0, picks.min)));
@@ -72,7 +74,11 @@ function happen(net: Router, random: Random, at: number): unknown {
 }
 
 function go(net: Router, random: Random, from: number, count: number): unknown[] {
-  return Array.from({ length: count }, (_, i) => [happen(net, random, from + i * 20_000), net.inFlight, net.latencyMin]);
+  return Array.from({ length: count }, (_, i) => [
+    happen(net, random, from + i * 20_000),
+    net.inFlight,
+    net.latencyMin,
+  ]);
 }
 
 describe('a saved router', () => {
@@ -99,9 +105,11 @@ describe('a saved router', () => {
   it('keeps of a shared buffer only the bodies of the packets in flight', () => {
     const net = new Router(nodes, SEED, randomNetwork(createRandom(1)));
     const chunk = new Uint8Array(64 * 1024);
-    for (let i = 0; i < 20; i++) net.send({ from: 1, to: 2, kind: 0, at: i, bytes: chunk, start: i * 10, end: i * 10 + 10, checksum: 0 });
+    for (let i = 0; i < 20; i++)
+      net.send({ from: 1, to: 2, kind: 0, at: i, bytes: chunk, start: i * 10, end: i * 10 + 10, checksum: 0 });
     const { moving, held } = net.save().traffic;
-    for (const { bytes, start, end } of [...moving, ...held]) expect([bytes.buffer.byteLength, start, end]).toEqual([10, 0, 10]);
+    for (const { bytes, start, end } of [...moving, ...held])
+      expect([bytes.buffer.byteLength, start, end]).toEqual([10, 0, 10]);
   });
 
   it('is never late: whatever was done, nothing comes to its end before it was done', () => {

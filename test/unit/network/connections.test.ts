@@ -11,7 +11,11 @@ const LATENCY = 1000;
 const nodes = [1, 2, 3, CLIENT_FIRST];
 
 function network(settings: object = {}): Router {
-  const net = new OrderedRouter(nodes, 42, completeNetwork({ latency: { distribution: 'constant', min: LATENCY }, ...settings }));
+  const net = new OrderedRouter(
+    nodes,
+    42,
+    completeNetwork({ latency: { distribution: 'constant', min: LATENCY }, ...settings }),
+  );
   for (const node of nodes) net.up(node, 0);
   return net;
 }
@@ -53,7 +57,9 @@ describe('a connection', () => {
   it('brings later what the network loses now and then, and breaks when it loses everything', () => {
     const some = network({ loss: { probability: 0.3 } });
     for (let i = 0; i < 20; i++) send(some, 1, 2, i);
-    expect(happenings(some).map((one) => one.split(' ').slice(1).join(' '))).toEqual(Array.from({ length: 20 }, (_, i) => `n2 gets ${i + 1}`));
+    expect(happenings(some).map((one) => one.split(' ').slice(1).join(' '))).toEqual(
+      Array.from({ length: 20 }, (_, i) => `n2 gets ${i + 1}`),
+    );
     const all = network({ loss: { probability: 1 } });
     send(all, 1, 2);
     const [lost, ...heard] = happenings(all);
@@ -79,7 +85,11 @@ describe('a connection', () => {
     const queue = network({ bandwidth: { rate: 1, queue: 1 } });
     send(queue, 1, 2);
     expect(send(queue, 1, 2).doom).toEqual({ cause: 'queue', at: 0 });
-    expect(happenings(queue).map((one) => one.replace(/^\d+ /, ''))).toEqual(['n2 gets 1', 'n1 hears of n2', 'n2 hears of n1']);
+    expect(happenings(queue).map((one) => one.replace(/^\d+ /, ''))).toEqual([
+      'n2 gets 1',
+      'n1 hears of n2',
+      'n2 hears of n1',
+    ]);
     const told = network({ disconnect: { share: 1 } });
     send(told, 1, 2);
     expect(happenings(told)[0]).toMatch(/lost: broken$/);
@@ -114,7 +124,11 @@ describe('a packet of a connection that is moved by hand', () => {
     expect(happenings(net)).toEqual(['1000 n2 gets 1']);
     net.release(2, 5000);
     expect(movedIn(net)).toEqual([3, 4]);
-    expect(happenings(net).map((one) => one.split(' ').slice(1).join(' '))).toEqual(['n2 gets 2', 'n2 gets 3', 'n2 gets 4']);
+    expect(happenings(net).map((one) => one.split(' ').slice(1).join(' '))).toEqual([
+      'n2 gets 2',
+      'n2 gets 3',
+      'n2 gets 4',
+    ]);
   });
 
   it('arrives after those before it, and does not let itself be overtaken', () => {
@@ -130,9 +144,16 @@ describe('a packet of a connection that is moved by hand', () => {
 
   it('breaks the connection when it is dropped, and cannot be duplicated', () => {
     const net = three();
-    expect(() => net.duplicate(2, 100)).toThrow('packet 2 cannot be duplicated: a connection delivers each packet once');
+    expect(() => net.duplicate(2, 100)).toThrow(
+      'packet 2 cannot be duplicated: a connection delivers each packet once',
+    );
     net.lost(net.drop(2), 100);
-    expect(happenings(net)).toEqual(['100 3 is lost: broken', '1000 n2 gets 1', '1100 n1 hears of n2', '1100 n2 hears of n1']);
+    expect(happenings(net)).toEqual([
+      '100 3 is lost: broken',
+      '1000 n2 gets 1',
+      '1100 n1 hears of n2',
+      '1100 n2 hears of n1',
+    ]);
   });
 
   it('stands still in hold mode one by one; what is broken is lost then', () => {

@@ -1,6 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { completeFault, conditionsOf, nodeFaultNamed, soundConditions } from '../../../src/network/faults/conditions.ts';
+import {
+  completeFault,
+  conditionsOf,
+  nodeFaultNamed,
+  soundConditions,
+} from '../../../src/network/faults/conditions.ts';
 import { defaultsOf, type Conditions } from '../../../src/network/faults/fault.ts';
 import { completeSettings, SettingsError } from '../../../src/network/faults/fields.ts';
 import { cutFaults, faults, linkFaults, nodeFaults } from '../../../src/network/faults/registry.ts';
@@ -29,10 +34,13 @@ describe('every fault', () => {
       const defaults = defaultsOf(fault);
       expect(completeSettings(fault.name, fault.fields, defaults, {})).toEqual(defaults);
       if (fault.kind === 'cut') continue;
-      const drawn = Array.from({ length: 100 }, () => completeSettings(fault.name, fault.fields, fault.swarm(random), defaults));
+      const drawn = Array.from({ length: 100 }, () =>
+        completeSettings(fault.name, fault.fields, fault.swarm(random), defaults),
+      );
       expect(drawn.some((settings) => fault.active(settings))).toBe(true);
     }
-    for (let i = 0; i < 100; i++) completeNetwork(Object.fromEntries(linkFaults.map((fault) => [fault.name, fault.swarm(random)])));
+    for (let i = 0; i < 100; i++)
+      completeNetwork(Object.fromEntries(linkFaults.map((fault) => [fault.name, fault.swarm(random)])));
   });
 
   it('has conditions for its fields that name one of its own choices', () => {
@@ -40,7 +48,9 @@ describe('every fault', () => {
       for (const { when } of Object.values(fault.fields)) {
         if (when === undefined) continue;
         const choice = fault.fields[when.field]!;
-        expect(choice.type === 'choice' && when.is.every((is) => choice.choices.some(({ value }) => value === is))).toBe(true);
+        expect(
+          choice.type === 'choice' && when.is.every((is) => choice.choices.some(({ value }) => value === is)),
+        ).toBe(true);
       }
     }
   });
@@ -62,8 +72,15 @@ describe('faults of a node', () => {
   });
 
   it('add up', () => {
-    const settings = acting.slice(1).map(([name, given]) => [name, completeFault(nodeFaultNamed(name)!, given)] as const);
-    expect(conditionsOf(Object.fromEntries(settings))).toEqual({ clockRate: 16, diskDelay: 300_000, diskFull: true, diskLies: true });
+    const settings = acting
+      .slice(1)
+      .map(([name, given]) => [name, completeFault(nodeFaultNamed(name)!, given)] as const);
+    expect(conditionsOf(Object.fromEntries(settings))).toEqual({
+      clockRate: 16,
+      diskDelay: 300_000,
+      diskFull: true,
+      diskLies: true,
+    });
     expect(conditionsOf({})).toEqual(soundConditions());
   });
 
@@ -126,7 +143,11 @@ describe('faults of a node', () => {
 describe('patterns of cut links', () => {
   const nodes = [1, 2, 3, 4, 5];
   const cut = (name: string, all: readonly number[], picked: readonly number[]) =>
-    cutFaults.find((fault) => fault.name === name)!.links(all, picked).map(({ from, to }) => `${from}${to}`).join(' ');
+    cutFaults
+      .find((fault) => fault.name === name)!
+      .links(all, picked)
+      .map(({ from, to }) => `${from}${to}`)
+      .join(' ');
 
   it('one-way: nobody hears the picked, who hear everybody', () => {
     expect(cut('one-way', nodes, [2])).toBe('21 23 24 25');

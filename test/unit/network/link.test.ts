@@ -41,9 +41,18 @@ const mean = (list: readonly number[]) => list.reduce((sum, one) => sum + one, 0
 describe('loss and duplication', () => {
   it.each([0, 0.05, 0.3, 0.7, 1])('strike a share of %d of the packets', (probability) => {
     const all = verdicts(completeNetwork({ loss: { probability }, duplication: { probability } }));
-    const lost = share(all.filter(({ lostAfter }) => lostAfter !== null), all);
-    const doubled = share(all.filter(({ duplicated }) => duplicated), all);
-    const both = share(all.filter(({ lostAfter, duplicated }) => lostAfter !== null && duplicated), all);
+    const lost = share(
+      all.filter(({ lostAfter }) => lostAfter !== null),
+      all,
+    );
+    const doubled = share(
+      all.filter(({ duplicated }) => duplicated),
+      all,
+    );
+    const both = share(
+      all.filter(({ lostAfter, duplicated }) => lostAfter !== null && duplicated),
+      all,
+    );
     // Three standard deviations are less than 0.025 with so many draws.
     expect(Math.abs(lost - probability)).toBeLessThan(probability % 1 === 0 ? 1e-9 : 0.025);
     expect(Math.abs(doubled - probability)).toBeLessThan(probability % 1 === 0 ? 1e-9 : 0.025);
@@ -73,7 +82,12 @@ describe('latency', () => {
 
   it('uniform reaches both bounds, passes neither and is even between them', () => {
     const all = latencies({ distribution: 'uniform', min: 100, max: 109 });
-    const counts = Array.from({ length: 10 }, (_, i) => share(all.filter((one) => one === 100 + i), all));
+    const counts = Array.from({ length: 10 }, (_, i) =>
+      share(
+        all.filter((one) => one === 100 + i),
+        all,
+      ),
+    );
     expect(counts.reduce((sum, one) => sum + one, 0)).toBeCloseTo(1);
     for (const count of counts) expect(Math.abs(count - 0.1)).toBeLessThan(0.02);
   });
@@ -113,7 +127,9 @@ describe('latency', () => {
 
   it('has no tail longer than a minute', () => {
     const longest = 1 - 2 ** -32;
-    expect(drawLatency({ distribution: 'exponential', min: 0, max: 0, mean: LATENCY_MAX_US }, longest)).toBe(LATENCY_MAX_US);
+    expect(drawLatency({ distribution: 'exponential', min: 0, max: 0, mean: LATENCY_MAX_US }, longest)).toBe(
+      LATENCY_MAX_US,
+    );
     expect(drawLatency({ distribution: 'exponential', min: 0, max: 0, mean: LATENCY_MAX_US }, 0)).toBe(0);
     const heavy = { distribution: 'log-normal', min: 7, median: LATENCY_MAX_US, sigma: 3 };
     expect(drawLatency(heavy, longest)).toBe(LATENCY_MAX_US);
@@ -146,7 +162,9 @@ describe('draws', () => {
       do settings = fault.swarm(random);
       while (!fault.active(settings));
       const other = parts({ [fault.name]: settings });
-      expect(other.map(({ latency, lostAfter }) => [latency, lostAfter])).toEqual(calm.map(({ latency, lostAfter }) => [latency, lostAfter]));
+      expect(other.map(({ latency, lostAfter }) => [latency, lostAfter])).toEqual(
+        calm.map(({ latency, lostAfter }) => [latency, lostAfter]),
+      );
     }
     const late = parts({ jitter: { max: 999 }, bandwidth: { rate: 1000, queue: 10_000 }, order: { ordering: 'fifo' } });
     expect(late.map(({ lostAfter }) => lostAfter)).toEqual(calm.map(({ lostAfter }) => lostAfter));
@@ -173,7 +191,8 @@ describe('draws', () => {
 
   it('differ between links, directions and seeds, and are the same for the same', () => {
     const settings = completeNetwork({ latency: { distribution: 'uniform', min: 0, max: 10_000_000 } });
-    const first = (seed: number, from: number, to: number) => new Link(seed, from, to, settings).judge(0, SIZE, false).latency;
+    const first = (seed: number, from: number, to: number) =>
+      new Link(seed, from, to, settings).judge(0, SIZE, false).latency;
     const all = [first(1, 1, 2), first(1, 2, 1), first(1, 1, 3), first(2, 1, 2)];
     expect(new Set(all).size).toBe(all.length);
     expect(first(1, 1, 2)).toBe(all[0]);
@@ -185,7 +204,15 @@ describe('jitter', () => {
     const all = verdicts(completeNetwork({ latency: { distribution: 'constant', min: 100 }, jitter: { max: 9 } }));
     const added = all.map(({ latency }) => latency - 100);
     expect([Math.min(...added), Math.max(...added)]).toEqual([0, 9]);
-    for (let i = 0; i < 10; i++) expect(Math.abs(share(added.filter((one) => one === i), added) - 0.1)).toBeLessThan(0.02);
+    for (let i = 0; i < 10; i++)
+      expect(
+        Math.abs(
+          share(
+            added.filter((one) => one === i),
+            added,
+          ) - 0.1,
+        ),
+      ).toBeLessThan(0.02);
   });
 });
 
@@ -206,7 +233,9 @@ describe('order', () => {
     };
     expect(early('free')).toBeGreaterThan(300);
     expect(early('fifo')).toBe(0);
-    expect(early('fifo', { jitter: { max: 50_000 }, bandwidth: { rate: 20_000, queue: 20 }, loss: { probability: 0.5 } })).toBe(0);
+    expect(
+      early('fifo', { jitter: { max: 50_000 }, bandwidth: { rate: 20_000, queue: 20 }, loss: { probability: 0.5 } }),
+    ).toBe(0);
   });
 
   it('kept makes a packet wait no longer than for the one before it', () => {
@@ -238,11 +267,18 @@ describe('bandwidth', () => {
 
   it('has nothing doubled that did not leave', () => {
     const both = completeNetwork({ bandwidth: { rate: 1, queue: 1 }, duplication: { probability: 1 } });
-    expect(verdicts(both, 3).map(({ overflow, duplicated }) => [overflow, duplicated])).toEqual([[false, true], [true, false], [true, false]]);
+    expect(verdicts(both, 3).map(({ overflow, duplicated }) => [overflow, duplicated])).toEqual([
+      [false, true],
+      [true, false],
+      [true, false],
+    ]);
   });
 
   it('rounds the time of a packet up, so that a fast link is not one of no time', () => {
-    expect(judged(linkOf(completeNetwork({ latency: { distribution: 'constant', min: 0 }, bandwidth: { rate: 1e9 } })), 0).latency).toBe(1);
+    expect(
+      judged(linkOf(completeNetwork({ latency: { distribution: 'constant', min: 0 }, bandwidth: { rate: 1e9 } })), 0)
+        .latency,
+    ).toBe(1);
   });
 });
 
@@ -274,24 +310,41 @@ describe('flapping', () => {
     expect([0, 2999, 3000, 9999, 10_000].map((at) => down!(settings, at))).toEqual([true, true, false, false, true]);
     const random = createRandom(8);
     const times = Array.from({ length: DRAWS }, () => nextInteger(random, 0, 1e9));
-    expect(Math.abs(share(times.filter((at) => down!(settings, at)), times) - 0.3)).toBeLessThan(0.025);
+    expect(
+      Math.abs(
+        share(
+          times.filter((at) => down!(settings, at)),
+          times,
+        ) - 0.3,
+      ),
+    ).toBeLessThan(0.025);
   });
 
   it('of the whole time is a link that is never up, and of no time one that always is', () => {
-    expect(verdicts(completeNetwork({ flapping: { down: 1 } }), 20, 1, 777_777).every(({ cutAt }, i) => cutAt === i * 777_777)).toBe(true);
-    expect(verdicts(completeNetwork({ flapping: { down: 0 } }), 20, 1, 777_777).every(({ cutAt }) => cutAt === null)).toBe(true);
+    expect(
+      verdicts(completeNetwork({ flapping: { down: 1 } }), 20, 1, 777_777).every(
+        ({ cutAt }, i) => cutAt === i * 777_777,
+      ),
+    ).toBe(true);
+    expect(
+      verdicts(completeNetwork({ flapping: { down: 0 } }), 20, 1, 777_777).every(({ cutAt }) => cutAt === null),
+    ).toBe(true);
   });
 });
 
 describe('the inverse of the normal distribution', () => {
   // NIST/SEMATECH e-Handbook of Statistical Methods, 1.3.6.7.1, and common tables.
-  it.each([[0.5, 0], [0.8413447461, 1], [0.975, 1.959963985], [0.99, 2.326347874], [0.999, 3.090232306], [0.999999, 4.753424309]])(
-    'of %d is %d',
-    (u, z) => {
-      expect(normalQuantile(u)).toBeCloseTo(z, 6);
-      expect(normalQuantile(1 - u)).toBeCloseTo(-z, 6);
-    },
-  );
+  it.each([
+    [0.5, 0],
+    [0.8413447461, 1],
+    [0.975, 1.959963985],
+    [0.99, 2.326347874],
+    [0.999, 3.090232306],
+    [0.999999, 4.753424309],
+  ])('of %d is %d', (u, z) => {
+    expect(normalQuantile(u)).toBeCloseTo(z, 6);
+    expect(normalQuantile(1 - u)).toBeCloseTo(-z, 6);
+  });
 
   it('rises, and is finite everywhere', () => {
     const values = Array.from({ length: 1000 }, (_, i) => normalQuantile(i / 1000));
@@ -327,7 +380,9 @@ describe('a saved link', () => {
     link.change(off);
     const again = Link.restore(1, link.save(), off);
     again.change(on);
-    expect(Array.from({ length: 50 }, (_, n) => judged(again, n))).toEqual(Array.from({ length: 50 }, (_, n) => judged(other, n)));
+    expect(Array.from({ length: 50 }, (_, n) => judged(again, n))).toEqual(
+      Array.from({ length: 50 }, (_, n) => judged(other, n)),
+    );
   });
 });
 

@@ -26,9 +26,13 @@ describe('a fault that was added to the registry', () => {
     expect(linkFaults.at(-1)).toBe(naps);
     expect(defaultNetwork().naps).toEqual({ every: 0, nap: 1_000_000 });
     expect(completeNetwork({ naps: { every: 2 } }).naps).toEqual({ every: 2, nap: 1_000_000 });
-    expect(() => completeNetwork({ naps: { every: 2.5 } })).toThrow('network.naps.every: must be a whole number (packets)');
+    expect(() => completeNetwork({ naps: { every: 2.5 } })).toThrow(
+      'network.naps.every: must be a whole number (packets)',
+    );
     for (const { network } of presets) expect(network.naps).toEqual({ every: 0, nap: 1_000_000 });
-    expect(commandSchema.safeParse({ type: 'link', from: 1, to: 2, settings: { naps: { every: 1 } } }).success).toBe(true);
+    expect(commandSchema.safeParse({ type: 'link', from: 1, to: 2, settings: { naps: { every: 1 } } }).success).toBe(
+      true,
+    );
     expect(commandSchema.safeParse({ type: 'network', settings: { naps: { every: 101 } } }).success).toBe(false);
   });
 

@@ -110,7 +110,11 @@ describe('hold mode', () => {
     expect([first, second, third].map((packet) => progressAt(packet, 9999))).toEqual([0.4, 0.3, 0]);
     expect(net.setHolding(true, 800)).toEqual([]);
     expect(net.setHolding(false, 2000)).toEqual([first, second, third]);
-    expect([first, second, third].map(({ due, held }) => [due, held])).toEqual([[2600, false], [2700, false], [3000, false]]);
+    expect([first, second, third].map(({ due, held }) => [due, held])).toEqual([
+      [2600, false],
+      [2700, false],
+      [3000, false],
+    ]);
     expect(send(net, 1, 2, 2000).held).toBe(false);
   });
 
@@ -181,7 +185,16 @@ describe('a packet that is doubled by hand', () => {
     const net = router();
     const packet = send(net, 1, 2);
     const copy = net.duplicate(1, 400);
-    expect(copy).toMatchObject({ packet: 2, from: 1, to: 2, sentAt: 0, gone: 0.4, goneAt: 400, due: LATENCY + LATENCY / 8, held: false });
+    expect(copy).toMatchObject({
+      packet: 2,
+      from: 1,
+      to: 2,
+      sentAt: 0,
+      gone: 0.4,
+      goneAt: 400,
+      due: LATENCY + LATENCY / 8,
+      held: false,
+    });
     expect([...copy.bytes.subarray(copy.start, copy.end)]).toEqual([1, 2]);
     expect([packet.due, packet.gone, net.inFlight]).toEqual([LATENCY, 0, 2]);
     net.hold(1, 500);

@@ -25,7 +25,16 @@ describe('a packet', () => {
     const net = router();
     const { packet, copy } = send(net, 1, 2, 50);
     expect(copy).toBeNull();
-    expect(packet).toMatchObject({ packet: 1, from: 1, to: 2, sentAt: 50, due: 1050, time: 1050, place: 2, doom: null });
+    expect(packet).toMatchObject({
+      packet: 1,
+      from: 1,
+      to: 2,
+      sentAt: 50,
+      due: 1050,
+      time: 1050,
+      place: 2,
+      doom: null,
+    });
     expect([...packet.bytes.subarray(packet.start, packet.end)]).toEqual([1, 2]);
     expect(send(net, 1, 2, 60).packet.packet).toBe(2);
     expect(net.numberForSelf()).toBe(3);
@@ -62,7 +71,11 @@ describe('a packet', () => {
   });
 
   it('that is doubled has a copy with a number and a fate of its own', () => {
-    const net = router({ loss: { probability: 0.5 }, duplication: { probability: 1 }, latency: { distribution: 'uniform', min: 0, max: 1e6 } });
+    const net = router({
+      loss: { probability: 0.5 },
+      duplication: { probability: 1 },
+      latency: { distribution: 'uniform', min: 0, max: 1e6 },
+    });
     const both = Array.from({ length: 200 }, () => send(net, 1, 2));
     expect(both.every(({ packet, copy }) => copy?.packet === packet.packet + 1)).toBe(true);
     const fates = new Set(both.map(({ packet, copy }) => `${packet.doom === null} ${copy!.doom === null}`));
@@ -84,10 +97,27 @@ describe('a packet', () => {
 describe('a cut', () => {
   it('catches what is in flight across it, and only that, in the order of the numbers', () => {
     const net = router();
-    for (const [from, to] of [[1, 2], [3, 1], [3, 4], [2, 4], [1, 3]] as const) send(net, from, to);
-    const caught = net.part([[1, 2], [3, 4]]);
-    expect(caught.map(({ from, to }) => [from, to])).toEqual([[3, 1], [2, 4], [1, 3]]);
-    expect(drained(net).map(({ from, to, doom }) => [from, to, doom])).toEqual([[1, 2, null], [3, 4, null]]);
+    for (const [from, to] of [
+      [1, 2],
+      [3, 1],
+      [3, 4],
+      [2, 4],
+      [1, 3],
+    ] as const)
+      send(net, from, to);
+    const caught = net.part([
+      [1, 2],
+      [3, 4],
+    ]);
+    expect(caught.map(({ from, to }) => [from, to])).toEqual([
+      [3, 1],
+      [2, 4],
+      [1, 3],
+    ]);
+    expect(drained(net).map(({ from, to, doom }) => [from, to, doom])).toEqual([
+      [1, 2, null],
+      [3, 4, null],
+    ]);
   });
 
   it('catches nothing twice: who is parted already is cut off no further', () => {
@@ -141,7 +171,12 @@ describe('cut directions', () => {
 
   it('catch what is on them, in this direction only, and stop what is sent later', () => {
     const net = router();
-    for (const [from, to] of [[1, 2], [2, 1], [1, 3]] as const) send(net, from, to);
+    for (const [from, to] of [
+      [1, 2],
+      [2, 1],
+      [1, 3],
+    ] as const)
+      send(net, from, to);
     const { links, caught } = net.cut(of('13 12 12'));
     expect([pairs(links), pairs(caught)]).toEqual(['12 13', '12 13']);
     expect(drained(net).map(({ from, to }) => [from, to])).toEqual([[2, 1]]);
@@ -188,7 +223,11 @@ describe('settings of one direction', () => {
     const net = router();
     const own = net.setLink(1, 2, { latency: { min: 70 } })!;
     expect(own).toEqual(completeNetwork({ latency: { min: 70 } }, net.settings));
-    expect([send(net, 1, 2), send(net, 2, 1), send(net, 1, 3)].map(({ packet }) => packet.due)).toEqual([70, LATENCY, LATENCY]);
+    expect([send(net, 1, 2), send(net, 2, 1), send(net, 1, 3)].map(({ packet }) => packet.due)).toEqual([
+      70,
+      LATENCY,
+      LATENCY,
+    ]);
     expect(net.ownLinks()).toEqual([{ from: 1, to: 2, settings: own }]);
     expect(net.setLink(1, 2, null)).toBeNull();
     expect(send(net, 1, 2).packet.due).toBe(LATENCY);
@@ -220,7 +259,8 @@ describe('settings of one direction', () => {
     expect(net.latencyMin).toBe(70);
     net.setLink(1, 2, { latency: { min: 7000 } });
     expect(net.latencyMin).toBe(LATENCY);
-    for (const from of nodes) for (const to of nodes) if (from !== to) net.setLink(from, to, { latency: { min: 3000 } });
+    for (const from of nodes)
+      for (const to of nodes) if (from !== to) net.setLink(from, to, { latency: { min: 3000 } });
     expect(net.latencyMin).toBe(3000);
     expect(new Router([1], 1, completeNetwork(calm)).latencyMin).toBe(LATENCY);
   });
@@ -262,7 +302,16 @@ describe('a link', () => {
       seen.add(`${body} ${packet.checksum}`);
     }
     expect(seen.size).toBe(2 * 8 + 32);
-    const { packet } = net.send({ from: 1, to: 2, kind: 0, at: 0, bytes: new Uint8Array(0), start: 0, end: 0, checksum: 0 });
+    const { packet } = net.send({
+      from: 1,
+      to: 2,
+      kind: 0,
+      at: 0,
+      bytes: new Uint8Array(0),
+      start: 0,
+      end: 0,
+      checksum: 0,
+    });
     expect(packet.checksum).not.toBe(0);
   });
 });
@@ -273,7 +322,10 @@ describe('a packet put back', () => {
     const { packet } = send(net, 1, 2);
     const { packet: late } = send(net, 1, 3, 500);
     for (const one of drained(net)) net.putBack(one, 1200);
-    expect(drained(net).map(({ time, to }) => [time, to])).toEqual([[1200, 2], [late.due, 3]]);
+    expect(drained(net).map(({ time, to }) => [time, to])).toEqual([
+      [1200, 2],
+      [late.due, 3],
+    ]);
     expect(packet.due).toBe(LATENCY);
   });
 });

@@ -13,21 +13,56 @@ const run = traced({
   until: 9 * SECOND,
   commands: [
     [100_000, { type: 'propose', node: 1, value: 'red', slot: 1 }],
-    [2 * SECOND, { type: 'partition', groups: [[1, 2, 3], [4, 5]] }],
+    [
+      2 * SECOND,
+      {
+        type: 'partition',
+        groups: [
+          [1, 2, 3],
+          [4, 5],
+        ],
+      },
+    ],
     [3 * SECOND, { type: 'crash', node: 2, point: 'now' }],
     [5 * SECOND, { type: 'restart', node: 2, disk: 'kept' }],
   ],
 });
-const view: DiagramView = { from: 0, scale: 1000 / (9 * SECOND), width: 1046, height: 400, scroll: 0, laneHeight: 70, lanes: [1, 2, 3, 4, 5] };
+const view: DiagramView = {
+  from: 0,
+  scale: 1000 / (9 * SECOND),
+  width: 1046,
+  height: 400,
+  scroll: 0,
+  laneHeight: 70,
+  lanes: [1, 2, 3, 4, 5],
+};
 
 function drawn(more: Partial<DiagramDrawn> = {}): DiagramDrawn {
   return {
-    ...{ trace: run.trace, view, messages: run.protocol.messages, hidden: new Set(), chosen: [...run.world.chosen.values()], chosenWord: 'chosen', lit: null, numbers: [] },
-    ...{ node: null, now: 9 * SECOND, moment: null, pointed: null, timeText: (us: number) => `${us / SECOND} s`, overview: null, ...more },
+    ...{
+      trace: run.trace,
+      view,
+      messages: run.protocol.messages,
+      hidden: new Set(),
+      chosen: [...run.world.chosen.values()],
+      chosenWord: 'chosen',
+      lit: null,
+      numbers: [],
+    },
+    ...{
+      node: null,
+      now: 9 * SECOND,
+      moment: null,
+      pointed: null,
+      timeText: (us: number) => `${us / SECOND} s`,
+      overview: null,
+      ...more,
+    },
   };
 }
 
-const texts = (shapes: ReturnType<typeof drawDiagram>) => shapes.flatMap((shape) => (shape.type === 'text' ? [shape.text] : []));
+const texts = (shapes: ReturnType<typeof drawDiagram>) =>
+  shapes.flatMap((shape) => (shape.type === 'text' ? [shape.text] : []));
 
 describe('a trace', () => {
   it('knows every packet, and what became of it', () => {
@@ -60,7 +95,9 @@ describe('a trace', () => {
   it('takes records that are deleted for no votes', () => {
     const log = protocolNamed('multipaxos');
     const trace = new Trace(log, faceOf(log));
-    const key = traced({ protocol: 'multipaxos', nodes: 3, seed: 1, until: 9 * SECOND, commands: [] }).cluster.stored(1).find((record) => log.votes!.slotOf(record) > 0)!.key;
+    const key = traced({ protocol: 'multipaxos', nodes: 3, seed: 1, until: 9 * SECOND, commands: [] })
+      .cluster.stored(1)
+      .find((record) => log.votes!.slotOf(record) > 0)!.key;
     trace.take({ type: 'save', node: 1, records: [{ key, value: null }], seq: 0, at: 1 }, null);
     expect(trace.signs.map(({ type }) => type)).toEqual(['saved']);
   });
@@ -68,7 +105,15 @@ describe('a trace', () => {
   it('does not guess what became of packets when events are missing', () => {
     const { protocol } = run;
     const trace = new Trace(protocol, faceOf(protocolNamed('paxos')));
-    const send = { type: 'send', node: 1, packet: 1, to: 2, due: 9, kind: 0, body: new Uint8Array([1, 1, 1, 1]) } as const;
+    const send = {
+      type: 'send',
+      node: 1,
+      packet: 1,
+      to: 2,
+      due: 9,
+      kind: 0,
+      body: new Uint8Array([1, 1, 1, 1]),
+    } as const;
     trace.take({ ...send, seq: 0, at: 1 }, null);
     trace.take({ type: 'hold', on: true, seq: 7, at: 5 }, null);
     expect(trace.flights[0]!.fate).toBe('unknown');
@@ -78,7 +123,9 @@ describe('a trace', () => {
 describe('the diagram', () => {
   it('says what is chosen, who was cut off and who was down', () => {
     const written = texts(drawDiagram(drawn()));
-    expect(written).toEqual(expect.arrayContaining(['red is chosen', 'wants red', 'n4 and n5 are cut off', 'down', 'n1', '4 s']));
+    expect(written).toEqual(
+      expect.arrayContaining(['red is chosen', 'wants red', 'n4 and n5 are cut off', 'down', 'n1', '4 s']),
+    );
   });
 
   it('draws a lost packet as far as it got', () => {
@@ -98,13 +145,21 @@ describe('the diagram', () => {
   it('has a bounded number of shapes, however much is in sight', () => {
     const many = traced({ protocol: 'multipaxos', nodes: 5, seed: 1, until: 300 * SECOND, commands: [] });
     const wide = { ...view, scale: 1000 / (300 * SECOND) };
-    const given = drawn({ trace: many.trace, view: wide, messages: many.protocol.messages, now: 300 * SECOND, chosen: [] });
+    const given = drawn({
+      trace: many.trace,
+      view: wide,
+      messages: many.protocol.messages,
+      now: 300 * SECOND,
+      chosen: [],
+    });
     expect(flightsIn(given).length).toBeGreaterThan(2500);
     expect(drawDiagram(given).length).toBeLessThan(2500);
     // What an explanation points at is seen even then.
     const flight = flightsIn(given).find(({ fate }) => fate === 'arrived')!;
     const points = arrowOf(wide, flight, given.now)!.map(({ x, y }) => [x, y]);
-    expect(drawDiagram({ ...given, lit: { flights: new Set([flight]), steps: new Set() } })).toContainEqual(expect.objectContaining({ points }));
+    expect(drawDiagram({ ...given, lit: { flights: new Set([flight]), steps: new Set() } })).toContainEqual(
+      expect.objectContaining({ points }),
+    );
   });
 });
 

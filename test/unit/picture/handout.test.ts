@@ -13,7 +13,16 @@ const { trace, world, protocol } = traced({
   until: 7 * SECOND,
   commands: [
     [100_000, { type: 'propose', node: 1, value: '<i>red</i>', slot: 1 }],
-    [4 * SECOND, { type: 'partition', groups: [[1, 2, 3], [4, 5]] }],
+    [
+      4 * SECOND,
+      {
+        type: 'partition',
+        groups: [
+          [1, 2, 3],
+          [4, 5],
+        ],
+      },
+    ],
     [5 * SECOND, { type: 'crash', node: 2, point: 'now' }],
   ],
 });
@@ -47,14 +56,38 @@ describe('a handout', () => {
   });
 
   it('ends soon after the last thing that matters', () => {
-    const { trace: long, world: end } = traced({ seed: 1, until: 90 * SECOND, commands: [[100_000, { type: 'propose', node: 1, value: 'red', slot: 1 }]] });
-    const { until, chosen } = playedOf({ title: '', protocol, chosenWord: 'chosen', actors: [1, 2, 3, 4, 5], trace: long, chosen: end.chosen.values(), lines: [], notes: [], from: 0 });
+    const { trace: long, world: end } = traced({
+      seed: 1,
+      until: 90 * SECOND,
+      commands: [[100_000, { type: 'propose', node: 1, value: 'red', slot: 1 }]],
+    });
+    const { until, chosen } = playedOf({
+      title: '',
+      protocol,
+      chosenWord: 'chosen',
+      actors: [1, 2, 3, 4, 5],
+      trace: long,
+      chosen: end.chosen.values(),
+      lines: [],
+      notes: [],
+      from: 0,
+    });
     expect(until).toBeGreaterThan(chosen[0]!.at);
     expect(until).toBeLessThan(20 * SECOND);
   });
 
   it('has the line around an island never cross itself, with a client too', () => {
-    const { nodes, islands } = playedOf({ title: '', protocol, chosenWord: 'chosen', actors: [1, 2, 3, 1001], trace, chosen: [], lines: [], notes: [], from: 0 });
+    const { nodes, islands } = playedOf({
+      title: '',
+      protocol,
+      chosenWord: 'chosen',
+      actors: [1, 2, 3, 1001],
+      trace,
+      chosen: [],
+      lines: [],
+      notes: [],
+      from: 0,
+    });
     const places = islands[0]!.groups[0]!.map((node) => nodes.find((one) => one.node === node)!);
     expect(places).toHaveLength(4);
     // Around a convex outline, one always turns to the same side.
@@ -75,7 +108,17 @@ describe('the cluster in motion', () => {
 
   it('begins where it is told, with what was known by then, and packets as far as they had come', () => {
     const from = 600_000;
-    const late = playedOf({ title: '', protocol, chosenWord: 'chosen', actors: [1, 2, 3, 4, 5], trace, chosen: world.chosen.values(), lines: [], notes: run.notes, from });
+    const late = playedOf({
+      title: '',
+      protocol,
+      chosenWord: 'chosen',
+      actors: [1, 2, 3, 4, 5],
+      trace,
+      chosen: world.chosen.values(),
+      lines: [],
+      notes: run.notes,
+      from,
+    });
     const under = run.packets.filter(([, , sent, until]) => sent < from && until >= from).length;
     const after = run.packets.filter(([, , sent]) => sent >= from).length;
     expect(late.packets).toHaveLength(under + after);
@@ -91,7 +134,8 @@ describe('a picture of the stage', () => {
     const shapes = drawStage(run, 6 * SECOND, 1000);
     const texts = shapes.flatMap((shape) => (shape.type === 'text' ? [shape.text] : []));
     expect(texts).toEqual(expect.arrayContaining(['n1', 'down', '✓ <i>red</i>', '<i>red</i> is chosen']));
-    const packets = (at: number): number => drawStage(run, at, 1000).filter((shape) => shape.type === 'path' && shape.strokeWidth !== undefined).length;
+    const packets = (at: number): number =>
+      drawStage(run, at, 1000).filter((shape) => shape.type === 'path' && shape.strokeWidth !== undefined).length;
     expect(packets(600_000)).toBe(run.packets.filter(([, , sent, until]) => sent <= 600_000 && until > 600_000).length);
     expect(svgOf(shapes, { width: 1000, height: 1000, title: 'Stage', ink: () => '#000' })).not.toContain('<i>');
   });

@@ -31,12 +31,15 @@ describe('numbers', () => {
 });
 
 describe('text', () => {
-  it.each(['', 'red', 'Größe', '投票', '🗳️ ballot', 'a'.repeat(127), 'a'.repeat(128), 'ß'.repeat(200)])('%s', (text) => {
-    const bytes = written((w) => w.text(text));
-    expect(new Reader(bytes).text()).toBe(text);
-    const plain = new TextEncoder().encode(text);
-    expect(bytes.subarray(bytes.length - plain.length)).toEqual(plain);
-  });
+  it.each(['', 'red', 'Größe', '投票', '🗳️ ballot', 'a'.repeat(127), 'a'.repeat(128), 'ß'.repeat(200)])(
+    '%s',
+    (text) => {
+      const bytes = written((w) => w.text(text));
+      expect(new Reader(bytes).text()).toBe(text);
+      const plain = new TextEncoder().encode(text);
+      expect(bytes.subarray(bytes.length - plain.length)).toEqual(plain);
+    },
+  );
 
   it('with a lone surrogate becomes U+FFFD, as TextEncoder does it', () => {
     expect(new Reader(written((w) => w.text('a\ud800b'))).text()).toBe('a\ufffdb');

@@ -6,9 +6,12 @@ import { currentRecord, entryRecord } from '../../../src/protocols/zab/machine/r
 import { votes } from '../../../src/protocols/zab/machine/votes.ts';
 import { NO_OP, type Member } from '../../../src/service/command.ts';
 
-const log = (index: number, epoch: number, by: number): Saved => entryRecord(index, { epoch, counter: index, leader: epoch, command: NO_OP }, by);
+const log = (index: number, epoch: number, by: number): Saved =>
+  entryRecord(index, { epoch, counter: index, leader: epoch, command: NO_OP }, by);
 const count = (facts: LogVotes, node: NodeId, ...records: readonly Saved[]): string[] =>
-  countLogVotes(facts, votes as VoteReader<unknown>, { type: 'majority' }, node, records).map(({ slot, rank, quorum }) => `${slot} in ${rank.round} by ${quorum.join()}`);
+  countLogVotes(facts, votes as VoteReader<unknown>, { type: 'majority' }, node, records).map(
+    ({ slot, rank, quorum }) => `${slot} in ${rank.round} by ${quorum.join()}`,
+  );
 
 it('copies of an older entry choose nothing, and a quorum that takes over the whole history does', () => {
   const facts = createLogVotes([1, 2, 3]);
@@ -35,7 +38,11 @@ const members = (...nodes: readonly NodeId[]): Member[] => nodes.map((node) => (
 
 it('a change of members takes a quorum of both groups, and so does what follows until it is committed', () => {
   const facts = createLogVotes([1, 2, 3]);
-  const change = entryRecord(1, { epoch: 1, counter: 1, leader: 1, command: { type: 'members', members: members(3, 4, 5), old: members(1, 2, 3) } }, 1);
+  const change = entryRecord(
+    1,
+    { epoch: 1, counter: 1, leader: 1, command: { type: 'members', members: members(3, 4, 5), old: members(1, 2, 3) } },
+    1,
+  );
   expect(count(facts, 1, change, log(2, 1, 1))).toEqual([]);
   expect(count(facts, 4, change, log(2, 1, 1))).toEqual([]);
   // The new members would be enough.

@@ -29,7 +29,10 @@ describe('configuration', () => {
 
   it('says nothing of a setting younger than the first runs unless it is given', () => {
     expect(Object.keys(multipaxos.config({}, nodes))).not.toContain('preVote');
-    expect(multipaxos.config({ preVote: false, checkQuorum: true }, nodes)).toMatchObject({ preVote: false, checkQuorum: true });
+    expect(multipaxos.config({ preVote: false, checkQuorum: true }, nodes)).toMatchObject({
+      preVote: false,
+      checkQuorum: true,
+    });
   });
 
   it('that is wrong is refused, by the field', () => {

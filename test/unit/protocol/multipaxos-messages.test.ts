@@ -18,7 +18,13 @@ const operations: readonly Operation[] = [
   { type: 'cas', key: 'x', expected: null, value: '1' },
   { type: 'cas', key: 'x', expected: '0', value: '1' },
 ];
-const command = (operation: Operation): LogCommand => ({ type: 'operation', client: 16, session: 1003, sequence: 4, operation });
+const command = (operation: Operation): LogCommand => ({
+  type: 'operation',
+  client: 16,
+  session: 1003,
+  sequence: 4,
+  operation,
+});
 const members = [
   { node: 1, epoch: 1 },
   { node: 3, epoch: 12 },
@@ -50,7 +56,14 @@ const messages: readonly MultiPaxosMessage[] = [
   { type: 'join', node: 4, epoch: 2, hops: 1 },
   { type: 'change', server: 2, id: 7, add: [4], remove: [1, 2], hops: 0 },
   { type: 'answer', id: 7, ok: true, outcome: 'done', text: 'members n3 n4, from slot 9 on' },
-  { type: 'answer', id: 7, ok: true, outcome: 'done', text: 'members n3 n4, from slot 9 on', holds: { slot: 9, members: [3, 4] } },
+  {
+    type: 'answer',
+    id: 7,
+    ok: true,
+    outcome: 'done',
+    text: 'members n3 n4, from slot 9 on',
+    holds: { slot: 9, members: [3, 4] },
+  },
   { type: 'answer', id: 8, ok: false, outcome: 'retry', text: 'no server leads; try again later' },
   { type: 'prevote', ballot: b(5, 3), from: 9 },
   { type: 'prevoted', ballot: b(5, 3), epoch: 2, granted: true, promised: b(4, 1), upTo: 8 },
@@ -100,7 +113,9 @@ describe('messages', () => {
 
   it('are described in one line', () => {
     for (const message of messages) expect(multipaxos.describe(message)).toMatch(/^[^\n]{5,}$/);
-    expect(multipaxos.describe(messages.find(({ type }) => type === 'refuse')!)).toBe('refused 3.1; it has promised 4.2');
+    expect(multipaxos.describe(messages.find(({ type }) => type === 'refuse')!)).toBe(
+      'refused 3.1; it has promised 4.2',
+    );
   });
 });
 

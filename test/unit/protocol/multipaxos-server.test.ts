@@ -56,7 +56,9 @@ describe('state', () => {
   it('names a record that it did not write', () => {
     const alien = [{ key: 'proposer/round', value: 1 }];
     expect(() => multipaxos.disk(alien)).toThrow('stored.proposer/round');
-    expect(() => multipaxos.describeSaved({ key: 'log.1', value: { ballot: [1], command: null } })).toThrow('stored.log.1');
+    expect(() => multipaxos.describeSaved({ key: 'log.1', value: { ballot: [1], command: null } })).toThrow(
+      'stored.log.1',
+    );
   });
 
   it('is the same again after a restart, as far as the disk goes', () => {
@@ -77,7 +79,9 @@ describe('requests', () => {
     n1.asked({ type: 'campaign' });
     n1.clientAsks(begin);
     const effects = n1.clientAsks(begin);
-    expect(sent(effects, 'response')).toMatchObject([{ to: 16, message: { result: { type: 'begun', transaction: 1 } } }]);
+    expect(sent(effects, 'response')).toMatchObject([
+      { to: 16, message: { result: { type: 'begun', transaction: 1 } } },
+    ]);
     expect(learned(effects)).toEqual([]);
   });
 
@@ -160,14 +164,20 @@ describe('a leader', () => {
   it('that learns of something chosen at a higher ballot leads no more', () => {
     const n1 = new Server(1, 3);
     n1.leads([2]);
-    const effects = n1.receives(3, { type: 'learned', items: [{ slot: 1, ballot: b(4, 3), command: NO_OP }], more: false });
+    const effects = n1.receives(3, {
+      type: 'learned',
+      items: [{ slot: 1, ballot: b(4, 3), command: NO_OP }],
+      more: false,
+    });
     expect(effects).toContainEqual({ type: 'lead', rank: b(1, 1), on: false });
   });
 
   it('says why it is not there to change the members', () => {
     const n2 = new Server(2, 3);
     const effects = n2.asked({ type: 'change-members', add: [], remove: [3] });
-    expect(effects).toEqual([{ type: 'reply', id: 1, reply: { ok: false, outcome: 'retry', text: 'no server leads; try again later' } }]);
+    expect(effects).toEqual([
+      { type: 'reply', id: 1, reply: { ok: false, outcome: 'retry', text: 'no server leads; try again later' } },
+    ]);
   });
 
   it('answers a change that it was asked for by way of another server', () => {
@@ -176,6 +186,9 @@ describe('a leader', () => {
     n1.receives(2, { type: 'change', server: 2, id: 7, add: [], remove: [3], hops: 1 });
     const [told] = sent(n1.receives(2, accepted(b(1, 1), 1)), 'answer');
     const holds = { slot: 9, members: [1, 2] };
-    expect(told).toEqual({ to: 2, message: { type: 'answer', id: 7, ok: true, outcome: 'done', text: 'members n1 n2, from slot 9 on', holds } });
+    expect(told).toEqual({
+      to: 2,
+      message: { type: 'answer', id: 7, ok: true, outcome: 'done', text: 'members n1 n2, from slot 9 on', holds },
+    });
   });
 });

@@ -51,12 +51,15 @@ describe('the list', () => {
     expect(protocolOf({ protocol: 'paxos' })).toBe(paxos);
   });
 
-  test.each(mutants.map(({ protocol, name }) => [protocol, name] as const))('%s: %s makes the same of a configuration it has made', (protocol, name) => {
-    const nodes = [1, 2, 3, 4];
-    const broken = protocolOf({ protocol, mutant: name });
-    const config: unknown = broken.config({}, nodes);
-    expect(broken.config(config, nodes)).toEqual(config);
-  });
+  test.each(mutants.map(({ protocol, name }) => [protocol, name] as const))(
+    '%s: %s makes the same of a configuration it has made',
+    (protocol, name) => {
+      const nodes = [1, 2, 3, 4];
+      const broken = protocolOf({ protocol, mutant: name });
+      const config: unknown = broken.config({}, nodes);
+      expect(broken.config(config, nodes)).toEqual(config);
+    },
+  );
 });
 
 const commands: readonly (readonly [number, Command])[] = [
@@ -70,7 +73,12 @@ const commands: readonly (readonly [number, Command])[] = [
 
 /** A run of Paxos broken so, up to 5 s. */
 function runOf(mutant?: string): InlineCluster {
-  const header = createHeader(paxos, { nodes: 3, seed: 7, client: { enabled: false }, ...(mutant !== undefined && { mutant }) });
+  const header = createHeader(paxos, {
+    nodes: 3,
+    seed: 7,
+    client: { enabled: false },
+    ...(mutant !== undefined && { mutant }),
+  });
   const cluster = new InlineCluster(header);
   for (const [at, command] of commands) {
     cluster.runUntil(at);
@@ -106,7 +114,9 @@ describe('a run of a broken protocol', () => {
   test('has no file with a mutant that is not there; a file without one reads as before', () => {
     const text = runFileText(fileOf(runOf('quorum-of-one')));
     const strange = text.replace('"mutant": "quorum-of-one"', '"mutant": "zap"');
-    expect(() => parseRunFile(strange, 'a.json')).toThrow('header.mutant paxos has none called "zap"; there are: quorum-of-one, ');
+    expect(() => parseRunFile(strange, 'a.json')).toThrow(
+      'header.mutant paxos has none called "zap"; there are: quorum-of-one, ',
+    );
     expect(() => parseRunFile(text.replace('"quorum-of-one"', '7'), 'a.json')).toThrow('header.mutant must be text');
     expect(parseRunFile(runFileText(fileOf(runOf())), 'a.json').run.header).not.toHaveProperty('mutant');
   });
@@ -117,7 +127,10 @@ describe('a run of a broken protocol', () => {
     expect(text).toContain('protocol: paxos\nmutant: quorum-of-one\nnodes: 3\n');
     expect(text).not.toContain('quorum:');
     const { header } = scenarioRun(parseScenario(text, 'a.yaml'), 1);
-    expect(header).toMatchObject({ mutant: 'quorum-of-one', config: { quorum: { type: 'counted', phase1: 1, phase2: 1 } } });
+    expect(header).toMatchObject({
+      mutant: 'quorum-of-one',
+      config: { quorum: { type: 'counted', phase1: 1, phase2: 1 } },
+    });
     const cluster = new InlineCluster(header);
     cluster.runUntil(5_000_000);
     expect(cluster.scheduler.violations.map(({ check }) => check)).toContain('Agreement');
@@ -125,23 +138,28 @@ describe('a run of a broken protocol', () => {
 
   test('is refused in a scenario by a name that is not there', () => {
     const text = 'synod: 1\ntitle: Broken\nprotocol: multipaxos\nmutant: zap\n';
-    expect(() => parseScenario(text, 'a.yaml')).toThrow(/a\.yaml, line 4: mutant multipaxos has none called "zap"; there are: quorum-of-one, /);
+    expect(() => parseScenario(text, 'a.yaml')).toThrow(
+      /a\.yaml, line 4: mutant multipaxos has none called "zap"; there are: quorum-of-one, /,
+    );
   });
 });
 
 describe('forks of a broken protocol', () => {
-  test.each(mutants.map(({ protocol, name }) => [protocol, name] as const))('%s: %s goes on in each as it would alone', (protocol, name) => {
-    const header = createHeader(protocolNamed(protocol), { nodes: 3, seed: 3, mutant: name });
-    const whole = new InlineCluster(header);
-    whole.runUntil(2_000_000);
-    whole.command({ type: 'crash', node: 1, point: 'now' });
-    const first = whole.checkpoint();
-    const run = whole.run();
-    const ends = [whole, InlineCluster.resume(run, first), InlineCluster.resume(run, first)].map((cluster) => {
-      cluster.command({ type: 'restart', node: 1, disk: 'kept' });
-      cluster.runUntil(6_000_000);
-      return cluster.digest;
-    });
-    expect(new Set(ends).size).toBe(1);
-  });
+  test.each(mutants.map(({ protocol, name }) => [protocol, name] as const))(
+    '%s: %s goes on in each as it would alone',
+    (protocol, name) => {
+      const header = createHeader(protocolNamed(protocol), { nodes: 3, seed: 3, mutant: name });
+      const whole = new InlineCluster(header);
+      whole.runUntil(2_000_000);
+      whole.command({ type: 'crash', node: 1, point: 'now' });
+      const first = whole.checkpoint();
+      const run = whole.run();
+      const ends = [whole, InlineCluster.resume(run, first), InlineCluster.resume(run, first)].map((cluster) => {
+        cluster.command({ type: 'restart', node: 1, disk: 'kept' });
+        cluster.runUntil(6_000_000);
+        return cluster.digest;
+      });
+      expect(new Set(ends).size).toBe(1);
+    },
+  );
 });

@@ -24,7 +24,12 @@ const instances = Array.from({ length: 150 }, (_, i) => (i < 100 ? i + 1 : 999_9
 function same({ paged, model }: Pair): void {
   const sorted = [...model].sort(([a], [b]) => a - b);
   expect([...pagedEntries(paged)]).toEqual(sorted);
-  expect(latestPaged(paged, 20)).toEqual(sorted.map(([instance]) => instance).reverse().slice(0, 20));
+  expect(latestPaged(paged, 20)).toEqual(
+    sorted
+      .map(([instance]) => instance)
+      .reverse()
+      .slice(0, 20),
+  );
   for (const instance of instances) expect(getPaged(paged, instance)).toBe(model.get(instance));
 }
 

@@ -73,7 +73,11 @@ describe('configuration', () => {
     const other = paxos.config({ backoff: false }, [1, 2]);
     const effects = paxos.step(n1.state, { type: 'request', id: 3, request: paxos.configure(other) });
     expect(effects).toEqual([
-      { type: 'reply', id: 3, reply: { ok: false, outcome: 'refused', text: 'the configuration has roles for 2 nodes; there are 3' } },
+      {
+        type: 'reply',
+        id: 3,
+        reply: { ok: false, outcome: 'refused', text: 'the configuration has roles for 2 nodes; there are 3' },
+      },
     ]);
     expect(n1.state.config.backoff).toBe(true);
   });
@@ -231,7 +235,9 @@ describe('records', () => {
   ])('of another making are refused: $key $value', (record) => {
     expect(() => paxos.disk([record])).toThrow(ProtocolError);
     const { state } = node();
-    expect(() => paxos.step(state, { type: 'start', stored: [record] })).toThrow('the disk is damaged, or another protocol wrote it');
+    expect(() => paxos.step(state, { type: 'start', stored: [record] })).toThrow(
+      'the disk is damaged, or another protocol wrote it',
+    );
   });
 });
 

@@ -22,10 +22,27 @@ const majority: QuorumSystem = { type: 'majority' };
 const counted = (phase1: number, phase2: number): QuorumSystem => ({ type: 'counted', phase1, phase2 });
 const grid = (rows: number, columns: number): QuorumSystem => ({ type: 'grid', rows, columns });
 const heavy: QuorumSystem = { type: 'weighted', weights: { 1: 3, 4: 0 }, phase1: 4, phase2: 3 };
-const listed: QuorumSystem = { type: 'sets', phase1: [[1, 2], [3, 4]], phase2: [[1, 3], [2, 4]] };
+const listed: QuorumSystem = {
+  type: 'sets',
+  phase1: [
+    [1, 2],
+    [3, 4],
+  ],
+  phase2: [
+    [1, 3],
+    [2, 4],
+  ],
+};
 
 describe('what is a quorum', () => {
-  it.each([[1, 1], [2, 2], [3, 2], [4, 3], [5, 3], [15, 8]])('a majority of %i is %i', (acceptors, size) => {
+  it.each([
+    [1, 1],
+    [2, 2],
+    [3, 2],
+    [4, 3],
+    [5, 3],
+    [15, 8],
+  ])('a majority of %i is %i', (acceptors, size) => {
     expect(majorityOf(acceptors)).toBe(size);
     expect(isQuorum(majority, 1, first(acceptors), first(size))).toBe(true);
     expect(isQuorum(majority, 2, first(acceptors), first(size - 1))).toBe(false);
@@ -45,8 +62,15 @@ describe('what is a quorum', () => {
 
   it('a grid is filled row by row: a row is for phase 1, a column for phase 2', () => {
     const acceptors = [2, 3, 5, 7, 11, 13];
-    expect(minimalQuorums(grid(2, 3), 1, acceptors, 9)).toEqual([[2, 3, 5], [7, 11, 13]]);
-    expect(minimalQuorums(grid(2, 3), 2, acceptors, 9)).toEqual([[2, 7], [3, 11], [5, 13]]);
+    expect(minimalQuorums(grid(2, 3), 1, acceptors, 9)).toEqual([
+      [2, 3, 5],
+      [7, 11, 13],
+    ]);
+    expect(minimalQuorums(grid(2, 3), 2, acceptors, 9)).toEqual([
+      [2, 7],
+      [3, 11],
+      [5, 13],
+    ]);
   });
 
   it('a grid for another number of acceptors has no quorums', () => {
@@ -59,7 +83,11 @@ describe('what is a quorum', () => {
     expect(isQuorum(heavy, 2, first(5), [2, 3, 4])).toBe(false);
     expect(isQuorum(heavy, 1, first(5), [2, 3, 5])).toBe(false);
     expect(minimalQuorums(heavy, 2, first(5), 9)).toEqual([[1], [2, 3, 5]]);
-    expect(minimalQuorums(heavy, 1, first(5), 9)).toEqual([[1, 2], [1, 3], [1, 5]]);
+    expect(minimalQuorums(heavy, 1, first(5), 9)).toEqual([
+      [1, 2],
+      [1, 3],
+      [1, 5],
+    ]);
   });
 
   it('of listed sets, those and what contains one', () => {
@@ -80,7 +108,22 @@ describe('safety', () => {
     ['weights that must overlap', heavy, 5, true],
     ['weights that need not', { type: 'weighted', weights: { 1: 3 }, phase1: 3, phase2: 3 }, 5, false],
     ['sets that meet', listed, 4, true],
-    ['sets that do not', { type: 'sets', phase1: [[1, 2], [2, 3]], phase2: [[1, 3], [3, 4]] }, 4, false],
+    [
+      'sets that do not',
+      {
+        type: 'sets',
+        phase1: [
+          [1, 2],
+          [2, 3],
+        ],
+        phase2: [
+          [1, 3],
+          [3, 4],
+        ],
+      },
+      4,
+      false,
+    ],
   ])('of %s', (_, system, acceptors, safe) => {
     expect(isSafe(system, first(acceptors))).toBe(safe);
     expect(disjointPair(system, first(acceptors)) === null).toBe(safe);
@@ -181,7 +224,9 @@ describe('checking', () => {
     for (const system of [counted(9, 2), grid(2, 3), heavy, listed]) {
       expect(checkQuorum('quorum', system, null)).toEqual(system);
     }
-    expect(() => checkQuorum('quorum', grid(4, 4), null, 'acceptor')).toThrow('4 rows of 4 make 16 places for acceptors; there are at most 15');
+    expect(() => checkQuorum('quorum', grid(4, 4), null, 'acceptor')).toThrow(
+      '4 rows of 4 make 16 places for acceptors; there are at most 15',
+    );
     expect(() => checkQuorum('quorum', counted(16, 1), null)).toThrow(ProtocolError);
   });
 

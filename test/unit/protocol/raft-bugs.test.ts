@@ -1,4 +1,7 @@
-/** What went wrong in implementations of Raft goes wrong here as well when Raft is broken in the same way; and only then. */
+/**
+ * What went wrong in implementations of Raft goes wrong here as well when Raft is broken in the same way; and only
+ * then.
+ */
 import { expect, test } from 'vitest';
 import { raftMutants } from '../../../src/protocols/raft/mutants/mutants.ts';
 import { HeldRun } from '../../support/raft-held-run.ts';

@@ -17,13 +17,26 @@ function fieldOf(check: () => unknown): string {
 describe('configuration', () => {
   it('is completed with defaults: PreVote and CheckQuorum are on', () => {
     const config = raft.config(undefined, nodes);
-    expect(config).toMatchObject({ preVote: true, checkQuorum: true, changes: 'single', reads: 'log', followers: 'forward' });
+    expect(config).toMatchObject({
+      preVote: true,
+      checkQuorum: true,
+      changes: 'single',
+      reads: 'log',
+      followers: 'forward',
+    });
     expect(config.heartbeat).toBeLessThan(config.electionMin);
     expect(config.load).toMatchObject({ sessions: 1, keys: 8 });
   });
 
   it('survives JSON and being completed again', () => {
-    const given = { changes: 'joint', reads: 'lease', clockDrift: 0, preVote: false, snapshotEvery: 0, load: { sessions: 0, hot: 100 } };
+    const given = {
+      changes: 'joint',
+      reads: 'lease',
+      clockDrift: 0,
+      preVote: false,
+      snapshotEvery: 0,
+      load: { sessions: 0, hot: 100 },
+    };
     const config = raft.config(given, nodes);
     expect(config).toMatchObject(given);
     expect(raft.config(JSON.parse(JSON.stringify(config)), nodes)).toEqual(config);
@@ -49,7 +62,11 @@ describe('configuration', () => {
       [{ quorum: { type: 'majority' } }, 'config.quorum'],
       [[], 'config'],
     ];
-    for (const [given, field] of cases) expect(fieldOf(() => raft.config(given, nodes)), JSON.stringify(given)).toBe(field);
+    for (const [given, field] of cases)
+      expect(
+        fieldOf(() => raft.config(given, nodes)),
+        JSON.stringify(given),
+      ).toBe(field);
   });
 });
 
@@ -92,7 +109,11 @@ describe('requests', () => {
       [{ type: 'vote' }, 'request.type'],
       ['campaign', 'request'],
     ];
-    for (const [given, field] of cases) expect(fieldOf(() => raft.request(given)), JSON.stringify(given)).toBe(field);
+    for (const [given, field] of cases)
+      expect(
+        fieldOf(() => raft.request(given)),
+        JSON.stringify(given),
+      ).toBe(field);
   });
 });
 

@@ -1,6 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../../src/protocols/raft/machine/raft.ts';
-import { BASIC, Cluster, Server, append, appended, committed, entry, heartbeat, members, requestVote, sent, type Effects } from '../../support/raft-server.ts';
+import {
+  BASIC,
+  Cluster,
+  Server,
+  append,
+  appended,
+  committed,
+  entry,
+  heartbeat,
+  members,
+  requestVote,
+  sent,
+  type Effects,
+} from '../../support/raft-server.ts';
 
 const change = (add: number[], remove: number[]) => ({ type: 'change-members', add, remove });
 const join = (node: number, epoch = 1) => ({ type: 'join', node, epoch, hops: 0 }) as const;
@@ -136,7 +149,9 @@ describe('a removed server', () => {
     for (let i = 0; i < 10; i++) n1.fires('retry');
     expect(sent(n1.fires('heartbeat'), 'heartbeat').map(({ to }) => to)).toEqual([2]);
     const question = { type: 'pre-vote', term: 2, epoch: 1, lastIndex: 1, lastTerm: 1 } as const;
-    expect(sent(n1.receives(3, question), 'append-entries')).toMatchObject([{ to: 3, message: { entries: [{ command: { type: 'members' } }] } }]);
+    expect(sent(n1.receives(3, question), 'append-entries')).toMatchObject([
+      { to: 3, message: { entries: [{ command: { type: 'members' } }] } },
+    ]);
   });
 });
 
@@ -144,7 +159,9 @@ describe('a change', () => {
   it('is passed on to the leader, and its answer back', () => {
     const cluster = new Cluster(3);
     cluster.elects(1, 2, 3).connects();
-    expect(sent(cluster.n(2).asked(change([], [3])), 'change')).toMatchObject([{ to: 1, message: { server: 2, hops: 1 } }]);
+    expect(sent(cluster.n(2).asked(change([], [3])), 'change')).toMatchObject([
+      { to: 1, message: { server: 2, hops: 1 } },
+    ]);
     cluster.connects();
     expect(cluster.n(1).replica.members).toEqual([1, 2]);
     expect(cluster.n(2).state.changes).toEqual([]);
@@ -152,7 +169,9 @@ describe('a change', () => {
 
   it('that changes nothing is done; one that leaves nobody is refused', () => {
     const n1 = led(3);
-    expect(replies(n1.asked(change([2], [])))).toMatchObject([{ outcome: 'done', text: 'the members are already n1, n2, n3' }]);
+    expect(replies(n1.asked(change([2], [])))).toMatchObject([
+      { outcome: 'done', text: 'the members are already n1, n2, n3' },
+    ]);
     expect(replies(n1.asked(change([], [1, 2, 3])))).toMatchObject([{ outcome: 'refused' }]);
     expect(n1.terms).toEqual([1]);
   });

@@ -32,15 +32,37 @@ const messages: readonly RaftMessage[] = [
   { type: 'mismatch', term: 4, epoch: 1, prevIndex: 9, hint: 7 },
   { type: 'heartbeat', term: 4, commit: 9, round: 1_000, lease: 4_000_000 },
   { type: 'alive', term: 4, epoch: 2, round: 1_000 },
-  { type: 'install-snapshot', term: 4, index: 9, entryTerm: 3, config: { index: 0, members, old: null }, database: '{"x":"é"}' },
+  {
+    type: 'install-snapshot',
+    term: 4,
+    index: 9,
+    entryTerm: 3,
+    config: { index: 0, members, old: null },
+    database: '{"x":"é"}',
+  },
   { type: 'install-snapshot', term: 4, index: 9, entryTerm: 3, config: { index: 7, members, old }, database: 'null' },
   { type: 'timeout-now', term: 4 },
-  { type: 'request', client: 17, session: 1, sequence: 2, operation: { type: 'get', key: 'x' }, reads: 'lease', hops: 2 },
+  {
+    type: 'request',
+    client: 17,
+    session: 1,
+    sequence: 2,
+    operation: { type: 'get', key: 'x' },
+    reads: 'lease',
+    hops: 2,
+  },
   { type: 'response', session: 1, sequence: 2, result: { type: 'value', value: null } },
   { type: 'redirect', session: 1, sequence: 2, leader: 0, why: 'no server leads' },
   { type: 'join', node: 4, epoch: 2, hops: 1 },
   { type: 'change', server: 2, id: 7, add: [4], remove: [1, 2], hops: 0 },
-  { type: 'answer', id: 7, ok: true, outcome: 'done', text: 'members n3 n4, from entry 9 on', holds: { slot: 9, members: [3, 4] } },
+  {
+    type: 'answer',
+    id: 7,
+    ok: true,
+    outcome: 'done',
+    text: 'members n3 n4, from entry 9 on',
+    holds: { slot: 9, members: [3, 4] },
+  },
 ];
 
 function bytesOf(message: RaftMessage): Uint8Array {
@@ -87,7 +109,9 @@ describe('messages', () => {
   it('are described in one line, each in its own', () => {
     const lines = messages.map((message) => raft.describe(message));
     for (const line of lines) expect(line).toMatch(/^[^\n]{5,}$/);
-    expect(lines).toContain('asks for a vote in term 300, for the leader hands over; its log ends at entry 70000 of term 299');
+    expect(lines).toContain(
+      'asks for a vote in term 300, for the leader hands over; its log ends at entry 70000 of term 299',
+    );
     expect(lines).toContain('refused, in term 5: its own log has more');
   });
 });

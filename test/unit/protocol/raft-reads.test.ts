@@ -1,6 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../../src/protocols/raft/machine/raft.ts';
-import { BASIC, Server, alive, append, appended, entry, heartbeat, requestVote, sent, type Effects } from '../../support/raft-server.ts';
+import {
+  BASIC,
+  Server,
+  alive,
+  append,
+  appended,
+  entry,
+  heartbeat,
+  requestVote,
+  sent,
+  type Effects,
+} from '../../support/raft-server.ts';
 
 const get = { type: 'get', key: 'x' } as const;
 const answered = (effects: Effects): number => sent(effects, 'response').length;
@@ -73,7 +84,11 @@ describe('a lease', () => {
 
   it('binds whoever granted it, without CheckQuorum too, for as long as the leader asked', () => {
     const n2 = new Server(2, 3, config);
-    expect(n2.receives(1, heartbeat(1, 1, 0, 5_000_000))).toContainEqual({ type: 'setTimer', name: 'contact', after: 5_000_000 });
+    expect(n2.receives(1, heartbeat(1, 1, 0, 5_000_000))).toContainEqual({
+      type: 'setTimer',
+      name: 'contact',
+      after: 5_000_000,
+    });
     expect(sent(n2.receives(3, requestVote(2)), 'refuse')).toMatchObject([{ message: { why: 'leader', term: 1 } }]);
     expect(n2.asked({ type: 'campaign' })).toMatchObject([{ type: 'reply', reply: { outcome: 'retry' } }]);
     n2.fires('contact');

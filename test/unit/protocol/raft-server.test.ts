@@ -139,8 +139,17 @@ describe('a follower', () => {
   it('shows what was cut off its log at once, and not only when the places are filled again', () => {
     const n2 = new Server(2, 3).takes(1, 1, 1, 1);
     n2.receives(3, append(2, 1, 1, [entry(2)]));
-    const slots = () => (raft.view(n2.state).slots as readonly RaftSlot[]).map(({ slot, entry: now, overwritten: before }) => [slot, now?.rank.round, before?.rank.round]);
-    expect(slots()).toEqual([[1, 1, undefined], [2, 2, 1], [3, undefined, 1]]);
+    const slots = () =>
+      (raft.view(n2.state).slots as readonly RaftSlot[]).map(({ slot, entry: now, overwritten: before }) => [
+        slot,
+        now?.rank.round,
+        before?.rank.round,
+      ]);
+    expect(slots()).toEqual([
+      [1, 1, undefined],
+      [2, 2, 1],
+      [3, undefined, 1],
+    ]);
     expect(n2.replica.highest).toBe(2);
     n2.receives(3, append(2, 2, 2, [entry(2)]));
     expect(slots().at(-1)).toEqual([3, 2, 1]);
@@ -153,7 +162,9 @@ describe('a torn disk', () => {
     const save = effects.findLast((effect) => effect.type === 'save')!;
     const disk = new Disk();
     for (const records of [[...before.values()], save.records]) {
-      disk.commit([{ writes: records.map(({ key, value }) => [key, value === null ? null : JSON.stringify(value)]), lies: false }]);
+      disk.commit([
+        { writes: records.map(({ key, value }) => [key, value === null ? null : JSON.stringify(value)]), lies: false },
+      ]);
     }
     disk.start('last-torn');
     server.disk.clear();
@@ -202,7 +213,9 @@ describe('a leader', () => {
     const n1 = new Server(1, 3, BASIC).takes(3, 1, 1, 1);
     n1.leads(2);
     const mismatch = { type: 'mismatch', term: 2, epoch: 1, prevIndex: 3, hint: 1 } as const;
-    expect(sent(n1.receives(2, mismatch), 'append-entries')).toMatchObject([{ to: 2, message: { prevIndex: 1, entries: { length: 3 } } }]);
+    expect(sent(n1.receives(2, mismatch), 'append-entries')).toMatchObject([
+      { to: 2, message: { prevIndex: 1, entries: { length: 3 } } },
+    ]);
     expect(n1.receives(2, mismatch)).toEqual([]);
     n1.receives(2, appended(2, 4));
     expect(n1.receives(2, { ...mismatch, prevIndex: 1, hint: 0 })).toEqual([]);
@@ -256,7 +269,8 @@ describe('requests of clients', () => {
   it('are not passed on without end', () => {
     const n2 = new Server(2, 3);
     n2.receives(1, heartbeat(1));
-    const request = (hops: number) => ({ type: 'request', client: 16, session: 1, sequence: 1, operation: put('x', '1'), reads: null, hops }) as const;
+    const request = (hops: number) =>
+      ({ type: 'request', client: 16, session: 1, sequence: 1, operation: put('x', '1'), reads: null, hops }) as const;
     expect(sent(n2.receives(3, request(2)), 'request')).toMatchObject([{ to: 1, message: { hops: 3 } }]);
     expect(sent(n2.receives(3, request(3)), 'redirect')).toMatchObject([{ to: 16, message: { leader: 1 } }]);
   });

@@ -1,6 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { InstallSnapshot } from '../../../src/protocols/raft/machine/messages.ts';
-import { BASIC, Cluster, Server, append, appended, entry, heartbeat, members, put, sent } from '../../support/raft-server.ts';
+import {
+  BASIC,
+  Cluster,
+  Server,
+  append,
+  appended,
+  entry,
+  heartbeat,
+  members,
+  put,
+  sent,
+} from '../../support/raft-server.ts';
 
 /** What a leader sends of a state machine in which x is 1, after two entries of term 1. */
 function snapshot(term = 1): InstallSnapshot {
@@ -48,7 +59,9 @@ describe('a snapshot', () => {
     }
     n1.fires('retry');
     expect(sent(n1.fires('retry'), 'install-snapshot')).toMatchObject([{ to: 3, message: { index: 2 } }]);
-    expect(sent(n1.receives(3, appended(1, 2)), 'append-entries')).toMatchObject([{ to: 3, message: { prevIndex: 2, prevTerm: 1, entries: { length: 1 } } }]);
+    expect(sent(n1.receives(3, appended(1, 2)), 'append-entries')).toMatchObject([
+      { to: 3, message: { prevIndex: 2, prevTerm: 1, entries: { length: 1 } } },
+    ]);
   });
 });
 

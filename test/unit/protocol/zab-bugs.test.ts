@@ -1,6 +1,6 @@
 /**
- * Bugs of ZooKeeper, each as the shortest schedule that shows it here: with the bug a check fails, without it none does.
- * `ZK-n` is issues.apache.org/jira/browse/ZOOKEEPER-n.
+ * Bugs of ZooKeeper, each as the shortest schedule that shows it here: with the bug a check fails, without it none
+ * does. `ZK-n` is issues.apache.org/jira/browse/ZOOKEEPER-n.
  */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../../support/zab-cluster.ts';
@@ -14,11 +14,31 @@ interface Bug {
 
 /** n3 leads, and crashes with a transaction that nobody else has; the others go on, and it comes back. */
 const returns = (cluster: Cluster): Cluster =>
-  cluster.settles().puts(3, 'red').settles().puts(3, 'lost').crashes(3).settles().puts(2, 'blue').settles().restarts(3).settles();
+  cluster
+    .settles()
+    .puts(3, 'red')
+    .settles()
+    .puts(3, 'lost')
+    .crashes(3)
+    .settles()
+    .puts(2, 'blue')
+    .settles()
+    .restarts(3)
+    .settles();
 
 const bugs: readonly Bug[] = [
-  { source: 'ZK-4643', mutant: 'epoch-before-history', check: 'SameHistory', schedule: (cluster) => cluster.crashes(1).settles().puts(3, 'red').settles().crashes(2).restarts(1).settles() },
-  { source: 'ZK-4646', mutant: 'history-told-before-saved', check: 'HistoryDurable', schedule: (cluster) => cluster.settles() },
+  {
+    source: 'ZK-4643',
+    mutant: 'epoch-before-history',
+    check: 'SameHistory',
+    schedule: (cluster) => cluster.crashes(1).settles().puts(3, 'red').settles().crashes(2).restarts(1).settles(),
+  },
+  {
+    source: 'ZK-4646',
+    mutant: 'history-told-before-saved',
+    check: 'HistoryDurable',
+    schedule: (cluster) => cluster.settles(),
+  },
   { source: 'ZK-1154', mutant: 'history-not-truncated', check: 'SameHistory', schedule: returns },
   { source: 'ZK-2845', mutant: 'last-zxid-from-memory', check: 'Accept', schedule: returns },
   {

@@ -4,7 +4,8 @@ import type { Answer } from '../../../src/service/member-messages.ts';
 import { Cluster } from '../../support/zab-cluster.ts';
 
 const change = (add: number[], remove: number[]) => ({ type: 'change-members', add, remove });
-const standings = (cluster: Cluster, ...nodes: number[]): string[] => nodes.map((node) => cluster.replica(node).standing);
+const standings = (cluster: Cluster, ...nodes: number[]): string[] =>
+  nodes.map((node) => cluster.replica(node).standing);
 
 /** n3 leads three servers, and all have a transaction. */
 const led = (): Cluster => new Cluster(3).settles().puts(3, 'red').settles();
@@ -36,7 +37,10 @@ describe('a new server', () => {
 
 describe('a change of members', () => {
   it('takes a quorum of both groups, and so does what follows', () => {
-    const cluster = led().asks(3, change([4, 5], [1, 2])).adds(4).adds(5);
+    const cluster = led()
+      .asks(3, change([4, 5], [1, 2]))
+      .adds(4)
+      .adds(5);
     // They hear from n1 that n3 leads.
     for (const node of [4, 5]) cluster.delivers(node, 1, 'vote').delivers(1, node, 'vote');
     cluster.settles(3, 4, 5).puts(3, 'blue').settles(3, 4, 5);
@@ -47,29 +51,43 @@ describe('a change of members', () => {
   });
 
   it('takes out whoever leads: the others find another leader, and it stays without a vote', () => {
-    const cluster = led().asks(3, change([], [3])).settles();
+    const cluster = led()
+      .asks(3, change([], [3]))
+      .settles();
     expect(cluster.leaders).toEqual([2]);
     expect(cluster.replica(3)).toMatchObject({ standing: 'removed', mode: 'following', members: [1, 2] });
   });
 
   it('is made by any server that is asked, one at a time', () => {
     const cluster = led().adds(4).settles();
-    cluster.asks(1, change([], [4])).asks(3, change([], [2])).settles();
+    cluster
+      .asks(1, change([], [4]))
+      .asks(3, change([], [2]))
+      .settles();
     expect(cluster.replica(1).members).toEqual([1, 3, 4]);
     const answers = cluster.sent.flatMap(({ message }) => (message.type === 'answer' ? [message] : []));
-    expect(answers.map(({ outcome, text }: Answer) => [outcome, text])).toEqual([['retry', 'another membership change is in progress; try again later']]);
+    expect(answers.map(({ outcome, text }: Answer) => [outcome, text])).toEqual([
+      ['retry', 'another membership change is in progress; try again later'],
+    ]);
   });
 
   it('is finished by the next leader, if that has it in its history', () => {
     const cluster = new Cluster(4).settles();
-    cluster.asks(4, change([], [1])).delivers(4, 3, 'propose').crashes(4).settles();
+    cluster
+      .asks(4, change([], [1]))
+      .delivers(4, 3, 'propose')
+      .crashes(4)
+      .settles();
     expect(cluster.leaders).toEqual([3]);
     expect(cluster.replica(3).members).toEqual([2, 3, 4]);
     expect(cluster.replica(1).standing).toBe('removed');
   });
 
   it('is over if the next leader does not have it', () => {
-    const cluster = led().asks(3, change([], [1])).crashes(3).settles();
+    const cluster = led()
+      .asks(3, change([], [1]))
+      .crashes(3)
+      .settles();
     expect(cluster.replica(2).members).toEqual([1, 2, 3]);
     cluster.restarts(3).settles();
     expect(cluster.replica(3).members).toEqual([1, 2, 3]);
@@ -79,7 +97,11 @@ describe('a change of members', () => {
 describe('a server that was away', () => {
   it('learns who decides by now from those who do', () => {
     const cluster = led().adds(4).adds(5).settles().crashes(1);
-    cluster.asks(3, change([], [2])).settles().asks(3, change([], [3])).settles();
+    cluster
+      .asks(3, change([], [2]))
+      .settles()
+      .asks(3, change([], [3]))
+      .settles();
     // Of those whom n1 knows, nobody decides any more.
     cluster.crashes(2).crashes(3).restarts(1).settles();
     expect(cluster.replica(1)).toMatchObject({ standing: 'member', members: [1, 4, 5], mode: 'following' });
@@ -89,7 +111,10 @@ describe('a server that was away', () => {
     const cluster = led().forgets(1);
     expect(cluster.replica(1).standing).toBe('rebuilding');
     cluster.settles();
-    expect(cluster.history(1).slice(1)).toEqual(['(1, 2) members n2 n3 and n1 n2 n3', '(1, 3) members n1@2 n2 n3 and n2 n3']);
+    expect(cluster.history(1).slice(1)).toEqual([
+      '(1, 2) members n2 n3 and n1 n2 n3',
+      '(1, 3) members n1@2 n2 n3 and n2 n3',
+    ]);
     expect(cluster.replica(1)).toMatchObject({ standing: 'member', members: [1, 2, 3] });
   });
 });

@@ -5,12 +5,31 @@ import { ENTRIES_MAX, messageKinds, modes, type ZabMessage } from '../../../src/
 import { zab } from '../../../src/protocols/zab/machine/zab.ts';
 
 const last = { epoch: 300, counter: 70_000 };
-const entry = { epoch: 300, counter: 1, leader: 3, command: { type: 'operation', client: 16, session: 1003, sequence: 4, operation: { type: 'put', key: 'x', value: 'é' } } } as const;
+const entry = {
+  epoch: 300,
+  counter: 1,
+  leader: 3,
+  command: {
+    type: 'operation',
+    client: 16,
+    session: 1003,
+    sequence: 4,
+    operation: { type: 'put', key: 'x', value: 'é' },
+  },
+} as const;
 
-const config = { index: 12, members: [{ node: 1, epoch: 1 }, { node: 3, epoch: 4 }] };
+const config = {
+  index: 12,
+  members: [
+    { node: 1, epoch: 1 },
+    { node: 3, epoch: 4 },
+  ],
+};
 
 const messages: readonly ZabMessage[] = [
-  ...modes.map((mode) => ({ type: 'vote', round: 400, mode, choice: { leader: 3, current: 300, last }, disk: 2, config }) as const),
+  ...modes.map(
+    (mode) => ({ type: 'vote', round: 400, mode, choice: { leader: 3, current: 300, last }, disk: 2, config }) as const,
+  ),
   { type: 'follower-info', round: 400, accepted: 301, disk: 3, joins: true },
   { type: 'new-epoch', round: 400, epoch: 302 },
   { type: 'ack-epoch', epoch: 302, current: 300, last: { index: 100_000, ...last }, counts: true },
@@ -25,7 +44,15 @@ const messages: readonly ZabMessage[] = [
   { type: 'commit', epoch: 302, upTo: 100_001 },
   { type: 'ping', epoch: 302, round: 1_000 },
   { type: 'pong', epoch: 302, round: 1_000 },
-  { type: 'request', client: 17, session: 1, sequence: 2, operation: { type: 'get', key: 'x' }, reads: 'quorum', hops: 2 },
+  {
+    type: 'request',
+    client: 17,
+    session: 1,
+    sequence: 2,
+    operation: { type: 'get', key: 'x' },
+    reads: 'quorum',
+    hops: 2,
+  },
   { type: 'response', session: 1, sequence: 2, result: { type: 'value', value: null } },
   { type: 'change', server: 2, id: 7, add: [4], remove: [1, 3], hops: 1 },
   { type: 'answer', id: 7, ok: true, outcome: 'done', text: 'members n2 n4', holds: { slot: 12, members: [2, 4] } },
@@ -49,8 +76,12 @@ describe('messages', () => {
   });
 
   it('that are none are refused', () => {
-    expect(() => zab.decode(99, new Reader(new Uint8Array(0)))).toThrow(new CodecError('no message of ZAB has kind 99'));
-    expect(() => zab.decode(0, new Reader(new Uint8Array([1, 9])))).toThrow('a vote comes from a server in a mode that there is not');
+    expect(() => zab.decode(99, new Reader(new Uint8Array(0)))).toThrow(
+      new CodecError('no message of ZAB has kind 99'),
+    );
+    expect(() => zab.decode(0, new Reader(new Uint8Array([1, 9])))).toThrow(
+      'a vote comes from a server in a mode that there is not',
+    );
     const many = { type: 'diff', epoch: 1, entries: Array.from({ length: ENTRIES_MAX + 1 }, () => entry) } as const;
     expect(() => zab.decode(zab.kindOf(many), new Reader(bytesOf(many)))).toThrow(`a list of ${ENTRIES_MAX + 1}`);
   });
@@ -59,7 +90,12 @@ describe('messages', () => {
 describe('the configuration', () => {
   it('is completed with defaults, and survives JSON', () => {
     const config = zab.config({ reads: 'quorum', load: { sessions: 0 } }, [1, 2, 3]);
-    expect(config).toMatchObject({ reads: 'quorum', followers: 'forward', snapshotEvery: 200, load: { sessions: 0, keys: 8 } });
+    expect(config).toMatchObject({
+      reads: 'quorum',
+      followers: 'forward',
+      snapshotEvery: 200,
+      load: { sessions: 0, keys: 8 },
+    });
     expect(zab.config(JSON.parse(JSON.stringify(config)), [1, 2, 3])).toEqual(config);
   });
 

@@ -65,14 +65,20 @@ describe('a condition', () => {
     same('3 entries committed', '3 indexes chosen');
     same('no-op committed in entry 2', 'index 2 chooses no-op');
     same('n3 applies entry 6', 'n3 applies slot 6');
-    expect(readExpectation('nothing committed in entry 2 before 8 s', raft)).toMatchObject({ subject: { pattern: { slot: 2 }, max: 0 }, within: 8 * second });
+    expect(readExpectation('nothing committed in entry 2 before 8 s', raft)).toMatchObject({
+      subject: { pattern: { slot: 2 }, max: 0 },
+      within: 8 * second,
+    });
     expect(() => read('entry 2 committed')).toThrow(ConditionError);
   });
 
   test.each([
     ['', 'is not a condition. Write, for example, chosen · '],
     ['when the cows come home', 'is not a condition. Write'],
-    ['two words chosen', '"two words chosen" is not a condition. A value of several words needs quotation marks. Write'],
+    [
+      'two words chosen',
+      '"two words chosen" is not a condition. A value of several words needs quotation marks. Write',
+    ],
     ['n1 learns two words', 'A value of several words needs quotation marks'],
     ['“two words” chosen', 'Only plain quotation marks (") hold a value together'],
     ['n1 restart', '"n1 restart" is not a condition. Write, for example, chosen · '],

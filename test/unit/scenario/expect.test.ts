@@ -10,7 +10,11 @@ const protocol = protocolNamed('paxos');
 const nodes = [1, 2, 3];
 const second = 1_000_000;
 /** One vote is enough, so that each says by itself what is chosen. */
-const run = createHeader(protocol, { nodes: 3, seed: 1, config: { quorum: { type: 'counted', phase1: 3, phase2: 1 } } });
+const run = createHeader(protocol, {
+  nodes: 3,
+  seed: 1,
+  config: { quorum: { type: 'counted', phase1: 3, phase2: 1 } },
+});
 
 /** Seconds and what happens then. */
 type Told = readonly (readonly [number, EventBody])[];
@@ -33,7 +37,11 @@ const chosen = (node: number, slot: number, value: string): EventBody => {
 };
 const voted = (node: number, slot: number, value: string): EventBody => {
   const ballot = { round: 1, node: 1 };
-  return { type: 'save', node, records: [slotRecord(slot, { promised: ballot, acceptedBallot: ballot, acceptedValue: value })] };
+  return {
+    type: 'save',
+    node,
+    records: [slotRecord(slot, { promised: ballot, acceptedBallot: ballot, acceptedValue: value })],
+  };
 };
 const start = (node: number, incarnation = 1): EventBody => ({ type: 'start', node, incarnation, disk: 'kept' });
 const crash = (node: number): EventBody => ({ type: 'crash', node, point: 'now', error: '' });
@@ -240,13 +248,23 @@ test('n3 joins is about n3, not about the first change of members', () => {
     judge.take({ seq: 0, at: second, type: 'members', node: 1, slot: 9, members: now } as RunEvent);
     return judge.states()[0]!.state;
   };
-  expect([joins('n3', [1, 2, 3, 4]), joins('n4', [1, 2, 3, 4]), joins('n3', [1, 2, 3, 4], 3)]).toEqual(['open', 'met', 'met']);
+  expect([joins('n3', [1, 2, 3, 4]), joins('n4', [1, 2, 3, 4]), joins('n3', [1, 2, 3, 4], 3)]).toEqual([
+    'open',
+    'met',
+    'met',
+  ]);
 });
 
 test('an answer of several words is the same with and without quotation marks', () => {
   const log = protocolNamed('multipaxos');
   const header = createHeader(log, { nodes: 3, seed: 1 });
-  const body = { type: 'return', node: 16, session: 1001, sequence: 1, result: '{"type":"value","value":"two words"}' } as const;
+  const body = {
+    type: 'return',
+    node: 16,
+    session: 1001,
+    sequence: 1,
+    result: '{"type":"value","value":"two words"}',
+  } as const;
   for (const text of ['c1 answered "two words"', 'c1 answered two words']) {
     const list = [readExpectation(text, { protocol: log, nodes, clients: 1 })];
     const judge = new ExpectationJudge({ list, until: 30 * second, run: header }, log);
@@ -265,10 +283,17 @@ describe('linearizability', () => {
     return { type: 'return', node: 16, session: 1001, sequence, result: JSON.stringify(result) };
   };
   const put = [invoke(1, { type: 'put', key: 'x', value: '1' }), answer(1, { type: 'done' })];
-  const read = (value: string): EventBody[] => [invoke(2, { type: 'get', key: 'x' }), answer(2, { type: 'value', value })];
+  const read = (value: string): EventBody[] => [
+    invoke(2, { type: 'get', key: 'x' }),
+    answer(2, { type: 'value', value }),
+  ];
 
   function stateOf(text: string, told: readonly EventBody[], split = 0): { state: string; why: string } {
-    const expected = { list: [readExpectation(text, { protocol: log, nodes, clients: 2 })], until: 30 * second, run: history };
+    const expected = {
+      list: [readExpectation(text, { protocol: log, nodes, clients: 2 })],
+      until: 30 * second,
+      run: history,
+    };
     const events = told.map((body, seq) => ({ seq, at: (seq + 1) * second, ...body }) as RunEvent);
     const first = new ExpectationJudge(expected, log);
     events.slice(0, split).forEach((event) => first.take(event));
@@ -303,18 +328,26 @@ describe('linearizability', () => {
 
   test('is not judged where there are no clients', () => {
     const vocabulary = { protocol, nodes, clients: 0 };
-    expect(() => readExpectation('never Linearizability violated', vocabulary)).toThrow('there is no check "Linearizability"');
+    expect(() => readExpectation('never Linearizability violated', vocabulary)).toThrow(
+      'there is no check "Linearizability"',
+    );
   });
 });
 
 test('a value is chosen when a quorum has saved its votes; up to engine 3, when a learner says so', () => {
-  const list = ['chosen', '2 instances chosen', 'a node learns', 'everyone learns'].map((text) => readExpectation(text, { protocol, nodes, clients: 0 }));
+  const list = ['chosen', '2 instances chosen', 'a node learns', 'everyone learns'].map((text) =>
+    readExpectation(text, { protocol, nodes, clients: 0 }),
+  );
   const statesIn = (engine: number, ...told: EventBody[]) => {
     const judge = new ExpectationJudge({ list, until: 30 * second, run: { ...run, engine } }, protocol);
     told.forEach((body, seq) => judge.take({ seq, at: second, ...body } as RunEvent));
     return judge.states().map(({ state }) => state);
   };
-  const both = { type: 'save', node: 2, records: [voted(2, 1, 'a'), voted(2, 2, 'b')].flatMap((one) => ('records' in one ? one.records : [])) } as EventBody;
+  const both = {
+    type: 'save',
+    node: 2,
+    records: [voted(2, 1, 'a'), voted(2, 2, 'b')].flatMap((one) => ('records' in one ? one.records : [])),
+  } as EventBody;
   expect(statesIn(4, start(2), both)).toEqual(['met', 'met', 'open', 'open']);
   expect(statesIn(3, start(2), both)).toEqual(['open', 'open', 'open', 'open']);
   // All that is chosen has to be known, whoever knows that it is.

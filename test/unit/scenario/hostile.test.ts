@@ -21,7 +21,14 @@ const sound = {
     { at: '1 s', type: 'propose', node: 1, value: 'red', slot: 1 },
     { when: 'chosen', plus: '1 s', type: 'crash', node: 'n2', point: 'after-save' },
     { after: '3 promises to n1', type: 'restart', node: 2, disk: 'erased' },
-    { at: 3, type: 'partition', groups: [['n1', 2], [3, 4, 5]] },
+    {
+      at: 3,
+      type: 'partition',
+      groups: [
+        ['n1', 2],
+        [3, 4, 5],
+      ],
+    },
     { at: 3, type: 'network', settings: 'wan' },
     { at: 3, type: 'link', from: 1, to: 2, settings: null },
     { at: 3, type: 'cut', links: [{ from: 1, to: 2 }] },

@@ -7,7 +7,11 @@ import { conditionMeanings } from '../../../src/scenario/meanings.ts';
 import { blocksOf, pages } from '../../manual/pages.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 
-const examples = pages.flatMap((page) => blocksOf(page, 'yaml').filter((block) => block.startsWith('synod:')).map((text) => ({ page: page.name, text })));
+const examples = pages.flatMap((page) =>
+  blocksOf(page, 'yaml')
+    .filter((block) => block.startsWith('synod:'))
+    .map((text) => ({ page: page.name, text })),
+);
 const vocabulary = { protocol: protocolNamed('paxos'), nodes: [1, 2, 3, 4, 5], clients: 2 };
 
 test('there are examples', () => expect(examples.length).toBeGreaterThanOrEqual(5));
@@ -22,7 +26,9 @@ test.each(examples)('an example of $page does what it says', ({ text }) => {
 
 /** What stands between backticks and is written out, not a form with VALUE or [brackets]. */
 function writtenIn(text: string): string[] {
-  return [...text.matchAll(/`([^`]+)`/g)].map((match) => match[1]!).filter((code) => / /.test(code) && !/\b[A-Z]{2,}|\bN\b|\[|"/.test(code));
+  return [...text.matchAll(/`([^`]+)`/g)]
+    .map((match) => match[1]!)
+    .filter((code) => / /.test(code) && !/\b[A-Z]{2,}|\bN\b|\[|"/.test(code));
 }
 
 test('conditions that the manual gives as examples can be read', () => {
@@ -32,8 +38,14 @@ test('conditions that the manual gives as examples can be read', () => {
 });
 
 test('expectations that the manual gives as examples can be read', () => {
-  const section = pages.find(({ name }) => name === 'docs/scenarios.md')!.text.split('\n## Expectations\n')[1]!.split('\n## ')[0]!;
-  const written = section.split('\n').filter((line) => line.startsWith('|')).flatMap(writtenIn);
+  const section = pages
+    .find(({ name }) => name === 'docs/scenarios.md')!
+    .text.split('\n## Expectations\n')[1]!
+    .split('\n## ')[0]!;
+  const written = section
+    .split('\n')
+    .filter((line) => line.startsWith('|'))
+    .flatMap(writtenIn);
   for (const text of written) expect(() => readExpectation(text, vocabulary)).not.toThrow();
   expect(written.length).toBeGreaterThan(10);
 });

@@ -274,9 +274,15 @@ describe('what is wrong is named with its line and field', () => {
   });
 
   test('broken JSON', () => {
-    expect(problemsOf('{\n  "synod": 1,\n  title\n}', 'test.json').message).toBe('test.json, line 3: "title" is not a JSON value');
-    expect(problemsOf('{ synod: 1 }', 'test.json').message).toBe('test.json, line 1: the name of a field needs double quotes: "synod"');
-    expect(problemsOf('{ "synod": 1, }', 'test.json').message).toBe('test.json, line 1: JSON has no comma before "}": remove it');
+    expect(problemsOf('{\n  "synod": 1,\n  title\n}', 'test.json').message).toBe(
+      'test.json, line 3: "title" is not a JSON value',
+    );
+    expect(problemsOf('{ synod: 1 }', 'test.json').message).toBe(
+      'test.json, line 1: the name of a field needs double quotes: "synod"',
+    );
+    expect(problemsOf('{ "synod": 1, }', 'test.json').message).toBe(
+      'test.json, line 1: JSON has no comma before "}": remove it',
+    );
     expect(problemsOf('').message).toBe('test.yaml: the file is empty');
   });
 });

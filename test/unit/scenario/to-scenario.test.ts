@@ -92,9 +92,11 @@ commands:
       const second = new InlineCluster(again.header);
       second.runUntil(again.until!);
       const done = run.journal.filter(({ refused }) => refused === undefined);
-      expect(second.run().journal, `seed ${seed}`).toEqual(done.map(({ at, seq, command }, scripted) => {
-        return { at, seq, command: commandSchema.parse(command), scripted };
-      }));
+      expect(second.run().journal, `seed ${seed}`).toEqual(
+        done.map(({ at, seq, command }, scripted) => {
+          return { at, seq, command: commandSchema.parse(command), scripted };
+        }),
+      );
       expect(second.digest, `seed ${seed}`).toBe(cluster.digest);
       commands += run.journal.length;
     }
@@ -108,7 +110,9 @@ commands:
       cluster.runUntil(until);
       const journal = cluster.run().journal.filter(({ refused }) => refused === undefined);
       const { header: again } = scenarioRun(parseScenario(toScenario(cluster.run(), { title: 'T' }), 'saved.yaml'), 9);
-      expect(again.script ?? []).toEqual(journal.map(({ at, command }) => ({ at, command: commandSchema.parse(command) })));
+      expect(again.script ?? []).toEqual(
+        journal.map(({ at, command }) => ({ at, command: commandSchema.parse(command) })),
+      );
     }
   });
 
@@ -116,7 +120,10 @@ commands:
     const protocol = protocolNamed('multipaxos');
     const command = { type: 'request', node: 16, request: { type: 'operate', operation: 'put x = "a b"' } } as const;
     const operationIn = (engine: number): unknown => {
-      const run = { header: headerOfEngine(engine, protocol, { nodes: 3, seed: 1 }), journal: [{ at: 0, seq: 0, command }] };
+      const run = {
+        header: headerOfEngine(engine, protocol, { nodes: 3, seed: 1 }),
+        journal: [{ at: 0, seq: 0, command }],
+      };
       const [saved] = scenarioRun(parseScenario(toScenario(run, { title: 'T' }), 'saved.yaml'), 9).header.script!;
       return (saved!.command as typeof command).request.operation;
     };

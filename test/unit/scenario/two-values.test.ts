@@ -61,9 +61,24 @@ test.each([
 test.each(['raft', 'zab'])('in %s, a server that applies something else makes two, once', (name) => {
   const protocol = protocolNamed(name);
   const observer = new Observer(protocol, createHeader(protocol, { nodes: 3, seed: 1 }));
-  const told = [[1, 'red'], [2, 'red'], [3, 'blue'], [1, 'blue']] as const;
+  const told = [
+    [1, 'red'],
+    [2, 'red'],
+    [3, 'blue'],
+    [1, 'blue'],
+  ] as const;
   const found = told.map(([node, value], seq) => {
-    const event = { type: 'chosen', seq, at: 0, node, slot: 4, value, sort: 'command', rank: { round: 1, node: 1 }, quorum: [] } as const;
+    const event = {
+      type: 'chosen',
+      seq,
+      at: 0,
+      node,
+      slot: 4,
+      value,
+      sort: 'command',
+      rank: { round: 1, node: 1 },
+      quorum: [],
+    } as const;
     observer.take(event);
     return observer.countIn({ type: 'conflict' }, event);
   });

@@ -53,22 +53,31 @@ describe('text is kept letter by letter', () => {
   });
 
   test('a number in JSON, and a number as the title', () => {
-    const text = '{ "synod": 1, "title": 2024, "protocol": "paxos", "commands": [{ "at": 0, "type": "propose", "node": 1, "value": 42 }] }';
+    const text =
+      '{ "synod": 1, "title": 2024, "protocol": "paxos", "commands": [{ "at": 0, "type": "propose", "node": 1, "value": 42 }] }';
     const { title, commands } = parseScenario(text, 'a.json');
     expect([title, commands[0]!.command]).toMatchObject(['2024', { value: '42' }]);
   });
 
   test('no value is no text', () => {
-    expect(refusal('commands: [{ at: 0, type: propose, node: 1, value: null }]\n')).toMatch(/value must be text .*, not null, which stands for no value: for the word, put it in quotation marks$/);
+    expect(refusal('commands: [{ at: 0, type: propose, node: 1, value: null }]\n')).toMatch(
+      /value must be text .*, not null, which stands for no value: for the word, put it in quotation marks$/,
+    );
   });
 });
 
 describe('the configuration has units', () => {
-  const log = (config: string) => parseScenario(`synod: 1\ntitle: T\nprotocol: multipaxos\nconfig: ${config}\n`, 'a.yaml').config;
+  const log = (config: string) =>
+    parseScenario(`synod: 1\ntitle: T\nprotocol: multipaxos\nconfig: ${config}\n`, 'a.yaml').config;
 
   test('times, shares and percentages', () => {
     const config = log('{ heartbeat: 500 ms, clockDrift: 20 %, reads: lease, load: { pause: 2 s, reads: 30 % } }');
-    expect(config).toEqual({ heartbeat: 500_000, clockDrift: 0.2, reads: 'lease', load: { pause: 2_000_000, reads: 30 } });
+    expect(config).toEqual({
+      heartbeat: 500_000,
+      clockDrift: 0.2,
+      reads: 'lease',
+      load: { pause: 2_000_000, reads: 30 },
+    });
   });
 
   test('where it is changed, too', () => {
@@ -92,7 +101,8 @@ describe('what looks the same is the same', () => {
   });
 
   test('line ends of every system, and a byte order mark in YAML and JSON', () => {
-    for (const end of ['\r\n', '\r']) expect(parseScenario(`\uFEFF${head}nodes: 3\n`.replaceAll('\n', end), 'a.yaml').nodes).toBe(3);
+    for (const end of ['\r\n', '\r'])
+      expect(parseScenario(`\uFEFF${head}nodes: 3\n`.replaceAll('\n', end), 'a.yaml').nodes).toBe(3);
     expect(parseScenario('\uFEFF{ "synod": 1, "title": "T", "protocol": "paxos" }', 'a.json').title).toBe('T');
   });
 });
@@ -104,7 +114,9 @@ describe('what was probably meant otherwise is read, and said', () => {
     expect(scenario.remarks).toEqual([
       'test.yaml, line 4: until was read as 30 µs, as every time without a unit: write 30 s or 30 ms if you mean that',
     ]);
-    const all = read('network: { latency: 200 }\ncommands:\n  - { at: 1, type: network, settings: { jitter: { max: 20 } } }\n');
+    const all = read(
+      'network: { latency: 200 }\ncommands:\n  - { at: 1, type: network, settings: { jitter: { max: 20 } } }\n',
+    );
     expect(all.remarks.map((remark) => remark.split(' was ')[0])).toEqual([
       'test.yaml, line 4: network.latency',
       'test.yaml, line 6: commands[0].at',
@@ -119,12 +131,17 @@ describe('what was probably meant otherwise is read, and said', () => {
     ]);
     const load = parseScenario('synod: 1\ntitle: T\nprotocol: multipaxos\nconfig: { load: { pause: 5 } }\n', 'a.yaml');
     expect(load.remarks).toEqual([expect.stringContaining('line 4: config.load.pause was read as 5 µs')]);
-    expect(read('until: 30 s\nnetwork: { loss: 0.5, latency: 5000 }\ncommands: [{ at: 0, type: hold, on: true }]\n').remarks).toEqual([]);
+    expect(
+      read('until: 30 s\nnetwork: { loss: 0.5, latency: 5000 }\ncommands: [{ at: 0, type: hold, on: true }]\n').remarks,
+    ).toEqual([]);
   });
 
   test('a timer that no node has', () => {
     const fire = (timer: string, protocol = 'paxos') =>
-      parseScenario(`synod: 1\ntitle: T\nprotocol: ${protocol}\ncommands: [{ at: 1 s, type: fire, node: n1, timer: ${timer} }]\n`, 'a.yaml').remarks;
+      parseScenario(
+        `synod: 1\ntitle: T\nprotocol: ${protocol}\ncommands: [{ at: 1 s, type: fire, node: n1, timer: ${timer} }]\n`,
+        'a.yaml',
+      ).remarks;
     expect(fire('lern')).toEqual([
       'a.yaml, line 4: commands[0].timer names no timer that n1 can have, so that nothing happens: it has "learn", "retry/N"',
     ]);
@@ -132,9 +149,12 @@ describe('what was probably meant otherwise is read, and said', () => {
   });
 
   test('heartbeats that come later than followers wait for them', () => {
-    const raft = (config: string, protocol = 'raft') => parseScenario(`synod: 1\ntitle: T\nprotocol: ${protocol}\nconfig: { ${config} }\n`, 'a.yaml').remarks;
-    const remark = (limit: string) => `a.yaml, line 4: config.heartbeat is not below the ${limit}: followers start elections although their leader is up`;
-    for (const protocol of ['raft', 'multipaxos']) expect(raft('heartbeat: 4 s', protocol)).toEqual([remark('shortest election timeout')]);
+    const raft = (config: string, protocol = 'raft') =>
+      parseScenario(`synod: 1\ntitle: T\nprotocol: ${protocol}\nconfig: { ${config} }\n`, 'a.yaml').remarks;
+    const remark = (limit: string) =>
+      `a.yaml, line 4: config.heartbeat is not below the ${limit}: followers start elections although their leader is up`;
+    for (const protocol of ['raft', 'multipaxos'])
+      expect(raft('heartbeat: 4 s', protocol)).toEqual([remark('shortest election timeout')]);
     expect(raft('heartbeat: 4 s', 'zab')).toEqual([remark('sync limit')]);
     expect(raft('electionMin: 900 ms')).toHaveLength(1);
     expect(raft('heartbeat: 3 s')).toEqual([]);
@@ -142,13 +162,19 @@ describe('what was probably meant otherwise is read, and said', () => {
 
   test('a longest latency below the shortest', () => {
     const [remark] = read('network: { latency: { min: 800 ms } }\n').remarks;
-    expect(remark).toBe('test.yaml, line 4: network.latency has a max of 700 ms, below its min of 800 ms: it was read as 800 ms throughout');
+    expect(remark).toBe(
+      'test.yaml, line 4: network.latency has a max of 700 ms, below its min of 800 ms: it was read as 800 ms throughout',
+    );
     expect(read('network: { latency: { distribution: constant, min: 800 ms } }\n').remarks).toEqual([]);
   });
 });
 
 test('a group of which only comments are left is as good as absent', () => {
-  const { commands, expect: expected, network } = read('until: 3 s\ncommands:\n  # - { at: 1 s, type: crash, node: n1 }\nexpect:\nnetwork:\nlinks:\nconfig:\n');
+  const {
+    commands,
+    expect: expected,
+    network,
+  } = read('until: 3 s\ncommands:\n  # - { at: 1 s, type: crash, node: n1 }\nexpect:\nnetwork:\nlinks:\nconfig:\n');
   expect([commands, expected, network]).toEqual([[], [], read('').network]);
   // Who proposes would be a guess.
   expect(refusal('client:\n')).toBe('test.yaml, line 4: client is empty: must be an object with fields');

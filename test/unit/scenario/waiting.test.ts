@@ -9,15 +9,43 @@ import { conditionText, waitingIn } from '../../../src/scenario/waiting.ts';
 const vocabulary = { protocol: protocolNamed('multipaxos'), nodes: [1, 2, 3], clients: 2 };
 
 test.each([
-  'chosen', 'red chosen', '"two words" chosen in slot 3', 'slot 4 chosen', '7 slots chosen', 'two values chosen', 'Agreement violated',
-  'a check violated', 'n1 learns', 'a node learns red in slot 2', 'n1 leads', 'leader changes', 'n2 crashes', 'n2 restarts', 'n3 saves',
-  'a node refused', 'n1 applies slot 9', 'c1 answered', '2 answers to c1 done', 'n1 joins', 'n1 leaves', 'partitioned', 'healed',
-  '3 promise delivered from n1 to n2', '1 accept lost',
+  'chosen',
+  'red chosen',
+  '"two words" chosen in slot 3',
+  'slot 4 chosen',
+  '7 slots chosen',
+  'two values chosen',
+  'Agreement violated',
+  'a check violated',
+  'n1 learns',
+  'a node learns red in slot 2',
+  'n1 leads',
+  'leader changes',
+  'n2 crashes',
+  'n2 restarts',
+  'n3 saves',
+  'a node refused',
+  'n1 applies slot 9',
+  'c1 answered',
+  '2 answers to c1 done',
+  'n1 joins',
+  'n1 leaves',
+  'partitioned',
+  'healed',
+  '3 promise delivered from n1 to n2',
+  '1 accept lost',
 ])('%s is written as it is read', (text) => {
   expect(conditionText({ ...readCondition(text, vocabulary), plus: 0 }, vocabulary.protocol)).toBe(text);
 });
 
-test.each(['committed', 'red committed in entry 3', 'entry 4 committed', '7 entries committed', 'two values committed', 'n1 applies entry 9'])('Raft says %s', (text) => {
+test.each([
+  'committed',
+  'red committed in entry 3',
+  'entry 4 committed',
+  '7 entries committed',
+  'two values committed',
+  'n1 applies entry 9',
+])('Raft says %s', (text) => {
   const raft = { ...vocabulary, protocol: protocolNamed('raft') };
   expect(conditionText({ ...readCondition(text, raft), plus: 0 }, raft.protocol)).toBe(text);
 });

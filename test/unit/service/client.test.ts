@@ -24,7 +24,16 @@ class Lone {
   readonly state: ClientState;
   constructor(config: MultiPaxosConfig, incarnation = 1, seed = 7) {
     const nodes = [1, 2, 3];
-    this.state = initClient({ engine: ENGINE_VERSION, node: C1, nodes, peers: nodes, clients: [C1], incarnation, config, seed });
+    this.state = initClient({
+      engine: ENGINE_VERSION,
+      node: C1,
+      nodes,
+      peers: nodes,
+      clients: [C1],
+      incarnation,
+      config,
+      seed,
+    });
   }
 
   step(input: ClientInput): Out {
@@ -44,7 +53,11 @@ class Lone {
   }
 
   redirect(session: number, sequence: number, leader: number, from = 1): Out {
-    return this.step({ type: 'message', from, message: { type: 'redirect', session, sequence, leader, why: 'follows' } });
+    return this.step({
+      type: 'message',
+      from,
+      message: { type: 'redirect', session, sequence, leader, why: 'follows' },
+    });
   }
 
   fire(name: string): Out {
@@ -53,7 +66,9 @@ class Lone {
 }
 
 function requests(out: Out): { to: number; message: ClientRequest }[] {
-  return out.flatMap((e) => (e.type === 'send' && e.message.type === 'request' ? [{ to: e.to, message: e.message }] : []));
+  return out.flatMap((e) =>
+    e.type === 'send' && e.message.type === 'request' ? [{ to: e.to, message: e.message }] : [],
+  );
 }
 
 const types = (out: Out) => out.map(({ type }) => type);
@@ -68,12 +83,19 @@ describe('a client asked by a person', () => {
     expect(types(out)).toEqual(['invoke', 'send', 'setTimer']);
     expect(out[0]).toEqual({ type: 'invoke', session: 1500, sequence: 1, operation: JSON.stringify(put) });
     expect(requests(out)).toEqual([
-      { to: 2, message: { type: 'request', client: C1, session: 1500, sequence: 1, operation: put, reads: null, hops: 0 } },
+      {
+        to: 2,
+        message: { type: 'request', client: C1, session: 1500, sequence: 1, operation: put, reads: null, hops: 0 },
+      },
     ]);
     expect(client.answer(1500, 1, done)).toEqual([
       { type: 'cancelTimer', name: 'ask again 500' },
       { type: 'return', session: 1500, sequence: 1, result: JSON.stringify(done) },
-      { type: 'reply', id: 9, reply: { ok: true, outcome: 'done', text: 'put x = 3: done (answered by n1)', data: done } },
+      {
+        type: 'reply',
+        id: 9,
+        reply: { ok: true, outcome: 'done', text: 'put x = 3: done (answered by n1)', data: done },
+      },
     ]);
   });
 
@@ -94,9 +116,19 @@ describe('a client asked by a person', () => {
     expect(requests(client.ask(put))[0]!.message).toMatchObject({ session: 1500, sequence: 2 });
     expect(viewClient(client.state)).toMatchObject({
       status: 'waits for 2 answers',
-      client: { done: 1, waitingCount: 2, waiting: [{ session: 1501, sequence: 1, text: 'put x = 3', attempts: 1 }, { session: 1500, sequence: 2 }] },
+      client: {
+        done: 1,
+        waitingCount: 2,
+        waiting: [
+          { session: 1501, sequence: 1, text: 'put x = 3', attempts: 1 },
+          { session: 1500, sequence: 2 },
+        ],
+      },
     });
-    expect(memoryOfClient(client.state)).toMatchObject({ answered: 1, sessions: { 1500: { operations: 2 }, 1501: { operations: 1 } } });
+    expect(memoryOfClient(client.state)).toMatchObject({
+      answered: 1,
+      sessions: { 1500: { operations: 2 }, 1501: { operations: 1 } },
+    });
   });
 
   it('begins with other sessions in another life', () => {
@@ -107,7 +139,9 @@ describe('a client asked by a person', () => {
     const client = new Lone(configWith());
     for (let i = 0; i < 500; i++) client.ask(put);
     expect(client.ask(put)).toMatchObject([{ type: 'reply', reply: { ok: false } }]);
-    expect(client.step({ type: 'request', id: 2, request: { type: 'campaign' } })).toMatchObject([{ reply: { ok: false } }]);
+    expect(client.step({ type: 'request', id: 2, request: { type: 'campaign' } })).toMatchObject([
+      { reply: { ok: false } },
+    ]);
   });
 });
 
@@ -221,7 +255,9 @@ describe('the load', () => {
   });
 
   it('is mixed as asked for', () => {
-    const client = new Lone(configWith({ sessions: 1, pause: 0, transactions: 0, reads: 50, swaps: 20, keys: 4, hot: 70 }));
+    const client = new Lone(
+      configWith({ sessions: 1, pause: 0, transactions: 0, reads: 50, swaps: 20, keys: 4, hot: 70 }),
+    );
     const asked = run(client, client.start(), 1000, service());
     const share = (test: (o: Operation) => boolean) => asked.filter(test).length / asked.length;
     expect(share(({ type }) => type === 'get')).toBeCloseTo(0.5, 1);
@@ -241,7 +277,14 @@ describe('the load', () => {
       .join(' ');
     expect(text).toMatch(/^(b (w(\d+) (w\3 )?c\3 ?)?)+/);
     expect(text.split('b ')[1]).toMatch(/^w1 (w1 )?c1 $/);
-    expect(new Set(text.split('b ').slice(1, -1).map((t) => t.split(' ').length))).toEqual(new Set([3, 4]));
+    expect(
+      new Set(
+        text
+          .split('b ')
+          .slice(1, -1)
+          .map((t) => t.split(' ').length),
+      ),
+    ).toEqual(new Set([3, 4]));
   });
 
   it('leaves a transaction that was refused', () => {
@@ -289,7 +332,9 @@ describe('the load', () => {
   it('does not wait out an old pause when there is a new one', () => {
     const client = new Lone(configWith({ sessions: 2, pause: 600_000_000 }));
     client.start();
-    expect(requests(configure(client, { sessions: 2, pause: 0 })).map(({ message }) => message.session)).toEqual([1001, 1002]);
+    expect(requests(configure(client, { sessions: 2, pause: 0 })).map(({ message }) => message.session)).toEqual([
+      1001, 1002,
+    ]);
   });
 });
 

@@ -28,7 +28,12 @@ function talk(db: Database, client = C1, session = 1001) {
 }
 
 const put = (key: string, value: string): Operation => ({ type: 'put', key, value });
-const write = (transaction: number, key: string, value: string): Operation => ({ type: 'write', transaction, key, value });
+const write = (transaction: number, key: string, value: string): Operation => ({
+  type: 'write',
+  transaction,
+  key,
+  value,
+});
 const commit = (transaction: number): Operation => ({ type: 'commit', transaction });
 
 describe('the database', () => {
@@ -37,7 +42,11 @@ describe('the database', () => {
     const one = talk(db);
     const two = talk(db, C2);
     expect([one({ type: 'begin' }), two({ type: 'begin' })]).toEqual(['#1', '#2']);
-    expect([one(write(1, 'x', '3')), one(write(1, 'y', '4')), one({ type: 'get', key: 'x' })]).toEqual(['done', 'done', 'nothing']);
+    expect([one(write(1, 'x', '3')), one(write(1, 'y', '4')), one({ type: 'get', key: 'x' })]).toEqual([
+      'done',
+      'done',
+      'nothing',
+    ]);
     expect(viewDatabase(db)).toMatchObject({
       next: 3,
       openCount: 2,
@@ -115,7 +124,11 @@ describe('the database', () => {
     one(write(1, 'another', 'w'));
     expect(one(commit(1))).toMatch(/^refused/);
     expect([readKey(db, 'k8'), viewDatabase(db).openCount, viewDatabase(db).entryCount]).toEqual(['v', 1, KEYS_MAX]);
-    expect(viewDatabase(db).entries.map(({ key }) => key).slice(0, 3)).toEqual(['k7', 'k999', 'k998']);
+    expect(
+      viewDatabase(db)
+        .entries.map(({ key }) => key)
+        .slice(0, 3),
+    ).toEqual(['k7', 'k999', 'k998']);
   });
 
   it('has room for a bounded number of open transactions, and gives up the oldest', () => {
@@ -153,8 +166,17 @@ describe('a saved database', () => {
     expect(load({ next: 0 })).toThrow('database.next: must be a whole number from 1, not 0');
     expect(load({ open: [[1, C1, []]] })).toThrow('database.open.0: transaction #1 has not begun');
     expect(load({ next: 2, open: [[1, C1, [['x']]]] })).toThrow('database.open.0.writes: must be a list of lists of 2');
-    expect(load({ entries: [['x', 'y', 0], ['x', 'z', 0]] })).toThrow('database.entries.1: key x appears twice');
-    expect(load({ sessions: [[C1, 1, 1, { type: 'what' }]] })).toThrow('database.sessions.0.result.type: must be a kind of result');
+    expect(
+      load({
+        entries: [
+          ['x', 'y', 0],
+          ['x', 'z', 0],
+        ],
+      }),
+    ).toThrow('database.entries.1: key x appears twice');
+    expect(load({ sessions: [[C1, 1, 1, { type: 'what' }]] })).toThrow(
+      'database.sessions.0.result.type: must be a kind of result',
+    );
     expect(load({ sessions: [[C1, 1, -1, { type: 'done' }]] })).toThrow('database.sessions.0: must be a whole number');
   });
 
@@ -217,6 +239,8 @@ describe('operations from outside', () => {
     ]);
     expect(new Set(operations.map(describeOperation)).size).toBe(operations.length);
     expect(describeOperation(put('x', '3'))).toBe('put x = 3');
-    expect(describeOperation({ type: 'cas', key: 'x', expected: null, value: 'two words' })).toBe('cas x: nothing → "two words"');
+    expect(describeOperation({ type: 'cas', key: 'x', expected: null, value: 'two words' })).toBe(
+      'cas x: nothing → "two words"',
+    );
   });
 });

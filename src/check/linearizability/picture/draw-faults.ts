@@ -1,4 +1,7 @@
-/** Faults in a picture: named in rows of their own; what parts the network, and a client that is down, is a shade besides. */
+/**
+ * Faults in a picture: named in rows of their own; what parts the network, and a client that is down, is a shade
+ * besides.
+ */
 import type { FaultSpan } from '../faults.ts';
 import { fitted, type Shape } from '../../../picture/shapes.ts';
 import { FAULT_ROW, headHeight, NAMES, xOf, type Drawn, type PictureView } from './view.ts';
@@ -15,12 +18,28 @@ export function drawFaultShades({ picture, view }: Drawn, top: number): Shape[] 
     const { left, right } = edges(view, span);
     if (right < NAMES || left > view.width) continue;
     if (span.kind === 'partition' || span.kind === 'cut') {
-      shapes.push({ type: 'rect', x: left, y: top, width: right - left, height: view.height - top, fill: '--warn-soft', opacity: 0.55 });
+      shapes.push({
+        type: 'rect',
+        x: left,
+        y: top,
+        width: right - left,
+        height: view.height - top,
+        fill: '--warn-soft',
+        opacity: 0.55,
+      });
     }
     for (const [i, lane] of picture.lanes.entries()) {
       if (span.kind !== 'down' || lane.client !== span.node) continue;
       const y = headHeight(picture) - view.scroll + i * view.laneHeight;
-      shapes.push({ type: 'rect', x: left, y, width: right - left, height: view.laneHeight, fill: '--danger-soft', opacity: 0.7 });
+      shapes.push({
+        type: 'rect',
+        x: left,
+        y,
+        width: right - left,
+        height: view.laneHeight,
+        fill: '--danger-soft',
+        opacity: 0.7,
+      });
     }
   }
   return shapes;
@@ -39,6 +58,8 @@ function spanShapes(view: PictureView, span: FaultSpan, y: number): Shape[] {
   const text = fitted(span.text, 10, Math.min(right, view.width) - Math.max(left, NAMES) - 8);
   return [
     { type: 'rect', ...box, radius: 2, fill: `${ink}-soft`, stroke: ink },
-    ...(text === '' ? [] : [{ type: 'text', x: Math.max(left, NAMES) + 4, y: y + FAULT_ROW / 2 + 0.5, text, ink, size: 10 } as const]),
+    ...(text === ''
+      ? []
+      : [{ type: 'text', x: Math.max(left, NAMES) + 4, y: y + FAULT_ROW / 2 + 0.5, text, ink, size: 10 } as const]),
   ];
 }

@@ -44,7 +44,10 @@ export function drawPicture(drawn: Drawn): Shape[] {
 function tickStep(scale: number): number {
   const least = TICK_GAP / scale;
   const power = 10 ** Math.floor(Math.log10(least));
-  return Math.max(1, [1, 2, 5, 10].map((step) => step * power).find((step) => step >= least)!);
+  return Math.max(
+    1,
+    [1, 2, 5, 10].map((step) => step * power).find((step) => step >= least)!,
+  );
 }
 
 function axis({ picture, view, placeText }: Drawn): Shape[] {
@@ -52,12 +55,37 @@ function axis({ picture, view, placeText }: Drawn): Shape[] {
   const step = tickStep(view.scale);
   for (let place = Math.max(0, Math.ceil(view.from / step) * step); xOf(view, place) < view.width; place += step) {
     const x = xOf(view, place);
-    shapes.push({ type: 'line', points: [[x, AXIS - 3], [x, view.height]], stroke: '--line', width: 1 });
+    shapes.push({
+      type: 'line',
+      points: [
+        [x, AXIS - 3],
+        [x, view.height],
+      ],
+      stroke: '--line',
+      width: 1,
+    });
     const text = place === 0 ? '0' : placeText(place, step);
-    if (x + textWidth(text, 10) / 2 < view.width) shapes.push({ type: 'text', x, y: 9, text, ink: '--text-3', size: 10, align: x < NAMES + 20 ? 'start' : 'middle' });
+    if (x + textWidth(text, 10) / 2 < view.width)
+      shapes.push({
+        type: 'text',
+        x,
+        y: 9,
+        text,
+        ink: '--text-3',
+        size: 10,
+        align: x < NAMES + 20 ? 'start' : 'middle',
+      });
   }
   const head = headHeight(picture);
-  shapes.push({ type: 'line', points: [[NAMES, head], [view.width, head]], stroke: '--line', width: 1 });
+  shapes.push({
+    type: 'line',
+    points: [
+      [NAMES, head],
+      [view.width, head],
+    ],
+    stroke: '--line',
+    width: 1,
+  });
   return shapes;
 }
 
@@ -77,17 +105,37 @@ function nameShapes(drawn: Drawn, { client, first }: Lane, lane: number): Shape[
   const top = topOf(drawn, lane);
   const { view } = drawn;
   const shapes: Shape[] = [];
-  if (first && lane > 0) shapes.push({ type: 'line', points: [[0, top], [view.width, top]], stroke: '--line', width: 1 });
+  if (first && lane > 0)
+    shapes.push({
+      type: 'line',
+      points: [
+        [0, top],
+        [view.width, top],
+      ],
+      stroke: '--line',
+      width: 1,
+    });
   if (!first) return shapes;
   const { y, height } = barBox(drawn, lane);
   shapes.push({ type: 'dot', x: 14, y: y + height / 2, radius: 4, fill: inkOf(drawn.picture, client) });
-  shapes.push({ type: 'text', x: 23, y: y + height / 2, text: fitted(client, TEXT, NAMES - 25), ink: '--text-2', size: TEXT, bold: true });
+  shapes.push({
+    type: 'text',
+    x: 23,
+    y: y + height / 2,
+    text: fitted(client, TEXT, NAMES - 25),
+    ink: '--text-2',
+    size: TEXT,
+    bold: true,
+  });
   return shapes;
 }
 
 /** Clients of a run are the actors from 16 on; those of other histories follow one another. */
 function inkOf({ lanes }: Picture, client: string): string {
-  const number = Number(/^c([1-8])$/.exec(client)?.[1] ?? 1 + ([...new Set(lanes.map((lane) => lane.client))].indexOf(client) % CLIENT_INKS));
+  const number = Number(
+    /^c([1-8])$/.exec(client)?.[1] ??
+      1 + ([...new Set(lanes.map((lane) => lane.client))].indexOf(client) % CLIENT_INKS),
+  );
   return `--node-${15 + number}`;
 }
 
@@ -103,11 +151,12 @@ function laneShapes(drawn: Drawn, lane: Lane, index: number): Shape[] {
 function* barsInSight({ view, pointed, failure }: Drawn, { bars }: Lane): Generator<Bar> {
   const last = placeAt(view, view.width);
   const pixel = 1 / view.scale;
-  for (let i = firstFrom(bars, view.from); i < bars.length && bars[i]!.from <= last; ) {
+  for (let i = firstFrom(bars, view.from); i < bars.length && bars[i]!.from <= last;) {
     const bar = bars[i]!;
     yield bar;
     const next = bar.to - bar.from >= pixel ? i + 1 : Math.max(i + 1, firstFrom(bars, bar.from + pixel));
-    for (let j = i + 1; j < next; j++) if (bars[j]!.index === pointed || bars[j]!.index === failure?.blocked) yield bars[j]!;
+    for (let j = i + 1; j < next; j++)
+      if (bars[j]!.index === pointed || bars[j]!.index === failure?.blocked) yield bars[j]!;
     i = next;
   }
 }
@@ -131,20 +180,44 @@ function barShapes(drawn: Drawn, bar: Bar, y: number, height: number): Shape[] {
   // Nobody knows when it takes effect, if ever.
   if (bar.open) {
     const until = Math.max(end + 14, xOf(view, taken));
-    shapes.push({ type: 'line', points: [[end, y + height / 2], [until, y + height / 2]], stroke: look.stroke, width: 1.5, dash: 3, opacity });
+    shapes.push({
+      type: 'line',
+      points: [
+        [end, y + height / 2],
+        [until, y + height / 2],
+      ],
+      stroke: look.stroke,
+      width: 1.5,
+      dash: 3,
+      opacity,
+    });
   }
   const mark = blocked ? BLOCKED : '';
   const left = Math.max(x, NAMES);
   const room = Math.min(end, view.width) - left - 8;
   const text = barText(bar, mark, room);
-  if (text !== '') shapes.push({ type: 'text', x: left + 5, y: y + height / 2 + 0.5, text, ink: look.ink, size: Math.min(TEXT, height - 1), bold: blocked, opacity });
+  if (text !== '')
+    shapes.push({
+      type: 'text',
+      x: left + 5,
+      y: y + height / 2 + 0.5,
+      text,
+      ink: look.ink,
+      size: Math.min(TEXT, height - 1),
+      bold: blocked,
+      opacity,
+    });
   return shapes;
 }
 
 function barText({ call }: Bar, mark: string, room: number): string {
   const operation = describeOperation(call.operation);
   const all = mark + wholeText(call);
-  return fitted(textWidth(all, TEXT) <= room ? all : textWidth(`${mark}${operation}`, TEXT) <= room ? `${mark}${operation}` : all, TEXT, room);
+  return fitted(
+    textWidth(all, TEXT) <= room ? all : textWidth(`${mark}${operation}`, TEXT) <= room ? `${mark}${operation}` : all,
+    TEXT,
+    room,
+  );
 }
 
 /** `get x → old`. */
@@ -152,7 +225,11 @@ function wholeText({ operation, result }: Call): string {
   return `${describeOperation(operation)} → ${result === null ? '?' : describeResult(result)}`;
 }
 
-function lookOf({ pointed }: Drawn, { call, index }: Bar, blocked: boolean): { readonly fill: string; readonly stroke: string; readonly ink: string } {
+function lookOf(
+  { pointed }: Drawn,
+  { call, index }: Bar,
+  blocked: boolean,
+): { readonly fill: string; readonly stroke: string; readonly ink: string } {
   if (blocked) return { fill: '--danger-soft', stroke: '--danger', ink: '--danger' };
   const reads = call.operation.type === 'get';
   if (index === pointed) return { fill: reads ? '--surface-2' : '--accent-soft', stroke: '--text', ink: '--text' };
@@ -172,7 +249,9 @@ function orderShapes(drawn: Drawn): Shape[] {
   const points = Array.from({ length: end - first }, (_, i): [number, number] => {
     return [xOf(view, places[first + i]!), barBox(drawn, picture.bars[calls[first + i]!]!.lane).y];
   });
-  const shapes: Shape[] = [{ type: 'line', points, stroke: '--past', width: 1.5, opacity: points.length > CROWDED ? 0.3 : 0.55 }];
+  const shapes: Shape[] = [
+    { type: 'line', points, stroke: '--past', width: 1.5, opacity: points.length > CROWDED ? 0.3 : 0.55 },
+  ];
   const written = new Map<number, number>();
   for (const [i, [x, y]] of points.entries()) {
     shapes.push({ type: 'dot', x, y, radius: 3, fill: '--past', stroke: '--surface' });
@@ -204,7 +283,23 @@ function momentShapes({ picture, view }: Drawn, moment: number): Shape[] {
   const top = headHeight(picture);
   const left = Math.max(NAMES, x);
   return [
-    { type: 'rect', x: left, y: top, width: Math.max(0, view.width - left), height: view.height - top, fill: '--surface', opacity: 0.66 },
-    { type: 'line', points: [[x, 0], [x, view.height]], stroke: '--past', width: 2 },
+    {
+      type: 'rect',
+      x: left,
+      y: top,
+      width: Math.max(0, view.width - left),
+      height: view.height - top,
+      fill: '--surface',
+      opacity: 0.66,
+    },
+    {
+      type: 'line',
+      points: [
+        [x, 0],
+        [x, view.height],
+      ],
+      stroke: '--past',
+      width: 2,
+    },
   ];
 }

@@ -1,6 +1,7 @@
 /**
  * Where the operations of a history stand in a picture of it: bars from invocation to response, in lanes by client, and
- * points in them at which an order has them take effect. No pixels: places are times in µs, or numbers if no times are known.
+ * points in them at which an order has them take effect. No pixels: places are times in µs, or numbers if no times are
+ * known.
  */
 import { countBelow } from '../../../protocol/bisect.ts';
 import type { FaultSpan } from '../faults.ts';
@@ -57,9 +58,11 @@ const LANES_MAX = 8;
 export function layOut({ calls }: Pick<History, 'calls'>, faults: readonly FaultSpan[] = [], until = 0): Picture {
   const timed = calls.every(({ at, result }) => at !== null && (result === null || at.returned !== null));
   const placeOf = (call: Call): number => (timed ? call.at!.invoked : call.invoked);
-  const endOf = (call: Call): number | null => (call.result === null ? null : timed ? call.at!.returned! : call.returned);
+  const endOf = (call: Call): number | null =>
+    call.result === null ? null : timed ? call.at!.returned! : call.returned;
   const shown = timed ? faults : [];
-  const to = calls.reduce((end, call) => Math.max(end, endOf(call) ?? placeOf(call)), timed ? until : 0) + (timed ? 0 : 1);
+  const to =
+    calls.reduce((end, call) => Math.max(end, endOf(call) ?? placeOf(call)), timed ? until : 0) + (timed ? 0 : 1);
   const crashes = crashesOf(shown);
   const lanes: { client: string; first: boolean; end: number; open: boolean; bars: Bar[] }[] = [];
   const bars: Bar[] = [];
@@ -68,10 +71,13 @@ export function layOut({ calls }: Pick<History, 'calls'>, faults: readonly Fault
     for (const { call, index } of client.calls) {
       const from = placeOf(call);
       const end = Math.max(from, endOf(call) ?? crashes.get(client.name)?.find((at) => at >= from) ?? to);
-      const lane = laneFor(lanes, first, from) ?? lanes.push({ client: client.name, first: lanes.length === first, end: 0, open: false, bars: [] }) - 1;
+      const lane =
+        laneFor(lanes, first, from) ??
+        lanes.push({ client: client.name, first: lanes.length === first, end: 0, open: false, bars: [] }) - 1;
       // What makes way ends there.
       const before = lanes[lane]!.bars.at(-1);
-      if (before !== undefined && before.to > from) lanes[lane]!.bars[lanes[lane]!.bars.length - 1] = bars[before.index] = { ...before, to: from };
+      if (before !== undefined && before.to > from)
+        lanes[lane]!.bars[lanes[lane]!.bars.length - 1] = bars[before.index] = { ...before, to: from };
       const bar = { index, call, lane, from, to: end, open: call.result === null };
       bars[index] = bar;
       lanes[lane]!.bars.push(bar);
@@ -79,7 +85,14 @@ export function layOut({ calls }: Pick<History, 'calls'>, faults: readonly Fault
     }
   }
   const from = timed ? 0 : Math.max(0, bars.reduce((least, bar) => Math.min(least, bar.from), Infinity) - 1);
-  return { axis: timed ? 'time' : 'number', from: Number.isFinite(from) ? from : 0, to, lanes, bars, faults: rowsOf(shown) };
+  return {
+    axis: timed ? 'time' : 'number',
+    from: Number.isFinite(from) ? from : 0,
+    to,
+    lanes,
+    bars,
+    faults: rowsOf(shown),
+  };
 }
 
 /** The bar at a place in a lane; `slack`: how far beside it still counts. */
@@ -109,7 +122,7 @@ export function placeOrder({ bars, to }: Picture, calls: readonly number[]): Ord
     latest[i] = Math.max(earliest[i]!, (place = Math.min(place, bar.open ? to : bar.to)));
   }
   const places: number[] = [];
-  for (let i = 0; i < calls.length; ) {
+  for (let i = 0; i < calls.length;) {
     // Those with the same limits are spread evenly between them.
     let end = i + 1;
     while (end < calls.length && earliest[end] === earliest[i] && latest[end] === latest[i]) end++;
@@ -124,7 +137,11 @@ export function placeOrder({ bars, to }: Picture, calls: readonly number[]): Ord
 }
 
 /** A lane of the client, from `first` on, that is free then; `undefined`: another is needed. */
-function laneFor(lanes: readonly { readonly end: number; readonly open: boolean }[], first: number, from: number): number | undefined {
+function laneFor(
+  lanes: readonly { readonly end: number; readonly open: boolean }[],
+  first: number,
+  from: number,
+): number | undefined {
   for (let i = first; i < lanes.length; i++) if (lanes[i]!.end <= from) return i;
   if (lanes.length - first < LANES_MAX) return undefined;
   // What was never answered makes way at last.
@@ -132,7 +149,9 @@ function laneFor(lanes: readonly { readonly end: number; readonly open: boolean 
   return given < 0 ? undefined : given;
 }
 
-function clientsOf(calls: readonly Call[]): { readonly name: string; readonly calls: readonly { readonly call: Call; readonly index: number }[] }[] {
+function clientsOf(
+  calls: readonly Call[],
+): { readonly name: string; readonly calls: readonly { readonly call: Call; readonly index: number }[] }[] {
   const clients = new Map<string, { call: Call; index: number }[]>();
   for (const [index, call] of calls.entries()) {
     const own = clients.get(call.client);

@@ -18,7 +18,12 @@ const LANE_HEIGHT = 30;
 const CAPTION_LINE = 18;
 
 /** @param placeText how times are written */
-export function pictureText(history: History, faults: readonly FaultSpan[], verdict: Verdict, placeText: Drawn['placeText']): string {
+export function pictureText(
+  history: History,
+  faults: readonly FaultSpan[],
+  verdict: Verdict,
+  placeText: Drawn['placeText'],
+): string {
   const picture = layOut(history, faults);
   const failure = verdict.type === 'violation' ? verdict.failure : null;
   const partial = failure?.longest[0] ?? null;
@@ -40,7 +45,12 @@ export function pictureText(history: History, faults: readonly FaultSpan[], verd
     placeText: picture.axis === 'time' ? placeText : String,
   } satisfies Drawn);
   const height = view.height + CAPTION_LINE * texts.length + 8;
-  const options = { width: view.width, height, title: texts.join('. '), ink: (token: string) => lightInks[token] ?? 'none' };
+  const options = {
+    width: view.width,
+    height,
+    title: texts.join('. '),
+    ink: (token: string) => lightInks[token] ?? 'none',
+  };
   return svgOf([...shapes, ...caption(texts, view, failure !== null, height)], options);
 }
 
@@ -53,19 +63,35 @@ function caption(texts: readonly string[], { width, height }: PictureView, faile
 }
 
 /** The stretch that is drawn, and how many operations begin in it. */
-function stretchOf({ bars, from, to }: Picture, blocked: number | null): { readonly from: number; readonly to: number; readonly drawn: number } {
+function stretchOf(
+  { bars, from, to }: Picture,
+  blocked: number | null,
+): { readonly from: number; readonly to: number; readonly drawn: number } {
   if (bars.length <= CALLS_DRAWN) return { from, to, drawn: bars.length };
   const sorted = [...bars].sort((a, b) => a.from - b.from);
-  const last = blocked === null ? sorted.length : Math.min(sorted.length, sorted.findIndex(({ index }) => index === blocked) + CALLS_DRAWN / 4);
+  const last =
+    blocked === null
+      ? sorted.length
+      : Math.min(sorted.length, sorted.findIndex(({ index }) => index === blocked) + CALLS_DRAWN / 4);
   const part = sorted.slice(Math.max(0, last - CALLS_DRAWN), last);
   return { from: part[0]!.from, to: sorted[last]?.from ?? to, drawn: part.length };
 }
 
 /** Half of the bars are at least so wide, unless the picture would become too wide. */
 function viewOf(picture: Picture, from: number, to: number): PictureView {
-  const lengths = picture.bars.map((bar) => bar.to - bar.from).filter((length) => length > 0).sort((a, b) => a - b);
+  const lengths = picture.bars
+    .map((bar) => bar.to - bar.from)
+    .filter((length) => length > 0)
+    .sort((a, b) => a - b);
   const median = lengths[Math.floor(lengths.length / 2)] ?? 1;
   const span = Math.max(1, to - from) * 1.04;
   const width = Math.max(WIDTH.min, Math.min(WIDTH.max, NAMES + (span * BAR_WIDTH) / median));
-  return { from, scale: (width - NAMES) / span, width, height: fullHeight(picture, LANE_HEIGHT), scroll: 0, laneHeight: LANE_HEIGHT };
+  return {
+    from,
+    scale: (width - NAMES) / span,
+    width,
+    height: fullHeight(picture, LANE_HEIGHT),
+    scroll: 0,
+    laneHeight: LANE_HEIGHT,
+  };
 }

@@ -7,8 +7,27 @@ import { readRecord, slotOfRecord } from '../machine/records.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
 import { violationOf } from '../../../protocol/violation.ts';
 import { isSame, nameVote, notStep, phase1a, phase1b, phase2b } from '../../paxos-family/conformance/actions.ts';
-import { advance, language, lookAt, membersAt, propose, serverOf, slotOf, type LogConformance, type Server } from './conformance-state.ts';
-import { acceptorOf, lastVote, maxBalOf, nameOfAcceptor, nameOfBallot, NONE, numberOf, proposerOf } from '../../paxos-family/conformance/state.ts';
+import {
+  advance,
+  language,
+  lookAt,
+  membersAt,
+  propose,
+  serverOf,
+  slotOf,
+  type LogConformance,
+  type Server,
+} from './conformance-state.ts';
+import {
+  acceptorOf,
+  lastVote,
+  maxBalOf,
+  nameOfAcceptor,
+  nameOfBallot,
+  NONE,
+  numberOf,
+  proposerOf,
+} from '../../paxos-family/conformance/state.ts';
 import type { Phase2 } from '../../paxos-family/conformance/state.ts';
 
 /** A vote as it is on a disk. */
@@ -19,8 +38,8 @@ export interface SavedVote {
 }
 
 /**
- * A restart is a stutter: the disk holds what it held. A server that finds another disk than it had is another acceptor,
- * of which nothing was sent; one that does not know its disk yet says with its first save which it is.
+ * A restart is a stutter: the disk holds what it held. A server that finds another disk than it had is another
+ * acceptor, of which nothing was sent; one that does not know its disk yet says with its first save which it is.
  */
 export function onStart(log: LogConformance, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
   const server = serverOf(log, node);
@@ -45,7 +64,13 @@ function useDisk(server: Server, node: NodeId, epoch: number): void {
   server.acceptor = acceptorOf(node, epoch);
 }
 
-function compareDisk(log: LogConformance, seq: number, server: Server, promised: number, votes: ReadonlyMap<number, Ballot>): Violation | null {
+function compareDisk(
+  log: LogConformance,
+  seq: number,
+  server: Server,
+  promised: number,
+  votes: ReadonlyMap<number, Ballot>,
+): Violation | null {
   const { acceptor, edge } = server;
   const own = maxBalOf(log.phase1, acceptor);
   const { ballot: before, seq: since } = own;
@@ -55,7 +80,13 @@ function compareDisk(log: LogConformance, seq: number, server: Server, promised:
     own.seq = seq;
     const [was, holds] = [`its maxBal was ${nameOfBallot(before)}`, nameOfBallot(promised)];
     const text = `${name} restarted, and its disk has changed: ${was}, and the disk holds ${holds}`;
-    return violationOf('Stutter', 0, text, [since, seq], `${name} restarts, which is no stutter: ${was}, and its disk holds ${holds}`);
+    return violationOf(
+      'Stutter',
+      0,
+      text,
+      [since, seq],
+      `${name} restarts, which is no stutter: ${was}, and its disk holds ${holds}`,
+    );
   }
   for (let slot = Math.max(edge, log.forgotten) + 1; slot <= log.highest; slot++) {
     const phase2 = lookAt(log, slot);
@@ -91,7 +122,8 @@ export const readSave = readOnce((records: readonly Saved[]): Save => {
     const slot = record.value === null ? slotOfRecord(record) : 0;
     if (slot > 0) gone.push(slot);
     const fact = readRecord(record);
-    if (fact?.type === 'vote') votes.push({ slot: fact.slot, ballot: numberOf(fact.vote.ballot), command: fact.vote.command });
+    if (fact?.type === 'vote')
+      votes.push({ slot: fact.slot, ballot: numberOf(fact.vote.ballot), command: fact.vote.command });
     else if (fact?.type === 'ballot') promised = numberOf(fact.ballot);
     else if (fact?.type === 'snapshot') edge = fact.snapshot.upTo;
     else if (fact?.type === 'born') ({ epoch } = fact);
@@ -115,14 +147,28 @@ export function onSave(log: LogConformance, seq: number, node: NodeId, records: 
 }
 
 /** Phase1b; with a vote at the ballot, it is that vote that raises maxBal. A candidate's own is its 1a as well. */
-function onBallotSaved(log: LogConformance, seq: number, node: NodeId, { acceptor }: Server, promised: number, votes: readonly SavedVote[]): Violation | null {
+function onBallotSaved(
+  log: LogConformance,
+  seq: number,
+  node: NodeId,
+  { acceptor }: Server,
+  promised: number,
+  votes: readonly SavedVote[],
+): Violation | null {
   const { phase1 } = log;
   if (promised === maxBalOf(phase1, acceptor).ballot || votes.some(({ ballot }) => ballot === promised)) return null;
   const asked = proposerOf(promised) === node ? phase1a(phase1, 0, node, promised, seq) : null;
   return asked ?? phase1b(phase1, language.place, 0, acceptor, promised, seq);
 }
 
-function onVoteSaved(log: LogConformance, seq: number, node: NodeId, { acceptor }: Server, vote: SavedVote, onDisk: number): Violation | null {
+function onVoteSaved(
+  log: LogConformance,
+  seq: number,
+  node: NodeId,
+  { acceptor }: Server,
+  vote: SavedVote,
+  onDisk: number,
+): Violation | null {
   const { slot, ballot, command } = vote;
   const { phase1 } = log;
   const leader = proposerOf(ballot);
@@ -140,7 +186,9 @@ function onVoteSaved(log: LogConformance, seq: number, node: NodeId, { acceptor 
   own.ballot = onDisk;
   if (proposed !== null || voted !== null || ballot <= onDisk) return proposed ?? voted;
   const why = `that makes its maxBal ${nameOfBallot(ballot)}, and its disk holds ${nameOfBallot(onDisk)}`;
-  return notStep('Phase2b', slot, `${nameOfAcceptor(acceptor)} voted at ${nameOfBallot(ballot)} in slot ${slot}`, why, [seq]);
+  return notStep('Phase2b', slot, `${nameOfAcceptor(acceptor)} voted at ${nameOfBallot(ballot)} in slot ${slot}`, why, [
+    seq,
+  ]);
 }
 
 function isLastVote(phase2: Phase2<LogCommand>, acceptor: number, ballot: number, command: LogCommand): boolean {
@@ -149,12 +197,20 @@ function isLastVote(phase2: Phase2<LogCommand>, acceptor: number, ballot: number
 }
 
 /** A vote may be let go of where a snapshot holds what was chosen; else it is lost. */
-function checkGone(log: LogConformance, seq: number, { acceptor, edge }: Server, slots: readonly number[]): Violation | null {
+function checkGone(
+  log: LogConformance,
+  seq: number,
+  { acceptor, edge }: Server,
+  slots: readonly number[],
+): Violation | null {
   for (const slot of slots) {
     const phase2 = slot > edge ? lookAt(log, slot) : null;
     const vote = phase2 === null ? null : lastVote(phase2, acceptor, Infinity);
     if (vote === null) continue;
-    const [name, what] = [nameOfAcceptor(acceptor), `its vote for ${nameVote(language, vote.ballot, vote.value)} in slot ${slot}`];
+    const [name, what] = [
+      nameOfAcceptor(acceptor),
+      `its vote for ${nameVote(language, vote.ballot, vote.value)} in slot ${slot}`,
+    ];
     const text = `${name} deleted ${what}, which is not in its snapshot: that ends at slot ${edge}`;
     const ofEngine3 = `${name} lets go of ${what}, which is no stutter: its snapshot ends at slot ${edge}`;
     return violationOf('Stutter', slot, text, [vote.seqs[vote.acceptors.indexOf(acceptor)]!, seq], ofEngine3);

@@ -1,4 +1,6 @@
-/** What multipaxos.ts knows of the log: the variables of each slot, who its acceptors are, and which disks there are. */
+/**
+ * What multipaxos.ts knows of the log: the variables of each slot, who its acceptors are, and which disks there are.
+ */
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '../../../protocol/bounded.ts';
 import { isSameOperation } from '../../../service/client-checks.ts';
 import { textOf, type LogCommand, type Member } from '../../../service/command.ts';
@@ -15,13 +17,23 @@ const SLOTS_MAX = 2_000;
 /** The epoch of a founder's first disk. */
 const FIRST_EPOCH = 1;
 
-export const language: Language<LogCommand> = { same: isSameCommand, text: (command) => JSON.stringify(textOf(command)), place: 'slot' };
+export const language: Language<LogCommand> = {
+  same: isSameCommand,
+  text: (command) => JSON.stringify(textOf(command)),
+  place: 'slot',
+};
 
 /** As by their texts, which need not be made for it. */
 function isSameCommand(one: LogCommand, other: LogCommand): boolean {
-  if (one.type !== 'operation' || other.type !== 'operation') return one.type === other.type && textOf(one) === textOf(other);
+  if (one.type !== 'operation' || other.type !== 'operation')
+    return one.type === other.type && textOf(one) === textOf(other);
   const { client, session, sequence } = one;
-  return client === other.client && session === other.session && sequence === other.sequence && isSameOperation(one.operation, other.operation);
+  return (
+    client === other.client &&
+    session === other.session &&
+    sequence === other.sequence &&
+    isSameOperation(one.operation, other.operation)
+  );
 }
 
 /** One slot. Changed in place by whoever owns it (`Paged.owner`); others copy it first. */
@@ -69,7 +81,12 @@ export function noLog(nodes: readonly NodeId[], { quorum, window }: MultiPaxosCo
     forgotten: 0,
     highest: 0,
     chosenUpTo: 0,
-    members: [membersFrom(1, nodes.map((node) => ({ node, epoch: FIRST_EPOCH })))],
+    members: [
+      membersFrom(
+        1,
+        nodes.map((node) => ({ node, epoch: FIRST_EPOCH })),
+      ),
+    ],
     window,
     servers: new Map(),
     quorum,
@@ -86,7 +103,11 @@ export function forkLog(log: LogConformance): LogConformance {
 }
 
 function membersFrom(from: number, members: readonly Member[]): Members {
-  return { from, nodes: members.map(({ node }) => node), acceptors: members.map(({ node, epoch }) => acceptorOf(node, epoch)) };
+  return {
+    from,
+    nodes: members.map(({ node }) => node),
+    acceptors: members.map(({ node, epoch }) => acceptorOf(node, epoch)),
+  };
 }
 
 /** The acceptors of a slot; of one so far ahead that they are not settled, as far as is known. */
@@ -140,12 +161,21 @@ export function advance(log: LogConformance): void {
 export function takeIn(log: LogConformance, command: LogCommand): void {
   log.chosenUpTo++;
   if (command.type !== 'members') return;
-  const now = log.members.filter(({ from }, i) => from > log.forgotten || (log.members[i + 1]?.from ?? Infinity) > log.forgotten);
+  const now = log.members.filter(
+    ({ from }, i) => from > log.forgotten || (log.members[i + 1]?.from ?? Infinity) > log.forgotten,
+  );
   log.members = [...now, membersFrom(log.chosenUpTo + log.window, command.members)];
 }
 
 /** Phase2a, by an accept or by the leader's own vote. */
-export function propose(log: LogConformance, seq: number, node: NodeId, slot: number, ballot: number, command: LogCommand): Violation | null {
+export function propose(
+  log: LogConformance,
+  seq: number,
+  node: NodeId,
+  slot: number,
+  ballot: number,
+  command: LogCommand,
+): Violation | null {
   const phase2 = slotOf(log, slot);
   if (phase2 === null) return null;
   const { quorum } = serverOf(log, node);

@@ -10,9 +10,26 @@ import type { MultiPaxosConfig, MultiPaxosRequest } from '../machine/config.ts';
 import type { Accept, Accepted, MultiPaxosMessage, Promised, SlotItem } from '../machine/messages.ts';
 import { isClient } from '../../../protocol/protocol.ts';
 import type { Input, NodeId } from '../../../protocol/protocol.ts';
-import { checks, falseReport, isTrueReport, lateAnswer, phase1a, sent1b, sent2b } from '../../paxos-family/conformance/actions.ts';
+import {
+  checks,
+  falseReport,
+  isTrueReport,
+  lateAnswer,
+  phase1a,
+  sent1b,
+  sent2b,
+} from '../../paxos-family/conformance/actions.ts';
 import { onSave, onStart } from './conformance-disk.ts';
-import { forkLog, language, lookAt, noLog, propose, serverOf, slotOf, type LogConformance } from './conformance-state.ts';
+import {
+  forkLog,
+  language,
+  lookAt,
+  noLog,
+  propose,
+  serverOf,
+  slotOf,
+  type LogConformance,
+} from './conformance-state.ts';
 import { acceptorOf, lastVote, NONE, numberOf } from '../../paxos-family/conformance/state.ts';
 
 export const multipaxosConformance: Checker<LogConformance, MultiPaxosMessage, MultiPaxosConfig, MultiPaxosRequest> = {
@@ -46,7 +63,12 @@ function observe(log: LogConformance, fact: Fact<MultiPaxosMessage, MultiPaxosRe
   }
 }
 
-function onInput(log: LogConformance, seq: number, node: NodeId, input: Input<MultiPaxosMessage, MultiPaxosRequest>): Violation | null {
+function onInput(
+  log: LogConformance,
+  seq: number,
+  node: NodeId,
+  input: Input<MultiPaxosMessage, MultiPaxosRequest>,
+): Violation | null {
   if (input.type === 'start') return onStart(log, seq, node, input.stored);
   if (input.type !== 'request' || input.request.type !== 'configure') return null;
   const { quorum, window } = input.request.config;
@@ -79,11 +101,20 @@ function onPromise(log: LogConformance, seq: number, node: NodeId, message: Prom
   return null;
 }
 
-function checkReport(log: LogConformance, seq: number, acceptor: number, ballot: number, slot: number, item: SlotItem | null): Violation | null {
+function checkReport(
+  log: LogConformance,
+  seq: number,
+  acceptor: number,
+  ballot: number,
+  slot: number,
+  item: SlotItem | null,
+): Violation | null {
   const phase2 = item === null ? lookAt(log, slot) : slotOf(log, slot);
   if (phase2 === null) return null;
   if (item === null) {
-    return lastVote(phase2, acceptor, ballot) === null ? null : falseReport(language, phase2, slot, acceptor, ballot, NONE, null, seq);
+    return lastVote(phase2, acceptor, ballot) === null
+      ? null
+      : falseReport(language, phase2, slot, acceptor, ballot, NONE, null, seq);
   }
   const reported = numberOf(item.ballot);
   if (isTrueReport(language, phase2, acceptor, ballot, reported, item.command)) return null;
@@ -94,7 +125,12 @@ function onAccept(log: LogConformance, seq: number, node: NodeId, { ballot, slot
   return propose(log, seq, node, slot, numberOf(ballot), command);
 }
 
-function onAccepted(log: LogConformance, seq: number, node: NodeId, { ballot, slot, epoch }: Accepted): Violation | null {
+function onAccepted(
+  log: LogConformance,
+  seq: number,
+  node: NodeId,
+  { ballot, slot, epoch }: Accepted,
+): Violation | null {
   const phase2 = slotOf(log, slot);
   return phase2 === null ? null : sent2b(language, phase2, slot, acceptorOf(node, epoch), numberOf(ballot), null, seq);
 }

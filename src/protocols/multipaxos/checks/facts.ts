@@ -193,7 +193,8 @@ export function serverOf(facts: MultiPaxosFacts, node: NodeId): ServerFacts {
 export function slotOf({ slots }: MultiPaxosFacts, slot: number): SlotFacts {
   const known = getPaged(slots, slot);
   if (known?.owner === slots.owner) return known;
-  if (known === undefined) return addSlot(slots, slot, { owner: slots.owner, proposals: [], tallies: [], chosen: null });
+  if (known === undefined)
+    return addSlot(slots, slot, { owner: slots.owner, proposals: [], tallies: [], chosen: null });
   const own = copyOf(known, slots.owner);
   setPaged(slots, slot, own);
   return own;
@@ -228,11 +229,19 @@ export function tallyFor(facts: MultiPaxosFacts, record: SlotFacts, vote: Pick<V
 }
 
 /** Whose votes for a command in a ballot are known. */
-export function votersFor(facts: MultiPaxosFacts, record: SlotFacts | undefined, vote: Pick<Vote, 'ballot' | 'text'>): readonly Voter[] {
+export function votersFor(
+  facts: MultiPaxosFacts,
+  record: SlotFacts | undefined,
+  vote: Pick<Vote, 'ballot' | 'text'>,
+): readonly Voter[] {
   return record === undefined ? [] : (knownTally(facts, record, vote)?.voters ?? []);
 }
 
-function knownTally(facts: MultiPaxosFacts, { tallies }: SlotFacts, { ballot, text }: Pick<Vote, 'ballot' | 'text'>): Tally | undefined {
+function knownTally(
+  facts: MultiPaxosFacts,
+  { tallies }: SlotFacts,
+  { ballot, text }: Pick<Vote, 'ballot' | 'text'>,
+): Tally | undefined {
   const own = tallied(facts, text);
   return tallies.find((tally) => tally.text === own && sameBallot(tally.ballot, ballot));
 }
@@ -265,7 +274,10 @@ export function advance(facts: MultiPaxosFacts): void {
   }
 }
 
-/** Takes the slot after the last one into the reference, and forgets one long past. @param seq by which it was chosen */
+/**
+ * Takes the slot after the last one into the reference, and forgets one long past.
+ * @param seq by which it was chosen
+ */
 export function takeIn(facts: MultiPaxosFacts, slot: number, command: LogCommand, seq: number): void {
   applyTo(facts, slot, command, seq);
   const old = slot - SLOTS_KEPT;

@@ -54,13 +54,24 @@ export function onStart(facts: MultiPaxosFacts, seq: number, node: NodeId, store
 }
 
 /** PromisedNeverFalls and VoteDurable, over a restart. @param edge the last slot of the snapshot */
-function checkDisk(node: NodeId, { saved, told, toldSeq, cast, toldVotes }: ServerFacts, seq: number, edge: number): Violation | null {
+function checkDisk(
+  node: NodeId,
+  { saved, told, toldSeq, cast, toldVotes }: ServerFacts,
+  seq: number,
+  edge: number,
+): Violation | null {
   const name = nameOf(node);
   if (compareBallots(saved, told) < 0) {
     const left = isBallot(saved) ? `only a promise of ${formatBallot(saved)}` : 'no promise';
     const before = `${name} had promised ${formatBallot(told)}`;
     const ofEngine3 = `${before}, and restarts with ${left} on its disk`;
-    return violationOf('PromisedNeverFalls', 0, `${before}, but restarted with ${left} on its disk`, [toldSeq, seq], ofEngine3);
+    return violationOf(
+      'PromisedNeverFalls',
+      0,
+      `${before}, but restarted with ${left} on its disk`,
+      [toldSeq, seq],
+      ofEngine3,
+    );
   }
   for (const [slot, vote] of pagedEntries(toldVotes, edge + 1)) {
     const left = getPaged(cast, slot);
@@ -100,7 +111,8 @@ function note(server: ServerFacts, seq: number, { fact, text }: Read): void {
 
 /**
  * PromisedNeverFalls, while running; P1a, since a vote is cast when it is saved; SameState, of snapshots. A proposer's
- * promise of its own ballot and its votes for its own proposals are sent to nobody: they count from when they are saved.
+ * promise of its own ballot and its votes for its own proposals are sent to nobody: they count from when they are
+ * saved.
  */
 export function onSave(facts: MultiPaxosFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   const server = serverOf(facts, node);
@@ -131,7 +143,13 @@ export function onSave(facts: MultiPaxosFacts, seq: number, node: NodeId, record
   return violation;
 }
 
-function onVoteSaved(facts: MultiPaxosFacts, seq: number, node: NodeId, slot: number, { ballot, command }: LogVote): Violation | null {
+function onVoteSaved(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  slot: number,
+  { ballot, command }: LogVote,
+): Violation | null {
   const server = serverOf(facts, node);
   const vote = getPaged(server.cast, slot)!;
   const violation = checkVote(seq, node, server, slot, vote);
@@ -252,7 +270,13 @@ export function onAccepted(facts: MultiPaxosFacts, seq: number, node: NodeId, me
   const proposal = known === undefined ? null : proposalAt(known, ballot);
   const wrong = (why: string, event: number, ofEngine3 = why): Violation => {
     const vote = `its vote at ${formatBallot(ballot)} in slot ${slot}`;
-    return violationOf('VoteDurable', slot, `${nameOf(node)} announced ${vote}, ${why}`, [event, seq], `${nameOf(node)} told of ${vote}, ${ofEngine3}`);
+    return violationOf(
+      'VoteDurable',
+      slot,
+      `${nameOf(node)} announced ${vote}, ${why}`,
+      [event, seq],
+      `${nameOf(node)} told of ${vote}, ${ofEngine3}`,
+    );
   };
   if (proposal === null) {
     if (slot <= facts.reference.applied) return null;
@@ -298,6 +322,7 @@ export function onAlive(facts: MultiPaxosFacts, seq: number, node: NodeId, { bal
   const server = serverOf(facts, node);
   const what = (): string => `followed ${formatBallot(ballot)}`;
   const ofEngine3 = (): string => `went along with ${formatBallot(ballot)}`;
-  if (compareBallots(ballot, server.told) < 0) return fell(node, server.told, what(), [server.toldSeq, seq], ofEngine3());
+  if (compareBallots(ballot, server.told) < 0)
+    return fell(node, server.told, what(), [server.toldSeq, seq], ofEngine3());
   return checkEpoch(seq, node, server, epoch, 0, what, ofEngine3);
 }

@@ -35,13 +35,23 @@ export function markChosen(
     return violationOf('Agreement', slot, text, [...chosen.seqs, ...seqs, seq], `${name()}, but ${chosenText(chosen)}`);
   }
   record.chosen = own;
-  const other = record.proposals.find(({ ballot, text }) => compareBallots(ballot, vote.ballot) > 0 && text !== vote.text);
+  const other = record.proposals.find(
+    ({ ballot, text }) => compareBallots(ballot, vote.ballot) > 0 && text !== vote.text,
+  );
   const proposal = proposalAt(record, vote.ballot);
   advance(facts);
   if (other) {
-    return violationOf('ChosenStays', slot, `${name()}, but ${formatVote(other)} is proposed there`, [other.seq, ...seqs, seq]);
+    return violationOf('ChosenStays', slot, `${name()}, but ${formatVote(other)} is proposed there`, [
+      other.seq,
+      ...seqs,
+      seq,
+    ]);
   }
-  if (sortOf(vote.text) !== 'command' || (proposal && wasAsked(facts, proposal.command, proposal.text === vote.text ? undefined : vote.text))) return null;
+  if (
+    sortOf(vote.text) !== 'command' ||
+    (proposal && wasAsked(facts, proposal.command, proposal.text === vote.text ? undefined : vote.text))
+  )
+    return null;
   return violationOf('Validity', slot, `${name()}, but no client asked for that`, [...seqs, seq]);
 }
 
@@ -78,7 +88,12 @@ export function onChosen(facts: MultiPaxosFacts, seq: number, node: NodeId, effe
 }
 
 /** ChosenByQuorum and Agreement, of what a server tells another. */
-export function onLearned(facts: MultiPaxosFacts, seq: number, node: NodeId, items: readonly SlotItem[]): Violation | null {
+export function onLearned(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  items: readonly SlotItem[],
+): Violation | null {
   for (const { slot, ballot, command } of items) {
     const violation = checkLearned(facts, seq, node, slot, { ballot, text: textOf(command) }, true);
     if (violation !== null) return violation;
@@ -101,7 +116,10 @@ function checkLearned(
   if (chosen === null && slot <= facts.reference.applied) return null;
   if (chosen === null || !enough) {
     const seqs = votersFor(facts, record, vote).map((voter) => voter.seq);
-    return violationOf('ChosenByQuorum', slot, `${name}, but no quorum of that slot’s members had accepted it`, [...seqs, seq]);
+    return violationOf('ChosenByQuorum', slot, `${name}, but no quorum of that slot’s members had accepted it`, [
+      ...seqs,
+      seq,
+    ]);
   }
   return violationOf('Agreement', slot, `${name}, but ${chosenText(chosen)}`, [...chosen.seqs, seq]);
 }
@@ -116,7 +134,12 @@ export function onUpTo(facts: MultiPaxosFacts, seq: number, node: NodeId, upTo: 
 }
 
 /** AppliedInOrder. */
-export function onApply(facts: MultiPaxosFacts, seq: number, node: NodeId, { from, to }: Of<'apply'>): Violation | null {
+export function onApply(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  { from, to }: Of<'apply'>,
+): Violation | null {
   const server = serverOf(facts, node);
   const { applied: before, appliedSeq } = server;
   server.applied = Math.max(before, to);
@@ -127,7 +150,13 @@ export function onApply(facts: MultiPaxosFacts, seq: number, node: NodeId, { fro
   const ofEngine3 = `${nameOf(node)} applied the slots ${from} to ${to}, but`;
   if (from !== before + 1) {
     const [last, lastThen] = before === 0 ? ['none', 'none'] : [`only slots up to ${before}`, `those up to ${before}`];
-    return violationOf('AppliedInOrder', from, `${name} before that ${last}`, [appliedSeq, seq], `${ofEngine3} it had applied ${lastThen}`);
+    return violationOf(
+      'AppliedInOrder',
+      from,
+      `${name} before that ${last}`,
+      [appliedSeq, seq],
+      `${ofEngine3} it had applied ${lastThen}`,
+    );
   }
   const next = reference.applied + 1;
   const why = `slot ${next} is not chosen`;
@@ -135,7 +164,12 @@ export function onApply(facts: MultiPaxosFacts, seq: number, node: NodeId, { fro
 }
 
 /** OnlyMembersVote, of who the members are. */
-export function onMembers(facts: MultiPaxosFacts, seq: number, node: NodeId, { slot, members }: Of<'members'>): Violation | null {
+export function onMembers(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  { slot, members }: Of<'members'>,
+): Violation | null {
   const known = facts.reference.configs.find((config) => config.from === slot);
   if (known === undefined || known.nodes.join() === members.join()) return null;
   const [taken, right] = [members, known.nodes].map((nodes) => nodes.map(nameOf).join(', '));

@@ -17,8 +17,8 @@ import { chosenText } from './invariants-log.ts';
 import type { Prepare, Promised } from '../machine/messages.ts';
 
 /**
- * BallotsUnique. A server whose disk was lost is another proposer than it was, and may come upon the same ballot: the two
- * are members of no slot together, and propose in none together, of which OneValuePerBallot makes sure.
+ * BallotsUnique. A server whose disk was lost is another proposer than it was, and may come upon the same ballot: the
+ * two are members of no slot together, and propose in none together, of which OneValuePerBallot makes sure.
  */
 export function onPrepare(facts: MultiPaxosFacts, seq: number, node: NodeId, { ballot }: Prepare): Violation | null {
   const name = formatBallot(ballot);
@@ -33,7 +33,11 @@ export function onPrepare(facts: MultiPaxosFacts, seq: number, node: NodeId, { b
   const earlier = known.find((one) => one.epoch === epoch);
   if (earlier === undefined) setBounded(facts.prepared, key, [...known, { epoch, incarnation, seq }], NAMES_MAX);
   else if (earlier.incarnation !== incarnation) {
-    return not(' again: it had used that ballot before it restarted', earlier.seq, ' again, which it had prepared before it restarted');
+    return not(
+      ' again: it had used that ballot before it restarted',
+      earlier.seq,
+      ' again, which it had prepared before it restarted',
+    );
   }
   if (ballot.round <= round) return null;
   return not(`, but the highest round on its disk is ${round}`, roundSeq);
@@ -47,7 +51,10 @@ export function onPromised(facts: MultiPaxosFacts, seq: number, node: NodeId, fr
   const promises = sameBallot(ballot, server.candidacy.ballot) ? server.candidacy.promises : [];
   const votes = createPaged<Vote>();
   for (const item of items) setPaged(votes, item.slot, { ballot: item.ballot, text: textOf(item.command), seq });
-  server.candidacy = { ballot, promises: [...promises, { node: from, epoch, from: message.from, next, edge, votes, seq }] };
+  server.candidacy = {
+    ballot,
+    promises: [...promises, { node: from, epoch, from: message.from, next, edge, votes, seq }],
+  };
 }
 
 /** OneValuePerBallot, ChosenStays, ShowsSafe and NoOpOnlyInGaps. */
@@ -67,7 +74,13 @@ export function onProposal(
     if (first.text === text) return null;
     const other = `${name()}, but ${JSON.stringify(first.text)}`;
     const sentence = `${other} had already been proposed there at that ballot`;
-    return violationOf('OneValuePerBallot', slot, sentence, [first.seq, seq], `${other} was proposed there at that ballot before`);
+    return violationOf(
+      'OneValuePerBallot',
+      slot,
+      sentence,
+      [first.seq, seq],
+      `${other} was proposed there at that ballot before`,
+    );
   }
   // The same proposal goes to every acceptor, itself included; it is judged when it is first made.
   const record = slotOf(facts, slot);
@@ -81,28 +94,54 @@ export function onProposal(
 }
 
 /** AppliedInOrder, ShowsSafe and NoOpOnlyInGaps, of what is proposed at a ballot for the first time. */
-export function checkFirst(facts: MultiPaxosFacts, seq: number, node: NodeId, slot: number, vote: Vote): Violation | null {
+export function checkFirst(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  slot: number,
+  vote: Vote,
+): Violation | null {
   const name = (): string => `${nameOf(node)} proposed ${formatVote(vote)} in slot ${slot}`;
   return checkWindow(facts, seq, node, slot, name) ?? checkSafe(facts, seq, node, slot, vote, name);
 }
 
 /** AppliedInOrder, of the window: who the acceptors are is known of no slot beyond it. */
-function checkWindow(facts: MultiPaxosFacts, seq: number, node: NodeId, slot: number, name: () => string): Violation | null {
+function checkWindow(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  slot: number,
+  name: () => string,
+): Violation | null {
   const { applied, appliedSeq } = serverOf(facts, node);
   const { window } = facts.config;
   if (slot <= applied + window) return null;
   const why = `up to ${applied}, and the window is ${window}`;
   const ofEngine3 = `${name()}, but it has applied only the slots ${why}`;
-  return violationOf('AppliedInOrder', slot, `${name()}, but it had applied only slots ${why}`, [appliedSeq, seq], ofEngine3);
+  return violationOf(
+    'AppliedInOrder',
+    slot,
+    `${name()}, but it had applied only slots ${why}`,
+    [appliedSeq, seq],
+    ofEngine3,
+  );
 }
 
-function checkSafe(facts: MultiPaxosFacts, seq: number, node: NodeId, slot: number, vote: Vote, name: () => string): Violation | null {
+function checkSafe(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  slot: number,
+  vote: Vote,
+  name: () => string,
+): Violation | null {
   const config = configAt(facts, slot);
   const promises = promisesFor(facts, node, slot, vote.ballot, config);
   let highest: Vote | null = null;
   for (const { votes } of promises) {
     const reported = getPaged(votes, slot);
-    if (reported !== undefined && (highest === null || compareBallots(reported.ballot, highest.ballot) >= 0)) highest = reported;
+    if (reported !== undefined && (highest === null || compareBallots(reported.ballot, highest.ballot) >= 0))
+      highest = reported;
   }
   if (vote.text === 'no-op' && highest !== null && highest.text !== 'no-op') {
     return violationOf('NoOpOnlyInGaps', slot, `${name()}, though ${told(promises, slot)}`, [highest.seq, seq]);
@@ -111,7 +150,9 @@ function checkSafe(facts: MultiPaxosFacts, seq: number, node: NodeId, slot: numb
   if (isQuorum(quorum, 1, config.nodes, nodesUpTo(promises, slot, null))) return null;
   const shown = promises.some(({ votes }) => {
     const reported = getPaged(votes, slot);
-    return reported?.text === vote.text && isQuorum(quorum, 1, config.nodes, nodesUpTo(promises, slot, reported.ballot));
+    return (
+      reported?.text === vote.text && isQuorum(quorum, 1, config.nodes, nodesUpTo(promises, slot, reported.ballot))
+    );
   });
   if (shown) return null;
   const from = promises.map((piece) => nameOf(piece.node)).join(', ');
@@ -132,7 +173,13 @@ function told(promises: readonly PromisePiece[], slot: number): string {
 }
 
 /** The promises of a ballot, given to its candidate by members of the slot, that speak of the slot. */
-function promisesFor(facts: MultiPaxosFacts, node: NodeId, slot: number, ballot: Ballot, config: ConfigFact): PromisePiece[] {
+function promisesFor(
+  facts: MultiPaxosFacts,
+  node: NodeId,
+  slot: number,
+  ballot: Ballot,
+  config: ConfigFact,
+): PromisePiece[] {
   const { candidacy } = serverOf(facts, node);
   const own: PromisePiece[] = [];
   if (!sameBallot(candidacy.ballot, ballot)) return own;
@@ -144,9 +191,9 @@ function promisesFor(facts: MultiPaxosFacts, node: NodeId, slot: number, ballot:
 }
 
 /**
- * Who promised the ballot and had not voted in the slot, or not above `limit`. Some phase-1 quorum of these must be there
- * of which either nobody had voted in the slot, or the highest vote was for the command. (`ShowsSafeAt` of the TLA+ module
- * `Paxos`; P2c of *Paxos Made Simple*.)
+ * Who promised the ballot and had not voted in the slot, or not above `limit`. Some phase-1 quorum of these must be
+ * there of which either nobody had voted in the slot, or the highest vote was for the command. (`ShowsSafeAt` of the
+ * TLA+ module `Paxos`; P2c of *Paxos Made Simple*.)
  */
 function nodesUpTo(promises: readonly PromisePiece[], slot: number, limit: Ballot | null): NodeId[] {
   const nodes: NodeId[] = [];

@@ -19,7 +19,9 @@ const NULL = literal('null');
 const VALUE = literal(',"value":');
 const END = literal('}}}');
 
-/** Whether it is an operation that is read from a record as it was written: a message may hold one that no disk takes. */
+/**
+ * Whether it is an operation that is read from a record as it was written: a message may hold one that no disk takes.
+ */
 export function isReadable(command: LogCommand): boolean {
   try {
     return command.type === 'operation' && isSameOperation(checkOperation(command.operation), command.operation);
@@ -33,8 +35,20 @@ export function isVoteFor(json: Reader, { round, node }: Ballot, command: LogCom
   if (command.type !== 'operation') return false;
   json.uint();
   if (!skip(json, BALLOT) || digitsIn(json) !== round || !skip(json, COMMA) || digitsIn(json) !== node) return false;
-  if (!skip(json, CLIENT) || digitsIn(json) !== command.client || !skip(json, SESSION) || digitsIn(json) !== command.session) return false;
-  return skip(json, SEQUENCE) && digitsIn(json) === command.sequence && skipOperation(json, command.operation) && skip(json, END) && json.done;
+  if (
+    !skip(json, CLIENT) ||
+    digitsIn(json) !== command.client ||
+    !skip(json, SESSION) ||
+    digitsIn(json) !== command.session
+  )
+    return false;
+  return (
+    skip(json, SEQUENCE) &&
+    digitsIn(json) === command.sequence &&
+    skipOperation(json, command.operation) &&
+    skip(json, END) &&
+    json.done
+  );
 }
 
 function skipOperation(json: Reader, { type, transaction, key, expected, value }: Fields): boolean {
@@ -43,7 +57,8 @@ function skipOperation(json: Reader, { type, transaction, key, expected, value }
     skipJsonString(json, type) &&
     (transaction === undefined || (skip(json, TRANSACTION) && digitsIn(json) === transaction)) &&
     (key === undefined || (skip(json, KEY) && skipJsonString(json, key))) &&
-    (expected === undefined || (skip(json, EXPECTED) && (expected === null ? skip(json, NULL) : skipJsonString(json, expected)))) &&
+    (expected === undefined ||
+      (skip(json, EXPECTED) && (expected === null ? skip(json, NULL) : skipJsonString(json, expected)))) &&
     (value === undefined || (skip(json, VALUE) && skipJsonString(json, value)))
   );
 }

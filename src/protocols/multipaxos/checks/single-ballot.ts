@@ -1,10 +1,11 @@
 /**
- * The usual course of a slot: its leader proposes a command, and acceptors vote for it at that one ballot. As long as nothing
- * else is heard of the slot, a fact is accepted by comparing a few numbers, and one record stands where both checkers would
- * have theirs, and where the invariants would keep the vote of each server. For anything else it is made into what they
- * would have remembered.
+ * The usual course of a slot: its leader proposes a command, and acceptors vote for it at that one ballot. As long as
+ * nothing else is heard of the slot, a fact is accepted by comparing a few numbers, and one record stands where both
+ * checkers would have theirs, and where the invariants would keep the vote of each server. For anything else it is made
+ * into what they would have remembered.
  *
- * A fact is accepted only if both checkers would accept it; test/property/shortcuts.property.test.ts compares the two ways.
+ * A fact is accepted only if both checkers would accept it; test/property/shortcuts.property.test.ts compares the two
+ * ways.
  */
 import { compareBallots, type Ballot } from '../../paxos-family/ballot.ts';
 import { getBounded } from '../../../protocol/bounded.ts';
@@ -19,7 +20,15 @@ import { NO_EVENT } from '../../../protocol/violation.ts';
 import { wasAsked } from '../../../service/client-checks.ts';
 import { textOf, type LogCommand } from '../../../service/command.ts';
 import { isSame, showsSafe } from '../../paxos-family/conformance/actions.ts';
-import { acceptorOf, maxBalOf, NONE, noPhase2, numberOf, preparedAt, proposerOf } from '../../paxos-family/conformance/state.ts';
+import {
+  acceptorOf,
+  maxBalOf,
+  NONE,
+  noPhase2,
+  numberOf,
+  preparedAt,
+  proposerOf,
+} from '../../paxos-family/conformance/state.ts';
 import type { MultiPaxosRequest } from '../machine/config.ts';
 import type { Accept, Accepted, MultiPaxosMessage, SlotItem } from '../machine/messages.ts';
 import { LOG } from '../machine/records.ts';
@@ -44,7 +53,9 @@ interface SingleBallot {
   readonly seq: number;
   /** Votes for it can be recognized by their bytes. */
   readonly readable: boolean;
-  /** By server, in pairs: the event that saved its vote, and the one by which others last heard of it; or `NO_EVENT`. */
+  /**
+   * By server, in pairs: the event that saved its vote, and the one by which others last heard of it; or `NO_EVENT`.
+   */
   readonly events: number[];
   /** The event that saved the vote by which it was chosen; `NO_EVENT`: it is not. */
   chosenAt: number;
@@ -153,7 +164,8 @@ function propose(both: Both, seq: number, node: NodeId, { ballot, slot, command,
   const number = numberOf(ballot);
   const known = singleAt(both, slot);
   if (known !== null) return known.number === number && isSame(language, known.command, command);
-  if (getPaged(facts.slots, slot) !== undefined || getBounded(log.slots, slot) !== undefined || slot <= log.forgotten) return false;
+  if (getPaged(facts.slots, slot) !== undefined || getBounded(log.slots, slot) !== undefined || slot <= log.forgotten)
+    return false;
   const text = textOf(command);
   const promised = preparedAt(log.phase1, number);
   if (promised === null || checkFirst(facts, seq, node, slot, { ballot, text, seq }) !== null) return false;
@@ -163,7 +175,19 @@ function propose(both: Both, seq: number, node: NodeId, { ballot, slot, command,
   const { owner } = facts.slots;
   const events = NO_EVENTS.slice(0, 2 * (electorate.nodes.at(-1) ?? 0));
   const readable = isReadable(command);
-  const fresh: SingleBallot = { owner, ballot, number, command, text, seq, readable, events, chosenAt: NO_EVENT, voted: 0, gone: 0 };
+  const fresh: SingleBallot = {
+    owner,
+    ballot,
+    number,
+    command,
+    text,
+    seq,
+    readable,
+    events,
+    chosenAt: NO_EVENT,
+    voted: 0,
+    gone: 0,
+  };
   invariants.addSlot(facts.slots, slot, fresh as never);
   conformance.remember(log, slot, fresh as never);
   return true;
@@ -172,7 +196,13 @@ function propose(both: Both, seq: number, node: NodeId, { ballot, slot, command,
 function savePacked(both: Both, seq: number, node: NodeId, record: Reader): boolean {
   const slot = numberedKeyIn(record, LOG);
   const single = slot < 0 ? null : singleAt(both, slot);
-  if (single === null || !single.readable || !isVoteFor(record, single.ballot, single.command) || !mayVote(both, node, slot, single)) return false;
+  if (
+    single === null ||
+    !single.readable ||
+    !isVoteFor(record, single.ballot, single.command) ||
+    !mayVote(both, node, slot, single)
+  )
+    return false;
   vote(both, seq, node, slot, single);
   return true;
 }
@@ -197,7 +227,12 @@ function save(both: Both, seq: number, node: NodeId, records: readonly Saved[]):
 
 function isUsual(both: Both, node: NodeId, { slot, ballot, command }: SavedVote): boolean {
   const single = singleAt(both, slot);
-  return single !== null && single.number === ballot && isSame(language, single.command, command) && mayVote(both, node, slot, single);
+  return (
+    single !== null &&
+    single.number === ballot &&
+    isSame(language, single.command, command) &&
+    mayVote(both, node, slot, single)
+  );
 }
 
 /** P1a and Phase2b, of a vote for what was proposed; Validity, if it makes a quorum. */
@@ -266,7 +301,12 @@ function announce(both: Both, seq: number, node: NodeId, { ballot, slot, epoch }
   const single = singleAt(both, slot);
   if (single === null || single.number !== numberOf(ballot) || (single.gone & (1 << node)) !== 0) return false;
   const server = invariants.serverOf(both[0], node);
-  if ((single.voted & (1 << node)) === 0 || epoch !== server.epoch || acceptorOf(node, epoch) !== conformance.serverOf(both[1], node).acceptor) return false;
+  if (
+    (single.voted & (1 << node)) === 0 ||
+    epoch !== server.epoch ||
+    acceptorOf(node, epoch) !== conformance.serverOf(both[1], node).acceptor
+  )
+    return false;
   if (compareBallots(ballot, server.saved) < 0 || compareBallots(ballot, server.told) < 0) return false;
   raiseTold(server, ballot, seq);
   single.events[sentAt(node)] = seq;
@@ -280,7 +320,10 @@ function learn(both: Both, fields: Reader): boolean {
   if (single === null || single.chosenAt === NO_EVENT || !skipText(fields, single.text)) return false;
   const ballot = numberOf({ round: fields.uint(), node: fields.byte() });
   const counted = nodesIn(fields);
-  return counted === 0 || (ballot === single.number && (counted & ~single.voted) === 0 && isQuorum(both, single, slot, counted));
+  return (
+    counted === 0 ||
+    (ballot === single.number && (counted & ~single.voted) === 0 && isQuorum(both, single, slot, counted))
+  );
 }
 
 /** Has the checkers remember a slot, and those that they may come to when they go on in the log. @returns false */
@@ -309,7 +352,11 @@ function expand({ 0: facts, 1: log }: Both, slot: number): void {
 }
 
 /** Whose votes are saved, in this order; the events that saved them; how many had voted when it was chosen, or 0. */
-function votesOf({ events, chosenAt }: SingleBallot): { readonly voters: NodeId[]; readonly seqs: number[]; readonly chosenBy: number } {
+function votesOf({ events, chosenAt }: SingleBallot): {
+  readonly voters: NodeId[];
+  readonly seqs: number[];
+  readonly chosenBy: number;
+} {
   const voters: NodeId[] = [];
   for (let node = 1; savedAt(node) < events.length; node++) if (events[savedAt(node)] !== NO_EVENT) voters.push(node);
   voters.sort((a, b) => events[savedAt(a)]! - events[savedAt(b)]!);
@@ -320,8 +367,18 @@ function votesOf({ events, chosenAt }: SingleBallot): { readonly voters: NodeId[
 function expandInvariants(facts: invariants.MultiPaxosFacts, slot: number, single: SingleBallot): void {
   const { ballot, command, text, seq, events, gone } = single;
   const { voters, seqs, chosenBy } = votesOf(single);
-  const tally = { ballot, text, voters: voters.map((node, i) => ({ node, epoch: invariants.serverOf(facts, node).epoch, seq: seqs[i]! })) };
-  const chosen = { ballot, text, seq: seqs[chosenBy - 1]!, nodes: voters.slice(0, chosenBy), seqs: seqs.slice(0, chosenBy) };
+  const tally = {
+    ballot,
+    text,
+    voters: voters.map((node, i) => ({ node, epoch: invariants.serverOf(facts, node).epoch, seq: seqs[i]! })),
+  };
+  const chosen = {
+    ballot,
+    text,
+    seq: seqs[chosenBy - 1]!,
+    nodes: voters.slice(0, chosenBy),
+    seqs: seqs.slice(0, chosenBy),
+  };
   setPaged(facts.slots, slot, {
     owner: facts.slots.owner,
     proposals: [{ ballot, text, command, seq }],
@@ -341,7 +398,8 @@ function expandConformance(log: conformance.LogConformance, slot: number, single
   const { voters, seqs, chosenBy } = votesOf(single);
   const acceptors = voters.map((node) => conformance.serverOf(log, node).acceptor);
   const proposal = { ballot: number, value: command, seq, acceptors, seqs };
-  const chosen = chosenBy === 0 ? null : { ...proposal, acceptors: acceptors.slice(0, chosenBy), seqs: seqs.slice(0, chosenBy) };
+  const chosen =
+    chosenBy === 0 ? null : { ...proposal, acceptors: acceptors.slice(0, chosenBy), seqs: seqs.slice(0, chosenBy) };
   const { owner } = log.slots.records;
   conformance.remember(log, slot, { owner, phase2: { proposals: [proposal], forgotten: NONE, chosen } });
 }

@@ -1,7 +1,7 @@
 /**
  * The acceptor: one promise for all slots, one vote in each. (*Paxos Made Simple*, section 2.2, phases 1b and 2b, and
- * section 3; *Paxos Made Moderately Complex*, invariants A1 to A5.) A server whose disk was lost is no acceptor before a
- * command of the log has made it one again (joining.ts).
+ * section 3; *Paxos Made Moderately Complex*, invariants A1 to A5.) A server whose disk was lost is no acceptor before
+ * a command of the log has made it one again (joining.ts).
  */
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
@@ -64,8 +64,8 @@ function promise(state: ServerState, to: NodeId, ballot: Ballot, from: number, o
 }
 
 /**
- * Phase 2b. Votes unless it has promised a higher ballot (P1a). The vote, and with it the promise, is on the disk before
- * the leader is told.
+ * Phase 2b. Votes unless it has promised a higher ballot (P1a). The vote, and with it the promise, is on the disk
+ * before the leader is told.
  */
 export function onAccept(state: ServerState, from: NodeId, message: Accept, out: Out): void {
   const { ballot, slot, upTo } = message;
@@ -102,8 +102,8 @@ function vote(state: ServerState, { ballot, slot, command }: Accept, higher: boo
 }
 
 /**
- * The leader is there, and asks who still goes along. The answer says that this acceptor has promised nobody higher; with
- * a lease, that it will not for so long, by its own clock.
+ * The leader is there, and asks who still goes along. The answer says that this acceptor has promised nobody higher;
+ * with a lease, that it will not for so long, by its own clock.
  */
 export function onHeartbeat(state: ServerState, from: NodeId, message: Heartbeat, out: Out): void {
   const { ballot, upTo, round, lease } = message;

@@ -42,7 +42,9 @@ export function ask(state: ServerState, whom: NodeId, out: Out): void {
   send(whom, { type: 'query', from: state.applied + 1 }, out);
 }
 
-/** Tells what is chosen from a slot on: from the log, or, if it was let go there, the snapshot. Nothing known: silence. */
+/**
+ * Tells what is chosen from a slot on: from the log, or, if it was let go there, the snapshot. Nothing known: silence.
+ */
 export function tellChosen(state: ServerState, to: NodeId, from: number, out: Out): void {
   if (from <= state.edge) {
     sendSnapshot(state, to, out);

@@ -49,7 +49,9 @@ function considerChange(state: ServerState, term: Term, change: Change, out: Out
   } else start(state, term, members, { server: change.server, id: change.id }, out);
 }
 
-/** A server asks for a vote, in the epoch of the disk it has: it takes the place of its old self, if that was a member. */
+/**
+ * A server asks for a vote, in the epoch of the disk it has: it takes the place of its old self, if that was a member.
+ */
 export function considerJoin(state: ServerState, { node, epoch }: Join, out: Out): void {
   const { term } = state;
   const { members: before } = latestConfig(state);

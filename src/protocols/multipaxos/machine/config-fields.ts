@@ -2,9 +2,12 @@
 import { loadFields } from '../../../service/client-config.ts';
 import type { MultiPaxosConfig } from './config.ts';
 
-export const configFields: { readonly [field in Exclude<keyof MultiPaxosConfig, 'load'>]-?: string } & typeof loadFields = {
+export const configFields: {
+  readonly [field in Exclude<keyof MultiPaxosConfig, 'load'>]-?: string;
+} & typeof loadFields = {
   quorum: 'Which members are a quorum in each phase.',
-  window: 'Slots that may be in flight at once, 1 to 1,024. A membership change takes effect this many slots later. Fixed for a run.',
+  window:
+    'Slots that may be in flight at once, 1 to 1,024. A membership change takes effect this many slots later. Fixed for a run.',
   heartbeat: 'Time between two heartbeats of a leader with nothing else to send, µs.',
   electionMin: 'A server that hears from no leader campaigns after a random time: the shortest, µs.',
   electionMax: 'The longest, µs.',
@@ -12,7 +15,8 @@ export const configFields: { readonly [field in Exclude<keyof MultiPaxosConfig, 
   preVote: 'Whether a server campaigns only if a quorum misses the leader too.',
   retryAfter: 'Time after which an unanswered message is sent again, µs.',
   tellAtOnce: 'Whether the leader announces a chosen slot at once, or with its next message.',
-  followers: 'What a follower does with a client’s request: `forward` it to the leader, or `refuse` it and name the leader.',
+  followers:
+    'What a follower does with a client’s request: `forward` it to the leader, or `refuse` it and name the leader.',
   reads: 'How a `get` is answered: `log`, `quorum`, `lease` or `local`.',
   lease: 'How long a lease lasts, µs.',
   clockDrift: 'By what share two clocks may differ. A lease is safe only within it.',

@@ -14,8 +14,8 @@ export interface MultiPaxosConfig extends ClientConfig {
   /** Over the members of the moment. @default majority */
   readonly quorum: QuorumSystem;
   /**
-   * Slots that may be in flight: nothing is proposed in slot s before slot s − window is applied. It is the α of a change
-   * of members, too: one chosen in slot s holds from slot s + window on. @default 8, from 1 to 1024
+   * Slots that may be in flight: nothing is proposed in slot s before slot s − window is applied. It is the α of a
+   * change of members, too: one chosen in slot s holds from slot s + window on. @default 8, from 1 to 1024
    */
   readonly window: number;
   /** How often a leader is heard of when it has nothing to say, µs. @default 1 s */
@@ -35,7 +35,10 @@ export interface MultiPaxosConfig extends ClientConfig {
   readonly followers: 'forward' | 'refuse';
   /** How long a lease lasts by the clock of the server that grants it, µs. @default 3 s */
   readonly lease: number;
-  /** By how much two clocks are trusted to differ at most, a share: the leader counts its lease as shorter by it. @default 0.1 */
+  /**
+   * By how much two clocks are trusted to differ at most, a share: the leader counts its lease as shorter by it.
+   * @default 0.1
+   */
   readonly clockDrift: number;
   /** A snapshot is taken every so many applied slots, and the log before it let go; 0: never. @default 200 */
   readonly snapshotEvery: number;
@@ -97,7 +100,9 @@ export function checkConfig(given: unknown, nodes: readonly NodeId[] | null): Mu
     clientTimeout: timeOf('clientTimeout'),
     load: checkLoad(fields.load),
     ...Object.fromEntries(
-      YOUNG_FLAGS.flatMap((name) => (fields[name] === undefined ? [] : [[name, flagField(`config.${name}`, fields[name])]])),
+      YOUNG_FLAGS.flatMap((name) =>
+        fields[name] === undefined ? [] : [[name, flagField(`config.${name}`, fields[name])]],
+      ),
     ),
   };
   if (config.electionMax < config.electionMin) {
@@ -108,7 +113,10 @@ export function checkConfig(given: unknown, nodes: readonly NodeId[] | null): Mu
 
 type TimeField = 'heartbeat' | 'electionMin' | 'electionMax' | 'retryAfter' | 'lease' | 'clientTimeout';
 
-/** The window cannot be changed in a running cluster: from it, every server tells from which slot a change of members holds. */
+/**
+ * The window cannot be changed in a running cluster: from it, every server tells from which slot a change of members
+ * holds.
+ */
 export function whyFixed(before: MultiPaxosConfig, after: MultiPaxosConfig): string | null {
   if (after.window === before.window) return null;
   return `the window stays at ${before.window}: a membership change takes effect that many slots later. To use another window, start a new run`;

@@ -4,8 +4,8 @@
  * executes phase 1 once for infinitely many instances).
  *
  * No ballot is proposed at twice, lost disks included: a round is on the disk before its prepare leaves, and a server
- * proposes only in slots of which it is a member *in its epoch*. One slot has one epoch of a server at most, so that two
- * lives of a server with different disks never propose in the same slot, whatever rounds they use.
+ * proposes only in slots of which it is a member *in its epoch*. One slot has one epoch of a server at most, so that
+ * two lives of a server with different disks never propose in the same slot, whatever rounds they use.
  */
 import { assert } from '../../../protocol/assert.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
@@ -72,7 +72,8 @@ export function campaign(state: ServerState, out: Out): void {
   requeue(state, round);
   // Its own acceptor promises first, with the same save; its votes count as reported.
   out.push({ type: 'save', records: [roundRecord(round), ballotRecord(ballot)] });
-  for (const [slot, { ballot: at, command }] of pagedEntries(state.votes, first)) report(term, { slot, ballot: at, command });
+  for (const [slot, { ballot: at, command }] of pagedEntries(state.votes, first))
+    report(term, { slot, ballot: at, command });
   term.answers.set(state.node, { epoch: state.epoch, cursor: 0, above: first - 1 });
   askForPromises(state, term, out);
   out.push({ type: 'setTimer', name: RETRY, after: state.config.retryAfter });
@@ -122,8 +123,8 @@ function report(term: Term, item: Promised['items'][number]): void {
 }
 
 /**
- * Whether phase 1 is complete for a slot: whole promises that cover it from a phase-1 quorum of its members. Complete for
- * one slot, it is complete for all later ones of the same configuration.
+ * Whether phase 1 is complete for a slot: whole promises that cover it from a phase-1 quorum of its members. Complete
+ * for one slot, it is complete for all later ones of the same configuration.
  */
 export function covers(state: ServerState, term: Term, config: MemberConfig, slot: number): boolean {
   const { covered } = term;
@@ -189,7 +190,9 @@ export function hearLeader(state: ServerState, ballot: Ballot, out: Out): void {
   routeQueue(state, out);
 }
 
-/** The members have changed: from now on, or from a later slot on. A leader that is none from the next slot on leaves. */
+/**
+ * The members have changed: from now on, or from a later slot on. A leader that is none from the next slot on leaves.
+ */
 export function onMembersChanged(state: ServerState, out: Out): void {
   const { term } = state;
   if (term === null) return;

@@ -73,9 +73,9 @@ function beatOnTime(state: ServerState, term: Term, out: Out): void {
 }
 
 /**
- * Whether a leader can still have something chosen, as far as it knows: within `electionMin` a phase-2 quorum has answered
- * a heartbeat that was sent later than the last one answered, and phase 1 is complete where the next slot is. (CheckQuorum;
- * Ongaro, *Consensus: Bridging Theory and Practice*, section 6.2.)
+ * Whether a leader can still have something chosen, as far as it knows: within `electionMin` a phase-2 quorum has
+ * answered a heartbeat that was sent later than the last one answered, and phase 1 is complete where the next slot is.
+ * (CheckQuorum; Ongaro, *Consensus: Bridging Theory and Practice*, section 6.2.)
  */
 function hasQuorum(state: ServerState, term: Term): boolean {
   const { heartbeat, electionMin } = state.config;
@@ -164,7 +164,12 @@ function count(state: ServerState, term: Term, proposal: Proposal, from: NodeId,
   voters.push(from);
   const config = configAt(state, slot);
   if (!isQuorumOf(state, 2, config, voters)) return false;
-  know(state, { slot, ballot: term.ballot, command }, voters.toSorted((a, b) => a - b), out);
+  know(
+    state,
+    { slot, ballot: term.ballot, command },
+    voters.toSorted((a, b) => a - b),
+    out,
+  );
   return true;
 }
 
@@ -179,7 +184,8 @@ export function onRetryTimer(state: ServerState, out: Out): void {
   const { term } = state;
   if (term === null) return;
   out.push({ type: 'setTimer', name: RETRY, after: state.config.retryAfter });
-  const isOpen = (config: MemberConfig): boolean => !covers(state, term, config, Math.max(config.from, state.applied + 1));
+  const isOpen = (config: MemberConfig): boolean =>
+    !covers(state, term, config, Math.max(config.from, state.applied + 1));
   if (state.configs.some(isOpen)) askForPromises(state, term, out);
   for (const proposal of term.proposals.values()) {
     if (!proposal.recent) askForVotes(state, term, proposal, configAt(state, proposal.slot), out);

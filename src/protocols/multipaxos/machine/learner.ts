@@ -2,9 +2,9 @@
  * The learner: what is chosen, and the state machine that takes it in, slot by slot. (*Paxos Made Simple*, section 3:
  * a server executes command s when it knows every one below; *Paxos Made Live*, section 4.2: catch-up.)
  *
- * A follower learns from the slot up to which its leader says that all is chosen. Its own vote in such a slot is what is
- * chosen *if it was cast at the ballot of that leader*, who proposes one command in a slot and knows of none chosen at a
- * higher ballot, or it would not lead; a vote at another ballot says nothing, and it has to ask.
+ * A follower learns from the slot up to which its leader says that all is chosen. Its own vote in such a slot is what
+ * is chosen *if it was cast at the ballot of that leader*, who proposes one command in a slot and knows of none chosen
+ * at a higher ballot, or it would not lead; a vote at another ballot says nothing, and it has to ask.
  */
 import { assert } from '../../../protocol/assert.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
@@ -24,7 +24,12 @@ import { takeSnapshot } from './snapshots.ts';
 import type { Out, ServerState } from './state.ts';
 
 /** From now on the slot is known to be chosen, by the acceptors `quorum`; by hearsay if there are none. */
-export function know(state: ServerState, { slot, ballot, command }: SlotItem, quorum: readonly NodeId[], out: Out): void {
+export function know(
+  state: ServerState,
+  { slot, ballot, command }: SlotItem,
+  quorum: readonly NodeId[],
+  out: Out,
+): void {
   assert(getPaged(state.chosen, slot) === undefined, 'a server learns once what is chosen in a slot');
   setPaged(state.chosen, slot, { ballot, command });
   if (slot > state.highest) state.highest = slot;

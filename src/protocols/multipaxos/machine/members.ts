@@ -47,7 +47,12 @@ export function audience(state: ServerState): NodeId[] {
 }
 
 /** Whether `present`, members of the configuration, contain a quorum of the phase. */
-export function isQuorumOf(state: ServerState, phase: Phase, { members }: MemberConfig, present: readonly NodeId[]): boolean {
+export function isQuorumOf(
+  state: ServerState,
+  phase: Phase,
+  { members }: MemberConfig,
+  present: readonly NodeId[],
+): boolean {
   return isQuorum(state.config.quorum, phase, nodesOf(members), present);
 }
 

@@ -249,7 +249,8 @@ export const messageKinds: readonly MessageKind[] = [
     shape: 'diamond',
     family: 'other',
     routine: true,
-    meaning: 'The acceptor has promised no higher ballot. A quorum of these lets the leader answer reads, or extends its lease.',
+    meaning:
+      'The acceptor has promised no higher ballot. A quorum of these lets the leader answer reads, or extends its lease.',
   },
   {
     name: 'query',
@@ -258,7 +259,13 @@ export const messageKinds: readonly MessageKind[] = [
     family: 'learn',
     meaning: 'A server that has missed something asks what was chosen from some slot on.',
   },
-  { name: 'learned', letter: 'L', shape: 'triangle', family: 'learn', meaning: 'A server reports what it knows to be chosen.' },
+  {
+    name: 'learned',
+    letter: 'L',
+    shape: 'triangle',
+    family: 'learn',
+    meaning: 'A server reports what it knows to be chosen.',
+  },
   {
     name: 'snapshot',
     letter: 'S',

@@ -41,8 +41,16 @@ export const multipaxos: Protocol<MultiPaxosState, MultiPaxosMessage, MultiPaxos
   votes,
   fields: configFields,
   config: checkConfig,
-  caution: ({ heartbeat, electionMin }) => heartbeatCaution(heartbeat, { time: electionMin, name: 'shortest election timeout' }),
-  ...serveLog({ init: initServer, fork: forkServer, step: stepServer, view: viewServer, memory: memoryOfServer, timers: serverTimers }),
+  caution: ({ heartbeat, electionMin }) =>
+    heartbeatCaution(heartbeat, { time: electionMin, name: 'shortest election timeout' }),
+  ...serveLog({
+    init: initServer,
+    fork: forkServer,
+    step: stepServer,
+    view: viewServer,
+    memory: memoryOfServer,
+    timers: serverTimers,
+  }),
   disk,
   kindOf,
   encode,

@@ -71,7 +71,10 @@ function ask(state: ServerState, out: Out): void {
   campaignIfMissed(state, poll, out);
 }
 
-/** One that is no member any more, or asks one that is none, may not have heard of it: it is told what was chosen instead. */
+/**
+ * One that is no member any more, or asks one that is none, may not have heard of it: it is told what was chosen
+ * instead.
+ */
 export function onPrevote(state: ServerState, from: NodeId, { ballot, from: first }: Prevote, out: Out): void {
   if (isPastMember(state, from, first) || !isAcceptor(state)) {
     tellChosen(state, from, first, out);

@@ -109,7 +109,8 @@ export function answerPending(
 
 /** The state machine was replaced: answers whoever waits for what has taken effect in the new one. */
 export function answerAll(state: ServerState, out: Out): void {
-  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending)) answer(client, session, sequence, result, out);
+  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending))
+    answer(client, session, sequence, result, out);
 }
 
 export function answer(client: NodeId, session: number, sequence: number, result: OperationResult, out: Out): void {

@@ -1,11 +1,12 @@
 /**
  * Reads that leave no trace in the log.
  *
- * *Read index* (Ongaro, *Consensus: Bridging Theory and Practice*, section 6.4): a leader that has finished what earlier
- * ballots left open knows every slot that anybody was told of. It still has to make sure that nobody has taken over in
- * the meantime: after the request came it asks the acceptors, and answers once a phase-2 quorum of the members of its
- * next slot has said that it promised nobody higher. Such a quorum meets every phase-1 quorum, so no later leader had
- * completed phase 1 there when the request came, and none can have chosen anything that this leader does not know of.
+ * *Read index* (Ongaro, *Consensus: Bridging Theory and Practice*, section 6.4): a leader that has finished what
+ * earlier ballots left open knows every slot that anybody was told of. It still has to make sure that nobody has taken
+ * over in the meantime: after the request came it asks the acceptors, and answers once a phase-2 quorum of the members
+ * of its next slot has said that it promised nobody higher. Such a quorum meets every phase-1 quorum, so no later
+ * leader had completed phase 1 there when the request came, and none can have chosen anything that this leader does not
+ * know of.
  *
  * *Lease* (section 6.4.1; *Paxos Made Live*, section 5.2): those acceptors promise nobody else for a while, and until
  * that is over the leader need not ask. It counts the time from before it asked, by its own clock and shortened by what
@@ -31,7 +32,8 @@ export function readAtLeader(state: ServerState, term: Term, request: ClientRequ
     return;
   }
   // The same request again: the client has waited long, and one answer is enough.
-  const isSame = (other: ClientRequest): boolean => other.client === request.client && other.session === request.session;
+  const isSame = (other: ClientRequest): boolean =>
+    other.client === request.client && other.session === request.session;
   term.reads = term.reads.filter((read) => !isSame(read.request));
   term.reads.push({ request, round: term.round + 1 });
   if (term.confirmed === term.round) beat(state, term, out);
@@ -48,7 +50,8 @@ export function beat(state: ServerState, term: Term, out: Out): void {
   if (lease > 0) {
     out.push({ type: 'setTimer', name: LEASE + round, after: Math.max(1, Math.floor(length * (1 - clockDrift))) });
   }
-  if (lease === 0 || grant(state, state.node, lease, out)) acknowledge(state, term, state.node, state.epoch, round, out);
+  if (lease === 0 || grant(state, state.node, lease, out))
+    acknowledge(state, term, state.node, state.epoch, round, out);
 }
 
 /** An acceptor goes along with this leader. */

@@ -2,7 +2,15 @@
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { damagedRecord } from '../../../protocol/protocol.ts';
 import type { Json, Saved } from '../../../protocol/protocol.ts';
-import { commandJson, count, fieldsOf, listOf, membersJson, readCommand, readMembers } from '../../../service/command-json.ts';
+import {
+  commandJson,
+  count,
+  fieldsOf,
+  listOf,
+  membersJson,
+  readCommand,
+  readMembers,
+} from '../../../service/command-json.ts';
 import type { MemberConfig } from './messages.ts';
 import type { SavedSnapshot, Vote } from './state.ts';
 
@@ -31,7 +39,10 @@ export function roundRecord(round: number): Saved {
 /** The vote in a slot; `null` deletes it. */
 export function logRecord(slot: number, vote: Vote | null): Saved {
   if (vote === null) return { key: LOG + slot, value: null };
-  return { key: LOG + slot, value: { ballot: [vote.ballot.round, vote.ballot.node], command: commandJson(vote.command) } };
+  return {
+    key: LOG + slot,
+    value: { ballot: [vote.ballot.round, vote.ballot.node], command: commandJson(vote.command) },
+  };
 }
 
 export function snapshotRecord({ upTo, ballot, configs, database }: SavedSnapshot): Saved {
@@ -70,7 +81,12 @@ export function readRecord(record: Saved): StoredFact | null {
         return { from: count(key, from), members: readMembers(key, members) };
       });
       if (read.length === 0) throw damagedRecord(key);
-      const snapshot = { upTo: count(key, upTo), ballot: readBallot(key, ballot), configs: read, database: database ?? null };
+      const snapshot = {
+        upTo: count(key, upTo),
+        ballot: readBallot(key, ballot),
+        configs: read,
+        database: database ?? null,
+      };
       return { type: 'snapshot', snapshot };
     }
   }

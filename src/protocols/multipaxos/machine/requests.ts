@@ -1,7 +1,7 @@
 /**
  * What clients ask of servers: the leader puts it into the log, another passes it on to the leader or says who that is.
- * A client that hears nothing asks again, anybody, with the same sequence number; the session table of the state machine
- * sees to it that an operation takes effect once, though it may be chosen in two slots.
+ * A client that hears nothing asks again, anybody, with the same sequence number; the session table of the state
+ * machine sees to it that an operation takes effect once, though it may be chosen in two slots.
  */
 import { readKey, resultOf } from '../../../service/database.ts';
 import type { ClientRequest } from '../../../service/client-messages.ts';

@@ -71,7 +71,8 @@ const ofEngine3: Sentences = {
   leaseHolds: (ballot, whose) => {
     return `does not promise ${formatBallot(ballot)} before ${whose === 0 ? 'a lease it may have granted' : `the lease of ${nameOf(whose)}`} is over`;
   },
-  snapshot: (slot, edge) => `takes a snapshot after slot ${slot}${edge > 0 ? `; the log up to slot ${edge} is gone` : ''}`,
+  snapshot: (slot, edge) =>
+    `takes a snapshot after slot ${slot}${edge > 0 ? `; the log up to slot ${edge} is gone` : ''}`,
   snapshotInstalled: (first, last) => `takes over a snapshot after slot ${last}, in place of slots ${first} to ${last}`,
   leadsAlready: (node, leads) => `${nameOf(node)} ${leads ? 'leads' : 'campaigns'} already`,
   leaseGranted: (node) => `${nameOf(node)} has granted a lease that is not over`,
@@ -108,7 +109,8 @@ const ofEngine4: Sentences = {
   leaseHolds: (ballot, whose) => {
     return `did not promise ${formatBallot(ballot)}: ${whose === 0 ? 'a lease that it may have granted' : `the lease of ${nameOf(whose)}`} has not expired`;
   },
-  snapshot: (slot, edge) => `took a snapshot after slot ${slot}${edge > 0 ? `, and deleted the log up to slot ${edge}` : ''}`,
+  snapshot: (slot, edge) =>
+    `took a snapshot after slot ${slot}${edge > 0 ? `, and deleted the log up to slot ${edge}` : ''}`,
   snapshotInstalled: (first, last) => `installed a snapshot in place of slots ${first} to ${last}`,
   leadsAlready: (node, leads) => `${nameOf(node)} ${leads ? 'already leads' : 'is already a candidate'}`,
   leaseGranted: (node) => `${nameOf(node)} has granted a lease that has not expired`,

@@ -10,15 +10,7 @@ import { onAnswer } from '../../../service/askers.ts';
 import { onChange, onChangeRequest } from './changes.ts';
 import { whyFixed } from './config.ts';
 import type { MultiPaxosConfig, MultiPaxosRequest } from './config.ts';
-import {
-  campaign,
-  firstElection,
-  hearLeader,
-  onPromise,
-  onRefuse,
-  overtake,
-  rearmElection,
-} from './election.ts';
+import { campaign, firstElection, hearLeader, onPromise, onRefuse, overtake, rearmElection } from './election.ts';
 import { onJoin, onJoinTimer } from './joining.ts';
 import { onAccepted, onHeartbeatTimer, onRetryTimer, settle } from './leader.ts';
 import { absorb, onLearned } from './learner.ts';
@@ -129,8 +121,10 @@ function onRequest(state: ServerState, id: number, request: MultiPaxosRequest, o
       return;
     case 'campaign':
       if (!mayLead(state)) reply('refused', sentencesOf(state).cannotLead(state.node));
-      else if (state.mode !== 'follower') reply('refused', sentencesOf(state).leadsAlready(state.node, state.mode === 'leader'));
-      else if (state.granted !== null && state.granted !== state.node) reply('retry', sentencesOf(state).leaseGranted(state.node));
+      else if (state.mode !== 'follower')
+        reply('refused', sentencesOf(state).leadsAlready(state.node, state.mode === 'leader'));
+      else if (state.granted !== null && state.granted !== state.node)
+        reply('retry', sentencesOf(state).leaseGranted(state.node));
       else {
         campaign(state, out);
         reply('done', `${name} campaigns`);

@@ -1,4 +1,6 @@
-/** What a person can set of Multi-Paxos while it runs. The quorums and the load of the clients have panels of their own. */
+/**
+ * What a person can set of Multi-Paxos while it runs. The quorums and the load of the clients have panels of their own.
+ */
 import type { SettingGroup } from '../../../protocol/settings.ts';
 import { clientTimeout, clockDrift, followers, places, time } from '../../../service/settings.ts';
 
@@ -14,12 +16,14 @@ export const settings: readonly SettingGroup[] = [
           {
             value: 'quorum',
             label: 'Quorum',
-            meaning: 'The leader asks a quorum whether it still leads, applies what was chosen by then, and answers from its own state.',
+            meaning:
+              'The leader asks a quorum whether it still leads, applies what was chosen by then, and answers from its own state.',
           },
           {
             value: 'lease',
             label: 'Lease',
-            meaning: 'The leader answers at once while it holds a lease: a quorum has promised to follow no other leader.',
+            meaning:
+              'The leader answers at once while it holds a lease: a quorum has promised to follow no other leader.',
             unsafe: 'Correct only while clocks differ by no more than the clock drift.',
           },
           {
@@ -42,17 +46,25 @@ export const settings: readonly SettingGroup[] = [
     title: 'Leader',
     fields: {
       heartbeat: time('Heartbeat', 'Time between two heartbeats of a leader that has nothing else to send.'),
-      electionMin: time('Shortest election timeout', 'A server that hears from no leader campaigns after a random time: at least this long.'),
-      electionMax: time('Longest election timeout', 'At most this long. The time is drawn at random, so that two servers rarely campaign at once.'),
+      electionMin: time(
+        'Shortest election timeout',
+        'A server that hears from no leader campaigns after a random time: at least this long.',
+      ),
+      electionMax: time(
+        'Longest election timeout',
+        'At most this long. The time is drawn at random, so that two servers rarely campaign at once.',
+      ),
       checkQuorum: {
         type: 'flag',
         label: 'Check quorum',
-        meaning: 'A leader steps down when no quorum has answered it for the shortest election timeout. Off: it keeps leading, although nothing can be chosen.',
+        meaning:
+          'A leader steps down when no quorum has answered it for the shortest election timeout. Off: it keeps leading, although nothing can be chosen.',
       },
       preVote: {
         type: 'flag',
         label: 'Pre-vote',
-        meaning: 'A server campaigns only if a quorum misses the leader too. Off: any server that does not hear the leader deposes it.',
+        meaning:
+          'A server campaigns only if a quorum misses the leader too. Off: any server that does not hear the leader deposes it.',
       },
     },
   },
@@ -65,14 +77,17 @@ export const settings: readonly SettingGroup[] = [
         unit: 'count',
         min: 1,
         max: 1024,
-        meaning: 'Slots that may be in flight at once: nothing is proposed in slot s before slot s − window is applied. A membership change takes effect that many slots later.',
-        fixed: 'Every server works out from the window when a membership change takes effect, so it is fixed for the whole run. Choose it when you start one.',
+        meaning:
+          'Slots that may be in flight at once: nothing is proposed in slot s before slot s − window is applied. A membership change takes effect that many slots later.',
+        fixed:
+          'Every server works out from the window when a membership change takes effect, so it is fixed for the whole run. Choose it when you start one.',
       },
       retryAfter: time('Retry after', 'Time after which an unanswered prepare, accept or query is sent again.'),
       tellAtOnce: {
         type: 'flag',
         label: 'Announce chosen slots at once',
-        meaning: 'The leader announces a slot as soon as it is chosen. Off: with its next message, which saves messages but lets followers lag.',
+        meaning:
+          'The leader announces a slot as soon as it is chosen. Off: with its next message, which saves messages but lets followers lag.',
       },
     },
   },
@@ -86,8 +101,14 @@ export const settings: readonly SettingGroup[] = [
   {
     title: 'Snapshots',
     fields: {
-      snapshotEvery: places('Snapshot every', 'After this many applied slots a server saves a snapshot and drops the log before it. 0: never.'),
-      snapshotKeep: places('Keep before it', 'Slots kept before the snapshot, so that servers that lag only a little need no snapshot.'),
+      snapshotEvery: places(
+        'Snapshot every',
+        'After this many applied slots a server saves a snapshot and drops the log before it. 0: never.',
+      ),
+      snapshotKeep: places(
+        'Keep before it',
+        'Slots kept before the snapshot, so that servers that lag only a little need no snapshot.',
+      ),
     },
   },
 ];

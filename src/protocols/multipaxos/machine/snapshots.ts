@@ -1,6 +1,6 @@
 /**
- * Snapshots: the state machine after a slot, on the disk, in place of the log up to it (*Paxos Made Live*, section 5.5).
- * Whoever asks for slots that are no longer in the log is given the snapshot.
+ * Snapshots: the state machine after a slot, on the disk, in place of the log up to it (*Paxos Made Live*, section
+ * 5.5). Whoever asks for slots that are no longer in the log is given the snapshot.
  *
  * One is taken whenever the members change, too, and when a change comes into force: which slots are chosen is not on
  * the disk, and a server that comes up again could otherwise know an older configuration only, and ask acceptors about
@@ -23,8 +23,8 @@ import { note } from './state.ts';
 import type { Out, SavedSnapshot, ServerState } from './state.ts';
 
 /**
- * Takes a snapshot of what is applied; `truncate`: and lets the log go but for the slots to be kept. It is saved together
- * with `others`.
+ * Takes a snapshot of what is applied; `truncate`: and lets the log go but for the slots to be kept. It is saved
+ * together with `others`.
  */
 export function takeSnapshot(state: ServerState, truncate: boolean, others: readonly Saved[], out: Out): void {
   const { applied: upTo, appliedBallot: ballot, configs, database } = state;

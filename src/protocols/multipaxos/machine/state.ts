@@ -67,7 +67,9 @@ interface WaitingRead {
   readonly round: number;
 }
 
-/** A candidacy, and the term of office that comes of it. Volatile: whoever comes up again begins with another ballot. */
+/**
+ * A candidacy, and the term of office that comes of it. Volatile: whoever comes up again begins with another ballot.
+ */
 export interface Term {
   readonly ballot: Ballot;
   /** By acceptor. */
@@ -92,7 +94,10 @@ export interface Term {
   confirmed: number;
   /** By acceptor, the last round that it has answered. */
   readonly alive: Map<NodeId, number>;
-  /** With `checkQuorum`: the last round that was confirmed when it was looked at last, and how many heartbeats ago it grew. */
+  /**
+   * With `checkQuorum`: the last round that was confirmed when it was looked at last, and how many heartbeats ago it
+   * grew.
+   */
   checked: number;
   silent: number;
   /** A round confirmed after this one is a lease that is not over. */

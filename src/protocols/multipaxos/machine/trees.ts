@@ -22,7 +22,8 @@ type Tree = { [key: string]: Json };
  */
 export function memoryOfServer(state: ServerState): Json {
   const chosen: Tree = {};
-  for (const slot of latestPaged(state.chosen, TREE_SLOTS_MAX)) chosen[slot] = textOf(getPaged(state.chosen, slot)!.command);
+  for (const slot of latestPaged(state.chosen, TREE_SLOTS_MAX))
+    chosen[slot] = textOf(getPaged(state.chosen, slot)!.command);
   const votes: Tree = {};
   for (const slot of latestPaged(state.votes, TREE_SLOTS_MAX)) votes[slot] = voteTree(getPaged(state.votes, slot)!);
   return {

@@ -21,5 +21,7 @@ function voteOf({ value }: Saved): StoredVote | null {
 /** Of a command that a server has written; it is not checked again, since this is asked in every slot. */
 function valueOf(command: Json): string {
   const isOperation = command !== null && !Array.isArray(command);
-  return textOf(isOperation ? ({ type: 'operation', ...(command as object) } as LogCommand) : readCommand('vote', command));
+  return textOf(
+    isOperation ? ({ type: 'operation', ...(command as object) } as LogCommand) : readCommand('vote', command),
+  );
 }

@@ -3,7 +3,15 @@ import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { CodecError } from '../../../protocol/codec.ts';
 import type { Reader, Writer } from '../../../protocol/codec.ts';
-import { decodeAsking, encodeAsking, readCommand, readMany, readMembers, writeCommand, writeMembers } from '../../../service/log-wire.ts';
+import {
+  decodeAsking,
+  encodeAsking,
+  readCommand,
+  readMany,
+  readMembers,
+  writeCommand,
+  writeMembers,
+} from '../../../service/log-wire.ts';
 import { ITEMS_MAX, KIND, messageKinds } from './messages.ts';
 import type { MemberConfig, MultiPaxosMessage, SlotItem } from './messages.ts';
 
@@ -126,7 +134,10 @@ export function decode(kind: number, reader: Reader): MultiPaxosMessage {
     }
     case KIND.snapshot: {
       const [upTo, ballot] = [reader.uint(), readBallot(reader)];
-      const configs = readMany(reader, CONFIGS_MAX, (): MemberConfig => ({ from: reader.uint(), members: readMembers(reader) }));
+      const configs = readMany(reader, CONFIGS_MAX, (): MemberConfig => ({
+        from: reader.uint(),
+        members: readMembers(reader),
+      }));
       return { type: 'snapshot', upTo, ballot, configs, database: reader.text() };
     }
     case KIND.prevote:
@@ -155,7 +166,11 @@ function writeItems(writer: Writer, items: readonly SlotItem[]): void {
 }
 
 function readItems(reader: Reader): SlotItem[] {
-  return readMany(reader, ITEMS_MAX, () => ({ slot: reader.uint(), ballot: readBallot(reader), command: readCommand(reader) }));
+  return readMany(reader, ITEMS_MAX, () => ({
+    slot: reader.uint(),
+    ballot: readBallot(reader),
+    command: readCommand(reader),
+  }));
 }
 
 function writeBallot(writer: Writer, ballot: Ballot): void {

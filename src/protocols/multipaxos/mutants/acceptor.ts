@@ -12,7 +12,10 @@ const isPromise = ({ key }: Saved): boolean => key === 'ballot';
 const isVote = (record: Saved): boolean => slotOfRecord(record) > 0;
 
 /** The effects without those records in their saves. */
-function without(effects: readonly Effect<MultiPaxosMessage>[], lost: (record: Saved) => boolean): Effect<MultiPaxosMessage>[] {
+function without(
+  effects: readonly Effect<MultiPaxosMessage>[],
+  lost: (record: Saved) => boolean,
+): Effect<MultiPaxosMessage>[] {
   return effects.flatMap((effect): Effect<MultiPaxosMessage>[] => {
     if (effect.type !== 'save') return [effect];
     const records = effect.records.filter((record) => !lost(record));
@@ -62,7 +65,9 @@ const withPromise = (
 });
 
 /** A server whose disk does not get these records: its memory has them until it crashes. */
-const unsaved = (lost: (record: Saved) => boolean): ServerTampering => ({ effects: (effects) => without(effects, lost) });
+const unsaved = (lost: (record: Saved) => boolean): ServerTampering => ({
+  effects: (effects) => without(effects, lost),
+});
 
 /** An acceptor that tells first, and saves then. */
 const tellingFirst = (type: 'prepare' | 'accept'): ServerTampering => ({
@@ -85,9 +90,17 @@ export const logAcceptorMutants: readonly Mutant[] = [
     'An acceptor promises a lower ballot than before, and forgets the higher promise.',
     withPromise('prepare', () => NO_BALLOT, false),
   ),
-  logMutant('promise-not-stored', 'An acceptor promises and records nothing, neither in memory nor on disk.', forgetsPromises),
+  logMutant(
+    'promise-not-stored',
+    'An acceptor promises and records nothing, neither in memory nor on disk.',
+    forgetsPromises,
+  ),
   logMutant('vote-not-stored', 'An acceptor votes and records only the promise.', forgetsVotes),
-  logMutant('promise-not-saved', 'An acceptor keeps its promises in memory only. A crash loses them.', unsaved(isPromise)),
+  logMutant(
+    'promise-not-saved',
+    'An acceptor keeps its promises in memory only. A crash loses them.',
+    unsaved(isPromise),
+  ),
   logMutant('vote-not-saved', 'An acceptor keeps its votes in memory only. A crash loses them.', unsaved(isVote)),
   logMutant('promise-told-before-saved', 'An acceptor sends its promise before it is saved.', tellingFirst('prepare')),
   logMutant('vote-told-before-saved', 'An acceptor sends its vote before it is saved.', tellingFirst('accept')),
@@ -99,15 +112,27 @@ export const logAcceptorMutants: readonly Mutant[] = [
   logMutant(
     'slots-above-not-reported',
     'An acceptor reports its vote in the first slot of a prepare, and none above it.',
-    saying('promise', (message) => ({ ...message, items: message.items.filter(({ slot }) => slot === message.from), next: 0 })),
+    saying('promise', (message) => ({
+      ...message,
+      items: message.items.filter(({ slot }) => slot === message.from),
+      next: 0,
+    })),
   ),
   logMutant(
     'disk-lost-at-restart',
     'A restarted server has lost everything but its name, and keeps voting as a member.',
     finding((stored) => stored.filter(({ key }) => key === 'born')),
   ),
-  logMutant('promise-lost-at-restart', 'A restarted server has forgotten its promises.', finding((stored) => stored.filter((record) => !isPromise(record)))),
-  logMutant('votes-lost-at-restart', 'A restarted server has forgotten its votes.', finding((stored) => stored.filter((record) => !isVote(record)))),
+  logMutant(
+    'promise-lost-at-restart',
+    'A restarted server has forgotten its promises.',
+    finding((stored) => stored.filter((record) => !isPromise(record))),
+  ),
+  logMutant(
+    'votes-lost-at-restart',
+    'A restarted server has forgotten its votes.',
+    finding((stored) => stored.filter((record) => !isVote(record))),
+  ),
   logMutant(
     'erased-server-votes-on',
     'A server whose disk was erased keeps voting, instead of asking to become a member again.',
@@ -120,7 +145,9 @@ export const logAcceptorMutants: readonly Mutant[] = [
     'An acceptor sends every promise twice: harmless.',
     {
       effects: (effects) =>
-        effects.flatMap((effect) => (effect.type === 'send' && effect.message.type === 'promise' ? [effect, effect] : [effect])),
+        effects.flatMap((effect) =>
+          effect.type === 'send' && effect.message.type === 'promise' ? [effect, effect] : [effect],
+        ),
     },
     true,
   ),
@@ -130,7 +157,9 @@ export const logAcceptorMutants: readonly Mutant[] = [
     {
       ...finding((stored) => stored.toReversed()),
       effects: (effects, _, input) =>
-        input.type === 'start' && input.stored.some(isPromise) ? [{ type: 'save', records: input.stored.filter(isPromise) }, ...effects] : effects,
+        input.type === 'start' && input.stored.some(isPromise)
+          ? [{ type: 'save', records: input.stored.filter(isPromise) }, ...effects]
+          : effects,
     },
     true,
   ),

@@ -1,4 +1,7 @@
-/** Multi-Paxos broken on purpose: its quorums, its leader, its log and its answers. (Its acceptor: multipaxos-acceptor.ts.) */
+/**
+ * Multi-Paxos broken on purpose: its quorums, its leader, its log and its answers. (Its acceptor:
+ * multipaxos-acceptor.ts.)
+ */
 import { compareBallots } from '../../paxos-family/ballot.ts';
 import { createSessions } from '../../../service/sessions.ts';
 import { NO_OP } from '../../../service/command.ts';
@@ -24,7 +27,9 @@ export function logMutant(name: string, meaning: string, tampering: ServerTamper
     ...(config && { config }),
     ...(taken && { input: (input, state) => (isServer(state) ? taken(input, state) : input) }),
     ...(before && { before: (state, input) => (isServer(state) ? before(state, input) : undefined) }),
-    ...(instead && { effects: (effects, state, input) => (isServer(state) ? instead(effects, state, input) : effects) }),
+    ...(instead && {
+      effects: (effects, state, input) => (isServer(state) ? instead(effects, state, input) : effects),
+    }),
   };
   return { name, protocol: multipaxos.name, meaning, control, change: (protocol) => tampered(protocol, atServers) };
 }
@@ -56,7 +61,8 @@ export function saying<Type extends MultiPaxosMessage['type']>(
   change: (message: Extract<MultiPaxosMessage, { type: Type }>, to: NodeId, state: ServerState) => MultiPaxosMessage,
 ): ServerTampering {
   return {
-    effects: (effects, state) => sending(effects, (message, to) => (is(message, type) ? change(message, to, state) : message)),
+    effects: (effects, state) =>
+      sending(effects, (message, to) => (is(message, type) ? change(message, to, state) : message)),
   };
 }
 
@@ -132,12 +138,14 @@ const answersEarly = (type: 'put' | 'begin'): ServerTampering => ({
   effects(effects, state) {
     const answered = new Set<number>();
     return effects.flatMap((effect): LogEffects => {
-      if (effect.type !== 'send' || effect.message.type !== 'accept' || answered.has(effect.message.slot)) return [effect];
+      if (effect.type !== 'send' || effect.message.type !== 'accept' || answered.has(effect.message.slot))
+        return [effect];
       const { slot, command } = effect.message;
       if (command.type !== 'operation' || command.operation.type !== type) return [effect];
       answered.add(slot);
       const { client, session, sequence } = command;
-      const result = type === 'put' ? ({ type: 'done' } as const) : ({ type: 'begun', transaction: nextId(state, slot) } as const);
+      const result =
+        type === 'put' ? ({ type: 'done' } as const) : ({ type: 'begun', transaction: nextId(state, slot) } as const);
       return [effect, { type: 'send', to: client, message: { type: 'response', session, sequence, result } }];
     });
   },
@@ -146,7 +154,8 @@ const answersEarly = (type: 'put' | 'begin'): ServerTampering => ({
 /** The ID that a `begin` in a slot will be given, if all that is proposed is chosen. */
 function nextId({ database, term }: ServerState, slot: number): number {
   const before = [...(term?.proposals.values() ?? [])].filter(
-    (proposal) => proposal.slot < slot && proposal.command.type === 'operation' && proposal.command.operation.type === 'begin',
+    (proposal) =>
+      proposal.slot < slot && proposal.command.type === 'operation' && proposal.command.operation.type === 'begin',
   );
   return database.transactions.next + before.length;
 }
@@ -154,28 +163,47 @@ function nextId({ database, term }: ServerState, slot: number): number {
 const giving = (id: (transaction: number) => number): ServerTampering =>
   saying('response', (message) => {
     const { result } = message;
-    return result.type === 'begun' ? { ...message, result: { type: 'begun', transaction: id(result.transaction) } } : message;
+    return result.type === 'begun'
+      ? { ...message, result: { type: 'begun', transaction: id(result.transaction) } }
+      : message;
   });
 
 /** Higher than any ID that a run gets to. */
 const ID_HIGH = 1_000_000;
 
 export const logMutants: readonly Mutant[] = [
-  logMutant('quorum-of-one', 'A single acceptor is a quorum, in both phases.', quorums(() => 1, () => 1)),
+  logMutant(
+    'quorum-of-one',
+    'A single acceptor is a quorum, in both phases.',
+    quorums(
+      () => 1,
+      () => 1,
+    ),
+  ),
   logMutant(
     'quorums-that-do-not-meet',
     'Flexible Paxos with q1 + q2 = n: 2 and 2 of 4, say, so that a quorum of promises can miss a quorum of votes.',
-    quorums((n) => Math.floor(n / 2), (n) => Math.ceil(n / 2)),
+    quorums(
+      (n) => Math.floor(n / 2),
+      (n) => Math.ceil(n / 2),
+    ),
   ),
-  logMutant('ballot-reused-after-restart', 'A restarted server campaigns with a ballot that it has already used.', forgetsRounds),
+  logMutant(
+    'ballot-reused-after-restart',
+    'A restarted server campaigns with a ballot that it has already used.',
+    forgetsRounds,
+  ),
   logMutant('round-saved-too-late', 'A candidate saves its round only after it has sent the prepares.', {
-    effects: (effects, state, { type }) => (type === 'message' || state.mode !== 'candidate' ? effects : savingLast(effects)),
+    effects: (effects, state, { type }) =>
+      type === 'message' || state.mode !== 'candidate' ? effects : savingLast(effects),
   }),
   logMutant(
     'older-promise-counted',
     'A candidate counts a promise for an earlier ballot of its own.',
     hearing('promise', (message, { term }) => {
-      return term !== null && compareBallots(message.ballot, term.ballot) < 0 ? { ...message, ballot: term.ballot } : message;
+      return term !== null && compareBallots(message.ballot, term.ballot) < 0
+        ? { ...message, ballot: term.ballot }
+        : message;
     }),
   ),
   logMutant('reported-votes-ignored', 'A new leader ignores the votes reported to it.', hearing('promise', hidesVotes)),
@@ -190,31 +218,55 @@ export const logMutants: readonly Mutant[] = [
     saying('accept', (message, to) => (to % 2 === 0 ? invented(message) : message)),
   ),
   logMutant('value-nobody-wanted', 'A leader proposes a command that no client asked for.', saying('accept', invented)),
-  logMutant(
-    'chosen-before-quorum',
-    'A leader announces one slot too many as chosen.',
-    { effects: (effects) => sending(effects, (m) => (m.type === 'decide' || m.type === 'heartbeat' ? { ...m, upTo: m.upTo + 1 } : m)) },
-  ),
+  logMutant('chosen-before-quorum', 'A leader announces one slot too many as chosen.', {
+    effects: (effects) =>
+      sending(effects, (m) => (m.type === 'decide' || m.type === 'heartbeat' ? { ...m, upTo: m.upTo + 1 } : m)),
+  }),
   logMutant(
     'vote-taken-for-choice',
     'A server treats a slot as chosen as soon as it has voted there.',
     hearing('accept', (message) => ({ ...message, upTo: message.slot })),
   ),
   logMutant('gap-skipped', 'A replica skips a slot that it has missed, and applies the next one.', skipsGaps),
-  logMutant('no-client-deduplication', 'Replicas do not remember which operations of a client have taken effect.', forgetsSessions),
+  logMutant(
+    'no-client-deduplication',
+    'Replicas do not remember which operations of a client have taken effect.',
+    forgetsSessions,
+  ),
   logMutant(
     'stale-leader-read',
     'A former leader keeps answering reads from its own table, without asking whether it still leads. Only the linearizability check notices.',
-    hearing('request', (message, { round }) => (round > 0 && message.operation.type === 'get' ? { ...message, reads: 'local' } : message)),
+    hearing('request', (message, { round }) =>
+      round > 0 && message.operation.type === 'get' ? { ...message, reads: 'local' } : message,
+    ),
   ),
-  logMutant('reply-before-chosen', 'A leader confirms a put when it has proposed it, not when it is chosen.', answersEarly('put')),
-  logMutant('id-before-chosen', 'A leader hands out a transaction ID when it has proposed the transaction, not when it is chosen.', answersEarly('begin')),
-  logMutant('id-without-the-log', 'A server hands out transaction IDs from its own counter, which keeps starting again.', giving((id) => 1 + (id % 2))),
-  logMutant('ids-going-down', 'Transaction IDs count down.', giving((id) => ID_HIGH - id)),
+  logMutant(
+    'reply-before-chosen',
+    'A leader confirms a put when it has proposed it, not when it is chosen.',
+    answersEarly('put'),
+  ),
+  logMutant(
+    'id-before-chosen',
+    'A leader hands out a transaction ID when it has proposed the transaction, not when it is chosen.',
+    answersEarly('begin'),
+  ),
+  logMutant(
+    'id-without-the-log',
+    'A server hands out transaction IDs from its own counter, which keeps starting again.',
+    giving((id) => 1 + (id % 2)),
+  ),
+  logMutant(
+    'ids-going-down',
+    'Transaction IDs count down.',
+    giving((id) => ID_HIGH - id),
+  ),
   logMutant(
     'legal-flexible-quorums',
     'Flexible Paxos with small quorums for votes and large ones for promises, q1 + q2 = n + 1: harmless.',
-    quorums((n) => n + 1 - Math.max(1, Math.floor(n / 2)), (n) => Math.floor(n / 2)),
+    quorums(
+      (n) => n + 1 - Math.max(1, Math.floor(n / 2)),
+      (n) => Math.floor(n / 2),
+    ),
     true,
   ),
 ];

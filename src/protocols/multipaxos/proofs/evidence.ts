@@ -52,20 +52,36 @@ export function logEvidenceOf(node: NodeId, said: readonly Saying[], numbers: Sl
   let [highest, upTo, voteBits, proposalBits] = [NO_BALLOT, 0, 0, 0];
   for (const saying of said) {
     if (saying.type === 'asked') asked.push(saying.value);
-    else if (saying.type === 'found') voteBits |= numbers.bit({ slot: saying.slot, ballot: saying.rank, value: saying.value });
-    else if (saying.type === 'chosen') chosen.push({ slot: saying.slot, ballot: saying.rank, value: saying.value, quorum: saying.quorum });
+    else if (saying.type === 'found')
+      voteBits |= numbers.bit({ slot: saying.slot, ballot: saying.rank, value: saying.value });
+    else if (saying.type === 'chosen')
+      chosen.push({ slot: saying.slot, ballot: saying.rank, value: saying.value, quorum: saying.quorum });
     else if (saying.type === 'applied') applied.push({ first: saying.first, last: saying.last });
     else {
       const message = saying.message as MultiPaxosMessage;
-      if (message.type === 'prepare' && !prepared.some((known) => sameBallot(known, message.ballot))) prepared.push(message.ballot);
+      if (message.type === 'prepare' && !prepared.some((known) => sameBallot(known, message.ballot)))
+        prepared.push(message.ballot);
       if (message.type === 'promise') promises.push(message);
-      if (message.type === 'accept') proposalBits |= numbers.bit({ slot: message.slot, ballot: message.ballot, value: textOf(message.command) });
+      if (message.type === 'accept')
+        proposalBits |= numbers.bit({ slot: message.slot, ballot: message.ballot, value: textOf(message.command) });
       upTo = Math.max(upTo, claimOf(message));
       const stated = statedBallotOf(message);
       if (compareBallots(stated, highest) > 0) highest = stated;
     }
   }
-  return { node, votes: numbers.of(voteBits), promises, prepared, chosen, applied, upTo, asked, highest, voteBits, proposalBits };
+  return {
+    node,
+    votes: numbers.of(voteBits),
+    promises,
+    prepared,
+    chosen,
+    applied,
+    upTo,
+    asked,
+    highest,
+    voteBits,
+    proposalBits,
+  };
 }
 
 /** The slot up to which its sender says that all is chosen; 0: it says nothing of that. */
@@ -84,5 +100,7 @@ function claimOf(message: MultiPaxosMessage): number {
 
 /** The ballot that its sender tells to have promised; whoever votes at one, or prepares one, has promised it. */
 export function statedBallotOf(message: MultiPaxosMessage): Ballot {
-  return message.type === 'promise' || message.type === 'accepted' || message.type === 'prepare' ? message.ballot : NO_BALLOT;
+  return message.type === 'promise' || message.type === 'accepted' || message.type === 'prepare'
+    ? message.ballot
+    : NO_BALLOT;
 }

@@ -1,8 +1,8 @@
 /**
  * Multi-Paxos, the first slots of a log, as the exhaustive search looks at it. Clients are whoever asks a leader; their
- * answers are not looked at. What would have no end is left out, which loses nothing but news that others bring as well:
- * a leader sends heartbeats when it takes office and none later, and what was sent is not sent again, for it can arrive
- * late and twice as it is.
+ * answers are not looked at. What would have no end is left out, which loses nothing but news that others bring as
+ * well: a leader sends heartbeats when it takes office and none later, and what was sent is not sent again, for it can
+ * arrive late and twice as it is.
  */
 import { textOf } from '../../../service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
@@ -75,8 +75,15 @@ export function multipaxosModel(scope: SearchScope): Model {
     asks: (_, state): readonly Ask[] => ((state as ServerState).mode === 'leader' ? requests : []),
     within(given) {
       const { node, round, mode, term, votes } = given as ServerState;
-      if (round > rounds || (mode !== 'follower' && !candidates.includes(node)) || (term !== null && term.next > SLOTS + 1)) return false;
-      return [...votes.pages.values()].every(({ records }) => records.every((vote, slot) => vote === undefined || slot <= SLOTS));
+      if (
+        round > rounds ||
+        (mode !== 'follower' && !candidates.includes(node)) ||
+        (term !== null && term.next > SLOTS + 1)
+      )
+        return false;
+      return [...votes.pages.values()].every(({ records }) =>
+        records.every((vote, slot) => vote === undefined || slot <= SLOTS),
+      );
     },
     reseed(state, seed) {
       const { random } = state as ServerState;
@@ -90,7 +97,9 @@ export function multipaxosModel(scope: SearchScope): Model {
       return records.flatMap((record): Saying[] => {
         const fact = readRecord(record);
         if (fact?.type !== 'vote') return [];
-        return [{ type: 'found', from: node, slot: fact.slot, rank: fact.vote.ballot, value: textOf(fact.vote.command) }];
+        return [
+          { type: 'found', from: node, slot: fact.slot, rank: fact.vote.ballot, value: textOf(fact.vote.command) },
+        ];
       });
     },
     renamedDisk: (disk) => disk,

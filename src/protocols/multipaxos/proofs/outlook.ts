@@ -1,6 +1,6 @@
 /**
- * The futures of a slot of Multi-Paxos: who campaigns, what it is promised and told, and who votes for what it proposes there.
- * A command that nobody has asked for yet can take the slot as long as a leader finds it empty.
+ * The futures of a slot of Multi-Paxos: who campaigns, what it is promised and told, and who votes for what it proposes
+ * there. A command that nobody has asked for yet can take the slot as long as a leader finds it empty.
  */
 import type { Outlook } from '../../../protocol/outlook.ts';
 import { textOf } from '../../../service/command.ts';
@@ -9,7 +9,14 @@ import type { ServerState } from '../machine/state.ts';
 import { ELECTION, GRANT } from '../machine/timers.ts';
 import { words } from './model.ts';
 
-const MATTERS: readonly MultiPaxosMessage['type'][] = ['request', 'prepare', 'promise', 'accept', 'prevote', 'prevoted'];
+const MATTERS: readonly MultiPaxosMessage['type'][] = [
+  'request',
+  'prepare',
+  'promise',
+  'accept',
+  'prevote',
+  'prevoted',
+];
 
 export const multipaxosOutlook: Outlook = {
   round: (state) => (state as ServerState).round,
@@ -17,24 +24,34 @@ export const multipaxosOutlook: Outlook = {
     const servers = states as readonly ServerState[];
     // What is proposed in later slots says nothing of this one.
     const last = Math.max(slot, ...servers.map(({ highest }) => highest));
-    const begun = new Map(servers.map(({ node, term, poll }) => [node, { round: term?.ballot.round, asks: poll !== null }]));
+    const begun = new Map(
+      servers.map(({ node, term, poll }) => [node, { round: term?.ballot.round, asks: poll !== null }]),
+    );
     return {
       // What clients are answered, and who has to catch up.
       words: { ...words, ignored: new Set([...words.ignored, 'database', 'pending', 'known', 'learning', 'asked']) },
       asks(_, given) {
         const { mode, term } = given as ServerState;
-        return mode === 'leader' && term !== null && term.next <= slot ? asks.slice(slot - term.next, slot - term.next + 1) : [];
+        return mode === 'leader' && term !== null && term.next <= slot
+          ? asks.slice(slot - term.next, slot - term.next + 1)
+          : [];
       },
       within(given) {
         const { node, round, term, poll } = given as ServerState;
         if (round > rounds || (term !== null && term.next > last + 1)) return false;
         const own = begun.get(node);
-        return (candidate ?? node) === node || ((term === null || term.ballot.round === own?.round) && (poll === null || own?.asks === true));
+        return (
+          (candidate ?? node) === node ||
+          ((term === null || term.ballot.round === own?.round) && (poll === null || own?.asks === true))
+        );
       },
       fires: (timer) => timer === ELECTION || timer === GRANT,
       inert(given) {
         const message = given as MultiPaxosMessage;
-        return !MATTERS.includes(message.type) || (message.type === 'accept' && (message.slot !== slot || besides.includes(textOf(message.command))));
+        return (
+          !MATTERS.includes(message.type) ||
+          (message.type === 'accept' && (message.slot !== slot || besides.includes(textOf(message.command))))
+        );
       },
     };
   },

@@ -11,7 +11,9 @@ import { LOG_PROPERTIES } from './properties.ts';
 const search: Searchable = {
   checks: invariants.filter(({ name }) => LOG_PROPERTIES.includes(name)),
   clients: true,
-  /** No election, no repetition and no load by itself; a follower refuses requests and names the leader; no snapshots. */
+  /**
+   * No election, no repetition and no load by itself; a follower refuses requests and names the leader; no snapshots.
+   */
   config: () => ({
     heartbeat: NEVER_US,
     electionMin: NEVER_US / 2,

@@ -1,6 +1,6 @@
 /**
- * The invariants of Multi-Paxos (protocol/multipaxos/invariants.ts, by the same names) as functions of the global state:
- * of what every server has said so far, and saved. What is said is never taken back.
+ * The invariants of Multi-Paxos (protocol/multipaxos/invariants.ts, by the same names) as functions of the global
+ * state: of what every server has said so far, and saved. What is said is never taken back.
  */
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { sortOf, textOf } from '../../../service/command.ts';
@@ -14,7 +14,9 @@ import type { LogEvidence, SlotVote, SlotVotes } from './evidence.ts';
 
 type Check = (evidence: readonly LogEvidence[]) => Broken | null;
 
-/** Those of the invariants that are looked at; the others are about clients, members, or what no small scope reaches. */
+/**
+ * Those of the invariants that are looked at; the others are about clients, members, or what no small scope reaches.
+ */
 export const LOG_PROPERTIES: readonly string[] = [
   'Agreement',
   'Validity',
@@ -104,7 +106,8 @@ export class LogState {
       const voters = votersOf(evidence, this.#votes.bit(vote)).map((node) => `n${node}`);
       return { ...vote, how: `is accepted by ${voters.join(', ')}` };
     });
-    for (const { node, chosen } of evidence) for (const vote of chosen) ways.push({ ...vote, how: `is learned by n${node}` });
+    for (const { node, chosen } of evidence)
+      for (const vote of chosen) ways.push({ ...vote, how: `is learned by n${node}` });
     for (const [at, one] of ways.entries()) {
       const other = ways.find(({ slot, value }, index) => index > at && slot === one.slot && value !== one.value);
       if (other === undefined) continue;
@@ -115,9 +118,13 @@ export class LogState {
   }
 
   #oneValuePerBallot(evidence: readonly LogEvidence[]): Broken | null {
-    const all = this.#votes.of(evidence.reduce((bits, { voteBits, proposalBits }) => bits | voteBits | proposalBits, 0));
+    const all = this.#votes.of(
+      evidence.reduce((bits, { voteBits, proposalBits }) => bits | voteBits | proposalBits, 0),
+    );
     for (const [at, one] of all.entries()) {
-      const other = all.find((vote, index) => index > at && vote.slot === one.slot && sameBallot(vote.ballot, one.ballot));
+      const other = all.find(
+        (vote, index) => index > at && vote.slot === one.slot && sameBallot(vote.ballot, one.ballot),
+      );
       if (other === undefined) continue;
       const [a, b] = [one, other].map(({ ballot, value }) => formatVote(ballot, value));
       return { check: 'OneValuePerBallot', text: `in slot ${one.slot}, there are ${a} and ${b}` };
@@ -140,7 +147,9 @@ export class LogState {
   #isSafe(evidence: readonly LogEvidence[], { slot, ballot, value }: SlotVote): boolean {
     const reports = evidence.flatMap((one) => reportsOf(one, slot, ballot));
     const upTo = (limit: Ballot): NodeId[] => {
-      const nodes = reports.flatMap(({ node, vote }) => (compareBallots(vote?.ballot ?? NO_BALLOT, limit) <= 0 ? [node] : []));
+      const nodes = reports.flatMap(({ node, vote }) =>
+        compareBallots(vote?.ballot ?? NO_BALLOT, limit) <= 0 ? [node] : [],
+      );
       return [...new Set(nodes)];
     };
     if (this.#isQuorum(1, upTo(NO_BALLOT))) return true;
@@ -160,18 +169,26 @@ export class LogState {
           return { check: 'ChosenByQuorum', text: `${learned} by the vote of n${absent}, which had not accepted it` };
         }
         // Told by another, it may have been chosen at another ballot.
-        const is = quorum.length > 0 ? this.#isQuorum(2, quorum) : decided.some((vote) => vote.slot === slot && vote.value === value);
+        const is =
+          quorum.length > 0
+            ? this.#isQuorum(2, quorum)
+            : decided.some((vote) => vote.slot === slot && vote.value === value);
         if (!is) return { check: 'ChosenByQuorum', text: `${learned}, which no quorum had accepted` };
       }
       for (let slot = 1; slot <= upTo; slot++) {
         if (decided.some((vote) => vote.slot === slot)) continue;
-        return { check: 'ChosenByQuorum', text: `n${node} said that all is chosen up to slot ${upTo}, but nothing is in slot ${slot}` };
+        return {
+          check: 'ChosenByQuorum',
+          text: `n${node} said that all is chosen up to slot ${upTo}, but nothing is in slot ${slot}`,
+        };
       }
     }
     return null;
   }
 
-  /** A slot is taken in when it is known, right after the one before it: at the first, or where an earlier go has ended. */
+  /**
+   * A slot is taken in when it is known, right after the one before it: at the first, or where an earlier go has ended.
+   */
   #appliedInOrder(evidence: readonly LogEvidence[]): Broken | null {
     for (const { node, chosen, applied } of evidence) {
       for (const { first, last } of applied) {
@@ -217,10 +234,12 @@ interface Report {
 
 /** What it reported of the slot to the candidate of the ballot. The candidate knows what it has voted for itself. */
 function reportsOf({ node, promises, prepared, votes }: LogEvidence, slot: number, ballot: Ballot): Report[] {
-  const reports = promises.filter((promise) => sameBallot(promise.ballot, ballot) && speaksOf(promise, slot)).map(({ items }): Report => {
-    const item = items.find((one) => one.slot === slot);
-    return { node, vote: item === undefined ? null : { ballot: item.ballot, value: textOf(item.command) } };
-  });
+  const reports = promises
+    .filter((promise) => sameBallot(promise.ballot, ballot) && speaksOf(promise, slot))
+    .map(({ items }): Report => {
+      const item = items.find((one) => one.slot === slot);
+      return { node, vote: item === undefined ? null : { ballot: item.ballot, value: textOf(item.command) } };
+    });
   if (!prepared.some((own) => sameBallot(own, ballot))) return reports;
   const earlier = votes.filter((vote) => vote.slot === slot && compareBallots(vote.ballot, ballot) < 0);
   const highest = earlier.toSorted((a, b) => compareBallots(b.ballot, a.ballot))[0] ?? null;

@@ -2,8 +2,8 @@
  * Multi-Paxos: a log of slots, each of them decided as in single-decree Paxos, with one ballot for all (*The Part-Time
  * Parliament*, section 3.1; van Renesse & Altinbuken, *Paxos Made Moderately Complex*, section 4).
  *
- * Phase 1 is done once per ballot and for all slots: an acceptor has one `maxBal`, and its promise carries its last vote
- * in every slot. Phase 2 is done slot by slot:
+ * Phase 1 is done once per ballot and for all slots: an acceptor has one `maxBal`, and its promise carries its last
+ * vote in every slot. Phase 2 is done slot by slot:
  *
  * - `Phase1a(b)` sends 1a of ballot b;
  * - `Phase1b(a, b)` answers it, if b is higher than a's maxBal, with a's last votes in all slots;
@@ -179,9 +179,9 @@ export function multipaxosSpec(scope: LogScope, changed: Partial<MultiPaxosRules
 }
 
 /**
- * One slot of the log as a state of Paxos. All variables are those of the slot, the 1b messages with what they report of
- * it; but for `maxBal`, which is the highest ballot that the acceptor has promised or has voted at *in this slot*: a vote
- * in another slot raises the acceptor's ballot, and nothing was sent in this slot that would say so.
+ * One slot of the log as a state of Paxos. All variables are those of the slot, the 1b messages with what they report
+ * of it; but for `maxBal`, which is the highest ballot that the acceptor has promised or has voted at *in this slot*: a
+ * vote in another slot raises the acceptor's ballot, and nothing was sent in this slot that would say so.
  */
 function slotOf(scope: LogScope, from: LogLayout, to: PaxosLayout) {
   const { acceptors, values, maxBallot } = scope;
@@ -276,7 +276,8 @@ function slotAgreement(scope: LogScope, { sent2b }: LogLayout) {
 function chosenIn(scope: LogScope, sent2b: LogLayout['sent2b']) {
   const votes = new Int32Array(scope.acceptors);
   return (state: State, slot: number): number => {
-    for (let acceptor = 0; acceptor < scope.acceptors; acceptor++) votes[acceptor] = read(state, sent2b[acceptor]![slot]!);
+    for (let acceptor = 0; acceptor < scope.acceptors; acceptor++)
+      votes[acceptor] = read(state, sent2b[acceptor]![slot]!);
     return chosenValues(scope, votes);
   };
 }
@@ -289,18 +290,22 @@ function inspect(scope: LogScope, layout: LogLayout, state: State): Inspected {
   const { sent1a, promised, reports, sent2a, last, sent2b, maxBal } = layout;
   const ballots = times(scope.maxBallot + 1, (ballot) => ballot);
   const has = (field: Field, ballot: number): boolean => (read(state, field) & (1 << ballot)) !== 0;
-  const told = (fields: readonly Field[]): string => fields.map((field) => nameReport(scope, read(state, field))).join(', ');
+  const told = (fields: readonly Field[]): string =>
+    fields.map((field) => nameReport(scope, read(state, field))).join(', ');
   const chosen = chosenIn(scope, sent2b);
   const msgs = [
     ...ballots.filter((ballot) => has(sent1a, ballot)).map((ballot) => `1a ${ballot}`),
     ...promised.flatMap((field, acceptor) =>
       ballots
         .filter((ballot) => has(field, ballot))
-        .map((ballot) => `1b a${acceptor + 1} ${ballot} ${told(reports[acceptor]![ballot]!)}`)),
+        .map((ballot) => `1b a${acceptor + 1} ${ballot} ${told(reports[acceptor]![ballot]!)}`),
+    ),
     ...sent2a.flatMap((field, slot) => listVotes(scope, read(state, field)).map((vote) => `2a s${slot + 1} ${vote}`)),
     ...sent2b.flatMap((fields, acceptor) =>
       fields.flatMap((field, slot) =>
-        listVotes(scope, read(state, field)).map((vote) => `2b a${acceptor + 1} s${slot + 1} ${vote}`))),
+        listVotes(scope, read(state, field)).map((vote) => `2b a${acceptor + 1} s${slot + 1} ${vote}`),
+      ),
+    ),
   ];
   return {
     maxBal: maxBal.map((field) => read(state, field) - 1),

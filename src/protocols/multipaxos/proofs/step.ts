@@ -1,5 +1,12 @@
 /** The invariants of Multi-Paxos that one server alone can break: what it says now against what it said before. */
-import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
+import {
+  compareBallots,
+  formatBallot,
+  isBallot,
+  NO_BALLOT,
+  sameBallot,
+  type Ballot,
+} from '../../paxos-family/ballot.ts';
 import { textOf } from '../../../service/command.ts';
 import { formatVote } from '../../paxos/machine/messages.ts';
 import type { Accepted, MultiPaxosMessage, Prepare, Promised } from '../machine/messages.ts';
@@ -65,7 +72,10 @@ export class LogStep {
     this.#read(stored);
     if (compareBallots(this.#promised, this.#highest) >= 0) return;
     const left = isBallot(this.#promised) ? `only a promise of ${formatBallot(this.#promised)}` : 'no promise';
-    yield this.#broken('PromisedNeverFalls', `had promised ${formatBallot(this.#highest)}, and restarts with ${left} on its disk`);
+    yield this.#broken(
+      'PromisedNeverFalls',
+      `had promised ${formatBallot(this.#highest)}, and restarts with ${left} on its disk`,
+    );
   }
 
   /** PromisedNeverFalls, while running; P1a, since a vote is cast when it is saved. */
@@ -74,7 +84,10 @@ export class LogStep {
     this.#read(records);
     const after = this.#promised;
     if (compareBallots(after, before) < 0) {
-      yield this.#broken('PromisedNeverFalls', `promised ${formatBallot(after)} after it had promised ${formatBallot(before)}`);
+      yield this.#broken(
+        'PromisedNeverFalls',
+        `promised ${formatBallot(after)} after it had promised ${formatBallot(before)}`,
+      );
     }
     const promised = compareBallots(this.#highest, before) > 0 ? this.#highest : before;
     for (const record of records) {
@@ -99,7 +112,8 @@ export class LogStep {
     if (this.#crashed > 0 && this.#before.prepared.some((known) => sameBallot(known, ballot))) {
       yield this.#broken('BallotsUnique', `prepared ${name} again, which it had prepared before it restarted`);
     }
-    if (ballot.node !== this.#node) yield this.#broken('BallotsUnique', `prepared ${name}, which belongs to n${ballot.node}`);
+    if (ballot.node !== this.#node)
+      yield this.#broken('BallotsUnique', `prepared ${name}, which belongs to n${ballot.node}`);
     if (ballot.round <= this.#round) return;
     yield this.#broken('BallotsUnique', `prepared ${name}, but the highest round on its disk is ${this.#round}`);
   }
@@ -133,7 +147,10 @@ export class LogStep {
     if (this.#cast(slot, ballot) !== undefined) return;
     const name = formatBallot(ballot);
     if (compareBallots(ballot, this.#highest) < 0) {
-      yield this.#broken('P1a', `voted at ${name} in slot ${slot} after it had promised ${formatBallot(this.#highest)}`);
+      yield this.#broken(
+        'P1a',
+        `voted at ${name} in slot ${slot} after it had promised ${formatBallot(this.#highest)}`,
+      );
     }
     yield this.#broken('VoteDurable', `told of its vote at ${name} in slot ${slot}, which it had not saved`);
   }

@@ -1,7 +1,7 @@
 /**
- * The actions of the specification, taken by a cluster that runs: each says whether it could be taken, by the same rules
- * as the search (../spec/actions.ts), and takes it in any case: what has happened has happened. What was there already is
- * a stutter. What is forgotten is not judged.
+ * The actions of the specification, taken by a cluster that runs: each says whether it could be taken, by the same
+ * rules as the search (../spec/actions.ts), and takes it in any case: what has happened has happened. What was there
+ * already is a stutter. What is forgotten is not judged.
  */
 import type { Violation } from '../../../protocol/checker.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
@@ -9,7 +9,18 @@ import { isQuorumMask, type QuorumSystem } from '../../../protocol/quorum.ts';
 import { NO_EVENT, violationOf } from '../../../protocol/violation.ts';
 import { afterPromise, answersFrom, proposesAny, proposesFrom, votesFrom } from '../spec/actions.ts';
 import { LAMPORTS_RULES } from '../spec/rules.ts';
-import { addPrepared, addProposal, lastVote, maxBalOf, nameOfAcceptor, nameOfBallot, nodeOf, NONE, preparedAt, proposalAt } from './state.ts';
+import {
+  addPrepared,
+  addProposal,
+  lastVote,
+  maxBalOf,
+  nameOfAcceptor,
+  nameOfBallot,
+  nodeOf,
+  NONE,
+  preparedAt,
+  proposalAt,
+} from './state.ts';
 import type { Phase1, Phase2, Prepared, Proposal } from './state.ts';
 
 const rules = LAMPORTS_RULES;
@@ -19,15 +30,27 @@ export const checks = [
   { name: 'Phase1a', meaning: 'Every prepare is the action Phase1a of the specification, or says the same again.' },
   {
     name: 'Phase1b',
-    meaning: 'Every promise is the action Phase1b: it answers a prepare of a higher ballot than the acceptor’s, with its last vote.',
+    meaning:
+      'Every promise is the action Phase1b: it answers a prepare of a higher ballot than the acceptor’s, with its last vote.',
   },
   {
     name: 'Phase2a',
-    meaning: 'Every proposal is the action Phase2a: the only one at its ballot, and shown safe by a phase-1 quorum of promises.',
+    meaning:
+      'Every proposal is the action Phase2a: the only one at its ballot, and shown safe by a phase-1 quorum of promises.',
   },
-  { name: 'Phase2b', meaning: 'Every vote is the action Phase2b: for what was proposed, at a ballot not below the acceptor’s.' },
-  { name: 'Stutter', meaning: 'Whatever else happens changes nothing: a restart finds the promises and votes that were there.' },
-  { name: 'Consensus', meaning: 'Every step chooses the first value, by the votes of a phase-2 quorum, or changes nothing of what is chosen.' },
+  {
+    name: 'Phase2b',
+    meaning: 'Every vote is the action Phase2b: for what was proposed, at a ballot not below the acceptor’s.',
+  },
+  {
+    name: 'Stutter',
+    meaning: 'Whatever else happens changes nothing: a restart finds the promises and votes that were there.',
+  },
+  {
+    name: 'Consensus',
+    meaning:
+      'Every step chooses the first value, by the votes of a phase-2 quorum, or changes nothing of what is chosen.',
+  },
 ] as const;
 
 /** How values are compared and written, and what the place is called that they are chosen in. */
@@ -62,8 +85,21 @@ export function phase1a(phase1: Phase1, slot: number, node: NodeId, ballot: numb
  * @param why after a colon
  * @param ofEngine3 what was done, as runs up to engine 3 say it (protocol/engine.ts), if that is another sentence
  */
-export function notStep(check: string, slot: number, done: string, why: string, events: readonly number[], ofEngine3 = done): Violation {
-  return violationOf(check, slot, `${done}, which is not a ${check} step: ${why}`, events, `${ofEngine3}, which is no ${check}: ${why}`);
+export function notStep(
+  check: string,
+  slot: number,
+  done: string,
+  why: string,
+  events: readonly number[],
+  ofEngine3 = done,
+): Violation {
+  return violationOf(
+    check,
+    slot,
+    `${done}, which is not a ${check} step: ${why}`,
+    events,
+    `${ofEngine3}, which is no ${check}: ${why}`,
+  );
 }
 
 function placeOf(place: string, slot: number): string {
@@ -71,7 +107,14 @@ function placeOf(place: string, slot: number): string {
 }
 
 /** Phase1b(a, b): the promise is on its disk. What it reports are its votes, and needs no look. */
-export function phase1b(phase1: Phase1, place: string, slot: number, acceptor: number, ballot: number, seq: number): Violation | null {
+export function phase1b(
+  phase1: Phase1,
+  place: string,
+  slot: number,
+  acceptor: number,
+  ballot: number,
+  seq: number,
+): Violation | null {
   const own = maxBalOf(phase1, acceptor);
   const known = preparedAt(phase1, ballot);
   const { ballot: before, seq: since } = own;
@@ -92,9 +135,9 @@ export function phase1b(phase1: Phase1, place: string, slot: number, acceptor: n
 }
 
 /**
- * Phase1b(a, b) of a log, when its votes have brought the acceptor to b before the prepare came. In the slots in which it
- * has not voted at b, its maxBal is lower still, as no message there says otherwise; in the others b has its 2a already,
- * and nothing follows from a 1b.
+ * Phase1b(a, b) of a log, when its votes have brought the acceptor to b before the prepare came. In the slots in which
+ * it has not voted at b, its maxBal is lower still, as no message there says otherwise; in the others b has its 2a
+ * already, and nothing follows from a 1b.
  */
 export function lateAnswer(phase1: Phase1, acceptor: number, ballot: number, seq: number): void {
   const known = maxBalOf(phase1, acceptor).ballot === ballot ? preparedAt(phase1, ballot) : null;
@@ -104,7 +147,14 @@ export function lateAnswer(phase1: Phase1, acceptor: number, ballot: number, seq
 }
 
 /** A 1b is sent: one that is there since it was saved. */
-export function sent1b(phase1: Phase1, place: string, slot: number, acceptor: number, ballot: number, seq: number): Violation | null {
+export function sent1b(
+  phase1: Phase1,
+  place: string,
+  slot: number,
+  acceptor: number,
+  ballot: number,
+  seq: number,
+): Violation | null {
   if (preparedAt(phase1, ballot)?.acceptors.includes(acceptor) === true || ballot <= phase1.forgotten) return null;
   const own = maxBalOf(phase1, acceptor);
   const [name, promise] = [nameOfAcceptor(acceptor), `a promise of ${nameOfBallot(ballot)}${placeOf(place, slot)}`];
@@ -129,7 +179,10 @@ export function phase2a<Value>(
   if (first !== null && first.seq !== NO_EVENT) {
     if (rules.proposesOnce && !isSame(language, first.value, value)) {
       const name = nameProposal(language, slot, node, ballot, value);
-      return notStep('Phase2a', slot, name, `${language.text(first.value)} was proposed at that ballot`, [first.seq, seq]);
+      return notStep('Phase2a', slot, name, `${language.text(first.value)} was proposed at that ballot`, [
+        first.seq,
+        seq,
+      ]);
     }
     return null;
   }
@@ -138,14 +191,21 @@ export function phase2a<Value>(
   const promised = preparedAt(phase1, ballot);
   if (promised === null && ballot <= phase1.forgotten) return null;
   if (promised !== null && showsSafe(language, promised, phase2, value, quorum, electorate)) return null;
-  const reports = promised === null ? [] : promised.acceptors.map((acceptor) => nameReport(language, phase2, acceptor, ballot));
+  const reports =
+    promised === null ? [] : promised.acceptors.map((acceptor) => nameReport(language, phase2, acceptor, ballot));
   const name = nameProposal(language, slot, node, ballot, value);
   const shown = reports.length > 0 ? reports.join(', ') : 'none';
   const why = `no phase-1 quorum shows that it is safe; the promises of ${nameOfBallot(ballot)}: ${shown}`;
   return notStep('Phase2a', slot, name, why, [...(promised?.seqs ?? []), seq]);
 }
 
-function nameProposal<Value>(language: Language<Value>, slot: number, node: NodeId, ballot: number, value: Value): string {
+function nameProposal<Value>(
+  language: Language<Value>,
+  slot: number,
+  node: NodeId,
+  ballot: number,
+  value: Value,
+): string {
   return `n${node} proposed ${nameVote(language, ballot, value)} in ${language.place} ${slot}`;
 }
 
@@ -155,8 +215,8 @@ function nameReport<Value>(language: Language<Value>, phase2: Phase2<Value>, acc
 }
 
 /**
- * `ShowsSafeAt`: of all quorums whose highest report is of the same ballot, it is enough to look at the largest set: what a
- * smaller one shows, that shows as well.
+ * `ShowsSafeAt`: of all quorums whose highest report is of the same ballot, it is enough to look at the largest set:
+ * what a smaller one shows, that shows as well.
  */
 export function showsSafe<Value>(
   language: Language<Value>,
@@ -188,7 +248,9 @@ export function showsSafe<Value>(
     const set = reports.reduce((all, one, i) => (isIn(one) ? all | reporters[i]! : all), silent);
     if (!isQuorumMask(quorum, 1, electorate.nodes, set)) return false;
     if (proposesAny(rules, highest)) return true;
-    return reports.some((one) => isIn(one) && one.ballot >= proposesFrom(rules, highest) && isSame(language, one.value, value));
+    return reports.some(
+      (one) => isIn(one) && one.ballot >= proposesFrom(rules, highest) && isSame(language, one.value, value),
+    );
   });
 }
 
@@ -217,16 +279,27 @@ export function phase2b<Value>(
     vote.acceptors.push(acceptor);
     vote.seqs.push(seq);
   }
-  if (isProposed && ballot >= votesFrom(rules, before)) return choose(language, phase2, slot, vote, quorum, electorate, seq);
+  if (isProposed && ballot >= votesFrom(rules, before))
+    return choose(language, phase2, slot, vote, quorum, electorate, seq);
   const name = `${nameOfAcceptor(acceptor)} voted for ${nameVote(language, ballot, value)} in ${language.place} ${slot}`;
   if (isProposed) return notStep('Phase2b', slot, name, `its maxBal was ${nameOfBallot(before)}`, [since, seq]);
-  const other = first === null || first.seq === NO_EVENT ? 'no 2a of that ballot was sent' : `the 2a of that ballot is for ${language.text(first.value)}`;
+  const other =
+    first === null || first.seq === NO_EVENT
+      ? 'no 2a of that ballot was sent'
+      : `the 2a of that ballot is for ${language.text(first.value)}`;
   return notStep('Phase2b', slot, name, other, [first?.seq ?? NO_EVENT, seq]);
 }
 
 /** What was voted for without having been proposed. */
-function votedFor<Value>(language: Language<Value>, phase2: Phase2<Value>, ballot: number, value: Value): Proposal<Value> {
-  const known = phase2.proposals.find((one) => one.ballot === ballot && one.seq === NO_EVENT && isSame(language, one.value, value));
+function votedFor<Value>(
+  language: Language<Value>,
+  phase2: Phase2<Value>,
+  ballot: number,
+  value: Value,
+): Proposal<Value> {
+  const known = phase2.proposals.find(
+    (one) => one.ballot === ballot && one.seq === NO_EVENT && isSame(language, one.value, value),
+  );
   return known ?? addProposal(phase2, ballot, value, NO_EVENT);
 }
 
@@ -249,10 +322,19 @@ export function sent2b<Value>(
   const vote = told === null ? nameOfBallot(ballot) : nameVote(language, ballot, told);
   const saved = last === null ? 'no vote' : nameVote(language, last.ballot, last.value);
   const [name, place] = [nameOfAcceptor(acceptor), `${vote} in ${language.place} ${slot}`];
-  const [why, ofEngine3] = [`the last vote on its disk there is ${saved}`, `its last vote there, as saved, is ${saved}`];
+  const [why, ofEngine3] = [
+    `the last vote on its disk there is ${saved}`,
+    `its last vote there, as saved, is ${saved}`,
+  ];
   const events = [last?.seqs[last.acceptors.indexOf(acceptor)] ?? NO_EVENT, seq];
   const text = `${name} announced a vote at ${place}, which is not a Phase2b step: ${why}`;
-  return violationOf('Phase2b', slot, text, events, `${name} told of a vote at ${place}, which is no Phase2b: ${ofEngine3}`);
+  return violationOf(
+    'Phase2b',
+    slot,
+    text,
+    events,
+    `${name} told of a vote at ${place}, which is no Phase2b: ${ofEngine3}`,
+  );
 }
 
 /** Whether the vote makes its value chosen; and that it is the only one (the module `Consensus`). */
@@ -276,14 +358,19 @@ function choose<Value>(
     phase2.chosen = { ...vote, acceptors: vote.acceptors.slice(), seqs: vote.seqs.slice() };
     return null;
   }
-  const [before, now] = [chosen, vote].map((one) => `${nameVote(language, one.ballot, one.value)} by ${one.acceptors.map(nameOfAcceptor).join(', ')}`);
+  const [before, now] = [chosen, vote].map(
+    (one) => `${nameVote(language, one.ballot, one.value)} by ${one.acceptors.map(nameOfAcceptor).join(', ')}`,
+  );
   const place = `in ${language.place} ${slot}`;
   const text = `a second value is chosen ${place}, which is not a step of Consensus: ${now}, after ${before}`;
   const ofEngine3 = `${place} a second value is chosen, which is no step of Consensus: ${now}, after ${before}`;
   return violationOf('Consensus', slot, text, [...chosen.seqs, ...vote.seqs, seq], ofEngine3);
 }
 
-/** Whether a promise of the acceptor reports its last vote below the ballot; or, sent again, what it has voted for at it. */
+/**
+ * Whether a promise of the acceptor reports its last vote below the ballot; or, sent again, what it has voted for at
+ * it.
+ */
 export function isTrueReport<Value>(
   language: Language<Value>,
   phase2: Phase2<Value>,
@@ -310,7 +397,10 @@ export function falseReport<Value>(
 ): Violation {
   const last = lastVote(phase2, acceptor, ballot);
   const told = value === null ? 'no vote' : nameVote(language, reported, value);
-  const cast = last === null ? 'it has cast none below that ballot' : `its last vote is ${nameVote(language, last.ballot, last.value)}`;
+  const cast =
+    last === null
+      ? 'it has cast none below that ballot'
+      : `its last vote is ${nameVote(language, last.ballot, last.value)}`;
   const name = `${nameOfAcceptor(acceptor)} promised ${nameOfBallot(ballot)} and reported ${told} in ${language.place} ${slot}`;
   return notStep('Phase1b', slot, name, cast, [last?.seqs[last.acceptors.indexOf(acceptor)] ?? NO_EVENT, seq]);
 }

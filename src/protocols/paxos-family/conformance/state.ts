@@ -1,10 +1,10 @@
 /**
- * The variables of Paxos as they are known of a cluster that runs: `maxBal` by acceptor, and the messages that were ever
- * sent. Ballots are numbers, in their order. An acceptor is a server with the disk it has, as one number.
+ * The variables of Paxos as they are known of a cluster that runs: `maxBal` by acceptor, and the messages that were
+ * ever sent. Ballots are numbers, in their order. An acceptor is a server with the disk it has, as one number.
  *
- * `maxVBal` and `maxVal` are not kept beside the votes: the last vote of an acceptor is the highest that it has cast, as
- * the search of the specification shows (*LastVote*). So what it reports with a promise is its highest vote below that
- * ballot, and need not be copied when it promises.
+ * `maxVBal` and `maxVal` are not kept beside the votes: the last vote of an acceptor is the highest that it has cast,
+ * as the search of the specification shows (*LastVote*). So what it reports with a promise is its highest vote below
+ * that ballot, and need not be copied when it promises.
  */
 import { isBallot } from '../ballot.ts';
 import type { Ballot } from '../ballot.ts';
@@ -74,7 +74,9 @@ interface MaxBal {
 
 /** Phase 1: of one instance of Paxos, or of all slots of a log. */
 export interface Phase1 {
-  /** By acceptor, in the order in which they were first heard of: a few, for which a list is much smaller than a map. */
+  /**
+   * By acceptor, in the order in which they were first heard of: a few, for which a list is much smaller than a map.
+   */
   readonly maxBal: MaxBal[];
   readonly prepared: Prepared[];
   /** Of ballots up to this one the messages may be forgotten. */

@@ -13,7 +13,11 @@ export function attemptOf(cluster: Cluster, slot: SlotView): Attempt | null {
   if (phase === 'waiting') return { ...fact, text: 'waits before it tries again' };
   const count = tallyOf(cluster, proposing);
   const text = tallyText(count, phase);
-  return { ...fact, text: phase === 'prepare' ? `has ${text}` : `has ${text} for "${value ?? wanted}"`, tally: { ...count, text } };
+  return {
+    ...fact,
+    text: phase === 'prepare' ? `has ${text}` : `has ${text} for "${value ?? wanted}"`,
+    tally: { ...count, text },
+  };
 }
 
 /** How many have answered in the phase of now, and how many it takes. `goal` 0: no quorum is left. */
@@ -25,7 +29,10 @@ export function tallyOf({ config, voters }: Cluster, { phase, promises, accepts 
   const system = quorumsIn(config);
   const missing = missingFor(system, number, voters, answered);
   if (missing === null) return { have: answered.length, goal: 0 };
-  const goal = missing.length > 0 ? answered.length + missing.length : (smallestQuorum(system, number, voters, answered)?.length ?? answered.length);
+  const goal =
+    missing.length > 0
+      ? answered.length + missing.length
+      : (smallestQuorum(system, number, voters, answered)?.length ?? answered.length);
   return { have: Math.min(answered.length, goal), goal };
 }
 

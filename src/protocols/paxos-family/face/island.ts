@@ -2,7 +2,14 @@
 import { compareBallots } from '../ballot.ts';
 import type { Cluster, IslandStatus, Server } from '../../../protocol/face.ts';
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
-import { isQuorum, majorityOf, quorumsIn, smallestQuorum, type Phase, type QuorumSystem } from '../../../protocol/quorum.ts';
+import {
+  isQuorum,
+  majorityOf,
+  quorumsIn,
+  smallestQuorum,
+  type Phase,
+  type QuorumSystem,
+} from '../../../protocol/quorum.ts';
 import type { PaxosReplica, PaxosSlot } from '../view.ts';
 
 /** Proposers that were each overtaken so often in one slot are in a duel. */
@@ -11,16 +18,29 @@ const DUEL_FROM = 2;
 export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStatus {
   const { config, voters: all } = cluster;
   const here = cluster.servers.filter(({ node, up }) => up && nodes.includes(node));
-  const acceptors = here.filter(({ node, view }) => all.includes(node) && (view?.replica?.standing ?? 'member') === 'member');
+  const acceptors = here.filter(
+    ({ node, view }) => all.includes(node) && (view?.replica?.standing ?? 'member') === 'member',
+  );
   const voters = acceptors.filter(({ answers }) => answers);
   const proposers = here.filter(({ roles, answers }) => answers && roles.includes('proposer'));
   const able = abilitiesOf(cluster, voters, proposers, false);
   const [phase1, phase2] = neededOf(quorumsIn(config), all);
   const isCounted = ['majority', 'counted'].includes(quorumsIn(config).type);
   // A leader has phase 1 behind it.
-  const goal = voters.length < phase2 && proposers.some(({ leads }) => leads !== null) ? phase2 : Math.max(phase1, phase2);
+  const goal =
+    voters.length < phase2 && proposers.some(({ leads }) => leads !== null) ? phase2 : Math.max(phase1, phase2);
   const isLossy = () => isAble(abilitiesOf(cluster, voters, proposers, true));
-  const frozen = () => (isAble(abilitiesOf(cluster, acceptors, here.filter(({ roles }) => roles.includes('proposer')), false)) ? acceptors.length - voters.length : 0);
+  const frozen = () =>
+    isAble(
+      abilitiesOf(
+        cluster,
+        acceptors,
+        here.filter(({ roles }) => roles.includes('proposer')),
+        false,
+      ),
+    )
+      ? acceptors.length - voters.length
+      : 0;
   return {
     strength: voters.length,
     able: isAble(able),
@@ -35,7 +55,10 @@ export function islandOf(cluster: Cluster, nodes: readonly NodeId[]): IslandStat
 
 /** How many acceptors the smallest quorum of each phase has. */
 function neededOf(system: QuorumSystem, acceptors: readonly NodeId[]): readonly [number, number] {
-  const least = (phase: Phase): number => (system.type === 'majority' ? majorityOf(acceptors.length) : (smallestQuorum(system, phase, acceptors, acceptors)?.length ?? 0));
+  const least = (phase: Phase): number =>
+    system.type === 'majority'
+      ? majorityOf(acceptors.length)
+      : (smallestQuorum(system, phase, acceptors, acceptors)?.length ?? 0);
   return [least(1), least(2)];
 }
 
@@ -50,11 +73,29 @@ interface Abilities {
   readonly leader: NodeId | null;
 }
 
-function abilitiesOf(cluster: Cluster, voters: readonly Server[], proposers: readonly Server[], lossless: boolean): Abilities {
+function abilitiesOf(
+  cluster: Cluster,
+  voters: readonly Server[],
+  proposers: readonly Server[],
+  lossless: boolean,
+): Abilities {
   const system = quorumsIn(cluster.config);
-  const has = (phase: Phase, present: readonly Server[]) => isQuorum(system, phase, cluster.voters, present.map(({ node }) => node));
+  const has = (phase: Phase, present: readonly Server[]) =>
+    isQuorum(
+      system,
+      phase,
+      cluster.voters,
+      present.map(({ node }) => node),
+    );
   const heardOf = (from: Server) => voters.filter((to) => cluster.reaches(from.node, to.node, lossless));
-  const leader = proposers.find((from) => from.leads !== null && has(2, heardOf(from).filter((to) => follows(to, from))));
+  const leader = proposers.find(
+    (from) =>
+      from.leads !== null &&
+      has(
+        2,
+        heardOf(from).filter((to) => follows(to, from)),
+      ),
+  );
   return {
     phase1: has(1, voters),
     phase2: has(2, voters),
@@ -62,7 +103,12 @@ function abilitiesOf(cluster: Cluster, voters: readonly Server[], proposers: rea
     // A promise has to come back; a vote counts even if nobody hears of it.
     joined: proposers.some((from) => {
       const heard = heardOf(from);
-      return has(1, heard.filter((to) => cluster.reaches(to.node, from.node, lossless))) && has(2, heard);
+      return (
+        has(
+          1,
+          heard.filter((to) => cluster.reaches(to.node, from.node, lossless)),
+        ) && has(2, heard)
+      );
     }),
     leader: leader?.node ?? null,
   };
@@ -83,7 +129,10 @@ function ableText(cluster: Cluster, { phase1, leader }: Abilities, proposers: re
   return isDuel(cluster, proposers) ? 'proposers keep overtaking each other' : 'can choose';
 }
 
-/** @param frozen how many acceptors are, if it could choose with them; `withoutLoss`: whether it could choose if packets arrived */
+/**
+ * @param frozen how many acceptors are, if it could choose with them; `withoutLoss`: whether it could choose if packets
+ *   arrived
+ */
 function unableText({ phase1, phase2, proposer }: Abilities, frozen: number, withoutLoss: () => boolean): string {
   if (frozen > 0 && !(phase1 && phase2)) return `cannot choose: ${frozen} frozen`;
   if (!phase2) return phase1 ? 'phase 1 only' : 'cannot choose';
@@ -103,6 +152,8 @@ function isDuel({ isChosen }: Cluster, proposers: readonly Server[]): boolean {
   };
   return proposers.some(({ view }) => {
     if (view?.replica !== undefined) return isSecond(0, (view.replica as PaxosReplica).overtaken);
-    return ((view?.slots ?? []) as readonly PaxosSlot[]).some(({ slot, proposing }) => !isChosen(slot) && isSecond(slot, proposing?.overtaken));
+    return ((view?.slots ?? []) as readonly PaxosSlot[]).some(
+      ({ slot, proposing }) => !isChosen(slot) && isSecond(slot, proposing?.overtaken),
+    );
   });
 }

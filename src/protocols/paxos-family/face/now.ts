@@ -29,14 +29,24 @@ export function wishOf(cluster: Cluster, slot: SlotView): Wish | null {
   const { have, goal } = tallyOf(cluster, proposing);
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
-  const wish = { value: wanted, instead, bound: binding && { node: binding.node, of: binding.accepted.ballot.node }, have, goal };
+  const wish = {
+    value: wanted,
+    instead,
+    bound: binding && { node: binding.node, of: binding.accepted.ballot.node },
+    have,
+    goal,
+  };
   if (phase !== 'waiting' && instead !== null) {
     const brief = reasonFor(instead, binding, proposing.reported);
     return { ...wish, text: `because ${brief}`, brief };
   }
   const text = phase === 'waiting' ? 'waits to retry' : tallyText({ have, goal }, phase);
-  const isBehind = phase === 'accept' && (cluster.isChosen(slot.slot) || votesCast(cluster, slot.slot, proposing).length > proposing.accepts.length);
-  return isBehind ? { ...wish, text: `heard ${text}`, brief: `heard ${have} of ${goal}` } : { ...wish, text, brief: text };
+  const isBehind =
+    phase === 'accept' &&
+    (cluster.isChosen(slot.slot) || votesCast(cluster, slot.slot, proposing).length > proposing.accepts.length);
+  return isBehind
+    ? { ...wish, text: `heard ${text}`, brief: `heard ${have} of ${goal}` }
+    : { ...wish, text, brief: text };
 }
 
 /** Who has voted at its ballot, whether it has heard of that or not. */
@@ -50,7 +60,8 @@ function votesCast({ servers }: Cluster, slot: number, { ballot, accepts }: Prop
 /** The vote that forces a value on a proposer, with its voter as long as that still has it. */
 function reasonFor(value: string, binding: Binding | null, reported: Ballot | undefined): string {
   const isLong = value.length > REPEATED_MAX;
-  if (binding !== null) return `${nameOf(binding.node)} voted ${isLong ? 'so' : value} at ${formatBallot(binding.accepted.ballot)}`;
+  if (binding !== null)
+    return `${nameOf(binding.node)} voted ${isLong ? 'so' : value} at ${formatBallot(binding.accepted.ballot)}`;
   return `${isLong ? 'that' : value} ${reported === undefined ? 'may be chosen' : `had a vote at ${formatBallot(reported)}`}`;
 }
 
@@ -64,7 +75,13 @@ function bindingVote({ servers }: Cluster, slot: number, { ballot, value, promis
   let bound: Binding | null = null;
   for (const { node, view } of servers) {
     const accepted = slotIn(view, slot)?.accepted ?? null;
-    if (accepted === null || accepted.value !== value || !promises.includes(node) || compareBallots(accepted.ballot, ballot) >= 0) continue;
+    if (
+      accepted === null ||
+      accepted.value !== value ||
+      !promises.includes(node) ||
+      compareBallots(accepted.ballot, ballot) >= 0
+    )
+      continue;
     if (bound === null || compareBallots(accepted.ballot, bound.accepted.ballot) > 0) bound = { node, accepted };
   }
   return bound;
@@ -79,7 +96,10 @@ const prepare = ({ ballot }: Asked): string => `asks for promises at ballot ${fo
 
 /** In a log each slot has an accept of its own: only the election is told. */
 export const logDeeds = { prepare };
-export const deeds = { prepare, accept: ({ ballot, value }: Asked): string => `asks for votes for ${value} at ${formatBallot(ballot)}` };
+export const deeds = {
+  prepare,
+  accept: ({ ballot, value }: Asked): string => `asks for votes for ${value} at ${formatBallot(ballot)}`,
+};
 
 /** What happens in an instance in which nothing is chosen. */
 export function nowOf(cluster: Cluster, slot: number): Headline | null {
@@ -89,26 +109,39 @@ export function nowOf(cluster: Cluster, slot: number): Headline | null {
   });
   const duellists = attempts.filter(({ proposing }) => (proposing.overtaken ?? 0) >= DUEL_FROM);
   if (duellists.length > 1) return duelOf(duellists);
-  const [first] = attempts.sort((a, b) => nearness[b.proposing.phase] - nearness[a.proposing.phase] || compareBallots(b.proposing.ballot, a.proposing.ballot));
+  const [first] = attempts.sort(
+    (a, b) =>
+      nearness[b.proposing.phase] - nearness[a.proposing.phase] ||
+      compareBallots(b.proposing.ballot, a.proposing.ballot),
+  );
   return first === undefined ? frozenLine(cluster, slot) : attemptLine(cluster, slot, first);
 }
 
 function frozenLine({ servers }: Cluster, slot: number): Headline | null {
   for (const { node, up, view } of servers) {
     const wanted = up ? slotIn(view, slot)?.proposing?.wanted : undefined;
-    if (wanted !== undefined) return { text: `${nameOf(node)} wants ${wanted}, but is frozen.`, why: 'Until it thaws, it hears no answer and sends nothing.' };
+    if (wanted !== undefined)
+      return {
+        text: `${nameOf(node)} wants ${wanted}, but is frozen.`,
+        why: 'Until it thaws, it hears no answer and sends nothing.',
+      };
   }
   return null;
 }
 
 /** What is said of a log in which servers keep taking the lead from each other; `null`: they do not. */
 export function logDuel({ servers }: Cluster): Headline | null {
-  const duellists = servers.filter(({ answers, view }) => answers && ((view?.replica as PaxosReplica | undefined)?.overtaken ?? 0) >= DUEL_FROM);
+  const duellists = servers.filter(
+    ({ answers, view }) => answers && ((view?.replica as PaxosReplica | undefined)?.overtaken ?? 0) >= DUEL_FROM,
+  );
   return duellists.length > 1 ? duelOf(duellists) : null;
 }
 
 function duelOf(duellists: readonly { readonly node: NodeId }[]): Headline {
-  return { text: `${nodeList(duellists.map(({ node }) => node))} keep overtaking each other.`, why: 'Each new ballot makes the votes for the one before it too late.' };
+  return {
+    text: `${nodeList(duellists.map(({ node }) => node))} keep overtaking each other.`,
+    why: 'Each new ballot makes the votes for the one before it too late.',
+  };
 }
 
 function attemptLine(cluster: Cluster, slot: number, { node, proposing }: Attempt): Headline {
@@ -118,13 +151,30 @@ function attemptLine(cluster: Cluster, slot: number, { node, proposing }: Attemp
   const accepts = votesCast(cluster, slot, proposing);
   const { have, goal } = tallyOf(cluster, { ...proposing, accepts });
   const at = formatBallot(ballot);
-  if (phase === 'waiting') return { text: `${name} waits before it tries again.`, why: 'Another proposer came between, with a higher ballot.' };
-  if (phase === 'prepare') return { text: `${name} wants ${wanted}.`, why: `It asks for promises at ballot ${at}, and has ${tallyText({ have, goal }, phase)}.` };
+  if (phase === 'waiting')
+    return {
+      text: `${name} waits before it tries again.`,
+      why: 'Another proposer came between, with a higher ballot.',
+    };
+  if (phase === 'prepare')
+    return {
+      text: `${name} wants ${wanted}.`,
+      why: `It asks for promises at ballot ${at}, and has ${tallyText({ have, goal }, phase)}.`,
+    };
   const left = goal - have;
-  const text = left > 0 ? `${name} needs ${numbers[left] ?? left} more vote${left === 1 ? '' : 's'}.` : `${name} asks for votes.`;
+  const text =
+    left > 0 ? `${name} needs ${numbers[left] ?? left} more vote${left === 1 ? '' : 's'}.` : `${name} asks for votes.`;
   const asks = value === null || value === wanted ? '' : `It wanted ${wanted}, but must ask for ${value}. `;
-  const who = accepts.length === 0 ? 'Nobody has' : accepts.length > 3 ? `${accepts.length} nodes have` : `${nodeList(accepts)} ${accepts.length === 1 ? 'has' : 'have'}`;
-  return { text, why: `${asks}${who} voted for ${asks === '' ? wanted : 'it'} at ${at}. Of ${cluster.voters.length}, ${goal} are enough.` };
+  const who =
+    accepts.length === 0
+      ? 'Nobody has'
+      : accepts.length > 3
+        ? `${accepts.length} nodes have`
+        : `${nodeList(accepts)} ${accepts.length === 1 ? 'has' : 'have'}`;
+  return {
+    text,
+    why: `${asks}${who} voted for ${asks === '' ? wanted : 'it'} at ${at}. Of ${cluster.voters.length}, ${goal} are enough.`,
+  };
 }
 
 function slotIn(view: Server['view'], slot: number): PaxosSlot | undefined {

@@ -30,7 +30,8 @@ export function explain(text: string, slotMeaning: (slot: number) => string): Ex
   let from = 0;
   for (const { 0: whole, 1: round, 2: node, 3: slot, index } of text.matchAll(SPOKEN)) {
     if (index > from) found.push({ text: text.slice(from, index), meaning: undefined });
-    const meaning = slot === undefined ? rankOf({ round: Number(round), node: Number(node) }).meaning : slotMeaning(Number(slot));
+    const meaning =
+      slot === undefined ? rankOf({ round: Number(round), node: Number(node) }).meaning : slotMeaning(Number(slot));
     found.push({ text: whole, meaning });
     from = index + whole.length;
   }

@@ -5,7 +5,8 @@ import type { SlotView } from '../../../protocol/protocol.ts';
 import type { PaxosSlot, Role } from '../view.ts';
 import { rankOf } from './ranks.ts';
 
-export const BALLOTS = 'A ballot numbers an attempt: 2.1 is round 2 of n1. A node that has promised one refuses all lower ones.';
+export const BALLOTS =
+  'A ballot numbers an attempt: 2.1 is round 2 of n1. A node that has promised one refuses all lower ones.';
 
 export const words: Words = {
   chosen: 'chosen',
@@ -21,7 +22,11 @@ export const words: Words = {
 
 export const roles: Readonly<Record<Role, RoleWords>> = {
   proposer: { letter: 'P', deed: 'proposes values', meaning: 'Proposer: asks the acceptors to choose a value.' },
-  acceptor: { letter: 'A', deed: 'votes', meaning: 'Acceptor: promises ballots and votes for values. A quorum of votes chooses a value.' },
+  acceptor: {
+    letter: 'A',
+    deed: 'votes',
+    meaning: 'Acceptor: promises ballots and votes for values. A quorum of votes chooses a value.',
+  },
   learner: { letter: 'L', deed: 'learns what is chosen', meaning: 'Learner: finds out which value is chosen.' },
 };
 

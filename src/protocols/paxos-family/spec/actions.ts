@@ -1,7 +1,8 @@
 /**
  * When the actions of Paxos can be taken, and what they do to an acceptor: said once, for the specifications, which are
  * searched, and for the implementation, which is held against them while it runs (../conformance). Ballots are numbers
- * here, in their order; −1 is none. Which messages were sent, and what makes a quorum, each of the two knows in its way.
+ * here, in their order; −1 is none. Which messages were sent, and what makes a quorum, each of the two knows in its
+ * way.
  */
 import type { PaxosRules } from './rules.ts';
 
@@ -12,16 +13,24 @@ export function answersFrom({ answers }: Pick<PaxosRules, 'answers'>, maxBal: nu
 }
 
 /** Phase1b(a, b): its maxBal afterwards. */
-export function afterPromise({ recordsPromise }: Pick<PaxosRules, 'recordsPromise'>, maxBal: number, ballot: number): number {
+export function afterPromise(
+  { recordsPromise }: Pick<PaxosRules, 'recordsPromise'>,
+  maxBal: number,
+  ballot: number,
+): number {
   return recordsPromise ? ballot : maxBal;
 }
 
-/** Phase2b(a, b, v): the lowest ballot, of those with a 2a, that an acceptor votes at. Its maxBal is that ballot then. */
+/**
+ * Phase2b(a, b, v): the lowest ballot, of those with a 2a, that an acceptor votes at. Its maxBal is that ballot then.
+ */
 export function votesFrom({ keepsPromise }: Pick<PaxosRules, 'keepsPromise'>, maxBal: number): number {
   return keepsPromise ? Math.max(0, maxBal) : 0;
 }
 
-/** Phase2a(b, v): whether it can be taken for any v, by the highest ballot at which a quorum of promises reports a vote. */
+/**
+ * Phase2a(b, v): whether it can be taken for any v, by the highest ballot at which a quorum of promises reports a vote.
+ */
 export function proposesAny({ proposes }: Pick<PaxosRules, 'proposes'>, highest: number): boolean {
   return highest < 0 || proposes === 'its own';
 }

@@ -1,8 +1,15 @@
 /**
- * Consensus, the most abstract of the specifications (Lamport, the TLA+ module `Consensus`): there is nothing but the set
- * of values that are chosen, at first none, and the one thing that can happen is that the first is chosen.
+ * Consensus, the most abstract of the specifications (Lamport, the TLA+ module `Consensus`): there is nothing but the
+ * set of values that are chosen, at first none, and the one thing that can happen is that the first is chosen.
  */
-import { bitsOf, countBits, ScopeError, type Sink, type Specification, type State } from '../../../protocol/specification.ts';
+import {
+  bitsOf,
+  countBits,
+  ScopeError,
+  type Sink,
+  type Specification,
+  type State,
+} from '../../../protocol/specification.ts';
 
 const VALUES_MAX = 30;
 

@@ -15,7 +15,11 @@ export function scopeOf({ voters, values, rankMax, quorums }: SpecScope): Scope 
 }
 
 /** @param more what is said before the quorums */
-export function describeScope({ voters, values, rankMax }: SpecScope, system: QuorumSystem, ...more: readonly string[]): readonly string[] {
+export function describeScope(
+  { voters, values, rankMax }: SpecScope,
+  system: QuorumSystem,
+  ...more: readonly string[]
+): readonly string[] {
   const nodes = Array.from({ length: voters }, (_, index) => index + 1);
   return [
     plural(voters, 'acceptor'),
@@ -31,15 +35,36 @@ export const withBallots: Pick<SpecKit, 'voter' | 'sizes' | 'check' | 'describe'
   voter: 'acceptor',
   sizes: {
     voters: { name: 'acceptors', usual: 3, min: 1, max: 8, help: () => '1 to 8; by default 3' },
-    values: { name: 'values', usual: 2, min: 1, max: 30, help: () => 'by default 2; values times ballots can be up to 30' },
-    rankMax: { name: 'max-ballot', usual: 1, min: 0, max: 29, help: () => 'the highest ballot; the lowest is 0; by default 1' },
+    values: {
+      name: 'values',
+      usual: 2,
+      min: 1,
+      max: 30,
+      help: () => 'by default 2; values times ballots can be up to 30',
+    },
+    rankMax: {
+      name: 'max-ballot',
+      usual: 1,
+      min: 0,
+      max: 29,
+      help: () => 'the highest ballot; the lowest is 0; by default 1',
+    },
   },
   check: (scope) => checkScope(scopeOf(scope)),
   describe: describeScope,
 };
 
-export const paxosSpecKit: SpecKit<PaxosRules> = { ...withBallots, mutants: paxosMutants, build: (scope, rules) => paxosSpec(scopeOf(scope), rules) };
+export const paxosSpecKit: SpecKit<PaxosRules> = {
+  ...withBallots,
+  mutants: paxosMutants,
+  build: (scope, rules) => paxosSpec(scopeOf(scope), rules),
+};
 
 export const votingSpecKit: SpecKit = { ...withBallots, mutants: [], build: (scope) => votingSpec(scopeOf(scope)) };
 
-export const consensusSpecKit: SpecKit = { ...withBallots, mutants: [], describe: ({ values }) => [plural(values, 'value')], build: consensusSpec };
+export const consensusSpecKit: SpecKit = {
+  ...withBallots,
+  mutants: [],
+  describe: ({ values }) => [plural(values, 'value')],
+  build: consensusSpec,
+};

@@ -12,7 +12,12 @@ export const paxosMutants: readonly SpecMutant<PaxosRules>[] = [
     rules: {},
     quorums: (scope) => ({ phase1: singles(scope), phase2: singles(scope) }),
   },
-  { name: 'ballot-reused', meaning: 'Two values are proposed at one ballot.', broken: true, rules: { proposesOnce: false } },
+  {
+    name: 'ballot-reused',
+    meaning: 'Two values are proposed at one ballot.',
+    broken: true,
+    rules: { proposesOnce: false },
+  },
   {
     name: 'older-promise-counted',
     meaning: 'A promise of a lower ballot counts for a higher one.',
@@ -31,7 +36,12 @@ export const paxosMutants: readonly SpecMutant<PaxosRules>[] = [
     broken: true,
     rules: { keepsPromise: false },
   },
-  { name: 'promise-not-stored', meaning: 'An acceptor forgets what it promised.', broken: true, rules: { recordsPromise: false } },
+  {
+    name: 'promise-not-stored',
+    meaning: 'An acceptor forgets what it promised.',
+    broken: true,
+    rules: { recordsPromise: false },
+  },
   { name: 'vote-not-stored', meaning: 'An acceptor forgets its vote.', broken: true, rules: { recordsVote: false } },
   {
     name: 'lower-prepare-answered',

@@ -1,6 +1,6 @@
 /**
- * What is true in every state of Paxos, and why Agreement is: the module's own invariant, message by message, and what its
- * mapping to Voting says of the votes.
+ * What is true in every state of Paxos, and why Agreement is: the module's own invariant, message by message, and what
+ * its mapping to Voting says of the votes.
  */
 import { read } from '../../../protocol/layout.ts';
 import { votingOf, type PaxosLayout } from './paxos-layout.ts';
@@ -20,7 +20,9 @@ export function paxosInvariants(scope: Scope, layout: PaxosLayout): readonly Inv
     if (vote < 0) return cast === 0;
     // The last is the highest: nothing was cast at a higher ballot.
     const ballot = Math.floor(vote / values);
-    return (cast & (1 << vote)) !== 0 && cast >>> ((ballot + 1) * values) === 0 && read(state, maxBal[acceptor]!) > ballot;
+    return (
+      (cast & (1 << vote)) !== 0 && cast >>> ((ballot + 1) * values) === 0 && read(state, maxBal[acceptor]!) > ballot
+    );
   }
 
   /** The votes that an acceptor can have cast between a ballot it reported and the one it promised: none. */

@@ -1,9 +1,10 @@
 /**
  * Single-decree Paxos (Lamport, the TLA+ module `Paxos`; the rules are those of *Paxos Made Simple*, section 2.2).
  *
- * Variables, by acceptor: `maxBal`, below which it takes no part any more; `maxVBal` and `maxVal`, its last vote. And `msgs`:
- * all messages that were ever sent. A message that is lost is one that nobody acts on, one that is late is acted on
- * later, and what is there may be acted on twice. Who leads a ballot is no part of it: at each ballot somebody does.
+ * Variables, by acceptor: `maxBal`, below which it takes no part any more; `maxVBal` and `maxVal`, its last vote. And
+ * `msgs`: all messages that were ever sent. A message that is lost is one that nobody acts on, one that is late is
+ * acted on later, and what is there may be acted on twice. Who leads a ballot is no part of it: at each ballot somebody
+ * does.
  *
  * - `Phase1a(b)` sends 1a of ballot b;
  * - `Phase1b(a, b)` answers it, if b is higher than a's maxBal, with a's last vote;
@@ -73,7 +74,8 @@ export function paxosSpec(scope: Scope, changed: Partial<PaxosRules> = {}): Spec
   function report(state: State, ballot: number): void {
     for (let acceptor = 0; acceptor < acceptors; acceptor++) {
       let all = read(state, sent1b[acceptor]![ballot]!);
-      for (let older = 0; rules.countsOlderPromises && older < ballot; older++) all |= read(state, sent1b[acceptor]![older]!);
+      for (let older = 0; rules.countsOlderPromises && older < ballot; older++)
+        all |= read(state, sent1b[acceptor]![older]!);
       ways.reports[acceptor] = all;
     }
   }
@@ -149,9 +151,13 @@ function inspect(scope: Scope, layout: PaxosLayout, chosen: number, state: State
     ...bitsOf(read(state, layout.sent1a)).map((ballot) => `1a ${ballot}`),
     ...layout.sent1b.flatMap((ballots, acceptor) =>
       ballots.flatMap((field, ballot) =>
-        bitsOf(read(state, field)).map((report) => `1b a${acceptor + 1} ${ballot} ${name(report)}`))),
+        bitsOf(read(state, field)).map((report) => `1b a${acceptor + 1} ${ballot} ${name(report)}`),
+      ),
+    ),
     ...listVotes(scope, read(state, layout.sent2a)).map((vote) => `2a ${vote}`),
-    ...layout.sent2b.flatMap((field, acceptor) => listVotes(scope, read(state, field)).map((vote) => `2b a${acceptor + 1} ${vote}`)),
+    ...layout.sent2b.flatMap((field, acceptor) =>
+      listVotes(scope, read(state, field)).map((vote) => `2b a${acceptor + 1} ${vote}`),
+    ),
   ];
   return {
     maxBal: layout.maxBal.map((field) => read(state, field) - 1),

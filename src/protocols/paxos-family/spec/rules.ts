@@ -32,4 +32,9 @@ export type MultiPaxosRules = Pick<PaxosRules, 'keepsPromise' | 'recordsVote' | 
   readonly reportsAllSlots: boolean;
 };
 
-export const LOG_RULES: MultiPaxosRules = { keepsPromise: true, recordsVote: true, proposes: 'highest', reportsAllSlots: true };
+export const LOG_RULES: MultiPaxosRules = {
+  keepsPromise: true,
+  recordsVote: true,
+  proposes: 'highest',
+  reportsAllSlots: true,
+};

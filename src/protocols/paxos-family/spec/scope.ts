@@ -24,7 +24,8 @@ const ACCEPTORS_MAX = 8;
 
 /** @throws ScopeError when states of the scope cannot be packed. */
 export function checkScope(scope: Scope): void {
-  if (scope.acceptors < 1 || scope.acceptors > ACCEPTORS_MAX) throw new ScopeError(`there can be 1 to ${ACCEPTORS_MAX} acceptors`);
+  if (scope.acceptors < 1 || scope.acceptors > ACCEPTORS_MAX)
+    throw new ScopeError(`there can be 1 to ${ACCEPTORS_MAX} acceptors`);
   if (scope.values < 1 || scope.maxBallot < 0) throw new ScopeError('there must be a value and a ballot');
   if (countVotes(scope) > VOTES_MAX) {
     throw new ScopeError(`values × ballots can be at most ${VOTES_MAX}, not ${countVotes(scope)}`);

@@ -1,7 +1,8 @@
 /**
  * Voting (Lamport, the TLA+ module `Voting`): what acceptors do, without the messages that let them know that they may.
  * An acceptor raises the ballot below which it will not vote, or votes, when it is plain from the state that no other
- * value was or will be chosen at a lower ballot. A value is chosen when a phase-2 quorum has voted for it at one ballot.
+ * value was or will be chosen at a lower ballot. A value is chosen when a phase-2 quorum has voted for it at one
+ * ballot.
  *
  * Lamport's quorums must all meet. Here they are apart by phase (Howard, Malkhi, Spiegelman, *Flexible Paxos*): phase-1
  * quorums show that a value is safe, phase-2 quorums choose.
@@ -49,9 +50,9 @@ function valuesOf({ values }: Scope, votes: number): number {
 }
 
 /**
- * In how many ways the quorum shows that the value is safe at the ballot (`ShowsSafeAt`): none of it will vote below any
- * more, and it has cast no vote there, or the highest one is for the value; then each that has cast it is a way, for the
- * published counts are counted so.
+ * In how many ways the quorum shows that the value is safe at the ballot (`ShowsSafeAt`): none of it will vote below
+ * any more, and it has cast no vote there, or the highest one is for the value; then each that has cast it is a way,
+ * for the published counts are counted so.
  */
 function waysToShow({ values }: Scope, quorum: number, vote: number, { votes, maxBal }: Ballots): number {
   const ballot = Math.floor(vote / values);

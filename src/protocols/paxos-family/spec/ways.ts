@@ -10,8 +10,8 @@ export interface Ways {
    */
   readonly reports: Int32Array;
   /**
-   * By value, in how many ways it can be proposed: for each quorum that has promised, one if the quorum reports no vote,
-   * and one for each report of it that the value can be taken from. The result is used again by the next call.
+   * By value, in how many ways it can be proposed: for each quorum that has promised, one if the quorum reports no
+   * vote, and one for each report of it that the value can be taken from. The result is used again by the next call.
    */
   count(): Int32Array;
 }

@@ -15,9 +15,33 @@ import { readRecord, type AcceptorSlot } from '../machine/state.ts';
 import type { Input, NodeId, Saved } from '../../../protocol/protocol.ts';
 import type { QuorumSystem } from '../../../protocol/quorum.ts';
 import { violationOf } from '../../../protocol/violation.ts';
-import { checks, falseReport, isTrueReport, nameVote, phase1a, phase1b, phase2a, phase2b, sent1b, sent2b } from '../../paxos-family/conformance/actions.ts';
+import {
+  checks,
+  falseReport,
+  isTrueReport,
+  nameVote,
+  phase1a,
+  phase1b,
+  phase2a,
+  phase2b,
+  sent1b,
+  sent2b,
+} from '../../paxos-family/conformance/actions.ts';
 import type { Electorate, Language } from '../../paxos-family/conformance/actions.ts';
-import { acceptorOf, copyPhase1, copyPhase2, knowsAcceptor, lastVote, maxBalOf, nameOfBallot, NONE, noPhase1, noPhase2, numberOf, proposerOf } from '../../paxos-family/conformance/state.ts';
+import {
+  acceptorOf,
+  copyPhase1,
+  copyPhase2,
+  knowsAcceptor,
+  lastVote,
+  maxBalOf,
+  nameOfBallot,
+  NONE,
+  noPhase1,
+  noPhase2,
+  numberOf,
+  proposerOf,
+} from '../../paxos-family/conformance/state.ts';
 import type { Phase1, Phase2 } from '../../paxos-family/conformance/state.ts';
 
 /** So many instances are remembered; the one first heard of is forgotten first, and not judged any more. */
@@ -91,7 +115,12 @@ function observe(facts: PaxosConformance, fact: Fact<PaxosMessage, PaxosRequest>
   return effect.type === 'send' ? onSend(facts, seq, node, effect.message) : null;
 }
 
-function onInput(facts: PaxosConformance, seq: number, node: NodeId, input: Input<PaxosMessage, PaxosRequest>): Violation | null {
+function onInput(
+  facts: PaxosConformance,
+  seq: number,
+  node: NodeId,
+  input: Input<PaxosMessage, PaxosRequest>,
+): Violation | null {
   if (input.type === 'start') {
     facts.configs[node] = facts.latest;
     return onStart(facts, seq, node, input.stored);
@@ -122,7 +151,13 @@ function onStart(facts: PaxosConformance, seq: number, node: NodeId, stored: rea
   return violation;
 }
 
-function compareDisk({ phase1, phase2 }: InstanceState, instance: number, acceptor: number, slot: AcceptorSlot | undefined, seq: number): Violation | null {
+function compareDisk(
+  { phase1, phase2 }: InstanceState,
+  instance: number,
+  acceptor: number,
+  slot: AcceptorSlot | undefined,
+  seq: number,
+): Violation | null {
   const own = maxBalOf(phase1, acceptor);
   const { ballot: before, seq: since } = own;
   const promised = slot === undefined ? NONE : numberOf(slot.promised);
@@ -160,7 +195,12 @@ export const readSlots = readOnce((records: readonly Saved[]): readonly SavedSlo
     const fact = record.value === null ? null : readRecord(record);
     if (fact?.type !== 'slot') continue;
     const { promised, acceptedBallot, acceptedValue } = fact.slot;
-    slots.push({ instance: fact.instance, promised: numberOf(promised), accepted: numberOf(acceptedBallot), value: acceptedValue });
+    slots.push({
+      instance: fact.instance,
+      promised: numberOf(promised),
+      accepted: numberOf(acceptedBallot),
+      value: acceptedValue,
+    });
   }
   return slots;
 });
@@ -183,15 +223,22 @@ function onSlotSaved(facts: PaxosConformance, seq: number, node: NodeId, slot: S
   const acceptor = idOf(node);
   const own = maxBalOf(phase1, acceptor);
   const last = lastVote(phase2, acceptor, Infinity);
-  const isLast = last === null ? accepted === NONE || accepted <= phase2.forgotten : last.ballot === accepted && last.value === value;
-  if (isLast) return promised === own.ballot ? null : phase1b(phase1, language.place, instance, acceptor, promised, seq);
+  const isLast =
+    last === null
+      ? accepted === NONE || accepted <= phase2.forgotten
+      : last.ballot === accepted && last.value === value;
+  if (isLast)
+    return promised === own.ballot ? null : phase1b(phase1, language.place, instance, acceptor, promised, seq);
   if (accepted === promised) {
     const { quorum, electorate } = configAt(facts, proposerOf(promised));
     return phase2b(language, phase1, phase2, instance, acceptor, promised, value, quorum, electorate, seq);
   }
   // A promise that brings another vote with it than the last.
   const violation = phase1b(phase1, language.place, instance, acceptor, promised, seq);
-  return violation ?? falseReport(language, phase2, instance, acceptor, promised, accepted, accepted === NONE ? null : value, seq);
+  return (
+    violation ??
+    falseReport(language, phase2, instance, acceptor, promised, accepted, accepted === NONE ? null : value, seq)
+  );
 }
 
 function onSend(facts: PaxosConformance, seq: number, node: NodeId, message: PaxosMessage): Violation | null {
@@ -216,8 +263,8 @@ function onSend(facts: PaxosConformance, seq: number, node: NodeId, message: Pax
 }
 
 /**
- * A promise that reports a vote at its own ballot comes again, or late, to where a 2a of that ballot is already: nothing
- * follows from it that the vote does not say.
+ * A promise that reports a vote at its own ballot comes again, or late, to where a 2a of that ballot is already:
+ * nothing follows from it that the vote does not say.
  */
 function onPromise({ phase1, phase2 }: InstanceState, seq: number, node: NodeId, message: Promised): Violation | null {
   const { instance, acceptedBallot, acceptedValue } = message;
@@ -242,7 +289,10 @@ function instanceOf(facts: PaxosConformance, instance: number): InstanceState | 
   const known = getBounded(instances, instance);
   if (known?.owner === owner) return known;
   if (known === undefined && isForgotten(facts, instance)) return null;
-  const own = known === undefined ? noInstance(owner) : { owner, phase1: copyPhase1(known.phase1), phase2: copyPhase2(known.phase2) };
+  const own =
+    known === undefined
+      ? noInstance(owner)
+      : { owner, phase1: copyPhase1(known.phase1), phase2: copyPhase2(known.phase2) };
   remember(facts, instance, own);
   return own;
 }

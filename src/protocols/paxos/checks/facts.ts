@@ -77,7 +77,12 @@ export interface InstanceFacts {
   readonly owner: object;
   /** The values clients asked for. */
   readonly wanted: { readonly value: string; readonly seq: number }[];
-  readonly prepared: { readonly ballot: Ballot; readonly node: NodeId; readonly incarnation: number; readonly seq: number }[];
+  readonly prepared: {
+    readonly ballot: Ballot;
+    readonly node: NodeId;
+    readonly incarnation: number;
+    readonly seq: number;
+  }[];
   readonly promises: PromiseFact[];
   readonly values: ValueFact[];
   /** By node. */
@@ -113,7 +118,15 @@ export function noFacts(nodes: readonly NodeId[], config: PaxosConfig, engine: n
   return { engine, nodes, configs, incarnations: [], rounds: [], instances: createBounded(), forgotten: createPaged() };
 }
 
-export function forkFacts({ engine, nodes, configs, incarnations, rounds, instances, forgotten }: PaxosFacts): PaxosFacts {
+export function forkFacts({
+  engine,
+  nodes,
+  configs,
+  incarnations,
+  rounds,
+  instances,
+  forgotten,
+}: PaxosFacts): PaxosFacts {
   return {
     engine,
     nodes,
@@ -171,11 +184,11 @@ function copyOf(known: InstanceFacts, owner: object): InstanceFacts {
 
 function forget({ forgotten }: PaxosFacts, instance: number): void {
   const at = Math.floor(instance / 32);
-  setPaged(forgotten, at, (getPaged(forgotten, at) ?? 0) | (1 << instance % 32));
+  setPaged(forgotten, at, (getPaged(forgotten, at) ?? 0) | (1 << (instance % 32)));
 }
 
 export function isForgotten({ forgotten }: PaxosFacts, instance: number): boolean {
-  return ((getPaged(forgotten, Math.floor(instance / 32)) ?? 0) & (1 << instance % 32)) !== 0;
+  return ((getPaged(forgotten, Math.floor(instance / 32)) ?? 0) & (1 << (instance % 32))) !== 0;
 }
 
 export function acceptorOf(record: InstanceFacts, node: NodeId): AcceptorFacts {

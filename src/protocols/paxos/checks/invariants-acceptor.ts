@@ -43,7 +43,13 @@ export function onStart(facts: PaxosFacts, seq: number, node: NodeId, stored: re
     const left = isBallot(promised) ? `only a promise of ${formatBallot(promised)}` : 'no promise';
     const before = `n${node} had promised ${formatBallot(told)} in instance ${instance}`;
     const text = `${before}, but restarted with ${left} on its disk`;
-    violation ??= violationOf('PromisedNeverFalls', instance, text, [toldSeq, seq], `${before}, and restarts with ${left} on its disk`);
+    violation ??= violationOf(
+      'PromisedNeverFalls',
+      instance,
+      text,
+      [toldSeq, seq],
+      `${before}, and restarts with ${left} on its disk`,
+    );
   }
   return violation;
 }
@@ -176,7 +182,13 @@ export function onAccepted(facts: PaxosFacts, seq: number, node: NodeId, message
   if (voteFor(acceptor, ballot, value) === null) {
     const vote = `its vote for ${formatVote(ballot, value)} in instance ${instance}, which it had not saved`;
     const below = checkVote(seq, node, instance, acceptor, ballot, value);
-    const undurable = violationOf('VoteDurable', instance, `n${node} announced ${vote}`, [acceptor.savedSeq, seq], `n${node} told of ${vote}`);
+    const undurable = violationOf(
+      'VoteDurable',
+      instance,
+      `n${node} announced ${vote}`,
+      [acceptor.savedSeq, seq],
+      `n${node} told of ${vote}`,
+    );
     violation = firstOf(below, violation, undurable);
   }
   // To vote at a ballot is to promise it.

@@ -24,7 +24,13 @@ export function onChosen(facts: PaxosFacts, seq: number, node: NodeId, effect: C
 }
 
 /** ChosenByQuorum. */
-function checkQuorum(facts: PaxosFacts, record: InstanceFacts, seq: number, node: NodeId, effect: Chosen): Violation | null {
+function checkQuorum(
+  facts: PaxosFacts,
+  record: InstanceFacts,
+  seq: number,
+  node: NodeId,
+  effect: Chosen,
+): Violation | null {
   const { slot: instance, rank: ballot, value, quorum } = effect;
   const { voters, seqs } = tallyFor(record, ballot, value);
   const absent = quorum.find((member) => !voters.includes(member));
@@ -38,7 +44,8 @@ function checkQuorum(facts: PaxosFacts, record: InstanceFacts, seq: number, node
   if (isQuorum(config.quorum, 2, acceptors, counted)) return null;
   const by = `only ${namesOf(counted)}`;
   const name = `${learnedName(node, effect)}, but`;
-  const text = counted.length > 0 ? `${name} ${by} had accepted it, which is not a quorum` : `${name} no acceptor had accepted it`;
+  const text =
+    counted.length > 0 ? `${name} ${by} had accepted it, which is not a quorum` : `${name} no acceptor had accepted it`;
   const ofEngine3 = `${name} ${counted.length > 0 ? by : 'nobody'} had accepted it, which is no quorum`;
   return violationOf('ChosenByQuorum', instance, text, [...seqs, seq], ofEngine3);
 }

@@ -11,7 +11,12 @@ import { formatVote } from '../machine/messages.ts';
 import type { Accept, Accepted, Prepare } from '../machine/messages.ts';
 
 /** BallotsUnique. */
-export function onPrepare(facts: PaxosFacts, seq: number, node: NodeId, { instance, ballot }: Prepare): Violation | null {
+export function onPrepare(
+  facts: PaxosFacts,
+  seq: number,
+  node: NodeId,
+  { instance, ballot }: Prepare,
+): Violation | null {
   const record = instanceOf(facts, instance);
   if (record === null) return null;
   const { prepared } = record;
@@ -20,11 +25,23 @@ export function onPrepare(facts: PaxosFacts, seq: number, node: NodeId, { instan
   if (earlier === undefined) prepared.push({ ballot, node, incarnation, seq });
   else if (earlier.node !== node) {
     const [name, other] = [prepareName(node, instance, ballot), `n${earlier.node} had prepared`];
-    return violationOf('BallotsUnique', instance, `${name}, a ballot that ${other} before`, [earlier.seq, seq], `${name}, which ${other}`);
+    return violationOf(
+      'BallotsUnique',
+      instance,
+      `${name}, a ballot that ${other} before`,
+      [earlier.seq, seq],
+      `${name}, which ${other}`,
+    );
   } else if (earlier.incarnation !== incarnation) {
     const name = `${prepareName(node, instance, ballot)} again`;
     const text = `${name}: it had used that ballot before it restarted`;
-    return violationOf('BallotsUnique', instance, text, [earlier.seq, seq], `${name}, which it had prepared before it restarted`);
+    return violationOf(
+      'BallotsUnique',
+      instance,
+      text,
+      [earlier.seq, seq],
+      `${name}, which it had prepared before it restarted`,
+    );
   }
   const saved = facts.rounds[node];
   if (saved !== undefined && ballot.round <= saved.round) return null;

@@ -69,7 +69,12 @@ function onSend(facts: PaxosFacts, seq: number, node: NodeId, message: PaxosMess
   }
 }
 
-function onInput(facts: PaxosFacts, seq: number, node: NodeId, input: Input<PaxosMessage, PaxosRequest>): Violation | null {
+function onInput(
+  facts: PaxosFacts,
+  seq: number,
+  node: NodeId,
+  input: Input<PaxosMessage, PaxosRequest>,
+): Violation | null {
   if (input.type === 'start') return onStart(facts, seq, node, input.stored);
   if (input.type !== 'request') return null;
   if (input.request.type === 'propose') {

@@ -1,4 +1,7 @@
-/** Recognizes the records of an acceptor and a proposer by their bytes, exactly as machine/state.ts writes them; no other spelling. */
+/**
+ * Recognizes the records of an acceptor and a proposer by their bytes, exactly as machine/state.ts writes them; no
+ * other spelling.
+ */
 import type { Reader } from '../../../protocol/codec.ts';
 import { digitsIn, literal, skip, skipJsonString, skipText } from '../../../protocol/packed.ts';
 import { proposerOf, roundOf } from '../../paxos-family/conformance/state.ts';
@@ -18,12 +21,16 @@ export function roundIn(record: Reader): number {
   return record.done ? round : -1;
 }
 
-/** Whether the JSON that comes next is a promise of the ballot with no vote, or with a vote at it for the value; `null`: neither. */
+/**
+ * Whether the JSON that comes next is a promise of the ballot with no vote, or with a vote at it for the value; `null`:
+ * neither.
+ */
 export function deedIn(json: Reader, ballot: number, value: string): 'promise' | 'vote' | null {
   json.uint();
   if (!skip(json, PROMISED) || !skipBallot(json, ballot)) return null;
   if (skip(json, NO_VOTE)) return json.done ? 'promise' : null;
-  const isVote = skip(json, VOTE) && skipBallot(json, ballot) && skip(json, COMMA) && skipJsonString(json, value) && skip(json, END);
+  const isVote =
+    skip(json, VOTE) && skipBallot(json, ballot) && skip(json, COMMA) && skipJsonString(json, value) && skip(json, END);
   return isVote && json.done ? 'vote' : null;
 }
 

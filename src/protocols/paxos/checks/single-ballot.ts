@@ -1,10 +1,11 @@
 /**
  * The usual course of an instance: a client asks for a value, one ballot is prepared, and acceptors vote at it for that
- * value. As long as nothing else is heard of the instance, a fact is accepted by comparing a few numbers, and all that is
- * remembered are the events that told of it. The record stands where both checkers would have theirs. When anything else
- * happens there, it is made into what they would have remembered.
+ * value. As long as nothing else is heard of the instance, a fact is accepted by comparing a few numbers, and all that
+ * is remembered are the events that told of it. The record stands where both checkers would have theirs. When anything
+ * else happens there, it is made into what they would have remembered.
  *
- * A fact is accepted only if both checkers would accept it; test/property/shortcuts.property.test.ts compares the two ways.
+ * A fact is accepted only if both checkers would accept it; test/property/shortcuts.property.test.ts compares the two
+ * ways.
  */
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
 import { getBounded } from '../../../protocol/bounded.ts';
@@ -117,7 +118,17 @@ function ask({ 0: own }: Both, seq: number, instance: number, value: string): bo
   const events = NO_EVENTS.slice(0, (own.nodes.at(-1)! + 1) * EVENTS);
   events[ASKED] = seq;
   const { owner } = own.instances.records;
-  const fresh: SingleBallot = { owner, instance, value, ballot: NONE, promisesSaved: 0, promisesSent: 0, votes: 0, isChosen: false, events };
+  const fresh: SingleBallot = {
+    owner,
+    instance,
+    value,
+    ballot: NONE,
+    promisesSaved: 0,
+    promisesSent: 0,
+    votes: 0,
+    isChosen: false,
+    events,
+  };
   invariants.remember(own, instance, fresh as never);
   return true;
 }
@@ -134,7 +145,12 @@ function send(both: Both, seq: number, node: NodeId, message: PaxosMessage): boo
   const bit = 1 << node;
   switch (type) {
     case 'promise':
-      if (numberOf(message.acceptedBallot) !== NONE || (single.promisesSaved & bit) === 0 || (single.promisesSent & bit) !== 0) break;
+      if (
+        numberOf(message.acceptedBallot) !== NONE ||
+        (single.promisesSaved & bit) === 0 ||
+        (single.promisesSent & bit) !== 0
+      )
+        break;
       single.promisesSent |= bit;
       events[node * EVENTS + PROMISE_SENT] = seq;
       return true;
@@ -156,7 +172,8 @@ function send(both: Both, seq: number, node: NodeId, message: PaxosMessage): boo
 function prepare({ 0: own, 1: other }: Both, single: SingleBallot, seq: number, node: NodeId, ballot: number): boolean {
   const { instance } = single;
   const saved = own.rounds[node];
-  if (ballot === NONE || proposerOf(ballot) !== node || saved === undefined || roundOf(ballot) > saved.round) return false;
+  if (ballot === NONE || proposerOf(ballot) !== node || saved === undefined || roundOf(ballot) > saved.round)
+    return false;
   // Told to one acceptor after the other, with other events between.
   if (single.ballot !== NONE) return single.ballot === ballot;
   if (getBounded(other.instances, instance) !== undefined || conformance.isForgotten(other, instance)) return false;
@@ -193,7 +210,12 @@ function savePacked(both: Both, seq: number, node: NodeId, record: Reader): bool
   return deed !== null && saveDeed(both, single!, seq, node, deed);
 }
 
-function saveSlot(both: Both, seq: number, node: NodeId, { instance, promised, accepted, value }: conformance.SavedSlot): boolean {
+function saveSlot(
+  both: Both,
+  seq: number,
+  node: NodeId,
+  { instance, promised, accepted, value }: conformance.SavedSlot,
+): boolean {
   const single = singleAt(both, instance);
   if (single === null || promised === NONE || promised !== single.ballot) return false;
   if (accepted === NONE) return saveDeed(both, single, seq, node, 'promise');
@@ -247,12 +269,16 @@ function leave({ 0: own, 1: other }: Both, instance: number): false {
 
 function expandAll(both: Both): void {
   for (const { instances } of [both[0], both[1]]) {
-    for (const [instance, known] of [...pagedEntries<object>(instances.records)]) if (isSingle(known)) leave(both, instance);
+    for (const [instance, known] of [...pagedEntries<object>(instances.records)])
+      if (isSingle(known)) leave(both, instance);
   }
 }
 
 /** What the invariants would have remembered. */
-function factsOf({ instances, configs, incarnations }: invariants.PaxosFacts, { value, ballot: number, events }: SingleBallot): invariants.InstanceFacts {
+function factsOf(
+  { instances, configs, incarnations }: invariants.PaxosFacts,
+  { value, ballot: number, events }: SingleBallot,
+): invariants.InstanceFacts {
   const facts = invariants.noInstance(instances.records.owner);
   facts.wanted.push({ value, seq: events[ASKED]! });
   if (number === NONE) return facts;
@@ -261,10 +287,17 @@ function factsOf({ instances, configs, incarnations }: invariants.PaxosFacts, { 
   facts.prepared.push({ ballot, node: proposer, incarnation: incarnations[proposer] ?? 0, seq: events[PREPARED]! });
   const promises = told(events, PROMISE_SENT);
   for (let i = 0; i < promises.nodes.length; i++) {
-    facts.promises.push({ node: promises.nodes[i]!, ballot, acceptedBallot: NO_BALLOT, acceptedValue: '', seq: promises.seqs[i]! });
+    facts.promises.push({
+      node: promises.nodes[i]!,
+      ballot,
+      acceptedBallot: NO_BALLOT,
+      acceptedValue: '',
+      seq: promises.seqs[i]!,
+    });
   }
   const proposed = events[PROPOSED]!;
-  if (proposed !== NO_EVENT) facts.values.push({ ballot, value, node: proposer, did: 'proposed', seq: proposed, judged: true });
+  if (proposed !== NO_EVENT)
+    facts.values.push({ ballot, value, node: proposer, did: 'proposed', seq: proposed, judged: true });
   for (let node = 1; node * EVENTS < events.length; node++) {
     const at = node * EVENTS;
     const promiseSent = events[at + PROMISE_SENT]!;
@@ -272,33 +305,57 @@ function factsOf({ instances, configs, incarnations }: invariants.PaxosFacts, { 
     const voteSent = events[at + VOTE_SENT]!;
     const savedSeq = Math.max(events[at + PROMISE_SAVED]!, voteSaved, events[at + VOTE_SAVED_AGAIN]!);
     if (savedSeq === NO_EVENT) continue;
-    const toldSeq = promiseSent === NO_EVENT || voteSent === NO_EVENT ? Math.max(promiseSent, voteSent) : Math.min(promiseSent, voteSent);
+    const toldSeq =
+      promiseSent === NO_EVENT || voteSent === NO_EVENT
+        ? Math.max(promiseSent, voteSent)
+        : Math.min(promiseSent, voteSent);
     const votes = voteSaved === NO_EVENT ? [] : [{ ballot, value, seq: voteSaved, certain: voteSent !== NO_EVENT }];
-    facts.acceptors[node] = { saved: ballot, savedSeq, told: toldSeq === NO_EVENT ? NO_BALLOT : ballot, toldSeq, votes };
+    facts.acceptors[node] = {
+      saved: ballot,
+      savedSeq,
+      told: toldSeq === NO_EVENT ? NO_BALLOT : ballot,
+      toldSeq,
+      votes,
+    };
   }
   const { nodes: voters, seqs } = told(events, VOTE_SAVED);
   if (voters.length > 0) facts.tallies.push({ ballot, value, voters, seqs });
-  const enough = quorumIn(voters, (voted, last) => isQuorumMask(configs[last]!.config.quorum, 2, configs[last]!.acceptors, voted));
+  const enough = quorumIn(voters, (voted, last) =>
+    isQuorumMask(configs[last]!.config.quorum, 2, configs[last]!.acceptors, voted),
+  );
   if (enough > 0) facts.chosen = { ballot, value, by: voters.slice(0, enough), seqs: seqs.slice(0, enough) };
   return facts;
 }
 
 /** What the conformance would have remembered. */
-function stateOf(facts: conformance.PaxosConformance, { value, ballot, events }: SingleBallot): conformance.InstanceState {
+function stateOf(
+  facts: conformance.PaxosConformance,
+  { value, ballot, events }: SingleBallot,
+): conformance.InstanceState {
   const state = conformance.noInstance(facts.instances.records.owner);
   const [promises, votes] = [told(events, PROMISE_SAVED), told(events, VOTE_SAVED)];
   const idsOf = (nodes: readonly NodeId[]): number[] => nodes.map(conformance.idOf);
   state.phase1.prepared.push({ ballot, seq: events[PREPARED]!, acceptors: idsOf(promises.nodes), seqs: promises.seqs });
-  const first = (node: NodeId): number => Math.max(events[node * EVENTS + PROMISE_SAVED]!, 0) || events[node * EVENTS + VOTE_SAVED]!;
+  const first = (node: NodeId): number =>
+    Math.max(events[node * EVENTS + PROMISE_SAVED]!, 0) || events[node * EVENTS + VOTE_SAVED]!;
   for (const node of [...new Set([...promises.nodes, ...votes.nodes])].sort((a, b) => first(a) - first(b))) {
-    state.phase1.maxBal.push({ acceptor: conformance.idOf(node), ballot, seq: Math.max(events[node * EVENTS + PROMISE_SAVED]!, events[node * EVENTS + VOTE_SAVED]!) });
+    state.phase1.maxBal.push({
+      acceptor: conformance.idOf(node),
+      ballot,
+      seq: Math.max(events[node * EVENTS + PROMISE_SAVED]!, events[node * EVENTS + VOTE_SAVED]!),
+    });
   }
   if (events[PROPOSED] === NO_EVENT) return state;
   const proposal = { ballot, value, seq: events[PROPOSED]!, acceptors: idsOf(votes.nodes), seqs: votes.seqs };
   state.phase2.proposals.push(proposal);
   const { quorum, electorate } = conformance.configAt(facts, proposerOf(ballot));
   const enough = quorumIn(votes.nodes, (voted) => isQuorumMask(quorum, 2, electorate.nodes, voted));
-  if (enough > 0) state.phase2.chosen = { ...proposal, acceptors: proposal.acceptors.slice(0, enough), seqs: proposal.seqs.slice(0, enough) };
+  if (enough > 0)
+    state.phase2.chosen = {
+      ...proposal,
+      acceptors: proposal.acceptors.slice(0, enough),
+      seqs: proposal.seqs.slice(0, enough),
+    };
   return state;
 }
 

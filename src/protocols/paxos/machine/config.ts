@@ -88,7 +88,13 @@ export function checkRequest(given: unknown): PaxosRequest {
     const roles = objectField('request.config', config, null).roles;
     // How many nodes there are is known to the node only; it refuses a configuration for another number.
     if (!Array.isArray(roles)) throw new ProtocolError('config.roles', 'must be a list with the roles of each node');
-    return { type, config: checkConfig(config, roles.map((_, i) => i + 1)) };
+    return {
+      type,
+      config: checkConfig(
+        config,
+        roles.map((_, i) => i + 1),
+      ),
+    };
   }
   throw new ProtocolError('request.type', `must be "propose" or "configure", not ${show(type)}`);
 }

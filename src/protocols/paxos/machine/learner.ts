@@ -76,7 +76,14 @@ function count(state: PaxosState, from: NodeId, instance: number, ballot: Ballot
   const voters = countVote(state, from, instance, ballot, value);
   if (voters === null || !isQuorum(state.config.quorum, 2, state.acceptors, voters)) return;
 
-  know(state, instance, ballot, value, state.acceptors.filter((node) => voters.includes(node)), out);
+  know(
+    state,
+    instance,
+    ballot,
+    value,
+    state.acceptors.filter((node) => voters.includes(node)),
+    out,
+  );
   const items = [{ instance, ballot, value }];
   for (const node of state.nodes) {
     const cares = state.learners.includes(node) || state.proposers.includes(node);

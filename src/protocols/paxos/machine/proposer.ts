@@ -30,7 +30,8 @@ export const RETRY = 'retry/';
 
 /** A client wants `value` chosen in `instance`. Answered when the instance is known chosen, whatever was chosen. */
 export function propose(state: PaxosState, request: number, instance: number, value: string, out: Out): void {
-  const refuse = (text: string): void => void out.push({ type: 'reply', id: request, reply: replyWith('refused', text) });
+  const refuse = (text: string): void =>
+    void out.push({ type: 'reply', id: request, reply: replyWith('refused', text) });
   if (!state.isProposer) {
     refuse(sentencesOf(state.engine).notProposer(state.node, state.proposers));
     return;

@@ -30,7 +30,8 @@ const ofEngine3: Sentences = {
     const when = pause === null ? 'tries again at once' : `waits ${milliseconds(pause)}`;
     return `gives up ${formatBallot(ballot)}, overtaken by ${formatBallot(by)}; ${when} (instance ${instance})`;
   },
-  otherChosen: (instance, value, wanted) => `instance ${instance} has chosen ${quote(value)}, proposed by another, not ${quote(wanted)}`,
+  otherChosen: (instance, value, wanted) =>
+    `instance ${instance} has chosen ${quote(value)}, proposed by another, not ${quote(wanted)}`,
   resigned: (node, instance) => `n${node} stopped being a proposer before instance ${instance} was known chosen`,
 };
 
@@ -39,13 +40,16 @@ const ofEngine4: Sentences = {
   alreadyChosen: (instance, value) => `${quote(value)} was already chosen in instance ${instance}`,
   timedOut: (answers, ballot, instance) =>
     `timed out waiting for a quorum of ${answers} for ${formatBallot(ballot)} (instance ${instance})`,
-  mustPropose: (vote, wanted, instance) => `had to propose ${vote}, not its own ${quote(wanted)} (instance ${instance})`,
+  mustPropose: (vote, wanted, instance) =>
+    `had to propose ${vote}, not its own ${quote(wanted)} (instance ${instance})`,
   overtaken: (ballot, by, pause, instance) => {
     const when = pause === null ? 'retries at once' : `retries in ${milliseconds(pause)}`;
     return `gave up ${formatBallot(ballot)}, overtaken by ${formatBallot(by)}; ${when} (instance ${instance})`;
   },
-  otherChosen: (instance, value, wanted) => `another proposer's ${quote(value)} was chosen in instance ${instance}, not ${quote(wanted)}`,
-  resigned: (node, instance) => `n${node} is no longer a proposer, and does not know what will be chosen in instance ${instance}`,
+  otherChosen: (instance, value, wanted) =>
+    `another proposer's ${quote(value)} was chosen in instance ${instance}, not ${quote(wanted)}`,
+  resigned: (node, instance) =>
+    `n${node} is no longer a proposer, and does not know what will be chosen in instance ${instance}`,
 };
 
 /** Those of an engine. */

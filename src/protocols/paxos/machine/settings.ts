@@ -8,7 +8,8 @@ export const settings: readonly SettingGroup[] = [
       backoff: {
         type: 'flag',
         label: 'Random backoff',
-        meaning: 'A proposer that met a higher ballot waits a random, growing time. Off: two proposers can duel for ever.',
+        meaning:
+          'A proposer that met a higher ballot waits a random, growing time. Off: two proposers can duel for ever.',
       },
       nacks: {
         type: 'flag',

@@ -31,7 +31,10 @@ const keeping = (type: 'prepare' | 'accept', keep: Keep): PaxosTampering => ({
 });
 
 /** The effects, with what `kept` gives in place of what an acceptor would save of an instance. */
-function savingSlots(effects: readonly Effect<PaxosMessage>[], kept: (instance: number) => AcceptorSlot): Effect<PaxosMessage>[] {
+function savingSlots(
+  effects: readonly Effect<PaxosMessage>[],
+  kept: (instance: number) => AcceptorSlot,
+): Effect<PaxosMessage>[] {
   return effects.map((effect) => {
     if (effect.type !== 'save') return effect;
     const records = effect.records.map((record) => {
@@ -63,12 +66,15 @@ const unchecked = (type: 'prepare' | 'accept', keep: Keep): PaxosTampering => {
 /** An acceptor whose disk does not get what it saves when it takes in a message: its memory has it until it crashes. */
 const unsaved = (type: 'prepare' | 'accept'): PaxosTampering => ({
   effects: (effects, _, input) =>
-    input.type === 'message' && input.message.type === type ? effects.filter((effect) => effect.type !== 'save') : effects,
+    input.type === 'message' && input.message.type === type
+      ? effects.filter((effect) => effect.type !== 'save')
+      : effects,
 });
 
 /** An acceptor that tells first, and saves then. */
 const tellingFirst = (type: 'prepare' | 'accept'): PaxosTampering => ({
-  effects: (effects, _, input) => (input.type === 'message' && input.message.type === type ? savingLast(effects) : effects),
+  effects: (effects, _, input) =>
+    input.type === 'message' && input.message.type === type ? savingLast(effects) : effects,
 });
 
 /** What a node finds on its disk when it comes up. */
@@ -109,7 +115,9 @@ const repeatsPromise: PaxosTampering = {
     const slot = getPaged(state.acceptor, instance);
     if (slot === undefined || !sameBallot(slot.promised, ballot)) return effects;
     const { acceptedBallot, acceptedValue } = slot;
-    return [{ type: 'send', to: input.from, message: { type: 'promise', instance, ballot, acceptedBallot, acceptedValue } }];
+    return [
+      { type: 'send', to: input.from, message: { type: 'promise', instance, ballot, acceptedBallot, acceptedValue } },
+    ];
   },
 };
 
@@ -117,7 +125,10 @@ export const paxosAcceptorMutants: readonly Mutant[] = [
   paxosMutant(
     'accept-without-ballot-check',
     'An acceptor votes in any ballot, even below the one that it has promised.',
-    unchecked('accept', ({ promised }, after) => ({ ...after, promised: compareBallots(promised, after.promised) > 0 ? promised : after.promised })),
+    unchecked('accept', ({ promised }, after) => ({
+      ...after,
+      promised: compareBallots(promised, after.promised) > 0 ? promised : after.promised,
+    })),
   ),
   paxosMutant(
     'lower-prepare-answered',
@@ -134,17 +145,32 @@ export const paxosAcceptorMutants: readonly Mutant[] = [
     'An acceptor votes and records only the promise.',
     keeping('accept', (before, { promised }) => ({ ...before, promised })),
   ),
-  paxosMutant('promise-not-saved', 'An acceptor keeps its promises in memory only. A crash loses them.', unsaved('prepare')),
-  paxosMutant('vote-not-saved', 'An acceptor keeps its votes in memory only. A crash loses them.', unsaved('accept')),
-  paxosMutant('promise-told-before-saved', 'An acceptor sends its promise before it is saved.', tellingFirst('prepare')),
-  paxosMutant('vote-told-before-saved', 'An acceptor sends its vote before it is saved.', tellingFirst('accept')),
   paxosMutant(
-    'promise-hides-vote',
-    'An acceptor promises without reporting its last vote.',
-    { effects: (effects) => sending(effects, (m) => (m.type === 'promise' ? { ...m, acceptedBallot: NO_BALLOT, acceptedValue: '' } : m)) },
+    'promise-not-saved',
+    'An acceptor keeps its promises in memory only. A crash loses them.',
+    unsaved('prepare'),
   ),
-  paxosMutant('promise-lost-by-refusing', 'An acceptor that refuses a ballot forgets the promise that made it refuse.', forgetsWhenRefusing),
-  paxosMutant('disk-lost-at-restart', 'A restarted node has an empty disk, and takes part as if nothing had happened.', finding(() => [])),
+  paxosMutant('vote-not-saved', 'An acceptor keeps its votes in memory only. A crash loses them.', unsaved('accept')),
+  paxosMutant(
+    'promise-told-before-saved',
+    'An acceptor sends its promise before it is saved.',
+    tellingFirst('prepare'),
+  ),
+  paxosMutant('vote-told-before-saved', 'An acceptor sends its vote before it is saved.', tellingFirst('accept')),
+  paxosMutant('promise-hides-vote', 'An acceptor promises without reporting its last vote.', {
+    effects: (effects) =>
+      sending(effects, (m) => (m.type === 'promise' ? { ...m, acceptedBallot: NO_BALLOT, acceptedValue: '' } : m)),
+  }),
+  paxosMutant(
+    'promise-lost-by-refusing',
+    'An acceptor that refuses a ballot forgets the promise that made it refuse.',
+    forgetsWhenRefusing,
+  ),
+  paxosMutant(
+    'disk-lost-at-restart',
+    'A restarted node has an empty disk, and takes part as if nothing had happened.',
+    finding(() => []),
+  ),
   paxosMutant(
     'promises-lost-at-restart',
     'A restarted node has forgotten its promises, but not its votes.',
@@ -155,14 +181,21 @@ export const paxosAcceptorMutants: readonly Mutant[] = [
     'A restarted node has forgotten its votes, but not its promises.',
     finding(slots(({ promised }) => ({ ...NO_SLOT, promised }))),
   ),
-  paxosMutant('promise-repeated', 'An acceptor answers a repeated prepare with the same promise: harmless.', repeatsPromise, true),
+  paxosMutant(
+    'promise-repeated',
+    'An acceptor answers a repeated prepare with the same promise: harmless.',
+    repeatsPromise,
+    true,
+  ),
   paxosMutant(
     'disk-read-backwards',
     'A restarted node reads its disk in another order and writes it again: harmless.',
     {
       ...finding((stored) => stored.toReversed()),
       effects: (effects, _, input) =>
-        input.type === 'start' && input.stored.length > 0 ? [{ type: 'save', records: input.stored }, ...effects] : effects,
+        input.type === 'start' && input.stored.length > 0
+          ? [{ type: 'save', records: input.stored }, ...effects]
+          : effects,
     },
     true,
   ),

@@ -1,4 +1,6 @@
-/** Single-decree Paxos broken on purpose: its proposer, its learner and its quorums. (Its acceptor: paxos-acceptor.ts.) */
+/**
+ * Single-decree Paxos broken on purpose: its proposer, its learner and its quorums. (Its acceptor: paxos-acceptor.ts.)
+ */
 import { compareBallots, isBallot, NO_BALLOT, sameBallot } from '../../paxos-family/ballot.ts';
 import { getPaged, setPaged } from '../../../protocol/paged.ts';
 import type { PaxosConfig } from '../machine/config.ts';
@@ -16,7 +18,10 @@ export function paxosMutant(name: string, meaning: string, tampering: PaxosTampe
 }
 
 const quorums = (system: (acceptors: number) => QuorumSystem): PaxosTampering => ({
-  config: (config) => ({ ...config, quorum: system(config.roles.filter((roles) => roles.includes('acceptor')).length) }),
+  config: (config) => ({
+    ...config,
+    quorum: system(config.roles.filter((roles) => roles.includes('acceptor')).length),
+  }),
 });
 
 /** A proposer begins an attempt as if it had never begun one: neither its round nor its own promise counts. */
@@ -62,7 +67,8 @@ const takesLowestVote: PaxosTampering = {
   before(state, input) {
     if (input.type !== 'message' || input.message.type !== 'promise' || !isBallot(input.message.acceptedBallot)) return;
     const attempt = state.proposer.attempts.get(input.message.instance);
-    if (attempt?.phase === 'prepare' && sameBallot(attempt.ballot, input.message.ballot)) attempt.reportedBallot = NO_BALLOT;
+    if (attempt?.phase === 'prepare' && sameBallot(attempt.ballot, input.message.ballot))
+      attempt.reportedBallot = NO_BALLOT;
   },
 };
 
@@ -90,7 +96,9 @@ const tellsTooEarly: PaxosTampering = {
 };
 
 /** What a learner takes a vote for. */
-const hearing = (change: (vote: Accepted, from: NodeId, state: PaxosState) => { vote: Accepted; from: NodeId }): PaxosTampering => ({
+const hearing = (
+  change: (vote: Accepted, from: NodeId, state: PaxosState) => { vote: Accepted; from: NodeId },
+): PaxosTampering => ({
   input(input, state) {
     if (input.type !== 'message' || input.message.type !== 'accepted') return input;
     const { vote, from } = change(input.message, input.from, state);
@@ -112,7 +120,11 @@ const countsCopies = hearing((vote, from, state) => {
 });
 
 export const paxosMutants: readonly Mutant[] = [
-  paxosMutant('quorum-of-one', 'A single acceptor is a quorum, in both phases.', quorums(() => counted(1, 1))),
+  paxosMutant(
+    'quorum-of-one',
+    'A single acceptor is a quorum, in both phases.',
+    quorums(() => counted(1, 1)),
+  ),
   paxosMutant(
     'quorums-that-do-not-meet',
     'Flexible Paxos with q1 + q2 = n: 2 and 2 of 4, say, so that a quorum of promises can miss a quorum of votes.',
@@ -123,14 +135,26 @@ export const paxosMutants: readonly Mutant[] = [
     'A restarted proposer starts counting its ballots again, and reuses one.',
     forgetsRounds,
   ),
-  paxosMutant('older-promise-counted', 'A proposer counts a promise for an earlier ballot of its own.', countsOlderPromises),
-  paxosMutant('reported-votes-ignored', 'A proposer proposes its own value, whatever votes were reported to it.', ignoresVotes),
+  paxosMutant(
+    'older-promise-counted',
+    'A proposer counts a promise for an earlier ballot of its own.',
+    countsOlderPromises,
+  ),
+  paxosMutant(
+    'reported-votes-ignored',
+    'A proposer proposes its own value, whatever votes were reported to it.',
+    ignoresVotes,
+  ),
   paxosMutant(
     'any-reported-value',
     'A proposer adopts any reported value, such as that of the lowest ballot. It takes three ballots to show.',
     takesLowestVote,
   ),
-  paxosMutant('two-values-at-a-ballot', 'A proposer proposes one value to half of the acceptors and another to the rest.', proposesTwoValues),
+  paxosMutant(
+    'two-values-at-a-ballot',
+    'A proposer proposes one value to half of the acceptors and another to the rest.',
+    proposesTwoValues,
+  ),
   paxosMutant('value-nobody-wanted', 'A proposer that is free to choose proposes a value that no client asked for.', {
     effects: (effects, { proposer }) =>
       sending(effects, (message) => {
@@ -141,7 +165,11 @@ export const paxosMutants: readonly Mutant[] = [
   paxosMutant('round-saved-too-late', 'A proposer saves its round only after it has sent the prepares.', {
     effects: (effects, _, { type }) => (type === 'message' ? effects : savingLast(effects)),
   }),
-  paxosMutant('chosen-before-quorum', 'A proposer announces its value as chosen when it has only proposed it.', tellsTooEarly),
+  paxosMutant(
+    'chosen-before-quorum',
+    'A proposer announces its value as chosen when it has only proposed it.',
+    tellsTooEarly,
+  ),
   paxosMutant('ballots-added-up', 'A learner adds up votes for a value from different ballots.', addsUpBallots),
   paxosMutant('copy-counted', 'A learner counts a duplicated vote twice.', countsCopies),
   paxosMutant(

@@ -54,7 +54,13 @@ export function roundOf(disk: readonly Saved[]): number {
   return 0;
 }
 
-export function evidenceOf(node: NodeId, said: readonly Saying[], disk: readonly Saved[], instance: number, numbers: Votes): Evidence {
+export function evidenceOf(
+  node: NodeId,
+  said: readonly Saying[],
+  disk: readonly Saved[],
+  instance: number,
+  numbers: Votes,
+): Evidence {
   const votes: Vote[] = [];
   const proposals: Vote[] = [];
   const promises: Promised[] = [];

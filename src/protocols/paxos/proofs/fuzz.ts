@@ -12,7 +12,9 @@ const LEAST_US = 500_000;
 const MOST_US = 12_000_000;
 const MOST_DUEL_US = 3_000_000;
 
-/** Attempts, and questions of learners, that are enough for anybody with a sound network: each fails by bad luck only. */
+/**
+ * Attempts, and questions of learners, that are enough for anybody with a sound network: each fails by bad luck only.
+ */
 const ATTEMPTS = 30;
 const QUESTIONS = 60;
 const RETRY_MAX_US = 2_500_000;
@@ -26,7 +28,10 @@ export const paxosFuzz: FuzzPlan<PaxosConfig, Shape> = {
   shape: (random, nodes) => ({ roles: drawRoles(random, nodes), backoffMin: nextInteger(random, 20_000, 400_000) }),
   config: (random, nodes, { roles, backoffMin }) => ({
     roles,
-    quorum: drawQuorum(random, nodes.filter((_, i) => roles[i]!.includes('acceptor'))),
+    quorum: drawQuorum(
+      random,
+      nodes.filter((_, i) => roles[i]!.includes('acceptor')),
+    ),
     backoff: nextFloat(random) < 0.75,
     nacks: nextFloat(random) < 0.7,
     retryAfter: drawRetry(random),
@@ -38,14 +43,16 @@ export const paxosFuzz: FuzzPlan<PaxosConfig, Shape> = {
   reconfigure: (random) => ({ nacks: nextFloat(random) < 0.5, retryAfter: drawRetry(random) }),
   duration: ({ backoff }) => [LEAST_US, backoff ? MOST_US : MOST_DUEL_US],
   suffices({ roles, quorum }, nodes, core) {
-    const holding = (role: Role, some: readonly NodeId[]): readonly NodeId[] => some.filter((node) => roles[node - 1]!.includes(role));
+    const holding = (role: Role, some: readonly NodeId[]): readonly NodeId[] =>
+      some.filter((node) => roles[node - 1]!.includes(role));
     const acceptors = holding('acceptor', nodes);
     const enough = isQuorum(quorum, 1, acceptors, core) && isQuorum(quorum, 2, acceptors, core);
     return enough && holding('proposer', core).length > 0 && holding('learner', core).length > 0;
   },
   // Two proposers that never back off can overtake each other for ever (*Paxos Made Simple*, section 2.4).
   links: ({ backoff }) => (backoff ? 'all' : null),
-  // A phase may take twice as long after a failure, and up to half as much again by chance; retryAfter may have changed.
+  // A phase may take twice as long after a failure, and up to half as much again by chance; retryAfter may have
+  // changed.
   patience: ({ backoffMax, learnEvery }) => ATTEMPTS * (backoffMax + 3 * RETRY_MAX_US) + QUESTIONS * 1.25 * learnEvery,
 };
 

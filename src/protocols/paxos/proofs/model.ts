@@ -96,7 +96,8 @@ function propertiesOf({ nodes, config, values, slot: instance, selected }: Searc
       const evidence = evidenceOf(node, said, disk, instance, votes);
       return { evidence, key: JSON.stringify(evidence) };
     },
-    step: (node, before, disk, crashed, moments) => new PaxosStep(node, before, disk, crashed, instance).check(moments, selected),
+    step: (node, before, disk, crashed, moments) =>
+      new PaxosStep(node, before, disk, crashed, instance).check(moments, selected),
     state: (evidence) => state.check(evidence),
     seen: (evidence) => state.seen(evidence),
   };

@@ -1,4 +1,7 @@
-/** The futures of an instance of single-decree Paxos: prepares, promises and accepts. Learners only hear of what comes of them. */
+/**
+ * The futures of an instance of single-decree Paxos: prepares, promises and accepts. Learners only hear of what comes
+ * of them.
+ */
 import { getPaged } from '../../../protocol/paged.ts';
 import type { Outlook } from '../../../protocol/outlook.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
@@ -26,7 +29,11 @@ export const paxosOutlook: Outlook = {
       fires: (timer) => timer === RETRY + slot,
       inert(given) {
         const message = given as PaxosMessage;
-        return message.instance !== slot || !MATTERS.includes(message.type) || (message.type === 'accept' && besides.includes(message.value));
+        return (
+          message.instance !== slot ||
+          !MATTERS.includes(message.type) ||
+          (message.type === 'accept' && besides.includes(message.value))
+        );
       },
     };
   },

@@ -1,7 +1,7 @@
 /**
  * The invariants of single-decree Paxos (protocol/paxos/invariants.ts, by the same names) as functions of the global
- * state: of what every node has said so far, and of the disks. What is said is never taken back, so a contradiction that
- * has come about stays, and it does not matter in which order things were said.
+ * state: of what every node has said so far, and of the disks. What is said is never taken back, so a contradiction
+ * that has come about stays, and it does not matter in which order things were said.
  */
 import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import type { PaxosConfig } from '../machine/config.ts';
@@ -19,7 +19,14 @@ export class PaxosState {
   readonly #votes: Votes;
   readonly #checks: readonly ((evidence: readonly Evidence[]) => Broken | null)[];
 
-  constructor(config: PaxosConfig, nodes: readonly NodeId[], values: readonly string[], instance: number, votes: Votes, selected: CheckFilter) {
+  constructor(
+    config: PaxosConfig,
+    nodes: readonly NodeId[],
+    values: readonly string[],
+    instance: number,
+    votes: Votes,
+    selected: CheckFilter,
+  ) {
     this.#config = config;
     this.#acceptors = nodes.filter((_, i) => config.roles[i]!.includes('acceptor'));
     this.#values = values;
@@ -32,7 +39,13 @@ export class PaxosState {
       { name: 'ChosenByQuorum', check: this.#chosenByQuorum },
       { name: 'Validity', check: this.#validity },
     ];
-    this.#checks = checks.filter(({ name }) => selected(name)).map(({ check }) => (evidence) => check.call(this, evidence));
+    this.#checks = checks
+      .filter(({ name }) => selected(name))
+      .map(
+        ({ check }) =>
+          (evidence) =>
+            check.call(this, evidence),
+      );
   }
 
   /** The first that does not hold. */
@@ -50,9 +63,16 @@ export class PaxosState {
       { name: 'chosen', meaning: 'A value is chosen.' },
       { name: 'learned', meaning: 'A learner knows what is chosen.' },
       { name: 'duel', meaning: 'Two proposers have had promises of a quorum, each for a ballot of its own.' },
-      { name: 'adopts', meaning: 'A proposer proposes a value that it was not asked for, because a vote was reported.' },
+      {
+        name: 'adopts',
+        meaning: 'A proposer proposes a value that it was not asked for, because a vote was reported.',
+      },
       { name: 'not only the first', meaning: 'A value is chosen at a second round or a later one.' },
-      ...this.#values.map((value) => ({ name: `chosen ${value}`, meaning: `The value chosen is ${value}.`, ofValue: true })),
+      ...this.#values.map((value) => ({
+        name: `chosen ${value}`,
+        meaning: `The value chosen is ${value}.`,
+        ofValue: true,
+      })),
     ];
   }
 
@@ -100,7 +120,8 @@ export class PaxosState {
       const voters = this.#voters(evidence, this.#votes.bit(vote)).map((node) => `n${node}`);
       return { ...vote, how: `is accepted by ${voters.join(', ')}` };
     });
-    for (const { node, chosen } of evidence) for (const vote of chosen) ways.push({ ...vote, how: `is learned by n${node}` });
+    for (const { node, chosen } of evidence)
+      for (const vote of chosen) ways.push({ ...vote, how: `is learned by n${node}` });
     const [first] = ways;
     const other = ways.find(({ value }) => value !== first!.value);
     if (other === undefined) return null;
@@ -192,4 +213,3 @@ function promisers(evidence: readonly Evidence[], ballot: Ballot, limit: Ballot)
   }
   return nodes;
 }
-

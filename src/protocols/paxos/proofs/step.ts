@@ -1,4 +1,6 @@
-/** The invariants of single-decree Paxos that one node alone can break: what it says now against what it said before. */
+/**
+ * The invariants of single-decree Paxos that one node alone can break: what it says now against what it said before.
+ */
 import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { formatVote, type PaxosMessage, type Prepare, type Promised, type Accepted } from '../machine/messages.ts';
 import type { AcceptorSlot } from '../machine/state.ts';
@@ -60,7 +62,10 @@ export class PaxosStep {
     const { promised } = this.#slot;
     if (compareBallots(promised, this.#highest) >= 0) return;
     const left = isBallot(promised) ? `only a promise of ${formatBallot(promised)}` : 'no promise';
-    yield this.#broken('PromisedNeverFalls', `had promised ${formatBallot(this.#highest)}, and restarts with ${left} on its disk`);
+    yield this.#broken(
+      'PromisedNeverFalls',
+      `had promised ${formatBallot(this.#highest)}, and restarts with ${left} on its disk`,
+    );
   }
 
   /** PromisedNeverFalls, while running; P1a, since a vote is cast when it is saved. */
@@ -75,7 +80,10 @@ export class PaxosStep {
     this.#slot = slot;
     if (voted) this.#votes.push(vote);
     if (compareBallots(slot.promised, before) >= 0) return;
-    yield this.#broken('PromisedNeverFalls', `promised ${formatBallot(slot.promised)} after it had promised ${formatBallot(before)}`);
+    yield this.#broken(
+      'PromisedNeverFalls',
+      `promised ${formatBallot(slot.promised)} after it had promised ${formatBallot(before)}`,
+    );
   }
 
   /** P1a: no vote below a promise. */
@@ -92,7 +100,8 @@ export class PaxosStep {
     if (this.#crashed > 0 && this.#before.prepared.some((known) => sameBallot(known, ballot))) {
       yield this.#broken('BallotsUnique', `prepared ${name} again, which it had prepared before it restarted`);
     }
-    if (ballot.node !== this.#node) yield this.#broken('BallotsUnique', `prepared ${name}, which belongs to n${ballot.node}`);
+    if (ballot.node !== this.#node)
+      yield this.#broken('BallotsUnique', `prepared ${name}, which belongs to n${ballot.node}`);
     if (ballot.round <= this.#round) return;
     yield this.#broken('BallotsUnique', `prepared ${name}, but the highest round on its disk is ${this.#round}`);
   }
@@ -112,12 +121,16 @@ export class PaxosStep {
     }
     const reported = `promised ${name} and reported ${formatVote(acceptedBallot, acceptedValue)}`;
     const cast = this.#votes.some((vote) => sameBallot(vote.ballot, acceptedBallot) && vote.value === acceptedValue);
-    if (isBallot(acceptedBallot) && !cast) yield this.#broken('PromiseTruthful', `${reported}, for which it had not voted`);
+    if (isBallot(acceptedBallot) && !cast)
+      yield this.#broken('PromiseTruthful', `${reported}, for which it had not voted`);
     const hidden = this.#votes.find(
       (vote) => compareBallots(vote.ballot, acceptedBallot) > 0 && compareBallots(vote.ballot, ballot) < 0,
     );
     if (hidden === undefined) return;
-    yield this.#broken('PromiseTruthful', `${reported}, though it had accepted ${formatVote(hidden.ballot, hidden.value)}`);
+    yield this.#broken(
+      'PromiseTruthful',
+      `${reported}, though it had accepted ${formatVote(hidden.ballot, hidden.value)}`,
+    );
   }
 
   /** VoteDurable. */

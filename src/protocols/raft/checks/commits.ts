@@ -20,7 +20,13 @@ const reader = { ...votes, slotOf: (record) => readStored(record).index } as Vot
 /** StateMachineSafety, LeaderCompleteness and Validity, of what is committed by what a server has saved. */
 export function commitVotes(facts: RaftFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   let violation: Violation | null = null;
-  for (const { slot: index, rank, entry: own = rank, value: text, quorum } of countLogVotes(facts.votes, reader, { type: 'majority' }, node, records)) {
+  for (const { slot: index, rank, entry: own = rank, value: text, quorum } of countLogVotes(
+    facts.votes,
+    reader,
+    { type: 'majority' },
+    node,
+    records,
+  )) {
     const term = own.round;
     const known = getPaged(facts.entries, index)?.find((entry) => entry.term === term && entry.text === text);
     const seqs = quorum.map((voter) => getPaged(serverOf(facts, voter).log, index)?.seq ?? NO_EVENT);
@@ -34,7 +40,14 @@ export function commitVotes(facts: RaftFacts, seq: number, node: NodeId, records
     setPaged(facts.committed, index, entry);
     if (getBounded(facts.settled, term) === undefined) setBounded(facts.settled, term, true, TERMS_MAX);
     const isMeant = known?.command.type !== 'operation' || wasAsked(facts, known.command);
-    violation ??= isMeant ? null : violationOf('Validity', index, `entry ${index}, ${nameEntry(entry)}, is committed, but no client asked for that`, entry.seqs);
+    violation ??= isMeant
+      ? null
+      : violationOf(
+          'Validity',
+          index,
+          `entry ${index}, ${nameEntry(entry)}, is committed, but no client asked for that`,
+          entry.seqs,
+        );
     advance(facts, seq);
     violation ??= checkLeaders(facts, seq, index);
   }
@@ -52,7 +65,9 @@ function advance(facts: RaftFacts, seq: number): void {
   for (let index = reference.applied + 1; ; index++) {
     const entry = getPaged(committed, index);
     if (entry === undefined) return;
-    const command = getPaged(entries, index)?.find(({ term, text }) => term === entry.term && text === entry.text)?.command;
+    const command = getPaged(entries, index)?.find(
+      ({ term, text }) => term === entry.term && text === entry.text,
+    )?.command;
     if (command?.type === 'operation') {
       const { client, session, sequence, operation } = command;
       applyOperation(reference.database, client, session, sequence, operation);
@@ -68,20 +83,36 @@ function advance(facts: RaftFacts, seq: number): void {
 }
 
 /** CommittedByMajority and StateMachineSafety, of a server that says what is committed. */
-export function onChosen(facts: RaftFacts, seq: number, node: NodeId, { slot: index, value }: Of<'chosen'>): Violation | null {
+export function onChosen(
+  facts: RaftFacts,
+  seq: number,
+  node: NodeId,
+  { slot: index, value }: Of<'chosen'>,
+): Violation | null {
   const name = (): string => `${nameOf(node)} applied ${JSON.stringify(value)} at index ${index}`;
   const early = getPaged(facts.early, index);
   if (early !== undefined && early.text !== value) {
-    return violationOf('StateMachineSafety', index, `${name()}, where ${nameOf(early.node)} applied ${JSON.stringify(early.text)}`, [early.seq, seq]);
+    return violationOf(
+      'StateMachineSafety',
+      index,
+      `${name()}, where ${nameOf(early.node)} applied ${JSON.stringify(early.text)}`,
+      [early.seq, seq],
+    );
   }
   const committed = getPaged(facts.committed, index);
   if (committed?.text === value || (committed === undefined && index <= facts.reference.applied)) return null;
   if (committed === undefined) {
     if (early === undefined) setPaged(facts.early, index, { node, text: value, seq });
     const seqs = getPaged(facts.entries, index)?.map((entry) => entry.seq) ?? [];
-    return violationOf('CommittedByMajority', index, `${name()}, but no majority had it from the leader of its term`, [...seqs, seq]);
+    return violationOf('CommittedByMajority', index, `${name()}, but no majority had it from the leader of its term`, [
+      ...seqs,
+      seq,
+    ]);
   }
-  return violationOf('StateMachineSafety', index, `${name()}, but ${nameEntry(committed)} is committed there`, [...committed.seqs, seq]);
+  return violationOf('StateMachineSafety', index, `${name()}, but ${nameEntry(committed)} is committed there`, [
+    ...committed.seqs,
+    seq,
+  ]);
 }
 
 /** AppliedInOrder. */
@@ -94,7 +125,14 @@ export function onApply(facts: RaftFacts, seq: number, node: NodeId, { from, to 
   if (from === before + 1 && to <= applied) return null;
   const name = `${nameOf(node)} applied entries ${from} to ${to}, but`;
   return firstOf(
-    from === before + 1 ? null : violationOf('AppliedInOrder', from, `${name} before that only those up to ${before}`, [appliedSeq, seq]),
-    to <= applied ? null : violationOf('CommittedByMajority', applied + 1, `${name} entry ${applied + 1} is not committed`, [committedSeq, seq]),
+    from === before + 1
+      ? null
+      : violationOf('AppliedInOrder', from, `${name} before that only those up to ${before}`, [appliedSeq, seq]),
+    to <= applied
+      ? null
+      : violationOf('CommittedByMajority', applied + 1, `${name} entry ${applied + 1} is not committed`, [
+          committedSeq,
+          seq,
+        ]),
   );
 }

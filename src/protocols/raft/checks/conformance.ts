@@ -1,7 +1,7 @@
 /**
  * That Raft does nothing but what its specification allows (../spec/raft.ts; docs/specification.md says what of the
- * implementation is what of the specification). A save is where a server acts: what it holds in memory only has not happened. What a leader has sent is
- * its log, so that a follower may take any part of that, whenever it arrives.
+ * implementation is what of the specification). A save is where a server acts: what it holds in memory only has not
+ * happened. What a leader has sent is its log, so that a follower may take any part of that, whenever it arrives.
  */
 import type { Checker, Fact, Violation } from '../../../protocol/checker.ts';
 import { clearPaged, deletePaged, getPaged, setPaged } from '../../../protocol/paged.ts';
@@ -12,20 +12,55 @@ import type { RaftConfig, RaftRequest } from '../machine/config.ts';
 import { isMajority } from '../machine/members.ts';
 import type { Append, RaftMessage } from '../machine/messages.ts';
 import { mayFollow, mayVoteFor, RAFTS_RULES } from '../spec/rules.ts';
-import { emptyServer, endOf, endText, entryTerm, forkConformance, noConformance, serverOf, termAt, type RaftConformance, type Server } from './conformance-state.ts';
+import {
+  emptyServer,
+  endOf,
+  endText,
+  entryTerm,
+  forkConformance,
+  noConformance,
+  serverOf,
+  termAt,
+  type RaftConformance,
+  type Server,
+} from './conformance-state.ts';
 import { readStored } from './stored.ts';
 
 const rules = RAFTS_RULES;
 
 export const raftConformance: Checker<RaftConformance, RaftMessage, RaftConfig, RaftRequest> = {
   checks: [
-    { name: 'Timeout', meaning: 'A server becomes a candidate only by the action Timeout: in a later term, with its own vote.' },
-    { name: 'UpdateTerm', meaning: 'A server enters a term without a vote only by the action UpdateTerm: there is a candidate in that term.' },
-    { name: 'Vote', meaning: 'Every vote is the action Vote: the first in its term, for a candidate whose log has all that the voter’s has.' },
-    { name: 'BecomeLeader', meaning: 'Every leader begins by the action BecomeLeader: a majority of its members has saved a vote for it.' },
-    { name: 'ClientRequest', meaning: 'What a leader adds to its log is the action ClientRequest: at the end, in its own term.' },
-    { name: 'Append', meaning: 'What a follower adds is the action Append: an entry of the leader after one that both have; it removes only what conflicts.' },
-    { name: 'Stutter', meaning: 'Whatever else happens changes nothing: a restart finds the term, the vote and the log that were there.' },
+    {
+      name: 'Timeout',
+      meaning: 'A server becomes a candidate only by the action Timeout: in a later term, with its own vote.',
+    },
+    {
+      name: 'UpdateTerm',
+      meaning:
+        'A server enters a term without a vote only by the action UpdateTerm: there is a candidate in that term.',
+    },
+    {
+      name: 'Vote',
+      meaning:
+        'Every vote is the action Vote: the first in its term, for a candidate whose log has all that the voter’s has.',
+    },
+    {
+      name: 'BecomeLeader',
+      meaning: 'Every leader begins by the action BecomeLeader: a majority of its members has saved a vote for it.',
+    },
+    {
+      name: 'ClientRequest',
+      meaning: 'What a leader adds to its log is the action ClientRequest: at the end, in its own term.',
+    },
+    {
+      name: 'Append',
+      meaning:
+        'What a follower adds is the action Append: an entry of the leader after one that both have; it removes only what conflicts.',
+    },
+    {
+      name: 'Stutter',
+      meaning: 'Whatever else happens changes nothing: a restart finds the term, the vote and the log that were there.',
+    },
   ],
   reads: ['append-entries'],
   sees: ['lead'],
@@ -46,7 +81,12 @@ function observe(all: RaftConformance, fact: Fact<RaftMessage, RaftRequest>): Vi
 }
 
 function notStep(check: string, done: string, why: string, events: readonly number[]): Violation {
-  return violationOf(check, 0, `${done}, which is not ${/^[AEIOU]/.test(check) ? 'an' : 'a'} ${check} step: ${why}`, events);
+  return violationOf(
+    check,
+    0,
+    `${done}, which is not ${/^[AEIOU]/.test(check) ? 'an' : 'a'} ${check} step: ${why}`,
+    events,
+  );
 }
 
 /** What a leader sends is its log, saved or not. */
@@ -67,7 +107,12 @@ function onLead(all: RaftConformance, seq: number, node: NodeId, term: number, o
   if (isMajority(configs.at(-1)!, has)) return null;
   const voters = [...spoken.votes].flatMap(([voter, { candidate }]) => (candidate === name ? [voter] : []));
   const seqs = voters.map((voter) => spoken.votes.get(voter)!.seq);
-  return notStep('BecomeLeader', `${nameOf(node)} leads in term ${term}`, voters.length === 0 ? 'nobody had voted for it' : `only ${voters.join(', ')} had voted for it`, [...seqs, seq]);
+  return notStep(
+    'BecomeLeader',
+    `${nameOf(node)} leads in term ${term}`,
+    voters.length === 0 ? 'nobody had voted for it' : `only ${voters.join(', ')} had voted for it`,
+    [...seqs, seq],
+  );
 }
 
 /** Stutter: the disk is what it was; but for a new one, which is another server. */
@@ -85,12 +130,20 @@ function onStart(all: RaftConformance, seq: number, node: NodeId, stored: readon
   const vote = found.vote === null ? '' : textOfMember(found.vote);
   const name = `${nameOf(node)} restarted`;
   const [was, is] = [before, found].map((one) => `term ${one.term}`);
-  if (found.term !== before.term) return notStep('Stutter', `${name} in ${is}`, `its disk had ${was}`, [before.seq, seq]);
-  if (vote !== before.vote) return notStep('Stutter', `${name} with ${voteText(vote)}`, `its disk had ${voteText(before.vote)}`, [before.seq, seq]);
+  if (found.term !== before.term)
+    return notStep('Stutter', `${name} in ${is}`, `its disk had ${was}`, [before.seq, seq]);
+  if (vote !== before.vote)
+    return notStep('Stutter', `${name} with ${voteText(vote)}`, `its disk had ${voteText(before.vote)}`, [
+      before.seq,
+      seq,
+    ]);
   let last = before.edge;
   for (const fact of facts) if (fact?.type === 'entry') last = Math.max(last, fact.index);
   if (last >= before.last) return null;
-  return notStep('Stutter', `${name} with a log up to entry ${last}`, `its disk had entries up to ${before.last}`, [before.seq, seq]);
+  return notStep('Stutter', `${name} with a log up to entry ${last}`, `its disk had entries up to ${before.last}`, [
+    before.seq,
+    seq,
+  ]);
 }
 
 const voteText = (vote: string): string => (vote === '' ? 'no vote' : `a vote for ${vote}`);
@@ -99,15 +152,22 @@ function onSave(all: RaftConformance, seq: number, node: NodeId, records: readon
   const server = serverOf(all, node);
   let violation: Violation | null = null;
   const gone: number[] = [];
-  const fresh: { readonly index: number; readonly term: number; readonly by: number; readonly before: number | null }[] = [];
+  const fresh: {
+    readonly index: number;
+    readonly term: number;
+    readonly by: number;
+    readonly before: number | null;
+  }[] = [];
   for (const record of records) {
     const { fact, index } = readStored(record);
     if (fact === null) {
       if (index > 0) gone.push(index);
     } else if (fact.type === 'born') {
       if (fact.epoch !== server.epoch) all.servers.set(node, Object.assign(server, emptyServer(all, node, fact.epoch)));
-    } else if (fact.type === 'term') violation ??= onTermSaved(all, server, node, fact.term, fact.vote === null ? '' : textOfMember(fact.vote), seq);
-    else if (fact.type === 'snapshot') onSnapshotSaved(server, fact.snapshot.upTo, fact.snapshot.term, fact.snapshot.config);
+    } else if (fact.type === 'term')
+      violation ??= onTermSaved(all, server, node, fact.term, fact.vote === null ? '' : textOfMember(fact.vote), seq);
+    else if (fact.type === 'snapshot')
+      onSnapshotSaved(server, fact.snapshot.upTo, fact.snapshot.term, fact.snapshot.config);
     else {
       const { entry, by } = fact;
       fresh.push({ index, term: entry.term, by, before: getPaged(server.log, index) ?? null });
@@ -118,10 +178,15 @@ function onSave(all: RaftConformance, seq: number, node: NodeId, records: readon
   }
   fresh.sort((a, b) => a.index - b.index);
   const conflict = fresh.find(({ before, term }) => before !== null && before !== term)?.index ?? Infinity;
-  const lost = gone.find((index) => index > server.edge && index < conflict && getPaged(server.log, index) !== undefined);
+  const lost = gone.find(
+    (index) => index > server.edge && index < conflict && getPaged(server.log, index) !== undefined,
+  );
   if (lost !== undefined) {
     const text = `${nameOf(node)} removed entry ${lost}`;
-    violation ??= notStep('Append', text, 'no entry that it took conflicts with that, or with one before', [server.seq, seq]);
+    violation ??= notStep('Append', text, 'no entry that it took conflicts with that, or with one before', [
+      server.seq,
+      seq,
+    ]);
   }
   for (const index of gone) deletePaged(server.log, index);
   for (const one of fresh) violation ??= onEntrySaved(all, server, node, one, seq);
@@ -131,7 +196,14 @@ function onSave(all: RaftConformance, seq: number, node: NodeId, records: readon
 }
 
 /** Timeout, Vote or UpdateTerm. */
-function onTermSaved(all: RaftConformance, server: Server, node: NodeId, term: number, vote: string, seq: number): Violation | null {
+function onTermSaved(
+  all: RaftConformance,
+  server: Server,
+  node: NodeId,
+  term: number,
+  vote: string,
+  seq: number,
+): Violation | null {
   const { term: before, vote: voted, name, seq: since } = server;
   [server.term, server.vote] = [term, vote];
   const spoken = termAt(all, term);
@@ -139,7 +211,12 @@ function onTermSaved(all: RaftConformance, server: Server, node: NodeId, term: n
   if (vote === name) {
     spoken.candidates.set(name, { seq, ...endOf(server) });
     spoken.votes.set(name, { candidate: name, seq });
-    return term > before ? null : notStep('Timeout', `${nameOf(node)} became a candidate in term ${term}`, `it was in term ${before}`, [since, seq]);
+    return term > before
+      ? null
+      : notStep('Timeout', `${nameOf(node)} became a candidate in term ${term}`, `it was in term ${before}`, [
+          since,
+          seq,
+        ]);
   }
   if (vote === '') {
     const isHeard = spoken.candidates.size > 0;
@@ -151,12 +228,18 @@ function onTermSaved(all: RaftConformance, server: Server, node: NodeId, term: n
   spoken.votes.set(name, { candidate: vote, seq });
   const text = `${nameOf(node)} voted for ${vote} in term ${term}`;
   if (term < before) return notStep('Vote', text, `it was in term ${before}`, [since, seq]);
-  if (earlier !== undefined && earlier.candidate !== vote) return notStep('Vote', text, `it had voted for ${earlier.candidate}`, [earlier.seq, seq]);
+  if (earlier !== undefined && earlier.candidate !== vote)
+    return notStep('Vote', text, `it had voted for ${earlier.candidate}`, [earlier.seq, seq]);
   const candidate = spoken.candidates.get(vote);
   if (candidate === undefined) return notStep('Vote', text, 'that is no candidate', [seq]);
   const own = endOf(server);
   if (mayVoteFor(rules, own, candidate)) return null;
-  return notStep('Vote', text, `the log of ${vote} ended with ${endText(candidate)}, and its own ends with ${endText(own)}`, [candidate.seq, since, seq]);
+  return notStep(
+    'Vote',
+    text,
+    `the log of ${vote} ended with ${endText(candidate)}, and its own ends with ${endText(own)}`,
+    [candidate.seq, since, seq],
+  );
 }
 
 /** What it holds was committed: it stands for all entries up to there. */
@@ -188,15 +271,29 @@ function onEntrySaved(
     const { last } = server;
     server.last = Math.max(last, index);
     if (term === by && previous !== null && index > last) return null;
-    return notStep('ClientRequest', text(), `it leads in term ${by}, and its log ended with entry ${last}`, [server.seq, seq]);
+    return notStep('ClientRequest', text(), `it leads in term ${by}, and its log ended with entry ${last}`, [
+      server.seq,
+      seq,
+    ]);
   }
   server.last = index;
   const sent = getPaged(spoken.sent, index);
-  if (sent !== term) return notStep('Append', text(), `the leader of term ${by} ${sent === undefined ? 'has sent none there' : `has one of term ${sent} there`}`, [seq]);
+  if (sent !== term)
+    return notStep(
+      'Append',
+      text(),
+      `the leader of term ${by} ${sent === undefined ? 'has sent none there' : `has one of term ${sent} there`}`,
+      [seq],
+    );
   const before = index === 1 ? 0 : getPaged(spoken.sent, index - 1);
   // What a snapshot holds was committed, and is in every log.
   if (before === undefined || index - 1 <= server.edge || mayFollow(rules, previous, before)) return null;
-  return notStep('Append', text(), `before it, the leader of term ${by} has an entry of term ${before}, and this server ${previous === null ? 'none' : `one of term ${previous}`}`, [server.seq, seq]);
+  return notStep(
+    'Append',
+    text(),
+    `before it, the leader of term ${by} has an entry of term ${before}, and this server ${previous === null ? 'none' : `one of term ${previous}`}`,
+    [server.seq, seq],
+  );
 }
 
 /** The log ends where its first gap is. */

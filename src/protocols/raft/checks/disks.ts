@@ -9,10 +9,19 @@ import type { LogCommand } from '../../../service/command.ts';
 import type { Appended, Entry } from '../machine/messages.ts';
 import { commitVotes } from './commits.ts';
 import { voteText } from './elections.ts';
-import { nameEntry, NOTHING_ACKNOWLEDGED, serverOf, type EntryFact, type RaftFacts, type ServerFacts } from './facts.ts';
+import {
+  nameEntry,
+  NOTHING_ACKNOWLEDGED,
+  serverOf,
+  type EntryFact,
+  type RaftFacts,
+  type ServerFacts,
+} from './facts.ts';
 import { readStored } from './stored.ts';
 
-/** A server comes up. With the disk it had, that must hold what others were told; with a new one it is another server. */
+/**
+ * A server comes up. With the disk it had, that must hold what others were told; with a new one it is another server.
+ */
 export function onStart(facts: RaftFacts, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
   const server = serverOf(facts, node);
   const { epoch, told, toldSeq, acknowledged } = server;
@@ -29,7 +38,8 @@ export function onStart(facts: RaftFacts, seq: number, node: NodeId, stored: rea
     else if (fact?.type === 'snapshot') server.edge = fact.snapshot.upTo;
     else if (fact?.type === 'entry') setPaged(server.log, fact.index, { term: fact.entry.term, text, seq });
   }
-  while (getPaged(server.log, Math.max(server.edge, server.last) + 1) !== undefined) server.last = Math.max(server.edge, server.last) + 1;
+  while (getPaged(server.log, Math.max(server.edge, server.last) + 1) !== undefined)
+    server.last = Math.max(server.edge, server.last) + 1;
   server.last = Math.max(server.edge, server.last);
   if (server.epoch !== epoch) {
     [server.told, server.toldSeq, server.acknowledged] = [0, NO_EVENT, NOTHING_ACKNOWLEDGED];
@@ -37,15 +47,31 @@ export function onStart(facts: RaftFacts, seq: number, node: NodeId, stored: rea
   }
   const name = nameOf(node);
   if (server.term < told) {
-    return violationOf('TermNeverFalls', 0, `${name} had announced term ${told}, but restarted in term ${server.term}`, [toldSeq, seq]);
+    return violationOf(
+      'TermNeverFalls',
+      0,
+      `${name} had announced term ${told}, but restarted in term ${server.term}`,
+      [toldSeq, seq],
+    );
   }
   return lostEntry(name, server, acknowledged, seq);
 }
 
-/** EntriesDurable, over a restart: the last entry that it told a leader of is there, or what a later leader put in its place. */
-function lostEntry(name: string, { log, edge }: ServerFacts, { upTo, entry, seq: told }: ServerFacts['acknowledged'], seq: number): Violation | null {
+/**
+ * EntriesDurable, over a restart: the last entry that it told a leader of is there, or what a later leader put in its
+ * place.
+ */
+function lostEntry(
+  name: string,
+  { log, edge }: ServerFacts,
+  { upTo, entry, seq: told }: ServerFacts['acknowledged'],
+  seq: number,
+): Violation | null {
   if (upTo <= edge || (getPaged(log, upTo)?.term ?? 0) >= entry) return null;
-  return violationOf('EntriesDurable', upTo, `${name} had acknowledged entry ${upTo}, but restarted without it`, [told, seq]);
+  return violationOf('EntriesDurable', upTo, `${name} had acknowledged entry ${upTo}, but restarted without it`, [
+    told,
+    seq,
+  ]);
 }
 
 /** A save: of the term, of entries, of a snapshot; or of their end. */
@@ -82,15 +108,27 @@ export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: rea
     if (index > server.edge) violation ??= checkDeleted(server, node, index, fresh, seq);
     deletePaged(server.log, index);
     // A later leader has something else there: what was acknowledged is over.
-    if (index > server.edge && index <= server.acknowledged.upTo) server.acknowledged = { ...server.acknowledged, upTo: index - 1, entry: 0 };
+    if (index > server.edge && index <= server.acknowledged.upTo)
+      server.acknowledged = { ...server.acknowledged, upTo: index - 1, entry: 0 };
   }
-  if (gone.length > 0) while (server.last > server.edge && getPaged(server.log, server.last) === undefined) server.last--;
+  if (gone.length > 0)
+    while (server.last > server.edge && getPaged(server.log, server.last) === undefined) server.last--;
   server.last = Math.max(server.last, server.edge);
   return firstOf(violation, lastBefore > 0 || fresh.length > 0 ? commitVotes(facts, seq, node, records) : null);
 }
 
-function checkTerm({ term: before, vote: voted, termSeq }: ServerFacts, node: NodeId, term: number, vote: string, seq: number): Violation | null {
-  if (term < before) return violationOf('TermNeverFalls', 0, `${nameOf(node)} went back from term ${before} to term ${term}`, [termSeq, seq]);
+function checkTerm(
+  { term: before, vote: voted, termSeq }: ServerFacts,
+  node: NodeId,
+  term: number,
+  vote: string,
+  seq: number,
+): Violation | null {
+  if (term < before)
+    return violationOf('TermNeverFalls', 0, `${nameOf(node)} went back from term ${before} to term ${term}`, [
+      termSeq,
+      seq,
+    ]);
   if (term > before || voted === '' || voted === vote) return null;
   const text = `${nameOf(node)} had voted for ${voted} in term ${term}, and changed that to ${vote === '' ? 'no vote' : vote}`;
   return violationOf('OneVotePerTerm', 0, text, [termSeq, seq]);
@@ -105,28 +143,60 @@ function checkOverwrite({ log, leads }: ServerFacts, node: NodeId, index: number
 }
 
 /** LeaderAppendOnly and EntriesDurable: only an entry that a later leader has replaced, or one after it, may go. */
-function checkDeleted({ log, leads, acknowledged }: ServerFacts, node: NodeId, index: number, fresh: readonly number[], seq: number): Violation | null {
+function checkDeleted(
+  { log, leads, acknowledged }: ServerFacts,
+  node: NodeId,
+  index: number,
+  fresh: readonly number[],
+  seq: number,
+): Violation | null {
   const before = getPaged(log, index);
-  if (before === undefined || (leads === 0 && (index > acknowledged.upTo || fresh.some((one) => one <= index)))) return null;
+  if (before === undefined || (leads === 0 && (index > acknowledged.upTo || fresh.some((one) => one <= index))))
+    return null;
   const what = `${nameOf(node)} deleted entry ${index}, ${nameEntry(before)}`;
-  if (leads > 0) return violationOf('LeaderAppendOnly', index, `${what}, while it leads in term ${leads}`, [before.seq, seq]);
-  return violationOf('EntriesDurable', index, `${what}, which it had acknowledged, and put nothing in its place`, [before.seq, acknowledged.seq, seq]);
+  if (leads > 0)
+    return violationOf('LeaderAppendOnly', index, `${what}, while it leads in term ${leads}`, [before.seq, seq]);
+  return violationOf('EntriesDurable', index, `${what}, which it had acknowledged, and put nothing in its place`, [
+    before.seq,
+    acknowledged.seq,
+    seq,
+  ]);
 }
 
-/** ChangeAfterOwnEntry: until then, another leader may be changing the members as well. (Erratum to section 4.1 of the thesis.) */
-function checkChange({ reference, settled }: RaftFacts, { leads }: ServerFacts, node: NodeId, index: number, { term, command }: Entry, seq: number): Violation | null {
+/**
+ * ChangeAfterOwnEntry: until then, another leader may be changing the members as well. (Erratum to section 4.1 of the
+ * thesis.)
+ */
+function checkChange(
+  { reference, settled }: RaftFacts,
+  { leads }: ServerFacts,
+  node: NodeId,
+  index: number,
+  { term, command }: Entry,
+  seq: number,
+): Violation | null {
   if (term !== leads || command.type !== 'members' || getBounded(settled, term) === true) return null;
   const text = `${nameOf(node)} changed the members at index ${index}, but no entry of its term ${term} is committed`;
   return violationOf('ChangeAfterOwnEntry', index, text, [reference.appliedSeq, seq]);
 }
 
 /** LogMatching: what stands before an entry is the same wherever that entry is. */
-function checkMatching(facts: RaftFacts, { log }: ServerFacts, node: NodeId, index: number, entry: EntryFact, command: LogCommand): Violation | null {
+function checkMatching(
+  facts: RaftFacts,
+  { log }: ServerFacts,
+  node: NodeId,
+  index: number,
+  entry: EntryFact,
+  command: LogCommand,
+): Violation | null {
   const prevTerm = index === 1 ? 0 : (getPaged(log, index - 1)?.term ?? null);
   const known = getPaged(facts.entries, index) ?? [];
   const same = known.find(({ term }) => term === entry.term);
   if (same === undefined || (same.prevTerm === null && prevTerm !== null)) {
-    const first = same === undefined ? { term: entry.term, text: entry.text, seq: entry.seq, node, command, prevTerm } : { ...same, prevTerm };
+    const first =
+      same === undefined
+        ? { term: entry.term, text: entry.text, seq: entry.seq, node, command, prevTerm }
+        : { ...same, prevTerm };
     setPaged(facts.entries, index, [...known.filter((one) => one !== same), first]);
   }
   if (same === undefined) return null;
@@ -146,7 +216,13 @@ export function onAppended(facts: RaftFacts, seq: number, node: NodeId, { term, 
   const server = serverOf(facts, node);
   const { log, edge, last } = server;
   const entry = getPaged(log, upTo);
-  if (upTo > server.acknowledged.upTo || term > server.acknowledged.term) server.acknowledged = { term, upTo, entry: entry?.term ?? 0, seq };
+  if (upTo > server.acknowledged.upTo || term > server.acknowledged.term)
+    server.acknowledged = { term, upTo, entry: entry?.term ?? 0, seq };
   if (upTo <= edge || entry !== undefined) return null;
-  return violationOf('EntriesDurable', upTo, `${nameOf(node)} acknowledged entry ${upTo}, but had saved only those up to ${last}`, [seq]);
+  return violationOf(
+    'EntriesDurable',
+    upTo,
+    `${nameOf(node)} acknowledged entry ${upTo}, but had saved only those up to ${last}`,
+    [seq],
+  );
 }

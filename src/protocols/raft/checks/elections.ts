@@ -18,7 +18,8 @@ export function onTerm(facts: RaftFacts, seq: number, node: NodeId, term: number
   }
   if (term <= saved && term >= told) return null;
   const name = `${nameOf(node)} announced term ${term}`;
-  if (term > saved) return violationOf('TermNeverFalls', 0, `${name}, but had saved only term ${saved}`, [termSeq, seq]);
+  if (term > saved)
+    return violationOf('TermNeverFalls', 0, `${name}, but had saved only term ${saved}`, [termSeq, seq]);
   return violationOf('TermNeverFalls', 0, `${name} after it had announced term ${told}`, [toldSeq, seq]);
 }
 
@@ -38,7 +39,12 @@ export function onVoteGiven(facts: RaftFacts, seq: number, node: NodeId, to: Nod
 }
 
 /** ElectionSafety and LeaderCompleteness, of a leader that begins. */
-export function onLead(facts: RaftFacts, seq: number, node: NodeId, { rank, on }: Extract<Effect<RaftMessage>, { type: 'lead' }>): Violation | null {
+export function onLead(
+  facts: RaftFacts,
+  seq: number,
+  node: NodeId,
+  { rank, on }: Extract<Effect<RaftMessage>, { type: 'lead' }>,
+): Violation | null {
   const server = serverOf(facts, node);
   const { round: term } = rank;
   server.leads = on ? term : 0;
@@ -46,7 +52,10 @@ export function onLead(facts: RaftFacts, seq: number, node: NodeId, { rank, on }
   const first = getBounded(facts.leaders, term);
   if (first === undefined) setBounded(facts.leaders, term, { node, seq }, TERMS_MAX);
   else if (first.seq !== seq) {
-    const who = first.node === node ? `${nameOf(node)} was elected twice in term ${term}` : `${nameOf(first.node)} and ${nameOf(node)} were both elected in term ${term}`;
+    const who =
+      first.node === node
+        ? `${nameOf(node)} was elected twice in term ${term}`
+        : `${nameOf(first.node)} and ${nameOf(node)} were both elected in term ${term}`;
     return violationOf('ElectionSafety', 0, who, [first.seq, seq]);
   }
   const { applied: index } = facts.reference;
@@ -59,15 +68,23 @@ export function onLead(facts: RaftFacts, seq: number, node: NodeId, { rank, on }
 export function checkLeaders(facts: RaftFacts, seq: number, index: number): Violation | null {
   const committed = getPaged(facts.committed, index)!;
   for (const [node, server] of facts.servers) {
-    if (server.leads > committed.by && !holds(server, index, committed)) return incomplete(node, server.leads, index, committed, seq);
+    if (server.leads > committed.by && !holds(server, index, committed))
+      return incomplete(node, server.leads, index, committed, seq);
   }
   return null;
 }
 
-function incomplete(node: NodeId, term: number, index: number, entry: { readonly term: number; readonly text: string; readonly seqs: readonly number[] }, seq: number): Violation {
+function incomplete(
+  node: NodeId,
+  term: number,
+  index: number,
+  entry: { readonly term: number; readonly text: string; readonly seqs: readonly number[] },
+  seq: number,
+): Violation {
   const text = `${nameOf(node)} leads in term ${term} without entry ${index}, ${nameEntry(entry)}, which is committed`;
   return violationOf('LeaderCompleteness', index, text, [...entry.seqs, seq]);
 }
 
 /** A vote as it stands on a disk: `n2`; after a lost disk `n2@2`. */
-export const voteText = (vote: Parameters<typeof textOfMember>[0] | null): string => (vote === null ? '' : textOfMember(vote));
+export const voteText = (vote: Parameters<typeof textOfMember>[0] | null): string =>
+  vote === null ? '' : textOfMember(vote);

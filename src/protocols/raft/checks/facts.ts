@@ -1,6 +1,6 @@
 /**
- * What the invariants remember of all that servers and clients said and did. Plain data, bounded. With each fact goes the
- * number of the event that told of it. A fork shares what neither side changes.
+ * What the invariants remember of all that servers and clients said and did. Plain data, bounded. With each fact goes
+ * the number of the event that told of it. A fork shares what neither side changes.
  */
 import { createBounded, forkBounded, type Bounded } from '../../../protocol/bounded.ts';
 import { createLogVotes, forkLogVotes, type LogVotes } from '../../../protocol/log-votes.ts';
@@ -147,7 +147,11 @@ export function serverOf(facts: RaftFacts, node: NodeId): ServerFacts {
 export const NOTHING_ACKNOWLEDGED: ServerFacts['acknowledged'] = { term: 0, upTo: 0, entry: 0, seq: NO_EVENT };
 
 /** What is committed at an index, and seen to be there in the log of a server or in its snapshot. */
-export function holds({ log, edge }: ServerFacts, index: number, { term, text }: Pick<CommittedFact, 'term' | 'text'>): boolean {
+export function holds(
+  { log, edge }: ServerFacts,
+  index: number,
+  { term, text }: Pick<CommittedFact, 'term' | 'text'>,
+): boolean {
   if (index <= edge) return true;
   const own = getPaged(log, index);
   return own !== undefined && own.term === term && own.text === text;

@@ -1,7 +1,8 @@
 /**
  * What must hold of everything that servers and clients do, checked fact by fact as it happens: the five properties of
- * figure 3 of the paper, and those of the disk and the service on which they rest. The checker sees what the contract lets
- * anybody see, inputs and effects, and no server's memory: a server that fools itself is found out by what it says.
+ * figure 3 of the paper, and those of the disk and the service on which they rest. The checker sees what the contract
+ * lets anybody see, inputs and effects, and no server's memory: a server that fools itself is found out by what it
+ * says.
  */
 import type { Check, Checker, Fact, Violation } from '../../../protocol/checker.ts';
 import { isClient, type NodeId } from '../../../protocol/protocol.ts';
@@ -20,12 +21,30 @@ export const invariants: readonly Check[] = [
   { name: 'LogMatching', meaning: 'Two logs with the same term at an index are the same up to there.' },
   { name: 'LeaderCompleteness', meaning: 'What is committed is in the log of every leader of a later term.' },
   { name: 'StateMachineSafety', meaning: 'No two servers apply different entries at one index.' },
-  { name: 'CommittedByMajority', meaning: 'An entry counts as committed only when a majority has it, or a later one, from the leader of that one’s term.' },
+  {
+    name: 'CommittedByMajority',
+    meaning:
+      'An entry counts as committed only when a majority has it, or a later one, from the leader of that one’s term.',
+  },
   { name: 'Validity', meaning: 'Only an operation that a client asked for is committed.' },
-  { name: 'OneVotePerTerm', meaning: 'A server votes for one candidate in a term, not over a restart either; the vote is saved before it is told.' },
-  { name: 'TermNeverFalls', meaning: 'The term of a server never falls, not over a restart either, and is saved before it is told.' },
-  { name: 'EntriesDurable', meaning: 'An entry is saved before its leader is told, and stays until a later leader overwrites it or a snapshot holds it.' },
-  { name: 'ChangeAfterOwnEntry', meaning: 'A leader changes the members only after an entry of its own term is committed.' },
+  {
+    name: 'OneVotePerTerm',
+    meaning:
+      'A server votes for one candidate in a term, not over a restart either; the vote is saved before it is told.',
+  },
+  {
+    name: 'TermNeverFalls',
+    meaning: 'The term of a server never falls, not over a restart either, and is saved before it is told.',
+  },
+  {
+    name: 'EntriesDurable',
+    meaning:
+      'An entry is saved before its leader is told, and stays until a later leader overwrites it or a snapshot holds it.',
+  },
+  {
+    name: 'ChangeAfterOwnEntry',
+    meaning: 'A leader changes the members only after an entry of its own term is committed.',
+  },
   { name: 'AppliedInOrder', meaning: 'The log is applied entry by entry, without gaps.' },
   { name: 'SameState', meaning: 'Snapshots of the same entries hold the same, whichever server made them.' },
   ...clientChecks,
@@ -33,7 +52,18 @@ export const invariants: readonly Check[] = [
 
 export const raftInvariants: Checker<RaftFacts, RaftMessage, RaftConfig, RaftRequest> = {
   checks: invariants,
-  reads: ['pre-voted', 'request-vote', 'vote', 'refuse', 'append-entries', 'appended', 'mismatch', 'heartbeat', 'alive', 'install-snapshot'],
+  reads: [
+    'pre-voted',
+    'request-vote',
+    'vote',
+    'refuse',
+    'append-entries',
+    'appended',
+    'mismatch',
+    'heartbeat',
+    'alive',
+    'install-snapshot',
+  ],
   sees: ['lead', 'chosen', 'apply', 'invoke', 'return'],
   create: noFacts,
   observe,
@@ -42,7 +72,8 @@ export const raftInvariants: Checker<RaftFacts, RaftMessage, RaftConfig, RaftReq
 
 function observe(facts: RaftFacts, fact: Fact<RaftMessage, RaftRequest>): Violation | null {
   const { seq, node } = fact;
-  if ('input' in fact) return !isClient(node) && fact.input.type === 'start' ? onStart(facts, seq, node, fact.input.stored) : null;
+  if ('input' in fact)
+    return !isClient(node) && fact.input.type === 'start' ? onStart(facts, seq, node, fact.input.stored) : null;
   const { effect } = fact;
   switch (effect.type) {
     case 'save':

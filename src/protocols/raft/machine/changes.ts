@@ -1,11 +1,11 @@
 /**
- * Changes of members, as the leader makes them. One server at a time, so that any two majorities meet (thesis, section 4.1);
- * or all at once by way of a joint configuration, in which both groups decide (4.3). In either way, only one is under way, and
- * none before the leader has committed an entry of its own term: without that, two leaders could change a configuration into
- * two whose majorities miss each other (the erratum to section 4.1).
+ * Changes of members, as the leader makes them. One server at a time, so that any two majorities meet (thesis, section
+ * 4.1); or all at once by way of a joint configuration, in which both groups decide (4.3). In either way, only one is
+ * under way, and none before the leader has committed an entry of its own term: without that, two leaders could change
+ * a configuration into two whose majorities miss each other (the erratum to section 4.1).
  *
- * Who is to join first gets the log, without a vote (section 4.2.1). A server that comes up with an empty disk has forgotten
- * its vote: it asks to join as the new server that it is, and its old self is taken out first.
+ * Who is to join first gets the log, without a vote (section 4.2.1). A server that comes up with an empty disk has
+ * forgotten its vote: it asks to join as the new server that it is, and its old self is taken out first.
  */
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { later, tell } from '../../../service/askers.ts';
@@ -28,7 +28,8 @@ export function onChange(state: ServerState, change: Change, out: Out): void {
   const { reign, leader, node } = state;
   if (reign !== null) considerChange(state, reign, change, out);
   else if (leader === null || leader === node) tell(state, change, later('no server leads; try again later'), out);
-  else if (change.hops >= HOPS_MAX) tell(state, change, later(`forwarded ${HOPS_MAX} times without reaching the leader; try again later`), out);
+  else if (change.hops >= HOPS_MAX)
+    tell(state, change, later(`forwarded ${HOPS_MAX} times without reaching the leader; try again later`), out);
   else send(leader, { ...change, hops: change.hops + 1 }, out);
 }
 
@@ -36,10 +37,15 @@ function considerChange(state: ServerState, reign: Reign, change: Change, out: O
   const { index, members: before } = latestConfig(state);
   const kept = before.filter(({ node }) => !change.remove.includes(node));
   const added = change.add.filter((node) => !kept.some((member) => member.node === node));
-  const members = [...kept, ...added.map((node): Member => ({ node, epoch: reign.followers.get(node)?.epoch ?? 1 }))].sort((a, b) => a.node - b.node);
+  const members = [
+    ...kept,
+    ...added.map((node): Member => ({ node, epoch: reign.followers.get(node)?.epoch ?? 1 })),
+  ].sort((a, b) => a.node - b.node);
   const asker = { server: change.server, id: change.id };
-  if (reign.change !== null) tell(state, change, later('another membership change is in progress; try again later'), out);
-  else if (members.length === 0) tell(state, change, { outcome: 'refused', text: 'at least one member must remain' }, out);
+  if (reign.change !== null)
+    tell(state, change, later('another membership change is in progress; try again later'), out);
+  else if (members.length === 0)
+    tell(state, change, { outcome: 'refused', text: 'at least one member must remain' }, out);
   else if (isSame(before, members)) {
     const text = `the members are already ${nodesOf(members).map(nameOf).join(', ')}`;
     tell(state, change, { outcome: 'done', text, holds: { slot: index, members: nodesOf(members) } }, out);
@@ -49,14 +55,16 @@ function considerChange(state: ServerState, reign: Reign, change: Change, out: O
 function begin(state: ServerState, reign: Reign, change: WantedChange, out: Out): void {
   reign.change = change;
   note(`started a membership change: ${textOf({ type: 'members', members: change.members })}`, out);
-  for (const member of change.members) if (member.node !== state.node && !hasProgress(reign, member)) teach(state, reign, member);
+  for (const member of change.members)
+    if (member.node !== state.node && !hasProgress(reign, member)) teach(state, reign, member);
 }
 
 /** A server without a vote asks for one, in the epoch of the disk it has; whoever does not lead passes that on. */
 export function onJoin(state: ServerState, message: Join, out: Out): void {
   const { reign, leader } = state;
   if (reign === null) {
-    if (leader !== null && leader !== message.node && message.hops < HOPS_MAX) send(leader, { ...message, hops: message.hops + 1 }, out);
+    if (leader !== null && leader !== message.node && message.hops < HOPS_MAX)
+      send(leader, { ...message, hops: message.hops + 1 }, out);
     return;
   }
   const { node, epoch } = message;
@@ -67,7 +75,8 @@ export function onJoin(state: ServerState, message: Join, out: Out): void {
   // Its old self will never answer again. It asks once more when that is gone.
   const others = members.filter((member) => member.node !== node);
   const isOld = others.length < members.length;
-  const wanted = isOld && state.config.changes === 'single' ? others : [...others, { node, epoch }].sort((a, b) => a.node - b.node);
+  const wanted =
+    isOld && state.config.changes === 'single' ? others : [...others, { node, epoch }].sort((a, b) => a.node - b.node);
   if (wanted.length > 0) begin(state, reign, { members: wanted, asker: null, patience: PATIENCE }, out);
 }
 
@@ -87,7 +96,9 @@ export function goOnWithChange(state: ServerState, reign: Reign, out: Out): void
     endChange(state, reign, latestConfig(state), out);
     return;
   }
-  const added = change.members.filter(({ node, epoch }) => !members.some((member) => member.node === node && member.epoch === epoch));
+  const added = change.members.filter(
+    ({ node, epoch }) => !members.some((member) => member.node === node && member.epoch === epoch),
+  );
   if (!added.every((member) => hasCaughtUp(state, reign, member))) return;
   if (state.config.changes === 'joint') appendOwn(state, { type: 'members', members: change.members, old: members });
   else appendOwn(state, { type: 'members', members: oneStep(state.node, members, change.members, added) });
@@ -106,9 +117,17 @@ function endChange(state: ServerState, reign: Reign, { index, members }: Config,
  * One server more, or one less; more come first, so that as many as possible can fail meanwhile.
  * @param leader it leaves last: with it, the change would end
  */
-function oneStep(leader: NodeId, before: readonly Member[], wanted: readonly Member[], [added]: readonly Member[]): readonly Member[] {
-  if (added !== undefined && !before.some(({ node }) => node === added.node)) return [...before, added].sort((a, b) => a.node - b.node);
-  const unwanted = before.filter(({ node, epoch }) => !wanted.some((member) => member.node === node && member.epoch === epoch));
+function oneStep(
+  leader: NodeId,
+  before: readonly Member[],
+  wanted: readonly Member[],
+  [added]: readonly Member[],
+): readonly Member[] {
+  if (added !== undefined && !before.some(({ node }) => node === added.node))
+    return [...before, added].sort((a, b) => a.node - b.node);
+  const unwanted = before.filter(
+    ({ node, epoch }) => !wanted.some((member) => member.node === node && member.epoch === epoch),
+  );
   const gone = unwanted.find(({ node }) => node !== leader) ?? unwanted[0];
   return before.filter((member) => member !== gone);
 }
@@ -119,7 +138,10 @@ export function finishChange(state: ServerState): void {
   if (old !== null && index <= state.commit) appendOwn(state, { type: 'members', members });
 }
 
-/** Who the members are is settled. A leader that is none leaves, after it has asked the best of the others to take over (4.2.2). */
+/**
+ * Who the members are is settled. A leader that is none leaves, after it has asked the best of the others to take over
+ * (4.2.2).
+ */
 export function onConfigCommitted(state: ServerState, config: Config, out: Out): void {
   const { reign, term } = state;
   if (config.old !== null || hasMember(config, state.node, state.epoch)) return;
@@ -159,16 +181,29 @@ export function loseTouch(state: ServerState, reign: Reign, out: Out): void {
   }
   const { change } = reign;
   if (change === null || --change.patience > 0) return;
-  const late = change.members.filter((member) => !hasMember(config, member.node, member.epoch) && !hasCaughtUp(state, reign, member));
+  const late = change.members.filter(
+    (member) => !hasMember(config, member.node, member.epoch) && !hasCaughtUp(state, reign, member),
+  );
   if (late.length === 0) return;
   reign.change = null;
-  if (change.asker !== null) tell(state, change.asker, later(`${nodesOf(late).map(nameOf).join(', ')} did not catch up with the log; try again later`), out);
+  if (change.asker !== null)
+    tell(
+      state,
+      change.asker,
+      later(`${nodesOf(late).map(nameOf).join(', ')} did not catch up with the log; try again later`),
+      out,
+    );
 }
 
 /** Somebody who is no member and does not know it is sent the end of the log. */
 export function remind(state: ServerState, node: NodeId, epoch: number): void {
   const { reign, last } = state;
-  if (reign === null || reign.followers.has(node) || everybody(latestConfig(state)).some((member) => member.node === node)) return;
+  if (
+    reign === null ||
+    reign.followers.has(node) ||
+    everybody(latestConfig(state)).some((member) => member.node === node)
+  )
+    return;
   reign.followers.set(node, newProgress(epoch, last - 1));
 }
 

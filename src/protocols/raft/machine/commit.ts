@@ -1,4 +1,7 @@
-/** What is committed goes into the state machine, in order, at every server. (Paper, section 5.3; figure 2: rules for all servers.) */
+/**
+ * What is committed goes into the state machine, in order, at every server. (Paper, section 5.3; figure 2: rules for
+ * all servers.)
+ */
 import type { Rank } from '../../../protocol/rank.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { textOf } from '../../../service/command.ts';

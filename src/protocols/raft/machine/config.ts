@@ -10,12 +10,18 @@ import { readModes } from '../../../service/operation.ts';
 export interface RaftConfig extends ClientConfig {
   /** How often a leader is heard of, µs. @default 1 s */
   readonly heartbeat: number;
-  /** A follower that hears of no leader for a time drawn evenly from these begins an election, µs. @default 4 s to 8 s */
+  /**
+   * A follower that hears of no leader for a time drawn evenly from these begins an election, µs.
+   * @default 4 s to 8 s
+   */
   readonly electionMin: number;
   readonly electionMax: number;
   /** Whether a server first asks who would vote for it. @default true */
   readonly preVote: boolean;
-  /** Whether a leader steps down that no majority answers within `electionMin`, and voters stay with one that they hear. @default true */
+  /**
+   * Whether a leader steps down that no majority answers within `electionMin`, and voters stay with one that they hear.
+   * @default true
+   */
   readonly checkQuorum: boolean;
   /** An unanswered AppendEntries is sent again after one to two of these, µs. @default 2 s */
   readonly retryAfter: number;
@@ -23,7 +29,10 @@ export interface RaftConfig extends ClientConfig {
   readonly changes: 'single' | 'joint';
   /** What a follower does with a request. @default forward */
   readonly followers: 'forward' | 'refuse';
-  /** By how much two clocks are trusted to differ at most, a share: a lease is counted as shorter by it. @default 0.1 */
+  /**
+   * By how much two clocks are trusted to differ at most, a share: a lease is counted as shorter by it.
+   * @default 0.1
+   */
   readonly clockDrift: number;
   /** A snapshot is taken every so many applied entries, and the log before it dropped; 0: never. @default 200 */
   readonly snapshotEvery: number;

@@ -22,7 +22,9 @@ export function describe(message: RaftMessage): string {
     case 'pre-vote':
       return `asks who would vote for it in term ${message.term}; its log ends at ${placeOf(message.lastIndex, message.lastTerm)}`;
     case 'pre-voted':
-      return message.granted ? `would vote for it in term ${message.term}` : `would not vote for it in term ${message.term}`;
+      return message.granted
+        ? `would vote for it in term ${message.term}`
+        : `would not vote for it in term ${message.term}`;
     case 'request-vote': {
       const why = message.transfer ? ', for the leader hands over' : '';
       return `asks for a vote in term ${message.term}${why}; its log ends at ${placeOf(message.lastIndex, message.lastTerm)}`;
@@ -60,7 +62,9 @@ function placeOf(index: number, term: number): string {
 }
 
 function formatEntries(entries: readonly Entry[], first: number): string {
-  const shown = entries.slice(0, ENTRIES_SHOWN).map(({ term, command }, i) => `entry ${first + i} = ${textOf(command)} (term ${term})`);
+  const shown = entries
+    .slice(0, ENTRIES_SHOWN)
+    .map(({ term, command }, i) => `entry ${first + i} = ${textOf(command)} (term ${term})`);
   const hidden = entries.length - shown.length;
   return shown.join(', ') + (hidden > 0 ? ` … ${hidden} more` : '');
 }

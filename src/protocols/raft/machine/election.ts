@@ -1,7 +1,7 @@
 /**
- * Elections (paper, section 5.2 and 5.4.1), with PreVote and CheckQuorum (thesis, sections 9.6, 6.2 and 4.2.3): who hears of
- * no leader asks whether others would vote for it, and becomes a candidate only if a majority would; who hears a leader
- * ignores candidates. Safety is the business of terms and votes alone.
+ * Elections (paper, section 5.2 and 5.4.1), with PreVote and CheckQuorum (thesis, sections 9.6, 6.2 and 4.2.3): who
+ * hears of no leader asks whether others would vote for it, and becomes a candidate only if a majority would; who hears
+ * a leader ignores candidates. Safety is the business of terms and votes alone.
  */
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { appendOwn, save, termAt } from './log.ts';
@@ -51,7 +51,10 @@ function askAll(state: ServerState, message: PreVote | RequestVote, out: Out): v
   for (const { node } of everybody(latestConfig(state))) if (node !== state.node) send(node, message, out);
 }
 
-/** Whether the log of a candidate has all that can be committed: it ends in a later term, or is as long. (Section 5.4.1.) */
+/**
+ * Whether the log of a candidate has all that can be committed: it ends in a later term, or is as long. (Section
+ * 5.4.1.)
+ */
 function isUpToDate(state: ServerState, { lastIndex, lastTerm }: PreVote | RequestVote): boolean {
   const own = termAt(state, state.last)!;
   return lastTerm === own ? lastIndex >= state.last : lastTerm > own;
@@ -72,10 +75,13 @@ export function onPreVoted(state: ServerState, from: NodeId, { term, epoch, gran
   if (granted && state.poll?.pre === true && term === state.term + 1) state.poll.votes.set(from, epoch);
 }
 
-/** One vote in a term, to whoever asks first and has all that can be committed; on the disk before the answer leaves. */
+/**
+ * One vote in a term, to whoever asks first and has all that can be committed; on the disk before the answer leaves.
+ */
 export function onRequestVote(state: ServerState, from: NodeId, message: RequestVote, out: Out): void {
   const { term, epoch } = message;
-  const why = term < state.term ? 'term' : !isFreeFor(state, from, epoch) ? 'voted' : isUpToDate(state, message) ? null : 'log';
+  const why =
+    term < state.term ? 'term' : !isFreeFor(state, from, epoch) ? 'voted' : isUpToDate(state, message) ? null : 'log';
   if (why !== null) {
     save(state, out);
     send(from, { type: 'refuse', term: state.term, why }, out);
@@ -97,13 +103,16 @@ export function onVote(state: ServerState, from: NodeId, { term, epoch }: Voted)
 /** Goes on when a majority would vote for it, or has. @returns whether anything came of it */
 export function countVotes(state: ServerState, out: Out): boolean {
   const { poll } = state;
-  if (poll === null || !isMajority(latestConfig(state), ({ node, epoch }) => poll.votes.get(node) === epoch)) return false;
+  if (poll === null || !isMajority(latestConfig(state), ({ node, epoch }) => poll.votes.get(node) === epoch))
+    return false;
   if (poll.pre) campaign(state, false, out);
   else lead(state, out);
   return true;
 }
 
-/** Begins its reign with an entry of its own term: only with that can it commit what earlier leaders left. (Section 8.) */
+/**
+ * Begins its reign with an entry of its own term: only with that can it commit what earlier leaders left. (Section 8.)
+ */
 function lead(state: ServerState, out: Out): void {
   const { term, node, last } = state;
   state.mode = 'leader';
@@ -120,8 +129,12 @@ function lead(state: ServerState, out: Out): void {
     leaseOver: 0,
     reads: [],
   };
-  for (const member of everybody(latestConfig(state))) if (member.node !== node) state.reign.followers.set(member.node, newProgress(member.epoch, last));
+  for (const member of everybody(latestConfig(state)))
+    if (member.node !== node) state.reign.followers.set(member.node, newProgress(member.epoch, last));
   out.push({ type: 'cancelTimer', name: ELECTION }, { type: 'lead', rank: { round: term, node }, on: true });
-  out.push({ type: 'setTimer', name: HEARTBEAT, after: state.config.heartbeat }, { type: 'setTimer', name: RETRY, after: state.config.retryAfter });
+  out.push(
+    { type: 'setTimer', name: HEARTBEAT, after: state.config.heartbeat },
+    { type: 'setTimer', name: RETRY, after: state.config.retryAfter },
+  );
   appendOwn(state, NO_OP);
 }

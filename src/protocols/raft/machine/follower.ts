@@ -1,4 +1,7 @@
-/** The follower: takes the leader's entries into its log. (Paper, section 5.3; figure 2: AppendEntries RPC, receiver implementation.) */
+/**
+ * The follower: takes the leader's entries into its log. (Paper, section 5.3; figure 2: AppendEntries RPC, receiver
+ * implementation.)
+ */
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
 import { commitTo } from './commit.ts';
 import { append, cut, save, termAt } from './log.ts';
@@ -22,7 +25,8 @@ export function onAppend(state: ServerState, from: NodeId, message: Append, out:
     if (index <= state.commit) continue;
     const known = index > state.last ? null : termAt(state, index);
     if (known === entry.term) continue;
-    // Only an entry that conflicts is removed, with all after it: the message may be late, and its entries no longer the last.
+    // Only an entry that conflicts is removed, with all after it: the message may be late, and its entries no longer
+    // the last.
     if (known !== null) records.push(...cut(state, index));
     append(state, entry);
   }
@@ -41,8 +45,16 @@ function hintFor(state: ServerState, prevIndex: number): number {
   return index;
 }
 
-/** The leader is there. The answer says that this server is in its term; with a lease, that it will vote for nobody else. */
-export function onHeartbeat(state: ServerState, from: NodeId, { term, commit, round, lease }: Heartbeat, out: Out): void {
+/**
+ * The leader is there. The answer says that this server is in its term; with a lease, that it will vote for nobody
+ * else.
+ */
+export function onHeartbeat(
+  state: ServerState,
+  from: NodeId,
+  { term, commit, round, lease }: Heartbeat,
+  out: Out,
+): void {
   follow(state, from, out, lease);
   save(state, out);
   send(from, { type: 'alive', term, epoch: state.epoch, round }, out);

@@ -1,6 +1,6 @@
 /**
- * The leader: sends its log to all others, and commits what a majority has. (Paper, section 5.3 and 5.4.2; figure 2: rules for
- * leaders.) One message to each follower is under way at a time, with all that has come since the last.
+ * The leader: sends its log to all others, and commits what a majority has. (Paper, section 5.3 and 5.4.2; figure 2:
+ * rules for leaders.) One message to each follower is under way at a time, with all that has come since the last.
  */
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { finishChange, goOnWithChange, letGo, loseTouch } from './changes.ts';
@@ -18,8 +18,8 @@ import { stepDown } from './terms.ts';
 import { offer } from './transfer.ts';
 
 /**
- * What follows from a step, at the end of it: a candidate with a majority leads; a leader sends what is new, saves it, and
- * commits what has got far enough; and so on, for that can bring something new.
+ * What follows from a step, at the end of it: a candidate with a majority leads; a leader sends what is new, saves it,
+ * and commits what has got far enough; and so on, for that can bring something new.
  */
 export function settle(state: ServerState, out: Out): void {
   while (countVotes(state, out));
@@ -44,7 +44,8 @@ export function settle(state: ServerState, out: Out): void {
 
 /** Sends each follower what it lacks, unless an answer is due. */
 function replicate(state: ServerState, { followers }: Reign, out: Out): void {
-  for (const [node, progress] of followers) if (!progress.waits && progress.next <= state.last) sendEntries(state, node, progress, out);
+  for (const [node, progress] of followers)
+    if (!progress.waits && progress.next <= state.last) sendEntries(state, node, progress, out);
 }
 
 function sendEntries(state: ServerState, to: NodeId, progress: Progress, out: Out): void {
@@ -60,7 +61,8 @@ function sendEntries(state: ServerState, to: NodeId, progress: Progress, out: Ou
     return;
   }
   const entries: Entry[] = [];
-  for (let index = progress.next; index <= state.last && entries.length < ENTRIES_MAX; index++) entries.push(entryAt(state, index)!);
+  for (let index = progress.next; index <= state.last && entries.length < ENTRIES_MAX; index++)
+    entries.push(entryAt(state, index)!);
   progress.sent = prevIndex;
   send(to, { type: 'append-entries', term, prevIndex, prevTerm: prevTerm ?? 0, entries, commit }, out);
 }
@@ -83,23 +85,27 @@ export function onMismatch(state: ServerState, from: NodeId, { epoch, prevIndex,
 }
 
 /**
- * Commits up to the last entry *of its own term* that a majority has; what is before it is committed with it. An entry of an
- * earlier term is never committed by counting (section 5.4.2, figure 8). Who counts is said by the log at that entry and, as
- * it holds at once, by the latest configuration.
+ * Commits up to the last entry *of its own term* that a majority has; what is before it is committed with it. An entry
+ * of an earlier term is never committed by counting (section 5.4.2, figure 8). Who counts is said by the log at that
+ * entry and, as it holds at once, by the latest configuration.
  */
 function commit(state: ServerState, { followers }: Reign, out: Out): void {
   const { term, node, saved } = state;
-  const has = (index: number) => (member: { readonly node: NodeId; readonly epoch: number }): boolean => {
-    if (member.node === node) return member.epoch === state.epoch && saved >= index;
-    const progress = followers.get(member.node);
-    return progress !== undefined && progress.epoch === member.epoch && progress.match >= index;
-  };
+  const has =
+    (index: number) =>
+    (member: { readonly node: NodeId; readonly epoch: number }): boolean => {
+      if (member.node === node) return member.epoch === state.epoch && saved >= index;
+      const progress = followers.get(member.node);
+      return progress !== undefined && progress.epoch === member.epoch && progress.match >= index;
+    };
   const places = new Set([saved, ...[...followers.values()].map(({ match }) => match)]);
   for (const index of [...places].sort((a, b) => b - a)) {
     if (index <= state.commit || entryAt(state, index)?.term !== term) return;
     const configs = new Set([configAt(state, index), latestConfig(state)]);
     if (![...configs].every((config) => isMajority(config, has(index)))) continue;
-    const quorum = everybody(configAt(state, index)).filter(has(index)).map((member) => member.node);
+    const quorum = everybody(configAt(state, index))
+      .filter(has(index))
+      .map((member) => member.node);
     commitTo(state, index, { round: term, node }, quorum, out);
     return;
   }

@@ -26,7 +26,8 @@ export function append(state: ServerState, entry: Entry): void {
   state.last++;
   setPaged(state.log, state.last, entry);
   const { command } = entry;
-  if (command.type === 'members') state.configs = [...state.configs, { index: state.last, members: command.members, old: command.old ?? null }];
+  if (command.type === 'members')
+    state.configs = [...state.configs, { index: state.last, members: command.members, old: command.old ?? null }];
 }
 
 /** The leader puts a command at the end of its log. */
@@ -52,13 +53,14 @@ export function cut(state: ServerState, index: number): Saved[] {
 }
 
 /**
- * Saves, all at once, the term and the vote, entries that are new, and `others`; whatever of it there is. What follows in
- * the same step leaves the server after that only.
+ * Saves, all at once, the term and the vote, entries that are new, and `others`; whatever of it there is. What follows
+ * in the same step leaves the server after that only.
  */
 export function save(state: ServerState, out: Out, others: readonly Saved[] = []): void {
   const records: Saved[] = state.unsaved ? [termRecord(state.term, state.vote), ...others] : [...others];
   state.unsaved = false;
-  for (let at = state.saved + 1; at <= state.last; at++) records.push(entryRecord(at, getPaged(state.log, at)!, state.term));
+  for (let at = state.saved + 1; at <= state.last; at++)
+    records.push(entryRecord(at, getPaged(state.log, at)!, state.term));
   if (state.saved < state.last && !state.wasMember && hasMember(latestConfig(state), state.node, state.epoch)) {
     state.wasMember = true;
     records.push(bornRecord(state.epoch, true));

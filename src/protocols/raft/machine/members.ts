@@ -1,6 +1,7 @@
 /**
- * Who decides. A configuration holds as soon as it is in a server's log, committed or not, and the one before it holds again
- * if the entry is overwritten (thesis, section 4.1). In a joint one, both groups decide, each by its own majority (4.3).
+ * Who decides. A configuration holds as soon as it is in a server's log, committed or not, and the one before it holds
+ * again if the entry is overwritten (thesis, section 4.1). In a joint one, both groups decide, each by its own majority
+ * (4.3).
  *
  * Whoever is asked answers, member or not: it is the configuration of whoever counts that counts (section 4.1).
  */
@@ -38,7 +39,10 @@ export function nodesOf(members: readonly Member[]): NodeId[] {
   return members.map(({ node }) => node);
 }
 
-/** Whether those for whom `has` says so are a majority of the members and, in a joint configuration, of the old ones too. */
+/**
+ * Whether those for whom `has` says so are a majority of the members and, in a joint configuration, of the old ones
+ * too.
+ */
 export function isMajority({ members, old }: Config, has: (member: Member) => boolean): boolean {
   return isMostOf(members, has) && (old === null || isMostOf(old, has));
 }
@@ -60,11 +64,14 @@ export function isVoter(state: ServerState): boolean {
 }
 
 /**
- * Whether it may begin an election. One that is taken out must go on to do so until that is committed: the others may need
- * it to get there (thesis, section 4.2.2).
+ * Whether it may begin an election. One that is taken out must go on to do so until that is committed: the others may
+ * need it to get there (thesis, section 4.2.2).
  */
 export function mayCampaign(state: ServerState): boolean {
-  return isVoter(state) || (latestConfig(state).index > state.commit && hasMember(state.configs[0]!, state.node, state.epoch));
+  return (
+    isVoter(state) ||
+    (latestConfig(state).index > state.commit && hasMember(state.configs[0]!, state.node, state.epoch))
+  );
 }
 
 /** How this server stands to the cluster, by what it knows. */

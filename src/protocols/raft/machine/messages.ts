@@ -1,7 +1,7 @@
 /**
- * The messages of Raft and how they look: the RPCs of figure 2 and figure 13 of *In Search of an Understandable Consensus
- * Algorithm*, and those of Ongaro's thesis for pre-votes (section 9.6) and transfers of leadership (3.10). Requests and
- * answers are messages of their own; a heartbeat is one as well, so that a log can be read without them.
+ * The messages of Raft and how they look: the RPCs of figure 2 and figure 13 of *In Search of an Understandable
+ * Consensus Algorithm*, and those of Ongaro's thesis for pre-votes (section 9.6) and transfers of leadership (3.10).
+ * Requests and answers are messages of their own; a heartbeat is one as well, so that a log can be read without them.
  */
 import type { MessageKind, NodeId } from '../../../protocol/protocol.ts';
 import type { ClientMessage } from '../../../service/client-messages.ts';
@@ -170,15 +170,34 @@ export const messageKinds: readonly MessageKind[] = [
     family: 'other',
     meaning: 'PreVote: a server that hears no leader asks who would vote for it. Nobody’s term changes.',
   },
-  { name: 'pre-voted', letter: 'p', shape: 'diamond', family: 'other', meaning: 'Whether the server would vote for it. It binds nobody.' },
-  { name: 'request-vote', letter: 'V', shape: 'circle', family: 'phase1', meaning: 'RequestVote: a candidate asks for a vote in its term.' },
-  { name: 'vote', letter: 'v', shape: 'diamond', family: 'phase1', meaning: 'The server votes for the candidate, and for nobody else in this term.' },
+  {
+    name: 'pre-voted',
+    letter: 'p',
+    shape: 'diamond',
+    family: 'other',
+    meaning: 'Whether the server would vote for it. It binds nobody.',
+  },
+  {
+    name: 'request-vote',
+    letter: 'V',
+    shape: 'circle',
+    family: 'phase1',
+    meaning: 'RequestVote: a candidate asks for a vote in its term.',
+  },
+  {
+    name: 'vote',
+    letter: 'v',
+    shape: 'diamond',
+    family: 'phase1',
+    meaning: 'The server votes for the candidate, and for nobody else in this term.',
+  },
   {
     name: 'refuse',
     letter: '×',
     shape: 'cross',
     family: 'refuse',
-    meaning: 'No vote, or no success: the term is over, the vote is given, the candidate’s log lacks something, or a leader is heard.',
+    meaning:
+      'No vote, or no success: the term is over, the vote is given, the candidate’s log lacks something, or a leader is heard.',
   },
   {
     name: 'append-entries',
@@ -187,7 +206,13 @@ export const messageKinds: readonly MessageKind[] = [
     family: 'phase2',
     meaning: 'AppendEntries: the leader sends the entries that come after one that the follower should have.',
   },
-  { name: 'appended', letter: 'a', shape: 'hexagon', family: 'phase2', meaning: 'The follower’s log is the leader’s up to an index, and saved.' },
+  {
+    name: 'appended',
+    letter: 'a',
+    shape: 'hexagon',
+    family: 'phase2',
+    meaning: 'The follower’s log is the leader’s up to an index, and saved.',
+  },
   {
     name: 'mismatch',
     letter: '≠',
@@ -201,7 +226,8 @@ export const messageKinds: readonly MessageKind[] = [
     shape: 'circle',
     family: 'other',
     routine: true,
-    meaning: 'The leader is alive, and says what is committed. Without heartbeats for an election timeout, a follower becomes a candidate.',
+    meaning:
+      'The leader is alive, and says what is committed. Without heartbeats for an election timeout, a follower becomes a candidate.',
   },
   {
     name: 'alive',
@@ -209,16 +235,24 @@ export const messageKinds: readonly MessageKind[] = [
     shape: 'diamond',
     family: 'other',
     routine: true,
-    meaning: 'The follower is in the leader’s term. A majority of these keeps the leader in office, and lets it answer reads.',
+    meaning:
+      'The follower is in the leader’s term. A majority of these keeps the leader in office, and lets it answer reads.',
   },
   {
     name: 'install-snapshot',
     letter: 'S',
     shape: 'square',
     family: 'phase2',
-    meaning: 'InstallSnapshot: the whole state machine, for a follower that needs entries which are no longer in the log.',
+    meaning:
+      'InstallSnapshot: the whole state machine, for a follower that needs entries which are no longer in the log.',
   },
-  { name: 'timeout-now', letter: 'T', shape: 'triangle', family: 'other', meaning: 'TimeoutNow: the leader asks a follower to take over.' },
+  {
+    name: 'timeout-now',
+    letter: 'T',
+    shape: 'triangle',
+    family: 'other',
+    meaning: 'TimeoutNow: the leader asks a follower to take over.',
+  },
   ...askingKinds,
 ];
 

@@ -5,7 +5,18 @@ import type { Progress, Reign, ServerState } from './state.ts';
 
 /** A follower of which nothing is known, but for the last entry before the reign. */
 export function newProgress(epoch: number, last: number): Progress {
-  return { epoch, next: last + 1, match: 0, waits: false, recent: false, sent: 0, round: 0, silent: 0, quiet: 0, joins: false };
+  return {
+    epoch,
+    next: last + 1,
+    match: 0,
+    waits: false,
+    recent: false,
+    sent: 0,
+    round: 0,
+    silent: 0,
+    quiet: 0,
+    joins: false,
+  };
 }
 
 export function hasProgress({ followers }: Reign, { node, epoch }: Member): boolean {
@@ -21,7 +32,11 @@ export function teach({ last }: ServerState, { followers }: Reign, { node, epoch
 function meetDisk(state: ServerState, reign: Reign, node: NodeId, epoch: number): void {
   teach(state, reign, { node, epoch });
   const { change } = reign;
-  if (change !== null) reign.change = { ...change, members: change.members.map((member) => (member.node === node ? { node, epoch } : member)) };
+  if (change !== null)
+    reign.change = {
+      ...change,
+      members: change.members.map((member) => (member.node === node ? { node, epoch } : member)),
+    };
 }
 
 /** What is known of a server that has the disk it is known by; it has been heard of. */

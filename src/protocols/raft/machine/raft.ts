@@ -1,6 +1,7 @@
 /**
- * Raft: a replicated log under one strong leader. (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*,
- * 2014; Ongaro, *Consensus: Bridging Theory and Practice*, 2014.) Servers are in server.ts, clients in service/client.ts.
+ * Raft: a replicated log under one strong leader. (Ongaro and Ousterhout, *In Search of an Understandable Consensus
+ * Algorithm*, 2014; Ongaro, *Consensus: Bridging Theory and Practice*, 2014.) Servers are in server.ts, clients in
+ * service/client.ts.
  */
 import type { Protocol } from '../../../protocol/protocol.ts';
 import type { ClientState } from '../../../service/client.ts';
@@ -24,7 +25,8 @@ export type RaftState = ServerState | ClientState;
 export const raft: Protocol<RaftState, RaftMessage, RaftConfig, RaftRequest> = {
   name: 'raft',
   title: 'Raft',
-  meaning: 'Servers elect a leader and copy its log, so that all keep the same database. It was designed to be easy to learn.',
+  meaning:
+    'Servers elect a leader and copy its log, so that all keep the same database. It was designed to be easy to learn.',
   slotName: 'index',
   messages: messageKinds,
   membership: true,
@@ -32,8 +34,16 @@ export const raft: Protocol<RaftState, RaftMessage, RaftConfig, RaftRequest> = {
   votes,
   fields: configFields,
   config: (given) => checkConfig(given),
-  caution: ({ heartbeat, electionMin }) => heartbeatCaution(heartbeat, { time: electionMin, name: 'shortest election timeout' }),
-  ...serveLog({ init: initServer, fork: forkServer, step: stepServer, view: viewServer, memory: memoryOfServer, timers: serverTimers }),
+  caution: ({ heartbeat, electionMin }) =>
+    heartbeatCaution(heartbeat, { time: electionMin, name: 'shortest election timeout' }),
+  ...serveLog({
+    init: initServer,
+    fork: forkServer,
+    step: stepServer,
+    view: viewServer,
+    memory: memoryOfServer,
+    timers: serverTimers,
+  }),
   disk,
   kindOf,
   encode,

@@ -2,12 +2,12 @@
  * Reads that leave no trace in the log.
  *
  * *ReadIndex* (thesis, section 6.4): a leader that has committed an entry of its own term knows all that was committed
- * before. It still has to make sure that nobody leads in a later term: it sends a round of heartbeats after the read came, and
- * answers once a majority has answered those.
+ * before. It still has to make sure that nobody leads in a later term: it sends a round of heartbeats after the read
+ * came, and answers once a majority has answered those.
  *
- * *Lease* (section 6.4.1): whoever answers a heartbeat votes for nobody else for an election timeout, and until that is over
- * the leader need not ask. It counts the time from before it asked, by its own clock and shortened by what two clocks may
- * differ; if they differ by more, a stale value can be read. An offer of its office ends the lease for good.
+ * *Lease* (section 6.4.1): whoever answers a heartbeat votes for nobody else for an election timeout, and until that is
+ * over the leader need not ask. It counts the time from before it asked, by its own clock and shortened by what two
+ * clocks may differ; if they differ by more, a stale value can be read. An offer of its office ends the lease for good.
  */
 import type { NodeId } from '../../../protocol/protocol.ts';
 import type { ClientRequest } from '../../../service/client-messages.ts';
@@ -20,13 +20,21 @@ import { send, type Out, type Reign, type ServerState } from './state.ts';
 import { LEASE } from './timers.ts';
 
 /** A get at the leader: answered at once while it has a lease, or with the next round that a majority answers. */
-export function readAtLeader(state: ServerState, reign: Reign, request: ClientRequest, byLease: boolean, out: Out): void {
+export function readAtLeader(
+  state: ServerState,
+  reign: Reign,
+  request: ClientRequest,
+  byLease: boolean,
+  out: Out,
+): void {
   if (byLease && hasLease(state, reign) && state.commit >= reign.first) {
     respond(state, request, out);
     return;
   }
   // The same request again: the client has waited long, and one answer is enough.
-  const others = reign.reads.filter(({ request: { client, session } }) => client !== request.client || session !== request.session);
+  const others = reign.reads.filter(
+    ({ request: { client, session } }) => client !== request.client || session !== request.session,
+  );
   reign.reads = [...others, { request, round: reign.round + 1 }];
   if (reign.confirmed === reign.round) beat(state, reign, out);
 }
@@ -40,7 +48,8 @@ export function beat(state: ServerState, reign: Reign, out: Out): void {
   for (const [node, { match }] of reign.followers) {
     send(node, { type: 'heartbeat', term, commit: Math.min(match, state.commit), round, lease }, out);
   }
-  if (lease > 0) out.push({ type: 'setTimer', name: LEASE + round, after: Math.max(1, Math.floor(lease * (1 - clockDrift))) });
+  if (lease > 0)
+    out.push({ type: 'setTimer', name: LEASE + round, after: Math.max(1, Math.floor(lease * (1 - clockDrift))) });
   confirm(state, reign);
 }
 

@@ -1,7 +1,18 @@
-/** What a server keeps on its disk: its term and vote, its log, its snapshot, and which disk this is. (Figure 2: persistent state.) */
+/**
+ * What a server keeps on its disk: its term and vote, its log, its snapshot, and which disk this is. (Figure 2:
+ * persistent state.)
+ */
 import { damagedRecord, type Json, type Saved } from '../../../protocol/protocol.ts';
 import type { Member } from '../../../service/command.ts';
-import { commandJson, count, fieldsOf, listOf, membersJson, readCommand, readMembers } from '../../../service/command-json.ts';
+import {
+  commandJson,
+  count,
+  fieldsOf,
+  listOf,
+  membersJson,
+  readCommand,
+  readMembers,
+} from '../../../service/command-json.ts';
 import type { Config, Entry } from './messages.ts';
 import type { SavedSnapshot } from './state.ts';
 
@@ -32,7 +43,10 @@ export function entryRecord(index: number, entry: Entry | null, by: number): Sav
 
 export function snapshotRecord({ upTo, term, config, database }: SavedSnapshot): Saved {
   const { index, members, old } = config;
-  return { key: SNAPSHOT, value: { upTo, term, config: [index, membersJson(members), old && membersJson(old)], database } };
+  return {
+    key: SNAPSHOT,
+    value: { upTo, term, config: [index, membersJson(members), old && membersJson(old)], database },
+  };
 }
 
 /** What a stored record says. */
@@ -54,22 +68,42 @@ export function readRecord({ key, value }: Saved): StoredFact | null {
       return { type: 'born', epoch: count(key, fields.epoch), member: fields.member === true };
     case TERM: {
       const vote = fields.vote === null ? null : listOf(key, fields.vote);
-      return { type: 'term', term: count(key, fields.term), vote: vote && { node: count(key, vote[0]), epoch: count(key, vote[1]) } };
+      return {
+        type: 'term',
+        term: count(key, fields.term),
+        vote: vote && { node: count(key, vote[0]), epoch: count(key, vote[1]) },
+      };
     }
     case SNAPSHOT: {
       const { upTo, term, config, database } = fields;
-      return { type: 'snapshot', snapshot: { upTo: count(key, upTo), term: count(key, term), config: readConfig(key, config), database: database ?? null } };
+      return {
+        type: 'snapshot',
+        snapshot: {
+          upTo: count(key, upTo),
+          term: count(key, term),
+          config: readConfig(key, config),
+          database: database ?? null,
+        },
+      };
     }
   }
   const index = indexOf({ key, value });
   if (index === 0) throw damagedRecord(key);
-  const entry = { term: count(key, fields.term), leader: count(key, fields.leader), command: readCommand(key, fields.command) };
+  const entry = {
+    term: count(key, fields.term),
+    leader: count(key, fields.leader),
+    command: readCommand(key, fields.command),
+  };
   return { type: 'entry', index, entry, by: count(key, fields.by) };
 }
 
 function readConfig(key: string, json: Json | undefined): Config {
   const [index, members, old] = listOf(key, json);
-  return { index: count(key, index), members: readMembers(key, members), old: old === null ? null : readMembers(key, old) };
+  return {
+    index: count(key, index),
+    members: readMembers(key, members),
+    old: old === null ? null : readMembers(key, old),
+  };
 }
 
 /** The index of an entry's record; 0 for another record. */

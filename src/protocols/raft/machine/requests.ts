@@ -1,7 +1,8 @@
 /**
- * What clients ask of servers: the leader puts it into the log, a follower passes it on or says who leads. A client that
- * hears nothing asks again, anybody, with the same sequence number; the session table of the state machine sees to it that
- * an operation takes effect once, though it may stand in the log twice. (Paper, section 8; thesis, section 6.3.)
+ * What clients ask of servers: the leader puts it into the log, a follower passes it on or says who leads. A client
+ * that hears nothing asks again, anybody, with the same sequence number; the session table of the state machine sees to
+ * it that an operation takes effect once, though it may stand in the log twice. (Paper, section 8; thesis, section
+ * 6.3.)
  */
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import { readKey, resultOf } from '../../../service/database.ts';

@@ -67,7 +67,10 @@ function onMessage(state: ServerState, from: NodeId, message: RaftMessage, out: 
   onServerMessage(state, from, message, out);
 }
 
-type ServerMessage = Exclude<RaftMessage, { type: 'request' | 'response' | 'redirect' | 'join' | 'change' | 'answer' | 'pre-vote' }>;
+type ServerMessage = Exclude<
+  RaftMessage,
+  { type: 'request' | 'response' | 'redirect' | 'join' | 'change' | 'answer' | 'pre-vote' }
+>;
 
 /** In the term of this server, or an earlier one. */
 function onServerMessage(state: ServerState, from: NodeId, message: ServerMessage, out: Out): void {
@@ -125,7 +128,8 @@ function onTimer(state: ServerState, name: string, out: Out): void {
 }
 
 function onRequest(state: ServerState, id: number, request: RaftRequest, out: Out): void {
-  const reply = (outcome: Outcome, text: string): void => void out.push({ type: 'reply', id, reply: replyWith(outcome, text) });
+  const reply = (outcome: Outcome, text: string): void =>
+    void out.push({ type: 'reply', id, reply: replyWith(outcome, text) });
   const name = nameOf(state.node);
   switch (request.type) {
     case 'operate':
@@ -133,14 +137,19 @@ function onRequest(state: ServerState, id: number, request: RaftRequest, out: Ou
       return;
     case 'change-members':
       state.changes.push(id);
-      onChange(state, { type: 'change', server: state.node, id, add: request.add, remove: request.remove, hops: 0 }, out);
+      onChange(
+        state,
+        { type: 'change', server: state.node, id, add: request.add, remove: request.remove, hops: 0 },
+        out,
+      );
       return;
     case 'transfer':
       onTransferRequest(state, id, request.to, out);
       return;
     case 'campaign':
       if (!mayCampaign(state)) reply('refused', `${name} is not a member, and cannot lead`);
-      else if (state.mode !== 'follower') reply('refused', `${name} ${state.mode === 'leader' ? 'already leads' : 'is already a candidate'}`);
+      else if (state.mode !== 'follower')
+        reply('refused', `${name} ${state.mode === 'leader' ? 'already leads' : 'is already a candidate'}`);
       else if (state.leased) reply('retry', `${name} has granted a lease that has not expired`);
       else {
         onElectionTimer(state, out);
@@ -171,9 +180,16 @@ function onStart(state: ServerState, stored: readonly Saved[], out: Out): void {
     state.wasMember = state.incarnation === 1 && state.founders.includes(state.node);
     save(state, out, [...stored.map(({ key }) => ({ key, value: null })), bornRecord(state.epoch, state.wasMember)]);
   } else {
-    // Of what the snapshot covers, nothing is needed any more; nor of what comes after a gap, which a torn save can leave.
-    const useless = stored.filter((record) => indexOf(record) > 0 && (indexOf(record) <= state.edge || indexOf(record) > state.last));
-    save(state, out, useless.map((record) => entryRecord(indexOf(record), null, 0)));
+    // Of what the snapshot covers, nothing is needed any more; nor of what comes after a gap, which a torn save can
+    // leave.
+    const useless = stored.filter(
+      (record) => indexOf(record) > 0 && (indexOf(record) <= state.edge || indexOf(record) > state.last),
+    );
+    save(
+      state,
+      out,
+      useless.map((record) => entryRecord(indexOf(record), null, 0)),
+    );
   }
   if (state.snapshot !== null) {
     const { upTo, config } = state.snapshot;

@@ -9,16 +9,24 @@ export const settings: readonly SettingGroup[] = [
       preVote: {
         type: 'flag',
         label: 'PreVote',
-        meaning: 'A server first asks who would vote for it. Off: one that was cut off comes back with a higher term, and deposes a leader that all others hear.',
+        meaning:
+          'A server first asks who would vote for it. Off: one that was cut off comes back with a higher term, and deposes a leader that all others hear.',
       },
       checkQuorum: {
         type: 'flag',
         label: 'CheckQuorum',
-        meaning: 'A leader steps down when no majority answers it, and servers that hear a leader ignore candidates. Off: a leader that nobody can answer leads on.',
+        meaning:
+          'A leader steps down when no majority answers it, and servers that hear a leader ignore candidates. Off: a leader that nobody can answer leads on.',
       },
       heartbeat: time('Heartbeat', 'Time between two heartbeats of the leader.'),
-      electionMin: time('Shortest election timeout', 'A follower that hears from no leader starts an election after a random time: at least this long.'),
-      electionMax: time('Longest election timeout', 'At most this long. The time is drawn at random, so that two servers rarely become candidates at once.'),
+      electionMin: time(
+        'Shortest election timeout',
+        'A follower that hears from no leader starts an election after a random time: at least this long.',
+      ),
+      electionMax: time(
+        'Longest election timeout',
+        'At most this long. The time is drawn at random, so that two servers rarely become candidates at once.',
+      ),
     },
   },
   {
@@ -29,11 +37,16 @@ export const settings: readonly SettingGroup[] = [
         label: 'Reads use',
         choices: [
           { value: 'log', label: 'Log', meaning: 'Like every other operation: the read gets an entry of the log.' },
-          { value: 'quorum', label: 'ReadIndex', meaning: 'The leader sends heartbeats, and answers from its own state once a majority has answered them.' },
+          {
+            value: 'quorum',
+            label: 'ReadIndex',
+            meaning: 'The leader sends heartbeats, and answers from its own state once a majority has answered them.',
+          },
           {
             value: 'lease',
             label: 'Lease',
-            meaning: 'The leader answers at once while it holds a lease: a majority votes for nobody else for an election timeout.',
+            meaning:
+              'The leader answers at once while it holds a lease: a majority votes for nobody else for an election timeout.',
             unsafe: 'Correct only while clocks differ by no more than the clock drift.',
           },
           {
@@ -55,8 +68,16 @@ export const settings: readonly SettingGroup[] = [
         type: 'choice',
         label: 'Changes',
         choices: [
-          { value: 'single', label: 'One at a time', meaning: 'One server joins or leaves, so that any majority before meets any majority after.' },
-          { value: 'joint', label: 'Joint consensus', meaning: 'All at once: meanwhile a majority of the old members and one of the new ones have to agree.' },
+          {
+            value: 'single',
+            label: 'One at a time',
+            meaning: 'One server joins or leaves, so that any majority before meets any majority after.',
+          },
+          {
+            value: 'joint',
+            label: 'Joint consensus',
+            meaning: 'All at once: meanwhile a majority of the old members and one of the new ones have to agree.',
+          },
         ],
         meaning: 'How the members of the cluster change.',
       },
@@ -67,14 +88,23 @@ export const settings: readonly SettingGroup[] = [
     fields: {
       followers,
       clientTimeout,
-      retryAfter: time('Retry after', 'Entries that were not acknowledged are sent again after at least this time and at most twice as much.'),
+      retryAfter: time(
+        'Retry after',
+        'Entries that were not acknowledged are sent again after at least this time and at most twice as much.',
+      ),
     },
   },
   {
     title: 'Snapshots',
     fields: {
-      snapshotEvery: places('Snapshot every', 'After this many applied entries a server saves a snapshot and drops the log before it. 0: never.'),
-      snapshotKeep: places('Keep before it', 'Entries kept before the snapshot, so that followers that lag only a little need no snapshot.'),
+      snapshotEvery: places(
+        'Snapshot every',
+        'After this many applied entries a server saves a snapshot and drops the log before it. 0: never.',
+      ),
+      snapshotKeep: places(
+        'Keep before it',
+        'Entries kept before the snapshot, so that followers that lag only a little need no snapshot.',
+      ),
     },
   },
 ];

@@ -1,4 +1,6 @@
-/** Snapshots: of the state machine as it is on the disk, and for followers that lag behind the log. (Paper, section 7.) */
+/**
+ * Snapshots: of the state machine as it is on the disk, and for followers that lag behind the log. (Paper, section 7.)
+ */
 import { clearPaged, deletePaged, getPaged } from '../../../protocol/paged.ts';
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
 import { loadDatabase, saveDatabase } from '../../../service/database.ts';
@@ -14,7 +16,12 @@ import { follow } from './terms.ts';
 /** Saves the state machine, sessions included, and drops what it covers of the log, but for the last entries. */
 export function takeSnapshot(state: ServerState, out: Out): void {
   const { commit: upTo } = state;
-  const snapshot = { upTo, term: termAt(state, upTo)!, config: configAt(state, upTo), database: saveDatabase(state.database) };
+  const snapshot = {
+    upTo,
+    term: termAt(state, upTo)!,
+    config: configAt(state, upTo),
+    database: saveDatabase(state.database),
+  };
   state.snapshot = snapshot;
   const edge = Math.max(state.edge, upTo - state.config.snapshotKeep);
   const edgeTerm = termAt(state, edge)!;
@@ -47,8 +54,8 @@ export function onInstallSnapshot(state: ServerState, from: NodeId, message: Ins
 }
 
 /**
- * The state machine of another takes the place of this one. Entries after it stay if they follow the last one in it; else
- * the whole log goes. @returns the records by which the disk does the same
+ * The state machine of another takes the place of this one. Entries after it stay if they follow the last one in it;
+ * else the whole log goes. @returns the records by which the disk does the same
  */
 export function install(state: ServerState, snapshot: SavedSnapshot): Saved[] {
   const { upTo, term, config, database } = snapshot;
@@ -74,5 +81,6 @@ export function install(state: ServerState, snapshot: SavedSnapshot): Saved[] {
 
 /** Answers whoever waits here for what has taken effect in the new state machine. */
 function answerAll(state: ServerState, out: Out): void {
-  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending)) answer(client, session, sequence, result, out);
+  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending))
+    answer(client, session, sequence, result, out);
 }

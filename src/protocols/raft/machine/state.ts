@@ -1,6 +1,6 @@
 /**
- * The state of one server: plain data, changed in place. What is durable says so (figure 2 of the paper: persistent state);
- * all else is gone after a crash.
+ * The state of one server: plain data, changed in place. What is durable says so (figure 2 of the paper: persistent
+ * state); all else is gone after a crash.
  */
 import type { Effect, Json, NodeId, NodeSetup } from '../../../protocol/protocol.ts';
 import { createPaged, forkPaged, type Paged } from '../../../protocol/paged.ts';
@@ -105,7 +105,10 @@ export interface ServerState {
   mode: 'follower' | 'candidate' | 'leader';
   /** Who leads in this term, if it has heard. */
   leader: NodeId | null;
-  /** Whether it has heard a leader within the shortest election timeout; `leased`: it has promised to stay with that one. */
+  /**
+   * Whether it has heard a leader within the shortest election timeout; `leased`: it has promised to stay with that
+   * one.
+   */
   hears: boolean;
   leased: boolean;
   /** Who would vote for it (`pre`), or has; by server, with the epoch. */
@@ -126,7 +129,9 @@ export interface ServerState {
   /** Every entry up to this one is committed, and in the state machine. */
   commit: number;
   database: Database;
-  /** By session (`sessionKey`), the operation that is answered from here when it is applied, and when it was appended. */
+  /**
+   * By session (`sessionKey`), the operation that is answered from here when it is applied, and when it was appended.
+   */
   readonly pending: Map<number, { readonly sequence: number; readonly term: number }>;
   /** The requests for a change of members that were passed on to the leader. */
   readonly changes: number[];

@@ -30,7 +30,10 @@ export function stepDown(state: ServerState, out: Out): void {
   state.leader = null;
   state.reign = null;
   if (reign !== null) {
-    out.push({ type: 'lead', rank: { round: term, node }, on: false }, ...[HEARTBEAT, RETRY, TRANSFER].map((name) => ({ type: 'cancelTimer', name }) as const));
+    out.push(
+      { type: 'lead', rank: { round: term, node }, on: false },
+      ...[HEARTBEAT, RETRY, TRANSFER].map((name) => ({ type: 'cancelTimer', name }) as const),
+    );
     refuseChange(state, reign, out);
     endTransfer(reign, reign.offered ? 'done' : 'unknown', `${nameOf(node)} no longer leads`, out);
     for (const { request } of reign.reads) passOn(state, request, out);

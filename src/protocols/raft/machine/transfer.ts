@@ -1,6 +1,6 @@
 /**
- * A leader hands its office over (thesis, section 3.10): it takes no requests meanwhile, brings the other server up to date, and
- * asks that to begin an election at once. If nothing comes of it within an election timeout, it leads on.
+ * A leader hands its office over (thesis, section 3.10): it takes no requests meanwhile, brings the other server up to
+ * date, and asks that to begin an election at once. If nothing comes of it within an election timeout, it leads on.
  */
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { replyWith, type Outcome } from '../../../protocol/reply.ts';
@@ -13,12 +13,15 @@ import { TRANSFER } from './timers.ts';
 /** The operator wants another to lead. */
 export function onTransferRequest(state: ServerState, id: number, to: NodeId, out: Out): void {
   const { reign, node } = state;
-  const reply = (outcome: Outcome, text: string): void => void out.push({ type: 'reply', id, reply: replyWith(outcome, text) });
+  const reply = (outcome: Outcome, text: string): void =>
+    void out.push({ type: 'reply', id, reply: replyWith(outcome, text) });
   const progress = reign?.followers.get(to);
   if (reign === null) reply('retry', `${nameOf(node)} does not lead, and can hand nothing over`);
   else if (to === node) reply('done', `${nameOf(node)} already leads`);
-  else if (progress === undefined || !hasMember(latestConfig(state), to, progress.epoch)) reply('refused', `${nameOf(to)} is not a member, and cannot lead`);
-  else if (reign.transfer !== null) reply('retry', `${nameOf(node)} is already handing over to ${nameOf(reign.transfer.to)}`);
+  else if (progress === undefined || !hasMember(latestConfig(state), to, progress.epoch))
+    reply('refused', `${nameOf(to)} is not a member, and cannot lead`);
+  else if (reign.transfer !== null)
+    reply('retry', `${nameOf(node)} is already handing over to ${nameOf(reign.transfer.to)}`);
   else {
     reign.transfer = { to, id, told: false };
     out.push({ type: 'setTimer', name: TRANSFER, after: state.config.electionMin });
@@ -40,5 +43,10 @@ export function onTimeoutNow(state: ServerState, out: Out): void {
 }
 
 export function onTransferOver(state: ServerState, out: Out): void {
-  endTransfer(state.reign, 'retry', `${nameOf(state.reign?.transfer?.to ?? 0)} did not take over within the election timeout`, out);
+  endTransfer(
+    state.reign,
+    'retry',
+    `${nameOf(state.reign?.transfer?.to ?? 0)} did not take over within the election timeout`,
+    out,
+  );
 }

@@ -13,9 +13,30 @@ const TREE_ENTRIES_MAX = 100;
 
 type Tree = { [key: string]: Json };
 
-/** Memory. `born`, `term`, `vote`, `log` and `snapshot` stand where they stand in the tree of the disk; the rest is on no disk. */
+/**
+ * Memory. `born`, `term`, `vote`, `log` and `snapshot` stand where they stand in the tree of the disk; the rest is on
+ * no disk.
+ */
 export function memoryOfServer(state: ServerState): Json {
-  const { epoch, wasMember, term, vote, log, snapshot, mode, leader, hears, poll, reign, commit, last, edge, configs, pending, database } = state;
+  const {
+    epoch,
+    wasMember,
+    term,
+    vote,
+    log,
+    snapshot,
+    mode,
+    leader,
+    hears,
+    poll,
+    reign,
+    commit,
+    last,
+    edge,
+    configs,
+    pending,
+    database,
+  } = state;
   const entries: Tree = {};
   for (const index of latestPaged(log, TREE_ENTRIES_MAX)) entries[index] = entryText(getPaged(log, index)!);
   return {

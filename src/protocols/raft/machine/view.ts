@@ -91,7 +91,11 @@ function replicaOf(state: ServerState): RaftReplica {
 function slotsOf(state: ServerState): RaftSlot[] {
   const first = Math.max(state.edge, state.commit - APPLIED_SHOWN) + 1;
   const last = Math.min(state.last, state.commit + OPEN_SHOWN_MAX);
-  const slots = new Set(state.overwritten.flatMap(({ index }) => (index > state.edge && (index < first || index > state.last) ? [index] : [])));
+  const slots = new Set(
+    state.overwritten.flatMap(({ index }) =>
+      index > state.edge && (index < first || index > state.last) ? [index] : [],
+    ),
+  );
   for (let slot = first; slot <= last; slot++) slots.add(slot);
   return [...slots].sort((a, b) => a - b).map((slot) => slotView(state, slot));
 }
@@ -102,7 +106,9 @@ function slotView(state: ServerState, slot: number): RaftSlot {
   const entry = found === undefined ? null : entryView(found);
   const before = state.overwritten.findLast(({ index }) => index === slot);
   const isOpen = reign !== null && entry !== null && slot > commit;
-  const copies = isOpen ? [node, ...[...reign.followers].flatMap(([other, { match }]) => (match >= slot ? [other] : []))] : null;
+  const copies = isOpen
+    ? [node, ...[...reign.followers].flatMap(([other, { match }]) => (match >= slot ? [other] : []))]
+    : null;
   return {
     slot,
     entry,

@@ -14,20 +14,31 @@ export const votes: VoteReader<RaftConfig> = {
   log: { votersFrom },
 };
 
-/** An entry that a later leader has passed on is in the log, and no vote: that is how figure 8 of the paper goes wrong. */
+/**
+ * An entry that a later leader has passed on is in the log, and no vote: that is how figure 8 of the paper goes wrong.
+ */
 function voteOf({ value }: Saved): StoredVote {
-  const { term, leader, by, command } = value as { readonly term: number; readonly leader: number; readonly by: number; readonly command: Json };
+  const { term, leader, by, command } = value as {
+    readonly term: number;
+    readonly leader: number;
+    readonly by: number;
+    readonly command: Json;
+  };
   return { rank: { round: term, node: leader }, command, counts: by === term };
 }
 
 /** Of a command that a server has written; it is not checked again, since this is asked for every entry. */
 function valueOf(command: Json): string {
   const isOperation = command !== null && 'operation' in (command as object);
-  return textOf(isOperation ? ({ type: 'operation', ...(command as object) } as LogCommand) : readCommand('log', command));
+  return textOf(
+    isOperation ? ({ type: 'operation', ...(command as object) } as LogCommand) : readCommand('log', command),
+  );
 }
 
 function votersFrom(command: Json): readonly (readonly number[])[] | null {
   if (command === null || 'operation' in (command as object)) return null;
   const { members = command, old } = command as { readonly members?: Json; readonly old?: Json };
-  return [members, ...(old === undefined ? [] : [old])].map((group) => readMembers('log', group).map(({ node }) => node));
+  return [members, ...(old === undefined ? [] : [old])].map((group) =>
+    readMembers('log', group).map(({ node }) => node),
+  );
 }

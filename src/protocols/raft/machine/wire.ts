@@ -1,6 +1,14 @@
 /** How the messages of Raft are written: the body only, for the kind travels beside it. */
 import { CodecError, type Reader, type Writer } from '../../../protocol/codec.ts';
-import { decodeAsking, encodeAsking, readCommand, readMany, readMembers, writeCommand, writeMembers } from '../../../service/log-wire.ts';
+import {
+  decodeAsking,
+  encodeAsking,
+  readCommand,
+  readMany,
+  readMembers,
+  writeCommand,
+  writeMembers,
+} from '../../../service/log-wire.ts';
 import { ENTRIES_MAX, messageKinds, whys, type Config, type Entry, type RaftMessage } from './messages.ts';
 
 /** Writes the body of a message. */
@@ -103,7 +111,11 @@ export function decode(kind: number, reader: Reader): RaftMessage {
     }
     case 'append-entries': {
       const [term, prevIndex, prevTerm, commit] = [reader.uint(), reader.uint(), reader.uint(), reader.uint()];
-      const entries = readMany(reader, ENTRIES_MAX, (): Entry => ({ term: reader.uint(), leader: reader.byte(), command: readCommand(reader) }));
+      const entries = readMany(reader, ENTRIES_MAX, (): Entry => ({
+        term: reader.uint(),
+        leader: reader.byte(),
+        command: readCommand(reader),
+      }));
       return { type, term, prevIndex, prevTerm, commit, entries };
     }
     case 'appended':

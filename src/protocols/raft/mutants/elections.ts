@@ -11,10 +11,12 @@ import { compacting, hearing, laterTerm, messageOf, raftMutant, saving, type Bro
 const NEWEST = Infinity;
 
 /** The record of a term with another vote in it; other records as they are. */
-const withVote = (vote: ServerState['vote']) => (record: Saved): Saved => {
-  const fact = readRecord(record);
-  return fact?.type === 'term' ? termRecord(fact.term, vote) : record;
-};
+const withVote =
+  (vote: ServerState['vote']) =>
+  (record: Saved): Saved => {
+    const fact = readRecord(record);
+    return fact?.type === 'term' ? termRecord(fact.term, vote) : record;
+  };
 
 const isTerm = (record: Saved): boolean => readRecord(record)?.type === 'term';
 
@@ -84,50 +86,90 @@ const keepsLeading: BrokenStep = (state, input, step) => {
 
 const adoptsTerm: BrokenStep = (state, input, step) => {
   const term = laterTerm(state, input);
-  if (state.mode === 'leader' && messageOf(input, 'refuse') !== null && term > 0) Object.assign(state, { term, vote: null, unsaved: true });
+  if (state.mode === 'leader' && messageOf(input, 'refuse') !== null && term > 0)
+    Object.assign(state, { term, vote: null, unsaved: true });
   return step(input);
 };
 
 /** Takes the log of some candidates for better than its own, whether they ask for a vote or ask before. */
-const trusting = (trusts: (state: ServerState, lastTerm: number) => boolean): BrokenStep => (state, input, step) => {
-  const newest = <Message extends PreVote | RequestVote>(message: Message): Message => {
-    return trusts(state, message.lastTerm) ? { ...message, lastTerm: NEWEST } : message;
+const trusting =
+  (trusts: (state: ServerState, lastTerm: number) => boolean): BrokenStep =>
+  (state, input, step) => {
+    const newest = <Message extends PreVote | RequestVote>(message: Message): Message => {
+      return trusts(state, message.lastTerm) ? { ...message, lastTerm: NEWEST } : message;
+    };
+    return hearing('pre-vote', newest)(state, input, (given) => hearing('request-vote', newest)(state, given, step));
   };
-  return hearing('pre-vote', newest)(state, input, (given) => hearing('request-vote', newest)(state, given, step));
-};
 
 export const electionMutants: readonly Mutant[] = [
-  raftMutant('logs-not-compared', 'A server votes for any candidate, whatever the candidate’s log lacks.', trusting(() => true)),
+  raftMutant(
+    'logs-not-compared',
+    'A server votes for any candidate, whatever the candidate’s log lacks.',
+    trusting(() => true),
+  ),
   raftMutant('vote-not-stored', 'A server votes and records nothing, neither in memory nor on disk.', forgetsVotes),
   raftMutant('vote-not-saved', 'A server keeps its votes in memory only. A crash loses them.', (_, input, step) => {
     return saving(step(input), withVote(null));
   }),
-  raftMutant('term-not-saved', 'A server keeps its term and its vote in memory only. A crash loses both.', (_, input, step) => {
-    return saving(step(input), (record) => (isTerm(record) ? null : record));
-  }),
-  raftMutant('own-vote-not-stored', 'A candidate counts its own vote without storing it, and can vote for another.', forgetsItself),
+  raftMutant(
+    'term-not-saved',
+    'A server keeps its term and its vote in memory only. A crash loses both.',
+    (_, input, step) => {
+      return saving(step(input), (record) => (isTerm(record) ? null : record));
+    },
+  ),
+  raftMutant(
+    'own-vote-not-stored',
+    'A candidate counts its own vote without storing it, and can vote for another.',
+    forgetsItself,
+  ),
   raftMutant('vote-told-before-saved', 'A server sends its vote before it is saved.', (_, input, step) => {
     return messageOf(input, 'request-vote') === null ? step(input) : savingLast(step(input));
   }),
   raftMutant(
     'older-vote-counted',
     'A candidate counts a vote that it was given in an earlier term.',
-    hearing('vote', (message, { mode, term }) => (mode === 'candidate' ? { ...message, term: Math.max(message.term, term) } : message)),
+    hearing('vote', (message, { mode, term }) =>
+      mode === 'candidate' ? { ...message, term: Math.max(message.term, term) } : message,
+    ),
   ),
-  raftMutant('vote-cleared-by-the-leader', 'A server forgets its vote when it hears from a leader, although the term has not changed.', clearsVote),
-  raftMutant('vote-and-term-apart', 'A server that enters a new term clears its vote in one write and stores the term in another.', savesTwice),
-  raftMutant('later-term-taken-for-a-vote', 'A server that learns of a later term records a vote for the sender, without comparing logs.', votesForWhomItHears),
+  raftMutant(
+    'vote-cleared-by-the-leader',
+    'A server forgets its vote when it hears from a leader, although the term has not changed.',
+    clearsVote,
+  ),
+  raftMutant(
+    'vote-and-term-apart',
+    'A server that enters a new term clears its vote in one write and stores the term in another.',
+    savesTwice,
+  ),
+  raftMutant(
+    'later-term-taken-for-a-vote',
+    'A server that learns of a later term records a vote for the sender, without comparing logs.',
+    votesForWhomItHears,
+  ),
   raftMutant(
     'snapshot-without-a-last-term',
     'A server whose whole log is in the snapshot compares logs as if its own were empty.',
     compacting(trusting(({ last, edge }, lastTerm) => last === edge && lastTerm > 0)),
   ),
-  raftMutant('leader-ignores-later-term', 'A leader that votes for another in a later term keeps leading in its own.', keepsLeading),
-  raftMutant('leader-adopts-later-term', 'A leader that learns of a later term from a refusal adopts that term and keeps leading.', adoptsTerm),
+  raftMutant(
+    'leader-ignores-later-term',
+    'A leader that votes for another in a later term keeps leading in its own.',
+    keepsLeading,
+  ),
+  raftMutant(
+    'leader-adopts-later-term',
+    'A leader that learns of a later term from a refusal adopts that term and keeps leading.',
+    adoptsTerm,
+  ),
   raftMutant(
     'vote-repeated',
     'A server sends every vote twice: harmless.',
-    (_, input, step) => step(input).flatMap((effect) => (effect.type === 'send' && effect.message.type === 'vote' ? [effect, effect] : [effect])),
+    (_, input, step) =>
+      step(input).flatMap((effect) =>
+        effect.type === 'send' && effect.message.type === 'vote' ? [effect, effect] : [effect],
+      ),
     true,
   ),
 ];

@@ -5,7 +5,19 @@ import { entryAt, termAt } from '../machine/log.ts';
 import { isMajority, latestConfig } from '../machine/members.ts';
 import type { Append, RaftMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
-import { compacting, cutting, hearing, laterTerm, losingFirstEntry, messageOf, raftMutant, saying, type BrokenStep, type RaftEffects, type RaftInput } from './tampering.ts';
+import {
+  compacting,
+  cutting,
+  hearing,
+  laterTerm,
+  losingFirstEntry,
+  messageOf,
+  raftMutant,
+  saying,
+  type BrokenStep,
+  type RaftEffects,
+  type RaftInput,
+} from './tampering.ts';
 
 /** Commits as a leader does, but up to the last entry that enough servers have by a count of its own. */
 export function commitByCounting(state: ServerState, effects: RaftEffects, isEnough: (index: number) => boolean): void {
@@ -16,12 +28,18 @@ export function commitByCounting(state: ServerState, effects: RaftEffects, isEno
   }
 }
 
-/** Sends one entry at a time: otherwise the first entry of the new term travels with the older ones, and commits them correctly. */
+/**
+ * Sends one entry at a time: otherwise the first entry of the new term travels with the older ones, and commits them
+ * correctly.
+ */
 const countsOlderTerms: BrokenStep = (state, input, step) => {
   const effects = sending(step(input), oneEntry);
   commitByCounting(state, effects, (index) => {
     if (entryAt(state, index)!.term === state.term) return false;
-    return isMajority(latestConfig(state), ({ node }) => node === state.node || (state.reign!.followers.get(node)?.match ?? 0) >= index);
+    return isMajority(
+      latestConfig(state),
+      ({ node }) => node === state.node || (state.reign!.followers.get(node)?.match ?? 0) >= index,
+    );
   });
   return effects;
 };
@@ -40,7 +58,9 @@ function accepted(state: ServerState, input: RaftInput): Append | null {
 /** The leader sends its whole commit index, not only the part that it knows the follower to have. */
 const commitsItsOwn: BrokenStep = (state, input, step) => {
   const message = accepted(state, input);
-  const effects = sending(step(input), (sent) => (sent.type === 'heartbeat' ? { ...sent, commit: state.commit } : sent));
+  const effects = sending(step(input), (sent) =>
+    sent.type === 'heartbeat' ? { ...sent, commit: state.commit } : sent,
+  );
   if (message !== null && input.type === 'message') {
     commitTo(state, Math.min(message.commit, state.last), { round: message.term, node: input.from }, [], effects);
   }
@@ -50,7 +70,8 @@ const commitsItsOwn: BrokenStep = (state, input, step) => {
 const commitFalls: BrokenStep = (state, input, step) => {
   const effects = step(input);
   const message = messageOf(input, 'append-entries') ?? messageOf(input, 'heartbeat');
-  if (message?.term === state.term && state.mode === 'follower') state.commit = Math.min(state.commit, Math.max(message.commit, state.edge));
+  if (message?.term === state.term && state.mode === 'follower')
+    state.commit = Math.min(state.commit, Math.max(message.commit, state.edge));
   return effects;
 };
 
@@ -58,15 +79,32 @@ const commitFalls: BrokenStep = (state, input, step) => {
 const appendsAgain = hearing('append-entries', (message, state) => {
   const { edge, last } = state;
   const { prevIndex, entries } = message;
-  return prevIndex >= edge ? message : { ...message, prevIndex: last, prevTerm: termAt(state, last)!, entries: entries.slice(0, edge - prevIndex) };
+  return prevIndex >= edge
+    ? message
+    : { ...message, prevIndex: last, prevTerm: termAt(state, last)!, entries: entries.slice(0, edge - prevIndex) };
 });
 
-const checksNothing = hearing('append-entries', (message, state) => ({ ...message, prevTerm: termAt(state, message.prevIndex) ?? message.prevTerm }));
+const checksNothing = hearing('append-entries', (message, state) => ({
+  ...message,
+  prevTerm: termAt(state, message.prevIndex) ?? message.prevTerm,
+}));
 
 export const replicationMutants: readonly Mutant[] = [
-  raftMutant('older-terms-committed', 'A leader commits entries of earlier terms as soon as a majority has them.', countsOlderTerms),
-  raftMutant('own-last-entry-committed', 'A follower commits up to the leader’s commit index, although its own entries there may differ.', commitsItsOwn),
-  raftMutant('commit-index-falls', 'A follower adopts the leader’s commit index even when its own is higher.', commitFalls),
+  raftMutant(
+    'older-terms-committed',
+    'A leader commits entries of earlier terms as soon as a majority has them.',
+    countsOlderTerms,
+  ),
+  raftMutant(
+    'own-last-entry-committed',
+    'A follower commits up to the leader’s commit index, although its own entries there may differ.',
+    commitsItsOwn,
+  ),
+  raftMutant(
+    'commit-index-falls',
+    'A follower adopts the leader’s commit index even when its own is higher.',
+    commitFalls,
+  ),
   raftMutant(
     'log-cut-at-every-append',
     'A follower deletes all entries after those in a message, even if the message is late and nothing conflicts.',
@@ -90,15 +128,31 @@ export const replicationMutants: readonly Mutant[] = [
     'A follower appends entries without checking the entry before them.',
     (state, input, step) => checksNothing(state, input, (given) => losingFirstEntry(state, given, step)),
   ),
-  raftMutant('leader-counts-itself-unsaved', 'A leader counts its own copy of an entry before that is saved.', (state, input, step) => {
-    const { mode } = state;
-    const effects = step(input);
-    return mode === 'leader' && state.mode === 'leader' ? savingLast(effects) : effects;
-  }),
-  raftMutant('entries-told-before-saved', 'A follower acknowledges entries before they are saved.', (_, input, step) => {
-    return messageOf(input, 'append-entries') === null ? step(input) : savingLast(step(input));
-  }),
-  raftMutant('compacted-entries-appended-again', 'A follower appends entries again that its snapshot already contains.', compacting(appendsAgain)),
-  raftMutant('one-entry-at-a-time', 'A leader sends each entry in a separate message: harmless.', saying('append-entries', oneEntry), true),
+  raftMutant(
+    'leader-counts-itself-unsaved',
+    'A leader counts its own copy of an entry before that is saved.',
+    (state, input, step) => {
+      const { mode } = state;
+      const effects = step(input);
+      return mode === 'leader' && state.mode === 'leader' ? savingLast(effects) : effects;
+    },
+  ),
+  raftMutant(
+    'entries-told-before-saved',
+    'A follower acknowledges entries before they are saved.',
+    (_, input, step) => {
+      return messageOf(input, 'append-entries') === null ? step(input) : savingLast(step(input));
+    },
+  ),
+  raftMutant(
+    'compacted-entries-appended-again',
+    'A follower appends entries again that its snapshot already contains.',
+    compacting(appendsAgain),
+  ),
+  raftMutant(
+    'one-entry-at-a-time',
+    'A leader sends each entry in a separate message: harmless.',
+    saying('append-entries', oneEntry),
+    true,
+  ),
 ];
-

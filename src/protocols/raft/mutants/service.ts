@@ -43,14 +43,16 @@ const readsAtOnce: BrokenStep = (state, input, step) => {
 
 /** Whether it appended an entry of its log itself, as a leader. */
 function hasLed(state: ServerState): boolean {
-  for (let index = state.last; index > state.edge; index--) if (entryAt(state, index)!.leader === state.node) return true;
+  for (let index = state.last; index > state.edge; index--)
+    if (entryAt(state, index)!.leader === state.node) return true;
   return false;
 }
 
 const losesSessions: BrokenStep = (state, input, step) => {
   const { snapshot } = state;
   const effects = step(input);
-  const isLoaded = state.snapshot !== snapshot && (input.type === 'start' || messageOf(input, 'install-snapshot') !== null);
+  const isLoaded =
+    state.snapshot !== snapshot && (input.type === 'start' || messageOf(input, 'install-snapshot') !== null);
   if (isLoaded) state.database = { ...state.database, sessions: createSessions() };
   return effects;
 };
@@ -69,42 +71,84 @@ const answersEarly: BrokenStep = (state, input, step) => {
   if (request === null || request.operation.type !== 'put' || state.reign === null) return effects;
   const { client, session, sequence } = request;
   if (state.pending.get(sessionKey(client, session))?.sequence !== sequence) return effects;
-  return [...effects, { type: 'send', to: client, message: { type: 'response', session, sequence, result: { type: 'done' } } }];
+  return [
+    ...effects,
+    { type: 'send', to: client, message: { type: 'response', session, sequence, result: { type: 'done' } } },
+  ];
 };
 
 const giving = (id: (transaction: number) => number): BrokenStep =>
   saying('response', (message) => {
     const { result } = message;
-    return result.type === 'begun' ? { ...message, result: { type: 'begun', transaction: id(result.transaction) } } : message;
+    return result.type === 'begun'
+      ? { ...message, result: { type: 'begun', transaction: id(result.transaction) } }
+      : message;
   });
 
 export const serviceMutants: readonly Mutant[] = [
-  raftMutant('non-members-counted', 'A leader counts servers that were removed, or have not joined yet.', countsEverybody),
-  raftMutant('members-changed-too-early', 'A new leader changes the members before it has committed an entry of its own term.', changesAtOnce),
-  raftMutant('snapshot-without-sessions', 'A server that loads a snapshot forgets which client operations have already taken effect.', losesSessions),
-  raftMutant('snapshot-lowers-term', 'A server that installs a snapshot returns to the term of the snapshot’s last entry.', compacting(snapshotLowersTerm)),
-  raftMutant('erased-server-votes-on', 'A server whose disk was erased keeps voting, instead of asking to become a member again.', (state, input, step) => {
-    const { incarnation, founders, node } = state;
-    const isErased = input.type === 'start' && input.stored.length === 0 && incarnation > 1 && founders.includes(node);
-    return step(isErased ? { type: 'start', stored: [bornRecord(1, true)] } : input);
-  }),
+  raftMutant(
+    'non-members-counted',
+    'A leader counts servers that were removed, or have not joined yet.',
+    countsEverybody,
+  ),
+  raftMutant(
+    'members-changed-too-early',
+    'A new leader changes the members before it has committed an entry of its own term.',
+    changesAtOnce,
+  ),
+  raftMutant(
+    'snapshot-without-sessions',
+    'A server that loads a snapshot forgets which client operations have already taken effect.',
+    losesSessions,
+  ),
+  raftMutant(
+    'snapshot-lowers-term',
+    'A server that installs a snapshot returns to the term of the snapshot’s last entry.',
+    compacting(snapshotLowersTerm),
+  ),
+  raftMutant(
+    'erased-server-votes-on',
+    'A server whose disk was erased keeps voting, instead of asking to become a member again.',
+    (state, input, step) => {
+      const { incarnation, founders, node } = state;
+      const isErased =
+        input.type === 'start' && input.stored.length === 0 && incarnation > 1 && founders.includes(node);
+      return step(isErased ? { type: 'start', stored: [bornRecord(1, true)] } : input);
+    },
+  ),
   raftMutant(
     'stale-leader-read',
     'A former leader keeps answering reads from its own state, without asking whether it still leads. Only the linearizability check notices.',
-    hearing('request', (message, state) => (message.operation.type === 'get' && hasLed(state) ? { ...message, reads: 'local' } : message)),
+    hearing('request', (message, state) =>
+      message.operation.type === 'get' && hasLed(state) ? { ...message, reads: 'local' } : message,
+    ),
   ),
-  raftMutant('read-before-own-commit', 'A new leader answers reads before it has committed an entry of its own term.', readsAtOnce),
+  raftMutant(
+    'read-before-own-commit',
+    'A new leader answers reads before it has committed an entry of its own term.',
+    readsAtOnce,
+  ),
   raftMutant('reply-before-commit', 'A leader confirms a put as soon as it is in its own log.', answersEarly),
   raftMutant(
     'operation-nobody-asked-for',
     'A leader appends a put with a different value than the client asked for.',
     hearing('request', (message, { mode }) => {
       const { operation } = message;
-      return mode === 'leader' && operation.type === 'put' ? { ...message, operation: { ...operation, value: 'invented' } } : message;
+      return mode === 'leader' && operation.type === 'put'
+        ? { ...message, operation: { ...operation, value: 'invented' } }
+        : message;
     }),
   ),
-  raftMutant('id-without-the-log', 'A server hands out transaction IDs from its own counter, which keeps starting again.', giving((id) => 2 - (id % 2))),
-  raftMutant('ids-going-down', 'Transaction IDs count down.', giving((id) => Math.max(0, 2 - id))),
+  raftMutant(
+    'id-without-the-log',
+    'A server hands out transaction IDs from its own counter, which keeps starting again.',
+    giving((id) => 2 - (id % 2)),
+  ),
+  raftMutant(
+    'ids-going-down',
+    'Transaction IDs count down.',
+    giving((id) => Math.max(0, 2 - id)),
+  ),
   raftMutant(
     'disk-read-backwards',
     'A restarted server reads its disk in another order: harmless.',
@@ -112,4 +156,3 @@ export const serviceMutants: readonly Mutant[] = [
     true,
   ),
 ];
-

@@ -1,6 +1,13 @@
 /** How Raft is broken on purpose: a server’s step is done differently, from outside. Clients stay as they are. */
 import { sending, type Mutant } from '../../../protocol/mutant.ts';
-import { isClient, type Effect, type Input, type NodeId, type Protocol, type Saved } from '../../../protocol/protocol.ts';
+import {
+  isClient,
+  type Effect,
+  type Input,
+  type NodeId,
+  type Protocol,
+  type Saved,
+} from '../../../protocol/protocol.ts';
 import type { RaftConfig, RaftRequest } from '../machine/config.ts';
 import { cut } from '../machine/log.ts';
 import type { RaftMessage } from '../machine/messages.ts';
@@ -42,7 +49,10 @@ function is<Type extends RaftMessage['type']>(message: RaftMessage, type: Type):
 }
 
 /** Takes a message of this type for another. */
-export function hearing<Type extends RaftMessage['type']>(type: Type, change: (message: MessageOf<Type>, state: ServerState) => RaftMessage): BrokenStep {
+export function hearing<Type extends RaftMessage['type']>(
+  type: Type,
+  change: (message: MessageOf<Type>, state: ServerState) => RaftMessage,
+): BrokenStep {
   return (state, input, step) => {
     const message = messageOf(input, type);
     return step(message === null || input.type !== 'message' ? input : { ...input, message: change(message, state) });
@@ -50,8 +60,12 @@ export function hearing<Type extends RaftMessage['type']>(type: Type, change: (m
 }
 
 /** Sends another message instead of one of this type. */
-export function saying<Type extends RaftMessage['type']>(type: Type, change: (message: MessageOf<Type>, to: NodeId, state: ServerState) => RaftMessage): BrokenStep {
-  return (state, input, step) => sending(step(input), (message, to) => (is(message, type) ? change(message, to, state) : message));
+export function saying<Type extends RaftMessage['type']>(
+  type: Type,
+  change: (message: MessageOf<Type>, to: NodeId, state: ServerState) => RaftMessage,
+): BrokenStep {
+  return (state, input, step) =>
+    sending(step(input), (message, to) => (is(message, type) ? change(message, to, state) : message));
 }
 
 /** The effects with other records in their saves; `null`: the record is not saved. */
@@ -77,16 +91,22 @@ export function cutting(from: (state: ServerState, input: RaftInput) => number |
 export function compacting(broken: BrokenStep): BrokenStep {
   return (state, input, step) => {
     const { config } = state;
-    if (config.snapshotEvery !== 1 || config.snapshotKeep !== 0) state.config = { ...config, snapshotEvery: 1, snapshotKeep: 0 };
+    if (config.snapshotEvery !== 1 || config.snapshotKeep !== 0)
+      state.config = { ...config, snapshotEvery: 1, snapshotKeep: 0 };
     return broken(state, input, step);
   };
 }
 
-/** The first entry of a new leader is lost, as any packet can be. Until it is sent again, nothing that should wait for it may go on. */
+/**
+ * The first entry of a new leader is lost, as any packet can be. Until it is sent again, nothing that should wait for
+ * it may go on.
+ */
 export const losingFirstEntry: BrokenStep = (state, input, step) => {
   const { mode } = state;
   const effects = step(input);
-  return mode === 'leader' || state.mode !== 'leader' ? effects : sending(effects, (message) => (message.type === 'append-entries' ? null : message));
+  return mode === 'leader' || state.mode !== 'leader'
+    ? effects
+    : sending(effects, (message) => (message.type === 'append-entries' ? null : message));
 };
 
 /** The later term that a server enters because of a message; 0: it stays in its own. */

@@ -24,7 +24,12 @@ export interface RaftEvidence {
   /** It told the leader of the term that it has the entries up to `upTo`. */
   readonly acknowledged: readonly { readonly term: number; readonly upTo: number }[];
   /** It takes these to be committed, by what the leader of `term` has counted or said. */
-  readonly committed: readonly { readonly index: number; readonly value: string; readonly term: number; readonly quorum: readonly NodeId[] }[];
+  readonly committed: readonly {
+    readonly index: number;
+    readonly value: string;
+    readonly term: number;
+    readonly quorum: readonly NodeId[];
+  }[];
   /** Its log was not that of its leader. */
   readonly differed: boolean;
 }
@@ -42,9 +47,11 @@ export function raftEvidenceOf(node: NodeId, said: readonly Saying[]): RaftEvide
     }
     if (saying.type !== 'message') continue;
     const message = saying.message as RaftMessage;
-    if ('term' in message && message.type !== 'pre-vote' && message.type !== 'pre-voted') term = Math.max(term, message.term);
+    if ('term' in message && message.type !== 'pre-vote' && message.type !== 'pre-voted')
+      term = Math.max(term, message.term);
     if (message.type === 'vote') votes.set(`${message.term} ${saying.to}`, { term: message.term, to: saying.to });
-    else if (message.type === 'appended') acknowledged.set(message.term, Math.max(acknowledged.get(message.term) ?? 0, message.upTo));
+    else if (message.type === 'appended')
+      acknowledged.set(message.term, Math.max(acknowledged.get(message.term) ?? 0, message.upTo));
     else if (message.type === 'mismatch') differed = true;
     else if (message.type === 'append-entries') {
       const entries = reigns.get(message.term) ?? new Map<number, SentEntry>();
@@ -62,9 +69,13 @@ export function raftEvidenceOf(node: NodeId, said: readonly Saying[]): RaftEvide
     node,
     term,
     votes: [...votes.values()].sort((a, b) => a.term - b.term || a.to - b.to),
-    reigns: [...reigns].map(([own, entries]) => ({ term: own, entries: [...entries.values()].sort((a, b) => a.index - b.index) })).sort(byTerm),
+    reigns: [...reigns]
+      .map(([own, entries]) => ({ term: own, entries: [...entries.values()].sort((a, b) => a.index - b.index) }))
+      .sort(byTerm),
     acknowledged: [...acknowledged].map(([own, upTo]) => ({ term: own, upTo })).sort(byTerm),
-    committed: [...committed.values()].sort((a, b) => a.index - b.index || a.term - b.term || (a.value < b.value ? -1 : 1)),
+    committed: [...committed.values()].sort(
+      (a, b) => a.index - b.index || a.term - b.term || (a.value < b.value ? -1 : 1),
+    ),
     differed,
   };
 }

@@ -1,7 +1,8 @@
 /**
- * Raft as the exhaustive search looks at it: the first entries of a log, or what can still come of a run. What would have no end
- * is left out, which loses nothing but news that others bring as well: there are no heartbeats, for an append-entries says what
- * is committed, too; and what was sent is not sent again, for it can arrive late and twice as it is.
+ * Raft as the exhaustive search looks at it: the first entries of a log, or what can still come of a run. What would
+ * have no end is left out, which loses nothing but news that others bring as well: there are no heartbeats, for an
+ * append-entries says what is committed, too; and what was sent is not sent again, for it can arrive late and twice as
+ * it is.
  */
 import type { Ask, Model, Properties } from '../../../protocol/model.ts';
 import type { SearchScope } from '../../../protocol/proofs.ts';
@@ -19,8 +20,20 @@ import { checkState, checkStep, raftSometimes, seenIn } from './properties.ts';
 /** Entries that are looked at: with two terms, one for each leader and one of a client. */
 export const ENTRIES = 3;
 
-/** What goes to clients; what only reads, leases and a watchful leader wait for; and what says no more than that a term is over. */
-const INERT: readonly RaftMessage['type'][] = ['response', 'redirect', 'heartbeat', 'alive', 'refuse', 'join', 'change', 'answer'];
+/**
+ * What goes to clients; what only reads, leases and a watchful leader wait for; and what says no more than that a term
+ * is over.
+ */
+const INERT: readonly RaftMessage['type'][] = [
+  'response',
+  'redirect',
+  'heartbeat',
+  'alive',
+  'refuse',
+  'join',
+  'change',
+  'answer',
+];
 
 export const words: Vocabulary = {
   nodes: new Set(),
@@ -72,7 +85,11 @@ export function raftModel(scope: SearchScope): Model {
     asks: (_, state): readonly Ask[] => ((state as ServerState).mode === 'leader' ? requests : []),
     within(given) {
       const state = given as ServerState;
-      return state.term <= rounds && state.last <= last && (begun || state.mode === 'follower' || candidates.includes(state.node));
+      return (
+        state.term <= rounds &&
+        state.last <= last &&
+        (begun || state.mode === 'follower' || candidates.includes(state.node))
+      );
     },
     reseed(state, seed) {
       const { random } = state as ServerState;

@@ -1,6 +1,6 @@
 /**
- * The futures of an entry of Raft: who is elected, and which log the others take over. A new leader begins with an entry of its
- * own, so that something comes to every place that is not committed.
+ * The futures of an entry of Raft: who is elected, and which log the others take over. A new leader begins with an
+ * entry of its own, so that something comes to every place that is not committed.
  */
 import type { Outlook } from '../../../protocol/outlook.ts';
 import { textOf } from '../../../service/command.ts';
@@ -10,7 +10,16 @@ import type { ServerState } from '../machine/state.ts';
 import { CONTACT, ELECTION } from '../machine/timers.ts';
 import { words } from './model.ts';
 
-const MATTERS: readonly RaftMessage['type'][] = ['pre-vote', 'pre-voted', 'request-vote', 'vote', 'appended', 'mismatch', 'install-snapshot', 'timeout-now'];
+const MATTERS: readonly RaftMessage['type'][] = [
+  'pre-vote',
+  'pre-voted',
+  'request-vote',
+  'vote',
+  'appended',
+  'mismatch',
+  'install-snapshot',
+  'timeout-now',
+];
 
 export const raftOutlook: Outlook = {
   round: (state) => (state as ServerState).term,
@@ -18,7 +27,12 @@ export const raftOutlook: Outlook = {
     const servers = states as readonly ServerState[];
     const last = Math.max(slot - 1, ...servers.map((server) => server.last));
     const led = Math.max(0, ...servers.map((server) => termAt(server, server.last) ?? 0));
-    const begun = new Map(servers.map(({ node, mode, term, poll }) => [node, { term: mode === 'follower' ? null : term, asks: poll !== null }]));
+    const begun = new Map(
+      servers.map(({ node, mode, term, poll }) => [
+        node,
+        { term: mode === 'follower' ? null : term, asks: poll !== null },
+      ]),
+    );
     return {
       // How well a leader is connected is a matter of time.
       words: { ...words, ignored: new Set([...words.ignored, 'round', 'silent', 'quiet']) },
@@ -31,7 +45,10 @@ export const raftOutlook: Outlook = {
         // Each term in which nobody has led can bring one entry more.
         if (term > rounds || length > last + rounds - led) return false;
         const own = begun.get(node);
-        return (candidate ?? node) === node || ((mode === 'follower' || term === own?.term) && (poll === null || own?.asks === true));
+        return (
+          (candidate ?? node) === node ||
+          ((mode === 'follower' || term === own?.term) && (poll === null || own?.asks === true))
+        );
       },
       fires: (timer) => timer === ELECTION || timer === CONTACT,
       inert(given) {

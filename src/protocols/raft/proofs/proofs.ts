@@ -11,7 +11,9 @@ import { RAFT_PROPERTIES } from './properties.ts';
 const search: Searchable = {
   checks: invariants.filter(({ name }) => RAFT_PROPERTIES.includes(name)),
   clients: true,
-  /** No election, no repetition and no load by itself; a follower refuses requests and names the leader; no snapshots. */
+  /**
+   * No election, no repetition and no load by itself; a follower refuses requests and names the leader; no snapshots.
+   */
   config: () => ({
     heartbeat: NEVER_US / 2,
     electionMin: NEVER_US / 2,
@@ -33,4 +35,10 @@ const search: Searchable = {
   },
 };
 
-export const raftProofs: Proofs = { checkers: [raftInvariants, raftConformance], disaster: 'StateMachineSafety', search, outlook: raftOutlook, fuzz: raftFuzz };
+export const raftProofs: Proofs = {
+  checkers: [raftInvariants, raftConformance],
+  disaster: 'StateMachineSafety',
+  search,
+  outlook: raftOutlook,
+  fuzz: raftFuzz,
+};

@@ -1,6 +1,6 @@
 /**
- * The invariants of Raft (../checks/invariants.ts, by the same names) as functions of the global state: of what every server has
- * said so far, and saved. What is said is never taken back.
+ * The invariants of Raft (../checks/invariants.ts, by the same names) as functions of the global state: of what every
+ * server has said so far, and saved. What is said is never taken back.
  */
 import type { Broken, CheckFilter, Moment, Sometimes } from '../../../protocol/model.ts';
 import { nameOf, type NodeId, type Saved } from '../../../protocol/protocol.ts';
@@ -59,8 +59,11 @@ const checks: { readonly [name: string]: Check } = {
   LeaderCompleteness(evidence) {
     for (const { index, value, term } of evidence.flatMap((one) => one.committed)) {
       for (const { node, reigns } of evidence) {
-        const lacking = reigns.find((reign) => reign.term > term && reign.entries.some((entry) => entry.index === index && entry.value !== value));
-        if (lacking !== undefined) return `${nameOf(node)} leads in term ${lacking.term} without entry ${index}, ${JSON.stringify(value)}, which was committed in term ${term}`;
+        const lacking = reigns.find(
+          (reign) => reign.term > term && reign.entries.some((entry) => entry.index === index && entry.value !== value),
+        );
+        if (lacking !== undefined)
+          return `${nameOf(node)} leads in term ${lacking.term} without entry ${index}, ${JSON.stringify(value)}, which was committed in term ${term}`;
       }
     }
     return null;
@@ -86,7 +89,8 @@ const checks: { readonly [name: string]: Check } = {
           const own = evidence.find((one) => one.node === member);
           return own !== undefined && !own.acknowledged.some((told) => told.term === term && told.upTo >= index);
         });
-        if (absent !== undefined) return `${nameOf(node)} counted ${nameOf(absent)} for entry ${index} in term ${term}, which had not acknowledged it`;
+        if (absent !== undefined)
+          return `${nameOf(node)} counted ${nameOf(absent)} for entry ${index} in term ${term}, which had not acknowledged it`;
       }
     }
     return null;
@@ -109,7 +113,8 @@ export function checkState(selected: CheckFilter): (evidence: readonly RaftEvide
 export function seenIn(evidence: readonly RaftEvidence[]): number {
   const committed = evidence.flatMap((one) => one.committed);
   const reigns = evidence.flatMap((one) => one.reigns);
-  const termOf = (index: number): number => reigns.flatMap(({ entries }) => entries).find((entry) => entry.index === index)?.term ?? 0;
+  const termOf = (index: number): number =>
+    reigns.flatMap(({ entries }) => entries).find((entry) => entry.index === index)?.term ?? 0;
   const facts = [
     reigns.length > 0,
     committed.length > 0,
@@ -121,8 +126,16 @@ export function seenIn(evidence: readonly RaftEvidence[]): number {
   return facts.reduce((bits, fact, at) => (fact ? bits | (1 << at) : bits), 0);
 }
 
-/** The invariants that one server alone can break: what it says now against its disk, and against what it said before. */
-export function checkStep(node: NodeId, before: RaftEvidence, stored: readonly Saved[], moments: readonly Moment[], selected: CheckFilter): Broken | null {
+/**
+ * The invariants that one server alone can break: what it says now against its disk, and against what it said before.
+ */
+export function checkStep(
+  node: NodeId,
+  before: RaftEvidence,
+  stored: readonly Saved[],
+  moments: readonly Moment[],
+  selected: CheckFilter,
+): Broken | null {
   const disk = emptyDisk();
   readInto(disk, stored);
   for (const moment of moments) {
@@ -137,12 +150,18 @@ function checkMoment(node: NodeId, before: RaftEvidence, disk: DiskFacts, moment
   if (moment.type === 'start') {
     Object.assign(disk, emptyDisk());
     readInto(disk, moment.stored);
-    return disk.term >= before.term ? null : { check: 'TermNeverFalls', text: `${name} had announced term ${before.term}, and restarted in term ${disk.term}` };
+    return disk.term >= before.term
+      ? null
+      : {
+          check: 'TermNeverFalls',
+          text: `${name} had announced term ${before.term}, and restarted in term ${disk.term}`,
+        };
   }
   if (moment.type === 'save') {
     const { term, vote } = disk;
     readInto(disk, moment.records);
-    if (disk.term < term) return { check: 'TermNeverFalls', text: `${name} went back from term ${term} to term ${disk.term}` };
+    if (disk.term < term)
+      return { check: 'TermNeverFalls', text: `${name} went back from term ${term} to term ${disk.term}` };
     if (disk.term > term || vote === 0 || vote === disk.vote) return null;
     return { check: 'OneVotePerTerm', text: `${name} changed its vote in term ${term}` };
   }
@@ -150,14 +169,29 @@ function checkMoment(node: NodeId, before: RaftEvidence, disk: DiskFacts, moment
   return checkMessage(name, before, disk, moment.saying.message as RaftMessage, moment.saying.to);
 }
 
-function checkMessage(name: string, before: RaftEvidence, disk: DiskFacts, message: RaftMessage, to: NodeId): Broken | null {
+function checkMessage(
+  name: string,
+  before: RaftEvidence,
+  disk: DiskFacts,
+  message: RaftMessage,
+  to: NodeId,
+): Broken | null {
   if (!('term' in message) || message.type === 'pre-vote' || message.type === 'pre-voted') return null;
   const { term } = message;
-  if (term > disk.term) return { check: 'TermNeverFalls', text: `${name} announced term ${term}, but had saved only term ${disk.term}` };
+  if (term > disk.term)
+    return { check: 'TermNeverFalls', text: `${name} announced term ${term}, but had saved only term ${disk.term}` };
   if (message.type === 'vote') {
     const other = before.votes.find((vote) => vote.term === term && vote.to !== to);
-    if (other !== undefined) return { check: 'OneVotePerTerm', text: `${name} voted for ${nameOf(to)} in term ${term}, and for ${nameOf(other.to)}` };
-    if (disk.term !== term || disk.vote !== to) return { check: 'OneVotePerTerm', text: `${name} told ${nameOf(to)} of a vote in term ${term} that is not on its disk` };
+    if (other !== undefined)
+      return {
+        check: 'OneVotePerTerm',
+        text: `${name} voted for ${nameOf(to)} in term ${term}, and for ${nameOf(other.to)}`,
+      };
+    if (disk.term !== term || disk.vote !== to)
+      return {
+        check: 'OneVotePerTerm',
+        text: `${name} told ${nameOf(to)} of a vote in term ${term} that is not on its disk`,
+      };
   }
   if (message.type === 'appended' && message.upTo > disk.edge && !disk.log.has(message.upTo)) {
     return { check: 'EntriesDurable', text: `${name} acknowledged entry ${message.upTo}, which is not on its disk` };

@@ -9,5 +9,6 @@ export const raftSpecKit: SpecKit<RaftRules> = {
   ...withLeaders({ rank: 'term', logs: 'logs', entry: 'entry' }),
   symmetric: true,
   mutants: raftSpecMutants,
-  build: ({ voters, values, rankMax, slots, quorums }, rules) => raftSpec({ servers: voters, values, terms: rankMax, entries: slots, quorums }, rules),
+  build: ({ voters, values, rankMax, slots, quorums }, rules) =>
+    raftSpec({ servers: voters, values, terms: rankMax, entries: slots, quorums }, rules),
 };

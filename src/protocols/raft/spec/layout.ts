@@ -45,7 +45,8 @@ export function raftLayout({ servers, values, terms, entries }: RaftScope): Raft
   if (values < 1) throw new ScopeError('there must be a value');
   const layout = new Layout();
   const logOf = (): LogFields => times(entries, () => layout.upTo(terms * values));
-  const byTerm = (most: number): readonly (readonly Field[])[] => times(terms, () => times(servers, () => layout.upTo(most)));
+  const byTerm = (most: number): readonly (readonly Field[])[] =>
+    times(terms, () => times(servers, () => layout.upTo(most)));
   const sent = times(terms, logOf);
   const log = times(servers, logOf);
   const candidate = byTerm((terms + 1) * (entries + 1));

@@ -1,23 +1,40 @@
 /**
- * Raft (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, section 5; Ongaro's thesis, chapter 3), as
- * states and actions. What was said stays true, and may be acted on at once, later, twice or never: that covers loss, delay,
- * duplication and reordering. A crash is no action: what a server has here is what its disk has.
+ * Raft (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, section 5; Ongaro's thesis,
+ * chapter 3), as states and actions. What was said stays true, and may be acted on at once, later, twice or never: that
+ * covers loss, delay, duplication and reordering. A crash is no action: what a server has here is what its disk has.
  *
- * The log of a leader only grows in its term, and its append-entries are pieces of it. So what a leader has sent is its log as
- * it was last in that term (`sent`), and a follower may act on any part of that.
+ * The log of a leader only grows in its term, and its append-entries are pieces of it. So what a leader has sent is its
+ * log as it was last in that term (`sent`), and a follower may act on any part of that.
  *
  * - `Timeout(s)`: s enters the next term, votes for itself, and asks for votes with the end of its log;
  * - `UpdateTerm(s, t)`: s hears of a later term;
  * - `Vote(s, c, t)`: s votes for c in t, if it has not voted in t and the log of c has all that its own has;
  * - `BecomeLeader(c, t)`: c has the votes of a quorum;
  * - `ClientRequest(t, v)`: the leader of t appends v to its log;
- * - `Append(s, t, i)`: s takes entry i of the leader of t, if it has the one before; what conflicts with it goes, and all after that.
+ * - `Append(s, t, i)`: s takes entry i of the leader of t, if it has the one before; what conflicts with it goes, and
+ *   all after that.
  *
  * An entry of term t is committed, with all before it, once a quorum has told the leader of t that they have it.
  */
 import { copy, read, write } from '../../../protocol/layout.ts';
-import type { Invariant, Inspected, Sink, Specification, State, StepProperty } from '../../../protocol/specification.ts';
-import { copyLog, lengthOf, nameEntry, raftLayout, termOf, type LogFields, type RaftLayout, type RaftScope } from './layout.ts';
+import type {
+  Invariant,
+  Inspected,
+  Sink,
+  Specification,
+  State,
+  StepProperty,
+} from '../../../protocol/specification.ts';
+import {
+  copyLog,
+  lengthOf,
+  nameEntry,
+  raftLayout,
+  termOf,
+  type LogFields,
+  type RaftLayout,
+  type RaftScope,
+} from './layout.ts';
 import { isCommitted, mayFollow, mayVoteFor, RAFTS_RULES, type LogEnd, type RaftRules } from './rules.ts';
 import { renamingsOf } from './symmetry.ts';
 
@@ -36,7 +53,8 @@ export function raftSpec(scope: RaftScope, changed: Partial<RaftRules> = {}): Sp
   const layout = raftLayout(scope);
   const { servers, terms, entries, values, quorums } = scope;
   const { term, log, vote, candidate, leader, sent, acknowledged, twice } = layout;
-  const action = (type: number, server = 0, at = 0, what = 0): number => ((what * ROOM + at) * ROOM + server) * ROOM + type;
+  const action = (type: number, server = 0, at = 0, what = 0): number =>
+    ((what * ROOM + at) * ROOM + server) * ROOM + type;
 
   const endOf = (state: State, one: LogFields): LogEnd => {
     const index = lengthOf(state, one);
@@ -76,7 +94,8 @@ export function raftSpec(scope: RaftScope, changed: Partial<RaftRules> = {}): Sp
       for (let other = 0; other < servers; other++) {
         const asked = read(state, candidate[at - 1]![other]!) - 1;
         if (asked < 0 || other === server || given === other + 1) continue;
-        if (!mayVoteFor(rules, own, { term: Math.floor(asked / (entries + 1)), index: asked % (entries + 1) })) continue;
+        if (!mayVoteFor(rules, own, { term: Math.floor(asked / (entries + 1)), index: asked % (entries + 1) }))
+          continue;
         copy(state, sink.next);
         write(sink.next, term[server]!, at);
         write(sink.next, vote[at - 1]![server]!, other + 1);
@@ -91,7 +110,8 @@ export function raftSpec(scope: RaftScope, changed: Partial<RaftRules> = {}): Sp
     const before = read(state, leader[at - 1]!);
     if (before === server + 1) return;
     let voters = 0;
-    for (let other = 0; other < servers; other++) if (read(state, vote[at - 1]![other]!) === server + 1) voters |= 1 << other;
+    for (let other = 0; other < servers; other++)
+      if (read(state, vote[at - 1]![other]!) === server + 1) voters |= 1 << other;
     if (!quorums.phase1.some((quorum) => (quorum & voters) === quorum)) return;
     copy(state, sink.next);
     if (before !== 0) write(sink.next, twice, 1);
@@ -117,13 +137,26 @@ export function raftSpec(scope: RaftScope, changed: Partial<RaftRules> = {}): Sp
   }
 
   function append(state: State, server: number, at: number, sink: Sink): void {
-    if (read(state, leader[at - 1]!) === server + 1 || read(state, leader[at - 1]!) === 0 || read(state, term[server]!) > at) return;
+    if (
+      read(state, leader[at - 1]!) === server + 1 ||
+      read(state, leader[at - 1]!) === 0 ||
+      read(state, term[server]!) > at
+    )
+      return;
     const own = log[server]!;
     const length = lengthOf(state, own);
     for (let index = 0; index < entries; index++) {
       const entry = read(state, sent[at - 1]![index]!);
       if (entry === 0 || index > length) return;
-      if (index > 0 && !mayFollow(rules, termOf(scope, read(state, own[index - 1]!)), termOf(scope, read(state, sent[at - 1]![index - 1]!)))) continue;
+      if (
+        index > 0 &&
+        !mayFollow(
+          rules,
+          termOf(scope, read(state, own[index - 1]!)),
+          termOf(scope, read(state, sent[at - 1]![index - 1]!)),
+        )
+      )
+        continue;
       copy(state, sink.next);
       const isThere = termOf(scope, read(state, own[index]!)) === termOf(scope, entry);
       if (!isThere || !rules.cutsAtConflicts) {
@@ -139,7 +172,12 @@ export function raftSpec(scope: RaftScope, changed: Partial<RaftRules> = {}): Sp
   }
 
   function describe(taken: number): string {
-    const [type, server, at, what] = [taken % ROOM, Math.floor(taken / ROOM) % ROOM, Math.floor(taken / ROOM ** 2) % ROOM, Math.floor(taken / ROOM ** 3)];
+    const [type, server, at, what] = [
+      taken % ROOM,
+      Math.floor(taken / ROOM) % ROOM,
+      Math.floor(taken / ROOM ** 2) % ROOM,
+      Math.floor(taken / ROOM ** 3),
+    ];
     const name = `s${server + 1}`;
     switch (type) {
       case TIMEOUT:
@@ -191,7 +229,8 @@ function committedIn(scope: RaftScope, { sent, acknowledged }: RaftLayout, rules
         const entry = read(state, sent[at - 1]![index]!);
         if (entry === 0) continue;
         let have = 0;
-        for (let server = 0; server < servers; server++) if (read(state, acknowledged[at - 1]![server]!) > index) have |= 1 << server;
+        for (let server = 0; server < servers; server++)
+          if (read(state, acknowledged[at - 1]![server]!) > index) have |= 1 << server;
         if (!quorums.phase2.some((quorum) => (quorum & have) === quorum)) continue;
         if (!isCommitted(rules, termOf(scope, entry), at)) break;
         lengths[at - 1] = index + 1;
@@ -202,16 +241,25 @@ function committedIn(scope: RaftScope, { sent, acknowledged }: RaftLayout, rules
   };
 }
 
-function invariantsOf(scope: RaftScope, layout: RaftLayout, committed: (state: State) => Int32Array): readonly Invariant[] {
+function invariantsOf(
+  scope: RaftScope,
+  layout: RaftLayout,
+  committed: (state: State) => Int32Array,
+): readonly Invariant[] {
   const { terms, entries } = scope;
   const { log, sent, leader, twice } = layout;
   const logs = [...log, ...sent];
   const same = (state: State, one: LogFields, other: LogFields, length: number): boolean => {
-    for (let index = 0; index < length; index++) if (read(state, one[index]!) !== read(state, other[index]!)) return false;
+    for (let index = 0; index < length; index++)
+      if (read(state, one[index]!) !== read(state, other[index]!)) return false;
     return true;
   };
   return [
-    { name: 'ElectionSafety', meaning: 'At most one leader is elected in a term.', holds: (state) => read(state, twice) === 0 },
+    {
+      name: 'ElectionSafety',
+      meaning: 'At most one leader is elected in a term.',
+      holds: (state) => read(state, twice) === 0,
+    },
     {
       name: 'LogMatching',
       meaning: 'Two logs with an entry of the same term at an index are the same up to there.',
@@ -219,7 +267,10 @@ function invariantsOf(scope: RaftScope, layout: RaftLayout, committed: (state: S
         for (let one = 0; one < logs.length; one++) {
           for (let other = one + 1; other < logs.length; other++) {
             for (let index = entries - 1; index >= 0; index--) {
-              const [a, b] = [termOf(scope, read(state, logs[one]![index]!)), termOf(scope, read(state, logs[other]![index]!))];
+              const [a, b] = [
+                termOf(scope, read(state, logs[one]![index]!)),
+                termOf(scope, read(state, logs[other]![index]!)),
+              ];
               if (a === 0 || a !== b) continue;
               if (!same(state, logs[one]!, logs[other]!, index + 1)) return false;
               break;
@@ -237,7 +288,11 @@ function invariantsOf(scope: RaftScope, layout: RaftLayout, committed: (state: S
         for (let at = 1; at <= terms; at++) {
           if (lengths[at - 1] === 0) continue;
           for (let later = at + 1; later <= terms; later++) {
-            if (read(state, leader[later - 1]!) !== 0 && !same(state, sent[at - 1]!, sent[later - 1]!, lengths[at - 1]!)) return false;
+            if (
+              read(state, leader[later - 1]!) !== 0 &&
+              !same(state, sent[at - 1]!, sent[later - 1]!, lengths[at - 1]!)
+            )
+              return false;
           }
         }
         return true;
@@ -250,7 +305,8 @@ function invariantsOf(scope: RaftScope, layout: RaftLayout, committed: (state: S
         const lengths = committed(state);
         for (let at = 1; at <= terms; at++) {
           for (let later = at + 1; later <= terms; later++) {
-            if (!same(state, sent[at - 1]!, sent[later - 1]!, Math.min(lengths[at - 1]!, lengths[later - 1]!))) return false;
+            if (!same(state, sent[at - 1]!, sent[later - 1]!, Math.min(lengths[at - 1]!, lengths[later - 1]!)))
+              return false;
           }
         }
         return true;
@@ -285,19 +341,35 @@ function inspect(scope: RaftScope, layout: RaftLayout, committed: Int32Array, st
   const { term, log, vote, candidate, leader, sent, acknowledged } = layout;
   const logText = (one: LogFields): string => {
     const length = lengthOf(state, one);
-    return length === 0 ? 'empty' : one.slice(0, length).map((field) => nameEntry(scope, read(state, field))).join(' ');
+    return length === 0
+      ? 'empty'
+      : one
+          .slice(0, length)
+          .map((field) => nameEntry(scope, read(state, field)))
+          .join(' ');
   };
-  const said = (fields: readonly (readonly { readonly word: number }[])[], text: (value: number, server: number, at: number) => string): string[] =>
-    fields.flatMap((ofTerm, at) => ofTerm.flatMap((field, server) => {
-      const value = read(state, field as Parameters<typeof read>[1]);
-      return value === 0 ? [] : [text(value, server, at + 1)];
-    }));
+  const said = (
+    fields: readonly (readonly { readonly word: number }[])[],
+    text: (value: number, server: number, at: number) => string,
+  ): string[] =>
+    fields.flatMap((ofTerm, at) =>
+      ofTerm.flatMap((field, server) => {
+        const value = read(state, field as Parameters<typeof read>[1]);
+        return value === 0 ? [] : [text(value, server, at + 1)];
+      }),
+    );
   return {
     term: term.map((field) => read(state, field)),
     log: log.map(logText),
     votes: said(vote, (value, server, at) => `s${server + 1} for s${value} in ${at}`),
-    candidates: said(candidate, (value, server, at) => `s${server + 1} in ${at}, log ends at ${(value - 1) % (scope.entries + 1)}/${Math.floor((value - 1) / (scope.entries + 1))}`),
-    leaders: leader.flatMap((field, at) => (read(state, field) === 0 ? [] : [`s${read(state, field)} in ${at + 1}: ${logText(sent[at]!)}`])),
+    candidates: said(
+      candidate,
+      (value, server, at) =>
+        `s${server + 1} in ${at}, log ends at ${(value - 1) % (scope.entries + 1)}/${Math.floor((value - 1) / (scope.entries + 1))}`,
+    ),
+    leaders: leader.flatMap((field, at) =>
+      read(state, field) === 0 ? [] : [`s${read(state, field)} in ${at + 1}: ${logText(sent[at]!)}`],
+    ),
     acknowledged: said(acknowledged, (value, server, at) => `s${server + 1} in ${at}: ${value}`),
     committed: [...committed],
   };

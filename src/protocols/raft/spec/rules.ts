@@ -1,4 +1,7 @@
-/** The rules of Raft that the specification and the live check share, and that can be broken on purpose in the specification. */
+/**
+ * The rules of Raft that the specification and the live check share, and that can be broken on purpose in the
+ * specification.
+ */
 
 export interface RaftRules {
   /** A server votes only for a candidate whose log has all that its own has (paper, section 5.4.1). */
@@ -13,7 +16,13 @@ export interface RaftRules {
   readonly countsOwnTerm: boolean;
 }
 
-export const RAFTS_RULES: RaftRules = { comparesLogs: true, votesOnce: true, checksPrevious: true, cutsAtConflicts: true, countsOwnTerm: true };
+export const RAFTS_RULES: RaftRules = {
+  comparesLogs: true,
+  votesOnce: true,
+  checksPrevious: true,
+  cutsAtConflicts: true,
+  countsOwnTerm: true,
+};
 
 /** The last entry of a log; both 0 for an empty one. */
 export interface LogEnd {
@@ -23,10 +32,15 @@ export interface LogEnd {
 
 /** Whether a server whose log ends like this may vote for a candidate whose log ended like that when it asked. */
 export function mayVoteFor(rules: Pick<RaftRules, 'comparesLogs'>, own: LogEnd, candidate: LogEnd): boolean {
-  return !rules.comparesLogs || candidate.term > own.term || (candidate.term === own.term && candidate.index >= own.index);
+  return (
+    !rules.comparesLogs || candidate.term > own.term || (candidate.term === own.term && candidate.index >= own.index)
+  );
 }
 
-/** Whether a follower may take the entry after one of this term. @param own the term that it has there; `null`: it has none */
+/**
+ * Whether a follower may take the entry after one of this term.
+ * @param own the term that it has there; `null`: it has none
+ */
 export function mayFollow(rules: Pick<RaftRules, 'checksPrevious'>, own: number | null, previous: number): boolean {
   return own === previous || (!rules.checksPrevious && own !== null);
 }

@@ -3,16 +3,22 @@ import { read, times, write } from '../../../protocol/layout.ts';
 import type { Renaming } from '../../../protocol/specification.ts';
 import type { LogFields, RaftLayout, RaftScope } from './layout.ts';
 
-/** Every way to rename both at once; what stays as it is, is not among them. Quorums must be the same for all servers. */
+/**
+ * Every way to rename both at once; what stays as it is, is not among them. Quorums must be the same for all servers.
+ */
 export function renamingsOf({ servers, values, terms, quorums }: RaftScope, layout: RaftLayout): readonly Renaming[] {
-  const isFair = [quorums.phase1, quorums.phase2].every((sets) => new Set(sets.map((set) => set.toString(2).replaceAll('0', '').length)).size === 1);
+  const isFair = [quorums.phase1, quorums.phase2].every(
+    (sets) => new Set(sets.map((set) => set.toString(2).replaceAll('0', '').length)).size === 1,
+  );
   if (!isFair) return [];
   const { term, log, vote, candidate, leader, sent, acknowledged, twice } = layout;
   const all = orders(servers).flatMap((server) => orders(values).map((value) => ({ server, value })));
   return all.slice(1).map(({ server, value }): Renaming => (from, to) => {
-    const entry = (number: number): number => (number === 0 ? 0 : number - ((number - 1) % values) + value[(number - 1) % values]!);
+    const entry = (number: number): number =>
+      number === 0 ? 0 : number - ((number - 1) % values) + value[(number - 1) % values]!;
     const who = (number: number): number => (number === 0 ? 0 : server[number - 1]! + 1);
-    const copyLog = (one: LogFields, into: LogFields): void => one.forEach((field, index) => write(to, into[index]!, entry(read(from, field))));
+    const copyLog = (one: LogFields, into: LogFields): void =>
+      one.forEach((field, index) => write(to, into[index]!, entry(read(from, field))));
     to.fill(0);
     write(to, twice, read(from, twice));
     for (let one = 0; one < servers; one++) {
@@ -35,5 +41,7 @@ export function renamingsOf({ servers, values, terms, quorums }: RaftScope, layo
 /** All orders of the numbers below `count`, the usual one first. */
 function orders(count: number): readonly (readonly number[])[] {
   if (count === 0) return [[]];
-  return orders(count - 1).flatMap((rest) => times(count, (at) => [...rest.slice(0, count - 1 - at), count - 1, ...rest.slice(count - 1 - at)]));
+  return orders(count - 1).flatMap((rest) =>
+    times(count, (at) => [...rest.slice(0, count - 1 - at), count - 1, ...rest.slice(count - 1 - at)]),
+  );
 }

@@ -18,11 +18,23 @@ const reader = { ...votes, slotOf: (record) => readStored(record).index } as Vot
 /** CommittedHistory and Integrity, of what is committed by what a server has saved. */
 export function commitVotes(facts: ZabFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   let violation: Violation | null = null;
-  for (const { slot: index, rank, value: text, quorum } of countLogVotes(facts.votes, reader, { type: 'majority' }, node, records)) {
+  for (const { slot: index, rank, value: text, quorum } of countLogVotes(
+    facts.votes,
+    reader,
+    { type: 'majority' },
+    node,
+    records,
+  )) {
     const own = getPaged(serverOf(facts, node).log, index);
     const seqs = quorum.map((voter) => getPaged(serverOf(facts, voter).log, index)?.seq ?? NO_EVENT);
     const before = getPaged(facts.committed, index);
-    const entry: CommittedFact = { epoch: own?.epoch ?? 0, counter: own?.counter ?? 0, text, by: rank.round, seqs: [...seqs, seq] };
+    const entry: CommittedFact = {
+      epoch: own?.epoch ?? 0,
+      counter: own?.counter ?? 0,
+      text,
+      by: rank.round,
+      seqs: [...seqs, seq],
+    };
     if (before !== undefined) {
       violation ??= before.text === text ? null : twoCommitted(index, before, entry);
       continue;
@@ -31,7 +43,14 @@ export function commitVotes(facts: ZabFacts, seq: number, node: NodeId, records:
     setPaged(facts.committed, index, entry);
     const known = getPaged(facts.entries, index)?.find((one) => one.text === text);
     const isMeant = known?.command.type !== 'operation' || wasAsked(facts, known.command);
-    violation ??= isMeant ? null : violationOf('Integrity', index, `transaction ${index}, ${nameEntry(entry)}, is committed, but no client asked for that`, entry.seqs);
+    violation ??= isMeant
+      ? null
+      : violationOf(
+          'Integrity',
+          index,
+          `transaction ${index}, ${nameEntry(entry)}, is committed, but no client asked for that`,
+          entry.seqs,
+        );
     advance(facts, seq);
     violation ??= checkLeaders(facts, seq, index);
   }
@@ -80,7 +99,8 @@ export function onLead(facts: ZabFacts, seq: number, node: NodeId, { rank, on }:
 function checkLeaders(facts: ZabFacts, seq: number, index: number): Violation | null {
   const committed = getPaged(facts.committed, index)!;
   for (const [node, server] of facts.servers) {
-    if (server.leads > committed.by && !holds(server, index, committed)) return incomplete(node, server.leads, index, committed, seq);
+    if (server.leads > committed.by && !holds(server, index, committed))
+      return incomplete(node, server.leads, index, committed, seq);
   }
   return null;
 }
@@ -91,7 +111,12 @@ function incomplete(node: NodeId, epoch: number, index: number, entry: Committed
 }
 
 /** Agreement and CommittedByQuorum, of a server that says what is committed. */
-export function onChosen(facts: ZabFacts, seq: number, node: NodeId, { slot: index, value }: Of<'chosen'>): Violation | null {
+export function onChosen(
+  facts: ZabFacts,
+  seq: number,
+  node: NodeId,
+  { slot: index, value }: Of<'chosen'>,
+): Violation | null {
   const committed = getPaged(facts.committed, index);
   if (committed?.text === value || (committed === undefined && index <= facts.reference.applied)) return null;
   const name = `${nameOf(node)} delivered ${JSON.stringify(value)} at index ${index}`;
@@ -99,7 +124,10 @@ export function onChosen(facts: ZabFacts, seq: number, node: NodeId, { slot: ind
     const seqs = getPaged(facts.entries, index)?.map((entry) => entry.seq) ?? [];
     return violationOf('CommittedByQuorum', index, `${name}, but no quorum had it from a leader`, [...seqs, seq]);
   }
-  return violationOf('Agreement', index, `${name}, but ${nameEntry(committed)} is committed there`, [...committed.seqs, seq]);
+  return violationOf('Agreement', index, `${name}, but ${nameEntry(committed)} is committed there`, [
+    ...committed.seqs,
+    seq,
+  ]);
 }
 
 /** TotalOrder. */
@@ -112,7 +140,14 @@ export function onApply(facts: ZabFacts, seq: number, node: NodeId, { from, to }
   if (from === before + 1 && to <= applied) return null;
   const name = `${nameOf(node)} delivered transactions ${from} to ${to}, but`;
   return firstOf(
-    from === before + 1 ? null : violationOf('TotalOrder', from, `${name} before that only those up to ${before}`, [appliedSeq, seq]),
-    to <= applied ? null : violationOf('CommittedByQuorum', applied + 1, `${name} transaction ${applied + 1} is not committed`, [committedSeq, seq]),
+    from === before + 1
+      ? null
+      : violationOf('TotalOrder', from, `${name} before that only those up to ${before}`, [appliedSeq, seq]),
+    to <= applied
+      ? null
+      : violationOf('CommittedByQuorum', applied + 1, `${name} transaction ${applied + 1} is not committed`, [
+          committedSeq,
+          seq,
+        ]),
   );
 }

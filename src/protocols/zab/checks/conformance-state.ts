@@ -16,7 +16,10 @@ const COUNTERS = 2 ** 30;
 export interface EpochState {
   readonly owner: object;
   /** By server: from whom it has accepted the epoch, and what it had then, with the disk that it had. */
-  readonly votes: Map<NodeId, { readonly candidate: NodeId; readonly disk: number; readonly standing: Standing; readonly seq: number }>;
+  readonly votes: Map<
+    NodeId,
+    { readonly candidate: NodeId; readonly disk: number; readonly standing: Standing; readonly seq: number }
+  >;
   /** Who began it; 0: nobody. */
   leader: NodeId;
   beganSeq: number;
@@ -35,7 +38,9 @@ export interface Server {
   configs: readonly Config[];
   accepted: number;
   current: number;
-  /** By index, the number of each transaction; those up to `edge` are in its snapshot, and the last of them is known. */
+  /**
+   * By index, the number of each transaction; those up to `edge` are in its snapshot, and the last of them is known.
+   */
   log: Paged<number>;
   edge: number;
   edgeNumber: number;
@@ -71,8 +76,22 @@ export function epochAt(all: ZabConformance, epoch: number): EpochState | null {
   if (known === undefined && epoch <= all.forgotten) return null;
   const own: EpochState =
     known === undefined
-      ? { owner, votes: new Map(), leader: 0, beganSeq: NO_EVENT, base: 0, sent: createPaged(), acknowledged: new Map() }
-      : { ...known, owner, votes: new Map(known.votes), sent: forkPaged(known.sent), acknowledged: new Map(known.acknowledged) };
+      ? {
+          owner,
+          votes: new Map(),
+          leader: 0,
+          beganSeq: NO_EVENT,
+          base: 0,
+          sent: createPaged(),
+          acknowledged: new Map(),
+        }
+      : {
+          ...known,
+          owner,
+          votes: new Map(known.votes),
+          sent: forkPaged(known.sent),
+          acknowledged: new Map(known.acknowledged),
+        };
   all.forgotten = Math.max(all.forgotten, setBounded(all.epochs, epoch, own, EPOCHS_MAX));
   return own;
 }
@@ -96,11 +115,18 @@ export function takeMembers(server: Server, fact: StoredFact | null): void {
   const { configs } = server;
   const [active] = configs;
   const settled = fact?.type === 'members' ? fact.config : fact?.type === 'snapshot' ? fact.snapshot.config : null;
-  if (settled !== null && settled.index >= active!.index) server.configs = [settled, ...configs.filter(({ index }) => index > settled.index)];
+  if (settled !== null && settled.index >= active!.index)
+    server.configs = [settled, ...configs.filter(({ index }) => index > settled.index)];
   if (fact?.type !== 'entry' || fact.index <= active!.index) return;
-  const { index, entry: { command } } = fact;
+  const {
+    index,
+    entry: { command },
+  } = fact;
   const others = configs.filter((config) => config.index !== index);
-  server.configs = command.type === 'members' ? [...others, { index, members: command.members }].sort((a, b) => a.index - b.index) : others;
+  server.configs =
+    command.type === 'members'
+      ? [...others, { index, members: command.members }].sort((a, b) => a.index - b.index)
+      : others;
 }
 
 /** One number for a transaction; higher for a later one. */

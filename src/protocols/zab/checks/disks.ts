@@ -10,10 +10,21 @@ import type { Ack, Zxid } from '../machine/messages.ts';
 import type { StoredFact } from '../machine/records.ts';
 import { compare, zxidText } from '../machine/zxid.ts';
 import { commitVotes } from './commits.ts';
-import { EPOCHS_MAX, isSameZxid, nameEntry, NOTHING_ACKNOWLEDGED, serverOf, type KnownEntry, type ServerFacts, type ZabFacts } from './facts.ts';
+import {
+  EPOCHS_MAX,
+  isSameZxid,
+  nameEntry,
+  NOTHING_ACKNOWLEDGED,
+  serverOf,
+  type KnownEntry,
+  type ServerFacts,
+  type ZabFacts,
+} from './facts.ts';
 import { readStored } from './stored.ts';
 
-/** A server comes up. With the disk it had, that must hold what others were told; with a new one it is another server. */
+/**
+ * A server comes up. With the disk it had, that must hold what others were told; with a new one it is another server.
+ */
 export function onStart(facts: ZabFacts, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
   const server = serverOf(facts, node);
   const { told, toldSeq, acknowledged, current, currentSeq } = server;
@@ -26,7 +37,8 @@ export function onStart(facts: ZabFacts, seq: number, node: NodeId, stored: read
     if (fact?.type === 'accepted') server.accepted = fact.epoch;
     else if (fact?.type === 'current') server.current = fact.epoch;
     else if (fact?.type === 'snapshot') server.edge = fact.snapshot.upTo;
-    else if (fact?.type === 'entry') setPaged(server.log, fact.index, { epoch: fact.entry.epoch, counter: fact.entry.counter, text, seq });
+    else if (fact?.type === 'entry')
+      setPaged(server.log, fact.index, { epoch: fact.entry.epoch, counter: fact.entry.counter, text, seq });
   }
   server.last = server.edge;
   while (getPaged(server.log, server.last + 1) !== undefined) server.last++;
@@ -36,16 +48,31 @@ export function onStart(facts: ZabFacts, seq: number, node: NodeId, stored: read
   }
   const name = nameOf(node);
   if (server.accepted < told) {
-    return violationOf('EpochNeverFalls', 0, `${name} had accepted epoch ${told}, but restarted with epoch ${server.accepted}`, [toldSeq, seq]);
+    return violationOf(
+      'EpochNeverFalls',
+      0,
+      `${name} had accepted epoch ${told}, but restarted with epoch ${server.accepted}`,
+      [toldSeq, seq],
+    );
   }
   if (server.current < current) {
-    return violationOf('EpochNeverFalls', 0, `the current epoch of ${name} was ${current}, but it restarted with epoch ${server.current}`, [currentSeq, seq]);
+    return violationOf(
+      'EpochNeverFalls',
+      0,
+      `the current epoch of ${name} was ${current}, but it restarted with epoch ${server.current}`,
+      [currentSeq, seq],
+    );
   }
   const { upTo, entry, seq: since } = acknowledged;
   if (upTo <= server.edge || entry === null) return null;
   const found = getPaged(server.log, upTo);
   if (found !== undefined && isSameZxid(found, entry)) return null;
-  return violationOf('HistoryDurable', upTo, `${name} had acknowledged transaction ${upTo}, ${zxidText(entry)}, but restarted without it`, [since, seq]);
+  return violationOf(
+    'HistoryDurable',
+    upTo,
+    `${name} had acknowledged transaction ${upTo}, ${zxidText(entry)}, but restarted without it`,
+    [since, seq],
+  );
 }
 
 /** A save: of epochs, of transactions, of a snapshot; or of their end. */
@@ -57,7 +84,8 @@ export function onSave(facts: ZabFacts, seq: number, node: NodeId, records: read
   const takesOver = has('current');
   for (const { fact, index, text } of read) {
     if (fact === null) {
-      if (index > 0 && index > server.edge && !has('snapshot')) violation ??= checkRemoved(facts, server, node, index, takesOver, seq);
+      if (index > 0 && index > server.edge && !has('snapshot'))
+        violation ??= checkRemoved(facts, server, node, index, takesOver, seq);
       deletePaged(server.log, index);
       if (index > server.edge) server.last = Math.min(server.last, index - 1);
     } else if (fact.type === 'snapshot') {
@@ -66,11 +94,25 @@ export function onSave(facts: ZabFacts, seq: number, node: NodeId, records: read
     } else if (fact.type === 'entry') {
       const { entry } = fact;
       const before = getPaged(server.log, index);
-      if (before !== undefined && !isSameZxid(before, entry)) violation ??= checkRemoved(facts, server, node, index, takesOver, seq);
+      if (before !== undefined && !isSameZxid(before, entry))
+        violation ??= checkRemoved(facts, server, node, index, takesOver, seq);
       setPaged(server.log, index, { epoch: entry.epoch, counter: entry.counter, text, seq });
-      violation ??= checkOrder(facts, server, node, index, { epoch: entry.epoch, counter: entry.counter, text, seq, node, command: entry.command });
+      violation ??= checkOrder(facts, server, node, index, {
+        epoch: entry.epoch,
+        counter: entry.counter,
+        text,
+        seq,
+        node,
+        command: entry.command,
+      });
     } else if (fact.type === 'accepted') {
-      if (fact.epoch < server.accepted) violation ??= violationOf('EpochNeverFalls', 0, `${nameOf(node)} went back from accepted epoch ${server.accepted} to ${fact.epoch}`, [server.acceptedSeq, seq]);
+      if (fact.epoch < server.accepted)
+        violation ??= violationOf(
+          'EpochNeverFalls',
+          0,
+          `${nameOf(node)} went back from accepted epoch ${server.accepted} to ${fact.epoch}`,
+          [server.acceptedSeq, seq],
+        );
       [server.accepted, server.acceptedSeq] = [fact.epoch, seq];
     }
   }
@@ -83,38 +125,79 @@ export function onSave(facts: ZabFacts, seq: number, node: NodeId, records: read
   return firstOf(violation, commitVotes(facts, seq, node, records));
 }
 
-/** CommittedHistory: what is committed stays. HistoryDurable: only a new leader's history may take the place of what was acknowledged. */
-function checkRemoved({ committed }: ZabFacts, { log, acknowledged, leads }: ServerFacts, node: NodeId, index: number, takesOver: boolean, seq: number): Violation | null {
+/**
+ * CommittedHistory: what is committed stays. HistoryDurable: only a new leader's history may take the place of what was
+ * acknowledged.
+ */
+function checkRemoved(
+  { committed }: ZabFacts,
+  { log, acknowledged, leads }: ServerFacts,
+  node: NodeId,
+  index: number,
+  takesOver: boolean,
+  seq: number,
+): Violation | null {
   const before = getPaged(log, index);
   if (before === undefined) return null;
   const name = `${nameOf(node)} removed transaction ${index}, ${nameEntry(before)}`;
   const decided = getPaged(committed, index);
-  if (decided !== undefined && isSameZxid(decided, before)) return violationOf('CommittedHistory', index, `${name}, which is committed`, [...decided.seqs, seq]);
-  if (leads > 0) return violationOf('HistoryDurable', index, `${name}, while it leads in epoch ${leads}`, [before.seq, seq]);
+  if (decided !== undefined && isSameZxid(decided, before))
+    return violationOf('CommittedHistory', index, `${name}, which is committed`, [...decided.seqs, seq]);
+  if (leads > 0)
+    return violationOf('HistoryDurable', index, `${name}, while it leads in epoch ${leads}`, [before.seq, seq]);
   if (takesOver || index > acknowledged.upTo) return null;
-  return violationOf('HistoryDurable', index, `${name}, which it had acknowledged, though no leader has another history`, [before.seq, acknowledged.seq, seq]);
+  return violationOf(
+    'HistoryDurable',
+    index,
+    `${name}, which it had acknowledged, though no leader has another history`,
+    [before.seq, acknowledged.seq, seq],
+  );
 }
 
-/** GlobalPrimaryOrder and LocalPrimaryOrder: epochs one after the other, and in each epoch no transaction left out; and one zxid is one transaction. */
-function checkOrder(facts: ZabFacts, { log, edge }: ServerFacts, node: NodeId, index: number, entry: KnownEntry): Violation | null {
+/**
+ * GlobalPrimaryOrder and LocalPrimaryOrder: epochs one after the other, and in each epoch no transaction left out; and
+ * one zxid is one transaction.
+ */
+function checkOrder(
+  facts: ZabFacts,
+  { log, edge }: ServerFacts,
+  node: NodeId,
+  index: number,
+  entry: KnownEntry,
+): Violation | null {
   const known = getPaged(facts.entries, index) ?? [];
   const same = known.find((one) => isSameZxid(one, entry));
   if (same === undefined) setPaged(facts.entries, index, [...known, entry]);
   const open = same === undefined && entry.command.type === 'members' ? openChange(facts, log, index) : null;
   const text = (): string => `${nameOf(node)} has ${nameEntry(entry)} at index ${index}`;
-  if (open !== null) return violationOf('OneChangeAtATime', index, `${text()}, and the change at index ${open.index} is not committed`, [open.seq, entry.seq]);
+  if (open !== null)
+    return violationOf('OneChangeAtATime', index, `${text()}, and the change at index ${open.index} is not committed`, [
+      open.seq,
+      entry.seq,
+    ]);
   if (same !== undefined && same.text !== entry.text) {
-    return violationOf('LocalPrimaryOrder', index, `${text()}, and ${nameOf(same.node)} has ${nameEntry(same)}`, [same.seq, entry.seq]);
+    return violationOf('LocalPrimaryOrder', index, `${text()}, and ${nameOf(same.node)} has ${nameEntry(same)}`, [
+      same.seq,
+      entry.seq,
+    ]);
   }
   const before = index - 1 > edge ? getPaged(log, index - 1) : undefined;
   if (before === undefined) return null;
-  if (compare(before, entry) >= 0) return violationOf('GlobalPrimaryOrder', index, `${text()}, after ${nameEntry(before)}`, [before.seq, entry.seq]);
+  if (compare(before, entry) >= 0)
+    return violationOf('GlobalPrimaryOrder', index, `${text()}, after ${nameEntry(before)}`, [before.seq, entry.seq]);
   if (before.epoch === entry.epoch ? entry.counter === before.counter + 1 : entry.counter === 1) return null;
-  return violationOf('LocalPrimaryOrder', index, `${text()}, right after ${nameEntry(before)}: something is left out`, [before.seq, entry.seq]);
+  return violationOf('LocalPrimaryOrder', index, `${text()}, right after ${nameEntry(before)}: something is left out`, [
+    before.seq,
+    entry.seq,
+  ]);
 }
 
 /** A change of members before an index that is not committed. */
-function openChange({ reference }: ZabFacts, log: ServerFacts['log'], index: number): { readonly index: number; readonly seq: number } | null {
+function openChange(
+  { reference }: ZabFacts,
+  log: ServerFacts['log'],
+  index: number,
+): { readonly index: number; readonly seq: number } | null {
   for (let at = index - 1; at > reference.applied; at--) {
     const entry = getPaged(log, at);
     if (entry !== undefined && sortOf(entry.text) === 'members') return { index: at, seq: entry.seq };
@@ -133,7 +216,11 @@ function onCurrent(
   const { current: before, currentSeq, log, edge, last } = server;
   [server.current, server.currentSeq] = [epoch, seq];
   const name = nameOf(node);
-  if (epoch < before) return violationOf('EpochNeverFalls', 0, `${name} went back from epoch ${before} to epoch ${epoch}`, [currentSeq, seq]);
+  if (epoch < before)
+    return violationOf('EpochNeverFalls', 0, `${name} went back from epoch ${before} to epoch ${epoch}`, [
+      currentSeq,
+      seq,
+    ]);
   const found: Zxid | null = base > edge ? (getPaged(log, base) ?? null) : null;
   const own = found && { epoch: found.epoch, counter: found.counter };
   const known = getBounded(epochs, epoch);
@@ -141,16 +228,37 @@ function onCurrent(
     setBounded(epochs, epoch, { node: leader, base, last: own, seq }, EPOCHS_MAX);
     if (leader === node) return null;
   } else if (known.node !== leader) {
-    return violationOf('OneLeaderPerEpoch', 0, `${nameOf(known.node)} and ${nameOf(leader)} both lead in epoch ${epoch}`, [known.seq, seq]);
+    return violationOf(
+      'OneLeaderPerEpoch',
+      0,
+      `${nameOf(known.node)} and ${nameOf(leader)} both lead in epoch ${epoch}`,
+      [known.seq, seq],
+    );
   }
   const what = `${name} took over epoch ${epoch}`;
-  if (last < base) return violationOf('SameHistory', base, `${what} with a history up to transaction ${last}, but the epoch began with ${base}`, [known?.seq ?? seq, seq]);
+  if (last < base)
+    return violationOf(
+      'SameHistory',
+      base,
+      `${what} with a history up to transaction ${last}, but the epoch began with ${base}`,
+      [known?.seq ?? seq, seq],
+    );
   const next = getPaged(log, base + 1);
   if (next !== undefined && next.epoch < epoch) {
-    return violationOf('SameHistory', base + 1, `${what} with ${nameEntry(next)} at index ${base + 1}, but the epoch began with ${base} transactions`, [known?.seq ?? seq, next.seq, seq]);
+    return violationOf(
+      'SameHistory',
+      base + 1,
+      `${what} with ${nameEntry(next)} at index ${base + 1}, but the epoch began with ${base} transactions`,
+      [known?.seq ?? seq, next.seq, seq],
+    );
   }
   if (own === null || known?.last == null || isSameZxid(own, known.last)) return null;
-  return violationOf('SameHistory', base, `${what} with ${zxidText(own)} at index ${base}, but the epoch began with ${zxidText(known.last)} there`, [known.seq, seq]);
+  return violationOf(
+    'SameHistory',
+    base,
+    `${what} with ${zxidText(own)} at index ${base}, but the epoch began with ${zxidText(known.last)} there`,
+    [known.seq, seq],
+  );
 }
 
 /** EpochNeverFalls: a server has told a leader that it accepts an epoch. */
@@ -159,8 +267,11 @@ export function onAccepted(facts: ZabFacts, seq: number, node: NodeId, epoch: nu
   const { accepted, acceptedSeq, told, toldSeq } = server;
   if (epoch > told) [server.told, server.toldSeq] = [epoch, seq];
   const name = `${nameOf(node)} accepted epoch ${epoch}`;
-  if (epoch > accepted) return violationOf('EpochNeverFalls', 0, `${name}, but had saved only epoch ${accepted}`, [acceptedSeq, seq]);
-  return epoch >= told ? null : violationOf('EpochNeverFalls', 0, `${name} after it had accepted epoch ${told}`, [toldSeq, seq]);
+  if (epoch > accepted)
+    return violationOf('EpochNeverFalls', 0, `${name}, but had saved only epoch ${accepted}`, [acceptedSeq, seq]);
+  return epoch >= told
+    ? null
+    : violationOf('EpochNeverFalls', 0, `${name} after it had accepted epoch ${told}`, [toldSeq, seq]);
 }
 
 /** HistoryDurable: a follower has told the leader how far it has its history. */
@@ -172,7 +283,15 @@ export function onAck(facts: ZabFacts, seq: number, node: NodeId, { epoch, upTo 
     server.acknowledged = { epoch, upTo, entry: entry ? { epoch: entry.epoch, counter: entry.counter } : null, seq };
   }
   const name = `${nameOf(node)} acknowledged`;
-  if (current < epoch) return violationOf('HistoryDurable', upTo, `${name} the history of epoch ${epoch}, but had saved only that of epoch ${current}`, [currentSeq, seq]);
+  if (current < epoch)
+    return violationOf(
+      'HistoryDurable',
+      upTo,
+      `${name} the history of epoch ${epoch}, but had saved only that of epoch ${current}`,
+      [currentSeq, seq],
+    );
   if (upTo <= edge || entry !== undefined) return null;
-  return violationOf('HistoryDurable', upTo, `${name} transaction ${upTo}, but had saved only those up to ${last}`, [seq]);
+  return violationOf('HistoryDurable', upTo, `${name} transaction ${upTo}, but had saved only those up to ${last}`, [
+    seq,
+  ]);
 }

@@ -1,6 +1,6 @@
 /**
- * What the invariants remember of all that servers and clients said and did. Plain data, bounded. With each fact goes the
- * number of the event that told of it. A fork shares what neither side changes.
+ * What the invariants remember of all that servers and clients said and did. Plain data, bounded. With each fact goes
+ * the number of the event that told of it. A fork shares what neither side changes.
  */
 import { createBounded, forkBounded, type Bounded } from '../../../protocol/bounded.ts';
 import { createLogVotes, forkLogVotes, type LogVotes } from '../../../protocol/log-votes.ts';

@@ -10,7 +10,8 @@ export const HOPS_MAX = 3;
 /** To the leader; or the client is told whom to ask. */
 export function passOn(state: ServerState, request: ClientRequest, out: Out): void {
   const { leader, node, config } = state;
-  if (leader === null || leader === node) redirect(request, 0, leader === null ? 'this server looks for a leader' : 'the leader is not established yet', out);
+  if (leader === null || leader === node)
+    redirect(request, 0, leader === null ? 'this server looks for a leader' : 'the leader is not established yet', out);
   else if (config.followers === 'refuse') redirect(request, leader, 'another server leads', out);
   else if (request.hops >= HOPS_MAX) redirect(request, leader, `forwarded ${HOPS_MAX} times`, out);
   else send(leader, { ...request, hops: request.hops + 1 }, out);

@@ -1,9 +1,10 @@
 /**
- * Changes of members, as the leader makes them. (Shraer and others, 2012, section 3.) Any servers can join and leave at once, for
- * both groups decide until the change is committed; but one change is made at a time. Who is to join follows without a vote
- * until it has caught up. A leader that has taken itself out looks for another.
+ * Changes of members, as the leader makes them. (Shraer and others, 2012, section 3.) Any servers can join and leave at
+ * once, for both groups decide until the change is committed; but one change is made at a time. Who is to join follows
+ * without a vote until it has caught up. A leader that has taken itself out looks for another.
  *
- * A server with an empty disk is another one than it was. Its old self is taken out first: so nobody counts the one for the other.
+ * A server with an empty disk is another one than it was. Its old self is taken out first: so nobody counts the one for
+ * the other.
  */
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { later, tell } from '../../../service/askers.ts';
@@ -22,7 +23,8 @@ export function onChange(state: ServerState, change: Change, out: Out): void {
   const { reign, phase, leader, node } = state;
   if (reign !== null && phase === 'broadcast') consider(state, reign, change, out);
   else if (leader === null || leader === node) tell(state, change, later('no server leads; try again later'), out);
-  else if (change.hops >= HOPS_MAX) tell(state, change, later(`forwarded ${HOPS_MAX} times without reaching the leader; try again later`), out);
+  else if (change.hops >= HOPS_MAX)
+    tell(state, change, later(`forwarded ${HOPS_MAX} times without reaching the leader; try again later`), out);
   else send(leader, { ...change, hops: change.hops + 1 }, out);
 }
 
@@ -32,8 +34,10 @@ function consider(state: ServerState, reign: Reign, change: Change, out: Out): v
   const added = change.add.filter((node) => !kept.some((member) => member.node === node));
   const members = inOrder([...kept, ...added.map((node) => ({ node, epoch: reign.followers.get(node)?.disk ?? 1 }))]);
   const asker = { server: change.server, id: change.id };
-  if (reign.change !== null || state.configs.length > 1) tell(state, asker, later('another membership change is in progress; try again later'), out);
-  else if (members.length === 0) tell(state, asker, { outcome: 'refused', text: 'at least one member must remain' }, out);
+  if (reign.change !== null || state.configs.length > 1)
+    tell(state, asker, later('another membership change is in progress; try again later'), out);
+  else if (members.length === 0)
+    tell(state, asker, { outcome: 'refused', text: 'at least one member must remain' }, out);
   else if (isSame(before, members)) {
     const text = `the members are already ${nodesOf(members).map(nameOf).join(', ')}`;
     tell(state, asker, { outcome: 'done', text, holds: { slot: index, members: nodesOf(members) } }, out);
@@ -64,7 +68,9 @@ export function goOnWithChange(state: ServerState, reign: Reign, out: Out): bool
   return true;
 }
 
-/** The members with a server that has caught up, and asks for a vote; or without its old self. `null`: there is none. */
+/**
+ * The members with a server that has caught up, and asks for a vote; or without its old self. `null`: there is none.
+ */
 function joinerOf(state: ServerState, reign: Reign, members: readonly Member[]): readonly Member[] | null {
   for (const [node, { joins, disk }] of reign.followers) {
     const joiner = { node, epoch: disk };
@@ -88,7 +94,8 @@ function endChange(state: ServerState, reign: Reign, out: Out): void {
   const asker = reign.change?.asker ?? null;
   reign.change = null;
   const text = `${textOf({ type: 'members', members })}, from transaction ${index} on`;
-  if (asker !== null) tell(state, asker, { outcome: 'done', text, holds: { slot: index, members: nodesOf(members) } }, out);
+  if (asker !== null)
+    tell(state, asker, { outcome: 'done', text, holds: { slot: index, members: nodesOf(members) } }, out);
 }
 
 /** The leader leads no more: it does not know what becomes of the change. */
@@ -109,7 +116,8 @@ export function loseTouch(state: ServerState, reign: Reign, out: Out): void {
   if (change === null || latestConfig(state).index > state.commit || --change.patience > 0) return;
   const late = change.members.filter((member) => !hasCaughtUp(state, reign, member));
   reign.change = null;
-  if (change.asker !== null) tell(state, change.asker, later(`${nodesOf(late).map(nameOf).join(', ')} did not catch up; try again later`), out);
+  if (change.asker !== null)
+    tell(state, change.asker, later(`${nodesOf(late).map(nameOf).join(', ')} did not catch up; try again later`), out);
 }
 
 /** Whether a server is a member, or is to become one: for its sake, the leader begins another epoch. */

@@ -17,7 +17,9 @@ export function describe(message: ZabMessage): string {
       const { mode, round, choice } = message;
       if (choice.leader === 0 && mode === 'looking') return 'asks who leads; it has no vote';
       if (mode === 'looking') return `would follow ${choiceText(choice)}; election ${round}`;
-      return mode === 'leading' ? `has led since election ${round}` : `has followed ${nameOf(choice.leader)} since election ${round}`;
+      return mode === 'leading'
+        ? `has led since election ${round}`
+        : `has followed ${nameOf(choice.leader)} since election ${round}`;
     }
     case 'follower-info':
       return `follows it, and has accepted epoch ${message.accepted}${message.joins ? '; it asks for a vote' : ''}`;
@@ -36,7 +38,9 @@ export function describe(message: ZabMessage): string {
     case 'new-leader':
       return `epoch ${message.epoch} begins with ${message.base === 0 ? 'an empty history' : `the history up to transaction ${message.base}`}`;
     case 'ack':
-      return message.upTo === 0 ? `has the empty history of epoch ${message.epoch}` : `has the history of epoch ${message.epoch} up to transaction ${message.upTo}`;
+      return message.upTo === 0
+        ? `has the empty history of epoch ${message.epoch}`
+        : `has the history of epoch ${message.epoch} up to transaction ${message.upTo}`;
     case 'up-to-date':
       return `epoch ${message.epoch} is established; ${message.upTo === 0 ? 'nothing is committed yet' : `committed up to transaction ${message.upTo}`}`;
     case 'propose':

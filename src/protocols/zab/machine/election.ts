@@ -1,7 +1,8 @@
 /**
- * ZooKeeper's fast leader election: a server that looks for a leader says whom it would follow, at first itself, and takes over
- * every better choice that it hears of. When a quorum agrees and nobody comes up with a better one for a moment, that server is
- * elected. Safety does not rest on this: a leader that should not be one gets no further than discovery.
+ * ZooKeeper's fast leader election: a server that looks for a leader says whom it would follow, at first itself, and
+ * takes over every better choice that it hears of. When a quorum agrees and nobody comes up with a better one for a
+ * moment, that server is elected. Safety does not rest on this: a leader that should not be one gets no further than
+ * discovery.
  *
  * A server without a vote only asks who leads.
  */
@@ -62,7 +63,12 @@ export function voteOf(state: ServerState): Vote {
 }
 
 /** A vote that came while this server was looking. */
-export function onVoteHeard(state: ServerState, from: NodeId, { round, mode, choice, disk, config }: Vote, out: Out): void {
+export function onVoteHeard(
+  state: ServerState,
+  from: NodeId,
+  { round, mode, choice, disk, config }: Vote,
+  out: Out,
+): void {
   // Who else votes can change who has the better history.
   if (adopt(state, config, out)) choose(state, ownChoice(state), out);
   // It will be told as soon as somebody leads.

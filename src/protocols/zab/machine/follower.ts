@@ -14,12 +14,16 @@ import { arm, PATIENCE } from './timers.ts';
 export function follow(state: ServerState, out: Out): void {
   const { leader, round, accepted, disk } = state;
   const standing = standingOf(state);
-  send(leader!, { type: 'follower-info', round, accepted, disk, joins: standing === 'joining' || standing === 'rebuilding' }, out);
+  send(
+    leader!,
+    { type: 'follower-info', round, accepted, disk, joins: standing === 'joining' || standing === 'rebuilding' },
+    out,
+  );
 }
 
 /**
- * What only a leader sends. Since connections keep the order, whatever comes before the new epoch was meant for an earlier
- * attempt to follow the same server.
+ * What only a leader sends. Since connections keep the order, whatever comes before the new epoch was meant for an
+ * earlier attempt to follow the same server.
  */
 export function onLeaderMessage(state: ServerState, from: NodeId, message: ZabMessage, out: Out): void {
   if (state.mode !== 'following' || state.leader !== from) return;

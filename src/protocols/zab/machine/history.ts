@@ -36,7 +36,8 @@ export function append(state: ServerState, entry: Entry): void {
   setPaged(state.log, state.last, entry);
   const { command } = entry;
   const { last: index, configs } = state;
-  if (command.type === 'members' && index > activeConfig(state).index) state.configs = [...configs, { index, members: command.members }];
+  if (command.type === 'members' && index > activeConfig(state).index)
+    state.configs = [...configs, { index, members: command.members }];
 }
 
 /** The leader puts a command at the end of its history. */
@@ -45,7 +46,10 @@ export function appendOwn(state: ServerState, epoch: number, command: LogCommand
   append(state, { epoch, counter: last.epoch === epoch ? last.counter + 1 : 1, leader: state.node, command });
 }
 
-/** Removes the transactions from `from` on; what the snapshot holds stays. @returns the records by which the disk does */
+/**
+ * Removes the transactions from `from` on; what the snapshot holds stays.
+ * @returns the records by which the disk does
+ */
 export function cut(state: ServerState, from: number): Saved[] {
   const index = Math.max(from, state.edge + 1);
   const records: Saved[] = [];
@@ -63,14 +67,21 @@ export function cut(state: ServerState, from: number): Saved[] {
 }
 
 /**
- * Saves, all at once, `before`, the transactions that are new, and `after`; whatever of it there is. What follows in the same
- * step leaves the server after that only.
+ * Saves, all at once, `before`, the transactions that are new, and `after`; whatever of it there is. What follows in
+ * the same step leaves the server after that only.
  * @param by the epoch in which the transactions got here; without a vote, they are copies only
  */
-export function save(state: ServerState, by: number, out: Out, before: readonly Saved[] = [], after: readonly Saved[] = []): void {
+export function save(
+  state: ServerState,
+  by: number,
+  out: Out,
+  before: readonly Saved[] = [],
+  after: readonly Saved[] = [],
+): void {
   const records = [...before];
   const counts = isVoter(state);
-  for (let at = state.saved + 1; at <= state.last; at++) records.push(entryRecord(at, getPaged(state.log, at)!, counts ? by : 0));
+  for (let at = state.saved + 1; at <= state.last; at++)
+    records.push(entryRecord(at, getPaged(state.log, at)!, counts ? by : 0));
   records.push(...after);
   records.push(...membership(state));
   state.saved = state.last;

@@ -1,6 +1,7 @@
 /**
- * The leader: discovery, synchronization and broadcast as it sees them. (Paper, section 4.) In the paper it takes over the best
- * history that it finds among its followers; here, as in ZooKeeper, it has to have that itself, or there is another election.
+ * The leader: discovery, synchronization and broadcast as it sees them. (Paper, section 4.) In the paper it takes over
+ * the best history that it finds among its followers; here, as in ZooKeeper, it has to have that itself, or there is
+ * another election.
  */
 import type { Rank } from '../../../protocol/rank.ts';
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
@@ -11,7 +12,15 @@ import { commitTo } from './commit.ts';
 import { look, voteOf } from './election.ts';
 import { entryAt, placeAt, save, standingOf, zxidAt } from './history.ts';
 import { followerOf, isHere, isQuorum, isVoter, votes } from './members.ts';
-import { ENTRIES_MAX, type Ack, type AckEpoch, type Config, type Entry, type FollowerInfo, type Ping } from './messages.ts';
+import {
+  ENTRIES_MAX,
+  type Ack,
+  type AckEpoch,
+  type Config,
+  type Entry,
+  type FollowerInfo,
+  type Ping,
+} from './messages.ts';
 import { confirm, ping, serveReads } from './reads.ts';
 import { acceptedRecord, currentRecord } from './records.ts';
 import { send, type Follower, type Out, type Reign, type ServerState } from './state.ts';
@@ -23,7 +32,17 @@ export function lead(state: ServerState): void {
   const { node, disk, callers } = state;
   const followers = new Map([...callers].map(([caller, info]) => [caller, newFollower(info)]));
   callers.clear();
-  state.reign = { epoch: 0, base: 0, followers, electors: new Map([[node, disk]]), proposed: 0, round: 0, confirmed: 0, reads: [], change: null };
+  state.reign = {
+    epoch: 0,
+    base: 0,
+    followers,
+    electors: new Map([[node, disk]]),
+    proposed: 0,
+    round: 0,
+    confirmed: 0,
+    reads: [],
+    change: null,
+  };
 }
 
 function newFollower({ round, accepted, disk, joins }: FollowerInfo): Follower {
@@ -45,14 +64,20 @@ export function onFollowerInfo(state: ServerState, from: NodeId, info: FollowerI
   }
 }
 
-export function onAckEpoch(state: ServerState, from: NodeId, { epoch, current, last, counts }: AckEpoch, out: Out): void {
+export function onAckEpoch(
+  state: ServerState,
+  from: NodeId,
+  { epoch, current, last, counts }: AckEpoch,
+  out: Out,
+): void {
   const { reign, phase } = state;
   const follower = reign?.followers.get(from);
   if (reign === null || follower === undefined || epoch !== reign.epoch || follower.last !== null) return;
   follower.last = last;
   if (phase !== 'discovery') synchronize(state, reign, from, follower, out);
   else if (!counts || !votes(state, from, follower.disk)) return;
-  else if (isAhead({ current, last }, standingOf(state))) look(state, `the history of ${nameOf(from)} is ahead of its own`, out);
+  else if (isAhead({ current, last }, standingOf(state)))
+    look(state, `the history of ${nameOf(from)} is ahead of its own`, out);
   else reign.electors.set(from, follower.disk);
 }
 
@@ -75,14 +100,18 @@ export function drive(state: ServerState, reign: Reign, out: Out): void {
 /** Phase 1: an epoch later than all that a quorum has accepted. */
 function proposeEpoch(state: ServerState, reign: Reign, out: Out): void {
   const { followers } = reign;
-  const epoch = 1 + Math.max(state.accepted, state.heardEpoch, ...[...followers.values()].map(({ accepted }) => accepted));
+  const epoch =
+    1 + Math.max(state.accepted, state.heardEpoch, ...[...followers.values()].map(({ accepted }) => accepted));
   reign.epoch = epoch;
   state.accepted = epoch;
   out.push({ type: 'save', records: [acceptedRecord(epoch)] });
   for (const [node, { round }] of followers) send(node, { type: 'new-epoch', round, epoch }, out);
 }
 
-/** Phase 2: a quorum takes nothing from earlier leaders any more, and none of them knows more. Its own history is that of the epoch. */
+/**
+ * Phase 2: a quorum takes nothing from earlier leaders any more, and none of them knows more. Its own history is that
+ * of the epoch.
+ */
 function beginEpoch(state: ServerState, reign: Reign, out: Out): void {
   const { epoch, followers } = reign;
   state.phase = 'synchronization';
@@ -94,9 +123,9 @@ function beginEpoch(state: ServerState, reign: Reign, out: Out): void {
 }
 
 /**
- * Phase 2: sends a follower what makes its history that of the leader. Both are the same up to the last transaction of the
- * leader that is not after the follower's last one: whatever epoch a transaction is of, every later leader has the history with
- * which that epoch began.
+ * Phase 2: sends a follower what makes its history that of the leader. Both are the same up to the last transaction of
+ * the leader that is not after the follower's last one: whatever epoch a transaction is of, every later leader has the
+ * history with which that epoch began.
  */
 function synchronize(state: ServerState, { epoch, base }: Reign, node: NodeId, follower: Follower, out: Out): void {
   const { edge, last, snapshot } = state;
@@ -106,7 +135,17 @@ function synchronize(state: ServerState, { epoch, base }: Reign, node: NodeId, f
   while (common > edge && compare(zxidAt(state, common), own) > 0) common--;
   if (snapshot !== null && compare(zxidAt(state, common), own) > 0) {
     common = snapshot.upTo;
-    send(node, { type: 'snap', epoch, to: { index: common, ...snapshot.zxid }, config: snapshot.config, database: JSON.stringify(snapshot.database) }, out);
+    send(
+      node,
+      {
+        type: 'snap',
+        epoch,
+        to: { index: common, ...snapshot.zxid },
+        config: snapshot.config,
+        database: JSON.stringify(snapshot.database),
+      },
+      out,
+    );
   } else if (common < own.index) send(node, { type: 'trunc', epoch, to: placeAt(state, common) }, out);
   for (let index = common + 1; index <= last; index += ENTRIES_MAX) {
     const entries: Entry[] = [];
@@ -120,7 +159,8 @@ function synchronize(state: ServerState, { epoch, base }: Reign, node: NodeId, f
 function propose(state: ServerState, reign: Reign, out: Out): void {
   for (let index = reign.proposed + 1; index <= state.last; index++) {
     const entry = entryAt(state, index)!;
-    for (const [node, { stage }] of reign.followers) if (stage !== 'called') send(node, { type: 'propose', index, entry }, out);
+    for (const [node, { stage }] of reign.followers)
+      if (stage !== 'called') send(node, { type: 'propose', index, entry }, out);
   }
   reign.proposed = state.last;
 }
@@ -154,8 +194,8 @@ function commit(state: ServerState, reign: Reign, out: Out): void {
 }
 
 /**
- * Commits what a quorum of the members has on disk: up to a change of members, which takes a quorum of both groups. From then on
- * those after it decide alone. @returns whether there may be more
+ * Commits what a quorum of the members has on disk: up to a change of members, which takes a quorum of both groups.
+ * From then on those after it decide alone. @returns whether there may be more
  */
 function commitMore(state: ServerState, reign: Reign, rank: Rank, out: Out): boolean {
   const [active, next] = state.configs;
@@ -165,7 +205,13 @@ function commitMore(state: ServerState, reign: Reign, rank: Rank, out: Out): boo
   if (upTo <= state.commit) return false;
   const members = isChange ? [...active!.members, ...next.members] : active!.members;
   const quorum = new Set(members.flatMap((member) => (matchOf(state, reign, member) >= upTo ? [member.node] : [])));
-  commitTo(state, upTo, rank, [...quorum].sort((a, b) => a - b), out);
+  commitTo(
+    state,
+    upTo,
+    rank,
+    [...quorum].sort((a, b) => a - b),
+    out,
+  );
   return true;
 }
 

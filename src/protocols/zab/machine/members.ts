@@ -1,7 +1,8 @@
 /**
- * Who decides. (Shraer, Reed, Malkhi and Junqueira, *Dynamic Reconfiguration of Primary/Backup Clusters*, 2012.) A change of
- * members is a transaction. Until it is committed, the members before and those after it decide, each group by a quorum of its
- * own: about the change, about all that follows it, and about who leads. Then only those after it do.
+ * Who decides. (Shraer, Reed, Malkhi and Junqueira, *Dynamic Reconfiguration of Primary/Backup Clusters*, 2012.) A
+ * change of members is a transaction. Until it is committed, the members before and those after it decide, each group
+ * by a quorum of its own: about the change, about all that follows it, and about who leads. Then only those after it
+ * do.
  *
  * A server with another disk is another server: what it has accepted and acknowledged is gone with the one before.
  */
@@ -88,10 +89,16 @@ export function activate(state: ServerState, index: number, out: Out): void {
   if (at < 0) return;
   state.configs = state.configs.slice(at);
   const config = activeConfig(state);
-  out.push({ type: 'members', slot: index, members: nodesOf(config.members) }, { type: 'save', records: [membersRecord(config), ...membership(state)] });
+  out.push(
+    { type: 'members', slot: index, members: nodesOf(config.members) },
+    { type: 'save', records: [membersRecord(config), ...membership(state)] },
+  );
 }
 
-/** Another server knows of a later change that is committed. It can be that of those before it nobody is left to decide anything. */
+/**
+ * Another server knows of a later change that is committed. It can be that of those before it nobody is left to decide
+ * anything.
+ */
 export function adopt(state: ServerState, config: Config, out: Out): boolean {
   if (config.index <= activeConfig(state).index) return false;
   state.configs = [config, ...state.configs.filter(({ index }) => index > config.index)];

@@ -1,7 +1,7 @@
 /**
- * The messages of ZAB and how they look. The phases are those of Junqueira, Reed and Serafini, *Zab: High-performance broadcast
- * for primary-backup systems* (2011); the names and the election are ZooKeeper's. Servers send them over connections that
- * keep their order, and many rules rest on that.
+ * The messages of ZAB and how they look. The phases are those of Junqueira, Reed and Serafini, *Zab: High-performance
+ * broadcast for primary-backup systems* (2011); the names and the election are ZooKeeper's. Servers send them over
+ * connections that keep their order, and many rules rest on that.
  */
 import type { MessageKind, NodeId } from '../../../protocol/protocol.ts';
 import type { ClientMessage } from '../../../service/client-messages.ts';
@@ -176,31 +176,89 @@ export const messageKinds: readonly MessageKind[] = [
     letter: 'V',
     shape: 'circle',
     family: 'other',
-    meaning: 'Whom the server would follow: the one with the latest history that it has heard of. A server that is not looking says whom it follows.',
+    meaning:
+      'Whom the server would follow: the one with the latest history that it has heard of. A server that is not looking says whom it follows.',
   },
-  { name: 'follower-info', letter: 'F', shape: 'circle', family: 'phase1', meaning: 'Discovery: a follower tells its leader the last epoch that it has accepted.' },
-  { name: 'new-epoch', letter: 'E', shape: 'square', family: 'phase1', meaning: 'Discovery: the leader proposes an epoch later than all that a quorum has accepted.' },
+  {
+    name: 'follower-info',
+    letter: 'F',
+    shape: 'circle',
+    family: 'phase1',
+    meaning: 'Discovery: a follower tells its leader the last epoch that it has accepted.',
+  },
+  {
+    name: 'new-epoch',
+    letter: 'E',
+    shape: 'square',
+    family: 'phase1',
+    meaning: 'Discovery: the leader proposes an epoch later than all that a quorum has accepted.',
+  },
   {
     name: 'ack-epoch',
     letter: 'e',
     shape: 'diamond',
     family: 'phase1',
-    meaning: 'Discovery: the follower has accepted the epoch, and says where its history ends. It takes nothing from earlier leaders any more.',
+    meaning:
+      'Discovery: the follower has accepted the epoch, and says where its history ends. It takes nothing from earlier leaders any more.',
   },
-  { name: 'trunc', letter: 'T', shape: 'triangle', family: 'learn', meaning: 'Synchronization: the follower removes transactions that its leader does not have.' },
-  { name: 'diff', letter: 'D', shape: 'square', family: 'learn', meaning: 'Synchronization: the transactions that the follower lacks.' },
-  { name: 'snap', letter: 'S', shape: 'square', family: 'learn', meaning: 'Synchronization: the whole database, for a follower that lacks transactions which are no longer in the log.' },
+  {
+    name: 'trunc',
+    letter: 'T',
+    shape: 'triangle',
+    family: 'learn',
+    meaning: 'Synchronization: the follower removes transactions that its leader does not have.',
+  },
+  {
+    name: 'diff',
+    letter: 'D',
+    shape: 'square',
+    family: 'learn',
+    meaning: 'Synchronization: the transactions that the follower lacks.',
+  },
+  {
+    name: 'snap',
+    letter: 'S',
+    shape: 'square',
+    family: 'learn',
+    meaning:
+      'Synchronization: the whole database, for a follower that lacks transactions which are no longer in the log.',
+  },
   {
     name: 'new-leader',
     letter: 'N',
     shape: 'hexagon',
     family: 'phase1',
-    meaning: 'Synchronization: that was the history. The follower saves it with the epoch, and acknowledges. With a quorum of those, the leader is established.',
+    meaning:
+      'Synchronization: that was the history. The follower saves it with the epoch, and acknowledges. With a quorum of those, the leader is established.',
   },
-  { name: 'ack', letter: 'a', shape: 'hexagon', family: 'phase2', meaning: 'The follower has the leader’s history up to a transaction, on its disk.' },
-  { name: 'up-to-date', letter: 'U', shape: 'diamond', family: 'learn', meaning: 'The leader is established: the whole history is committed, and the follower can serve.' },
-  { name: 'propose', letter: 'P', shape: 'square', family: 'phase2', meaning: 'Broadcast: the leader sends a new transaction.' },
-  { name: 'commit', letter: 'C', shape: 'triangle', family: 'learn', meaning: 'Broadcast: a quorum has the transaction on disk, so all servers deliver it.' },
+  {
+    name: 'ack',
+    letter: 'a',
+    shape: 'hexagon',
+    family: 'phase2',
+    meaning: 'The follower has the leader’s history up to a transaction, on its disk.',
+  },
+  {
+    name: 'up-to-date',
+    letter: 'U',
+    shape: 'diamond',
+    family: 'learn',
+    meaning: 'The leader is established: the whole history is committed, and the follower can serve.',
+  },
+  {
+    name: 'propose',
+    letter: 'P',
+    shape: 'square',
+    family: 'phase2',
+    meaning: 'Broadcast: the leader sends a new transaction.',
+  },
+  {
+    name: 'commit',
+    letter: 'C',
+    shape: 'triangle',
+    family: 'learn',
+    meaning: 'Broadcast: a quorum has the transaction on disk, so all servers deliver it.',
+  },
   {
     name: 'ping',
     letter: 'H',

@@ -1,7 +1,8 @@
 /**
- * Reads that leave no trace in the history. An established leader has delivered all that was committed before its epoch. It
- * still has to make sure that nobody is established in a later one: a quorum that answers a ping sent after the read came had
- * not accepted a later epoch by then. (ZooKeeper's `sync` followed by a read asks no quorum, and can be stale.)
+ * Reads that leave no trace in the history. An established leader has delivered all that was committed before its
+ * epoch. It still has to make sure that nobody is established in a later one: a quorum that answers a ping sent after
+ * the read came had not accepted a later epoch by then. (ZooKeeper's `sync` followed by a read asks no quorum, and can
+ * be stale.)
  */
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import { readKey } from '../../../service/database.ts';
@@ -12,7 +13,9 @@ import { send, type Out, type Reign, type ServerState } from './state.ts';
 /** A get at the leader: answered with the next round of pings that a quorum answers. */
 export function readAtLeader(state: ServerState, reign: Reign, request: ClientRequest, out: Out): void {
   // The same request again: the client has waited long, and one answer is enough.
-  const others = reign.reads.filter(({ request: { client, session } }) => client !== request.client || session !== request.session);
+  const others = reign.reads.filter(
+    ({ request: { client, session } }) => client !== request.client || session !== request.session,
+  );
   reign.reads = [...others, { request, round: reign.round + 1 }];
   if (reign.confirmed === reign.round) ping(state, reign, out);
 }
@@ -21,7 +24,8 @@ export function readAtLeader(state: ServerState, reign: Reign, request: ClientRe
 export function ping(state: ServerState, reign: Reign, out: Out): void {
   const { epoch } = reign;
   const round = ++reign.round;
-  for (const [node, { stage }] of reign.followers) if (stage === 'synced') send(node, { type: 'ping', epoch, round }, out);
+  for (const [node, { stage }] of reign.followers)
+    if (stage === 'synced') send(node, { type: 'ping', epoch, round }, out);
   confirm(state, reign);
 }
 
@@ -31,7 +35,8 @@ export function confirm(state: ServerState, reign: Reign): void {
   const rounds = new Set([reign.round, ...[...followers.values()].map(({ answered }) => answered)]);
   for (const round of [...rounds].sort((a, b) => b - a)) {
     if (round <= reign.confirmed) return;
-    if (!isQuorum(state, (member) => isHere(state, member) || (followerOf(reign, member)?.answered ?? 0) >= round)) continue;
+    if (!isQuorum(state, (member) => isHere(state, member) || (followerOf(reign, member)?.answered ?? 0) >= round))
+      continue;
     reign.confirmed = round;
     return;
   }

@@ -1,6 +1,16 @@
-/** What a server keeps on its disk: two epochs, its history, its snapshot, who the members are, and which disk this is. */
+/**
+ * What a server keeps on its disk: two epochs, its history, its snapshot, who the members are, and which disk this is.
+ */
 import { damagedRecord, type Json, type NodeId, type Saved } from '../../../protocol/protocol.ts';
-import { commandJson, count, fieldsOf, listOf, membersJson, readCommand, readMembers } from '../../../service/command-json.ts';
+import {
+  commandJson,
+  count,
+  fieldsOf,
+  listOf,
+  membersJson,
+  readCommand,
+  readMembers,
+} from '../../../service/command-json.ts';
 import type { Config, Entry } from './messages.ts';
 import type { SavedSnapshot } from './state.ts';
 
@@ -36,7 +46,8 @@ export function currentRecord(epoch: number, leader: NodeId, base: number, count
 
 /**
  * A transaction; `null` deletes it.
- * @param by the epoch in which it got here: its own, if it came from the leader who proposed it; 0: the server has no vote
+ * @param by the epoch in which it got here: its own, if it came from the leader who proposed it; 0: the server has no
+ *   vote
  */
 export function entryRecord(index: number, entry: Entry | null, by: number): Saved {
   if (entry === null) return { key: LOG + index, value: null };
@@ -84,12 +95,25 @@ export function readRecord({ key, value }: Saved): StoredFact | null {
       return { type: 'current', epoch: number('epoch'), leader: number('leader'), base: number('base') };
     case SNAPSHOT: {
       const zxid = { epoch: number('epoch'), counter: number('counter') };
-      return { type: 'snapshot', snapshot: { upTo: number('upTo'), zxid, config: readConfig(key, fields.config), database: fields.database ?? null } };
+      return {
+        type: 'snapshot',
+        snapshot: {
+          upTo: number('upTo'),
+          zxid,
+          config: readConfig(key, fields.config),
+          database: fields.database ?? null,
+        },
+      };
     }
   }
   const index = indexOf({ key, value });
   if (index === 0) throw damagedRecord(key);
-  const entry = { epoch: number('epoch'), counter: number('counter'), leader: number('leader'), command: readCommand(key, fields.command) };
+  const entry = {
+    epoch: number('epoch'),
+    counter: number('counter'),
+    leader: number('leader'),
+    command: readCommand(key, fields.command),
+  };
   return { type: 'entry', index, entry, by: number('by') };
 }
 
@@ -98,9 +122,20 @@ export function indexOf({ key }: Saved): number {
   return key.startsWith(LOG) ? Number(key.slice(LOG.length)) || 0 : 0;
 }
 
-/** What the record that a server has the history of an epoch says, without checking it; `null`: it is another record, or one of a server without a vote. */
-export function historyIn({ key, value }: Saved): { readonly epoch: number; readonly leader: NodeId; readonly base: number } | null {
+/**
+ * What the record that a server has the history of an epoch says, without checking it; `null`: it is another record, or
+ * one of a server without a vote.
+ */
+export function historyIn({
+  key,
+  value,
+}: Saved): { readonly epoch: number; readonly leader: NodeId; readonly base: number } | null {
   if (key !== CURRENT) return null;
-  const history = value as { readonly epoch: number; readonly leader: NodeId; readonly base: number; readonly counts: boolean };
+  const history = value as {
+    readonly epoch: number;
+    readonly leader: NodeId;
+    readonly base: number;
+    readonly counts: boolean;
+  };
   return history.counts ? history : null;
 }

@@ -1,7 +1,7 @@
 /**
- * What clients ask of servers: an established leader proposes it, a follower passes it on or says who leads. A client that
- * hears nothing asks again, anybody, with the same sequence number; the session table of the state machine sees to it that an
- * operation takes effect once.
+ * What clients ask of servers: an established leader proposes it, a follower passes it on or says who leads. A client
+ * that hears nothing asks again, anybody, with the same sequence number; the session table of the state machine sees to
+ * it that an operation takes effect once.
  */
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import { readKey, resultOf } from '../../../service/database.ts';

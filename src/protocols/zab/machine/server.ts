@@ -87,7 +87,8 @@ function onVote(state: ServerState, from: NodeId, message: Vote, out: Out): void
   }
   const isLooking = message.mode === 'looking';
   // A server that still looks in the same election may yet lead.
-  const mayLead = message.mode === 'leading' || (isLooking && message.round <= state.round && message.choice.leader === from);
+  const mayLead =
+    message.mode === 'leading' || (isLooking && message.round <= state.round && message.choice.leader === from);
   if (state.leader === from && !mayLead) look(state, `${nameOf(from)} does not lead`, out);
   else if (isLooking) {
     send(from, voteOf(state), out);
@@ -124,7 +125,8 @@ function tiredOf({ leader, node, phase }: ServerState): string {
 }
 
 function onRequest(state: ServerState, id: number, request: ZabRequest, out: Out): void {
-  const reply = (outcome: Outcome, text: string): void => void out.push({ type: 'reply', id, reply: replyWith(outcome, text) });
+  const reply = (outcome: Outcome, text: string): void =>
+    void out.push({ type: 'reply', id, reply: replyWith(outcome, text) });
   const name = nameOf(state.node);
   switch (request.type) {
     case 'operate':
@@ -132,7 +134,11 @@ function onRequest(state: ServerState, id: number, request: ZabRequest, out: Out
       return;
     case 'change-members':
       state.changes.push(id);
-      onChange(state, { type: 'change', server: state.node, id, add: request.add, remove: request.remove, hops: 0 }, out);
+      onChange(
+        state,
+        { type: 'change', server: state.node, id, add: request.add, remove: request.remove, hops: 0 },
+        out,
+      );
       return;
     case 'campaign':
       if (!isVoter(state)) reply('refused', `${name} is not a member, and cannot lead`);
@@ -149,17 +155,28 @@ function onRequest(state: ServerState, id: number, request: ZabRequest, out: Out
 }
 
 /**
- * Comes up with what the disk holds, and looks for a leader. Without the record of its first start the disk is new, or lost: in
- * the first incarnation of a founder that is as it should be; any other server has no vote (members.ts).
+ * Comes up with what the disk holds, and looks for a leader. Without the record of its first start the disk is new, or
+ * lost: in the first incarnation of a founder that is as it should be; any other server has no vote (members.ts).
  */
 function onStart(state: ServerState, stored: readonly Saved[], out: Out): void {
   if (load(state, stored)) {
-    // Of what the snapshot covers, nothing is needed any more; nor of what comes after a gap, which a torn save can leave.
-    const useless = stored.filter((record) => indexOf(record) > 0 && (indexOf(record) <= state.edge || indexOf(record) > state.last));
-    save(state, state.current, out, useless.map((record) => entryRecord(indexOf(record), null, 0)));
+    // Of what the snapshot covers, nothing is needed any more; nor of what comes after a gap, which a torn save can
+    // leave.
+    const useless = stored.filter(
+      (record) => indexOf(record) > 0 && (indexOf(record) <= state.edge || indexOf(record) > state.last),
+    );
+    save(
+      state,
+      state.current,
+      out,
+      useless.map((record) => entryRecord(indexOf(record), null, 0)),
+    );
   } else {
     state.wasMember = isVoter(state);
-    out.push({ type: 'save', records: [...stored.map(({ key }) => ({ key, value: null })), bornRecord(state.disk, state.wasMember)] });
+    out.push({
+      type: 'save',
+      records: [...stored.map(({ key }) => ({ key, value: null })), bornRecord(state.disk, state.wasMember)],
+    });
   }
   if (state.snapshot !== null) tellInstalled(state.snapshot, 1, out);
   look(state, '', out);

@@ -7,10 +7,22 @@ export const settings: readonly SettingGroup[] = [
     title: 'Elections',
     fields: {
       heartbeat: time('Ping', 'Time between two pings of the leader.'),
-      syncLimit: time('Sync limit', 'A follower that hears nothing of its leader for this long looks for another, and so does a leader that no quorum answers.'),
-      initLimit: time('Init limit', 'A leader that has no quorum with its history after this time starts a new election, and so does a follower that waits for one.'),
-      electionWait: time('Wait for a better vote', 'How long a server waits for a better choice once a quorum agrees on a leader.'),
-      voteAgain: time('Vote again after', 'A server that looks for a leader repeats its vote after a random time, at most this long.'),
+      syncLimit: time(
+        'Sync limit',
+        'A follower that hears nothing of its leader for this long looks for another, and so does a leader that no quorum answers.',
+      ),
+      initLimit: time(
+        'Init limit',
+        'A leader that has no quorum with its history after this time starts a new election, and so does a follower that waits for one.',
+      ),
+      electionWait: time(
+        'Wait for a better vote',
+        'How long a server waits for a better choice once a quorum agrees on a leader.',
+      ),
+      voteAgain: time(
+        'Vote again after',
+        'A server that looks for a leader repeats its vote after a random time, at most this long.',
+      ),
     },
   },
   {
@@ -21,7 +33,11 @@ export const settings: readonly SettingGroup[] = [
         label: 'Reads use',
         choices: [
           { value: 'log', label: 'Log', meaning: 'Like every other operation: the read becomes a transaction.' },
-          { value: 'quorum', label: 'Quorum', meaning: 'The leader pings its followers, and answers from its own state once a quorum has answered.' },
+          {
+            value: 'quorum',
+            label: 'Quorum',
+            meaning: 'The leader pings its followers, and answers from its own state once a quorum has answered.',
+          },
           {
             value: 'local',
             label: 'Local',
@@ -43,8 +59,14 @@ export const settings: readonly SettingGroup[] = [
   {
     title: 'Snapshots',
     fields: {
-      snapshotEvery: places('Snapshot every', 'After this many transactions a server saves a snapshot and drops the log before it. 0: never.'),
-      snapshotKeep: places('Keep before it', 'Transactions kept before the snapshot, so that followers that lag only a little need no snapshot.'),
+      snapshotEvery: places(
+        'Snapshot every',
+        'After this many transactions a server saves a snapshot and drops the log before it. 0: never.',
+      ),
+      snapshotKeep: places(
+        'Keep before it',
+        'Transactions kept before the snapshot, so that followers that lag only a little need no snapshot.',
+      ),
     },
   },
 ];

@@ -12,7 +12,12 @@ import { note, type Out, type SavedSnapshot, type ServerState } from './state.ts
 /** Saves the state machine, sessions included, and drops what it covers of the log, but for the last transactions. */
 export function takeSnapshot(state: ServerState, out: Out): void {
   const { commit: upTo } = state;
-  const snapshot = { upTo, zxid: zxidAt(state, upTo), config: activeConfig(state), database: saveDatabase(state.database) };
+  const snapshot = {
+    upTo,
+    zxid: zxidAt(state, upTo),
+    config: activeConfig(state),
+    database: saveDatabase(state.database),
+  };
   state.snapshot = snapshot;
   const edge = Math.max(state.edge, upTo - state.config.snapshotKeep);
   const edgeZxid = zxidAt(state, edge);
@@ -24,10 +29,16 @@ export function takeSnapshot(state: ServerState, out: Out): void {
   state.edge = edge;
   state.edgeZxid = edgeZxid;
   save(state, state.current, out, records);
-  note(`took a snapshot after transaction ${upTo}${edge > 0 ? `, and deleted the log up to transaction ${edge}` : ''}`, out);
+  note(
+    `took a snapshot after transaction ${upTo}${edge > 0 ? `, and deleted the log up to transaction ${edge}` : ''}`,
+    out,
+  );
 }
 
-/** The state machine of another takes the place of this one, and of the whole log. @returns the records by which the disk does the same */
+/**
+ * The state machine of another takes the place of this one, and of the whole log.
+ * @returns the records by which the disk does the same
+ */
 export function install(state: ServerState, snapshot: SavedSnapshot): Saved[] {
   const { upTo, zxid, config, database } = snapshot;
   const records: Saved[] = [snapshotRecord(snapshot)];
@@ -52,5 +63,6 @@ export function tellInstalled({ upTo, config }: SavedSnapshot, from: number, out
 
 /** Answers whoever waits here for what has taken effect in the new state machine. */
 export function answerAll(state: ServerState, out: Out): void {
-  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending)) answer(client, session, sequence, result, out);
+  for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending))
+    answer(client, session, sequence, result, out);
 }

@@ -23,7 +23,10 @@ export interface Follower {
   last: Place | null;
   /** `syncing`: it was sent the history, and is sent all that comes. `synced`: it has saved it. */
   stage: 'called' | 'syncing' | 'synced';
-  /** The last transaction that it has acknowledged, and the last that it was told is committed; `null`: it does not serve yet. */
+  /**
+   * The last transaction that it has acknowledged, and the last that it was told is committed; `null`: it does not
+   * serve yet.
+   */
   match: number;
   told: number | null;
   /** The last ping that it has answered, and how many it was sent since it was last heard. */
@@ -54,7 +57,9 @@ export interface Reign {
   /** Where its history ended when its epoch began. */
   base: number;
   readonly followers: Map<NodeId, Follower>;
-  /** Who has accepted the epoch, itself included, each with its disk. What they said holds though they may have left. */
+  /**
+   * Who has accepted the epoch, itself included, each with its disk. What they said holds though they may have left.
+   */
   readonly electors: Map<NodeId, number>;
   /** Transactions up to this one were sent to the followers. */
   proposed: number;
@@ -99,10 +104,14 @@ export interface ServerState {
   /** The incarnation in which its disk was new, and whether it was a member since. Durable. */
   disk: number;
   wasMember: boolean;
-  /** Who decides: by the last change that is committed and, after that, by those that are not yet. Never empty. Durable. */
+  /**
+   * Who decides: by the last change that is committed and, after that, by those that are not yet. Never empty. Durable.
+   */
   configs: readonly Config[];
 
-  /** The last epoch that a leader has proposed and this server has accepted; and the last whose history it has. Durable. */
+  /**
+   * The last epoch that a leader has proposed and this server has accepted; and the last whose history it has. Durable.
+   */
   accepted: number;
   current: number;
   /** The latest epoch that it knows somebody to have accepted: the next that it proposes is later. */

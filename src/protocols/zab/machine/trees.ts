@@ -17,11 +17,31 @@ type Tree = { [key: string]: Json };
 
 /** Memory. The first six stand where they stand in the tree of the disk; the rest is on no disk. */
 export function memoryOfServer(state: ServerState): Json {
-  const { accepted, current, disk: born, log, snapshot, mode, phase, leader, round, choice, heard, reign, sync, commit, last, edge, pending, database } = state;
+  const {
+    accepted,
+    current,
+    disk: born,
+    log,
+    snapshot,
+    mode,
+    phase,
+    leader,
+    round,
+    choice,
+    heard,
+    reign,
+    sync,
+    commit,
+    last,
+    edge,
+    pending,
+    database,
+  } = state;
   const entries: Tree = {};
   for (const index of latestPaged(log, TREE_ENTRIES_MAX)) entries[index] = entryText(getPaged(log, index)!);
   const votes: Tree = {};
-  for (const [node, one] of heard) votes[nameOf(node)] = `${nameOf(one.choice.leader)} (${one.mode}, election ${one.round})`;
+  for (const [node, one] of heard)
+    votes[nameOf(node)] = `${nameOf(one.choice.leader)} (${one.mode}, election ${one.round})`;
   return {
     acceptedEpoch: accepted,
     currentEpoch: current,
@@ -48,7 +68,15 @@ export function memoryOfServer(state: ServerState): Json {
 function reignTree({ epoch, followers, electors, round, confirmed, reads, change }: Reign): Json {
   const shown: Tree = {};
   for (const [node, { stage, match, told }] of followers) shown[nameOf(node)] = { stage, match, told };
-  return { epoch, followers: shown, accepted: [...electors.keys()].map(nameOf), round, confirmed, reads: reads.length, change: change && change.members.map(textOfMember).join(' ') };
+  return {
+    epoch,
+    followers: shown,
+    accepted: [...electors.keys()].map(nameOf),
+    round,
+    confirmed,
+    reads: reads.length,
+    change: change && change.members.map(textOfMember).join(' '),
+  };
 }
 
 /**
@@ -56,7 +84,13 @@ function reignTree({ epoch, followers, electors, round, confirmed, reads, change
  * @throws ProtocolError when a record is none of this protocol.
  */
 export function disk(stored: readonly Saved[]): Json {
-  let [accepted, current, born, members, snapshot]: [number, number, number | null, Config | null, SavedSnapshot | null] = [0, 0, null, null, null];
+  let [accepted, current, born, members, snapshot]: [
+    number,
+    number,
+    number | null,
+    Config | null,
+    SavedSnapshot | null,
+  ] = [0, 0, null, null, null];
   const found = new Map<number, Entry>();
   for (const record of stored) {
     const fact = readRecord(record);
@@ -70,7 +104,14 @@ export function disk(stored: readonly Saved[]): Json {
   const history: Tree = {};
   const latest = [...found.keys()].sort((a, b) => b - a).slice(0, TREE_ENTRIES_MAX);
   for (const index of latest) history[index] = entryText(found.get(index)!);
-  return { acceptedEpoch: accepted, currentEpoch: current, history, snapshot: snapshotTree(snapshot), members: members && membersText(members), disk: born };
+  return {
+    acceptedEpoch: accepted,
+    currentEpoch: current,
+    history,
+    snapshot: snapshotTree(snapshot),
+    members: members && membersText(members),
+    disk: born,
+  };
 }
 
 /** `n1 n2 n3, from transaction 4 on`. */
@@ -79,7 +120,13 @@ function membersText({ index, members }: Config): string {
 }
 
 function snapshotTree(snapshot: SavedSnapshot | null): Json {
-  return snapshot && { upTo: snapshot.upTo, zxid: zxidText(snapshot.zxid), database: databaseTree(loadDatabase(snapshot.database)) };
+  return (
+    snapshot && {
+      upTo: snapshot.upTo,
+      zxid: zxidText(snapshot.zxid),
+      database: databaseTree(loadDatabase(snapshot.database)),
+    }
+  );
 }
 
 function databaseTree(database: Database): Json {

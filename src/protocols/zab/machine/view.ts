@@ -60,7 +60,8 @@ export function viewServer(state: ServerState): View {
 }
 
 function statusOf({ mode, phase, reign, leader, choice, last, commit }: ServerState): string {
-  if (mode === 'looking') return choice.leader === 0 ? 'asks who leads' : `looks for a leader, would follow ${nameOf(choice.leader)}`;
+  if (mode === 'looking')
+    return choice.leader === 0 ? 'asks who leads' : `looks for a leader, would follow ${nameOf(choice.leader)}`;
   const done = phase === 'broadcast' ? '' : `, ${phase}`;
   if (mode === 'following') return `follows ${nameOf(leader!)}${done}`;
   return phase === 'broadcast' ? `leads in epoch ${reign!.epoch}, ${last - commit} in flight` : `elected${done}`;
@@ -69,7 +70,9 @@ function statusOf({ mode, phase, reign, leader, choice, last, commit }: ServerSt
 function replicaOf(state: ServerState): ZabReplica {
   const { accepted, current, mode, phase, round, choice, heard, node, leader, edge, commit, last, reign } = state;
   const members = nodesOf(latestConfig(state).members);
-  const agreeing = [...heard].filter(([, one]) => one.round === round && one.choice.leader === choice.leader).map(([other]) => other);
+  const agreeing = [...heard]
+    .filter(([, one]) => one.round === round && one.choice.leader === choice.leader)
+    .map(([other]) => other);
   return {
     standing: standingOf(state),
     accepted,
@@ -96,7 +99,9 @@ function replicaOf(state: ServerState): ZabReplica {
 function slotsOf(state: ServerState): ZabSlot[] {
   const first = Math.max(state.edge, state.commit - DELIVERED_SHOWN) + 1;
   const last = Math.min(state.last, state.commit + OPEN_SHOWN_MAX);
-  const slots = new Set(state.removed.flatMap(({ index }) => (index > state.edge && (index < first || index > state.last) ? [index] : [])));
+  const slots = new Set(
+    state.removed.flatMap(({ index }) => (index > state.edge && (index < first || index > state.last) ? [index] : [])),
+  );
   for (let slot = first; slot <= last; slot++) slots.add(slot);
   return [...slots].sort((a, b) => a - b).map((slot) => slotView(state, slot));
 }
@@ -106,7 +111,10 @@ function slotView(state: ServerState, slot: number): ZabSlot {
   const found = entryAt(state, slot);
   const entry = found === undefined ? null : entryView(found);
   const before = state.removed.findLast(({ index }) => index === slot);
-  const copies = reign !== null && entry !== null && slot > commit ? [node, ...[...reign.followers].flatMap(([other, { match }]) => (match >= slot ? [other] : []))] : null;
+  const copies =
+    reign !== null && entry !== null && slot > commit
+      ? [node, ...[...reign.followers].flatMap(([other, { match }]) => (match >= slot ? [other] : []))]
+      : null;
   return {
     slot,
     entry,

@@ -16,14 +16,21 @@ export const votes: VoteReader<ZabConfig> = {
 
 /** A transaction of an earlier epoch came with a history, and counts with that alone. */
 function voteOf({ value }: Saved): StoredVote {
-  const { epoch, leader, by, command } = value as { readonly epoch: number; readonly leader: number; readonly by: number; readonly command: Json };
+  const { epoch, leader, by, command } = value as {
+    readonly epoch: number;
+    readonly leader: number;
+    readonly by: number;
+    readonly command: Json;
+  };
   return { rank: { round: epoch, node: leader }, command, counts: by === epoch };
 }
 
 /** Of a command that a server has written; it is not checked again, since this is asked for every transaction. */
 function valueOf(command: Json): string {
   const isOperation = command !== null && 'operation' in (command as object);
-  return textOf(isOperation ? ({ type: 'operation', ...(command as object) } as LogCommand) : readCommand('log', command));
+  return textOf(
+    isOperation ? ({ type: 'operation', ...(command as object) } as LogCommand) : readCommand('log', command),
+  );
 }
 
 function historyOf(record: Saved): ReturnType<NonNullable<NonNullable<VoteReader<ZabConfig>['log']>['historyOf']>> {

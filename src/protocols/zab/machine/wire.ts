@@ -1,9 +1,26 @@
 /** How the messages of ZAB are written: the body only, for the kind travels beside it. */
 import { CodecError, type Reader, type Writer } from '../../../protocol/codec.ts';
 import type { ClientMessage } from '../../../service/client-messages.ts';
-import { decodeAsking, encodeAsking, readCommand, readMany, readMembers, writeCommand, writeMembers } from '../../../service/log-wire.ts';
+import {
+  decodeAsking,
+  encodeAsking,
+  readCommand,
+  readMany,
+  readMembers,
+  writeCommand,
+  writeMembers,
+} from '../../../service/log-wire.ts';
 import type { Answer, Change } from '../../../service/member-messages.ts';
-import { ENTRIES_MAX, messageKinds, modes, type Config, type Entry, type Place, type ZabMessage, type Zxid } from './messages.ts';
+import {
+  ENTRIES_MAX,
+  messageKinds,
+  modes,
+  type Config,
+  type Entry,
+  type Place,
+  type ZabMessage,
+  type Zxid,
+} from './messages.ts';
 
 /** Writes the body of a message. */
 export function encode(message: ZabMessage, writer: Writer): void {
@@ -94,7 +111,13 @@ export function decode(kind: number, reader: Reader): ZabMessage {
     case 'new-epoch':
       return { type, round: reader.uint(), epoch: reader.uint() };
     case 'ack-epoch':
-      return { type, epoch: reader.uint(), current: reader.uint(), last: readPlace(reader), counts: reader.byte() !== 0 };
+      return {
+        type,
+        epoch: reader.uint(),
+        current: reader.uint(),
+        last: readPlace(reader),
+        counts: reader.byte() !== 0,
+      };
     case 'trunc':
       return { type, epoch: reader.uint(), to: readPlace(reader) };
     case 'diff':

@@ -1,6 +1,6 @@
 /**
- * ZAB, the atomic broadcast of ZooKeeper. (Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup
- * systems*, 2011.) Servers are in server.ts, clients in service/client.ts.
+ * ZAB, the atomic broadcast of ZooKeeper. (Junqueira, Reed and Serafini, *Zab: High-performance broadcast for
+ * primary-backup systems*, 2011.) Servers are in server.ts, clients in service/client.ts.
  */
 import type { Protocol } from '../../../protocol/protocol.ts';
 import type { ClientState } from '../../../service/client.ts';
@@ -24,7 +24,8 @@ export type ZabState = ServerState | ClientState;
 export const zab: Protocol<ZabState, ZabMessage, ZabConfig, ZabRequest> = {
   name: 'zab',
   title: 'ZAB',
-  meaning: 'How ZooKeeper’s servers stay the same: they elect the one that knows most, and repeat its changes in order.',
+  meaning:
+    'How ZooKeeper’s servers stay the same: they elect the one that knows most, and repeat its changes in order.',
   slotName: 'index',
   messages: messageKinds,
   membership: true,
@@ -34,7 +35,14 @@ export const zab: Protocol<ZabState, ZabMessage, ZabConfig, ZabRequest> = {
   fields: configFields,
   config: (given) => checkConfig(given),
   caution: ({ heartbeat, syncLimit }) => heartbeatCaution(heartbeat, { time: syncLimit, name: 'sync limit' }),
-  ...serveLog({ init: initServer, fork: forkServer, step: stepServer, view: viewServer, memory: memoryOfServer, timers: () => serverTimers }),
+  ...serveLog({
+    init: initServer,
+    fork: forkServer,
+    step: stepServer,
+    view: viewServer,
+    memory: memoryOfServer,
+    timers: () => serverTimers,
+  }),
   disk,
   kindOf,
   encode,

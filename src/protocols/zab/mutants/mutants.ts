@@ -1,4 +1,6 @@
-/** ZAB broken on purpose, and harmless variants. `ZK-n`: a bug of ZooKeeper, issues.apache.org/jira/browse/ZOOKEEPER-n. */
+/**
+ * ZAB broken on purpose, and harmless variants. `ZK-n`: a bug of ZooKeeper, issues.apache.org/jira/browse/ZOOKEEPER-n.
+ */
 import { savingLast, type Mutant } from '../../../protocol/mutant.ts';
 import { createSessions } from '../../../service/sessions.ts';
 import { sessionKey } from '../../../service/sessions.ts';
@@ -16,7 +18,12 @@ const epochFirst: BrokenStep = (_, input, step) =>
     const isEpoch = (at: number): boolean => readRecord(effect.records[at]!)?.type === 'current';
     const epoch = effect.records.filter((_record, at) => isEpoch(at));
     const history = effect.records.filter((_record, at) => !isEpoch(at));
-    return epoch.length === 0 || history.length === 0 ? [effect] : [{ type: 'save', records: epoch }, { type: 'save', records: history }];
+    return epoch.length === 0 || history.length === 0
+      ? [effect]
+      : [
+          { type: 'save', records: epoch },
+          { type: 'save', records: history },
+        ];
   });
 
 const leadsAtOnce: BrokenStep = (state, input, step) => {
@@ -46,7 +53,11 @@ const highestNumber: BrokenStep = (state, input, step) => {
   const { current } = state;
   // Nobody is found to be ahead of it.
   if (messageOf(input, 'ack-epoch') !== null && state.phase === 'discovery') state.current = Infinity;
-  const effects = step(input.type === 'message' && vote !== null ? { ...input, message: { ...vote, choice: { ...vote.choice, ...ignored } } } : input);
+  const effects = step(
+    input.type === 'message' && vote !== null
+      ? { ...input, message: { ...vote, choice: { ...vote.choice, ...ignored } } }
+      : input,
+  );
   if (state.current === Infinity) state.current = current;
   state.choice = { ...state.choice, ...ignored };
   return effects;
@@ -67,7 +78,8 @@ const losesSessions: BrokenStep = (state, input, step) => {
 
 const removesOneMore: BrokenStep = (state, input, step) => {
   const { sync } = state;
-  if (sync !== null && messageOf(input, 'new-leader') !== null) state.sync = { ...sync, keep: Math.max(0, sync.keep - 1) };
+  if (sync !== null && messageOf(input, 'new-leader') !== null)
+    state.sync = { ...sync, keep: Math.max(0, sync.keep - 1) };
   return step(input);
 };
 
@@ -77,7 +89,10 @@ const answersEarly: BrokenStep = (state, input, step) => {
   if (request === null || request.operation.type !== 'put' || state.reign === null) return effects;
   const { client, session, sequence } = request;
   if (state.pending.get(sessionKey(client, session))?.sequence !== sequence) return effects;
-  return [...effects, { type: 'send', to: client, message: { type: 'response', session, sequence, result: { type: 'done' } } }];
+  return [
+    ...effects,
+    { type: 'send', to: client, message: { type: 'response', session, sequence, result: { type: 'done' } } },
+  ];
 };
 
 const newMembersAlone: BrokenStep = (state, input, step) => {
@@ -87,32 +102,87 @@ const newMembersAlone: BrokenStep = (state, input, step) => {
 };
 
 /** Saves after it has sent, when it took a message of this type. */
-const savingAfter = (type: 'new-leader' | 'propose'): BrokenStep => (_, input, step) => (messageOf(input, type) === null ? step(input) : savingLast(step(input)));
+const savingAfter =
+  (type: 'new-leader' | 'propose'): BrokenStep =>
+  (_, input, step) =>
+    messageOf(input, type) === null ? step(input) : savingLast(step(input));
 
 export const zabMutants: readonly Mutant[] = [
-  zabMutant('epoch-before-history', 'A follower saves the new epoch first, and the history of that in a second write (ZK-4643).', epochFirst),
-  zabMutant('history-told-before-saved', 'A follower acknowledges the history of a new leader before it is saved (ZK-4646).', savingAfter('new-leader')),
-  zabMutant('proposal-told-before-saved', 'A follower acknowledges a proposal before it is saved.', savingAfter('propose')),
+  zabMutant(
+    'epoch-before-history',
+    'A follower saves the new epoch first, and the history of that in a second write (ZK-4643).',
+    epochFirst,
+  ),
+  zabMutant(
+    'history-told-before-saved',
+    'A follower acknowledges the history of a new leader before it is saved (ZK-4646).',
+    savingAfter('new-leader'),
+  ),
+  zabMutant(
+    'proposal-told-before-saved',
+    'A follower acknowledges a proposal before it is saved.',
+    savingAfter('propose'),
+  ),
   zabMutant(
     'last-zxid-from-memory',
     'A follower tells its new leader the last transaction that it has delivered, though its log has more (ZK-2845).',
     saying('ack-epoch', (message, state) => [{ ...message, last: placeAt(state, state.commit) }]),
   ),
-  zabMutant('history-not-truncated', 'A leader sends followers what they lack, and lets them keep what it does not have (ZK-1154).', saying('trunc', () => [])),
+  zabMutant(
+    'history-not-truncated',
+    'A leader sends followers what they lack, and lets them keep what it does not have (ZK-1154).',
+    saying('trunc', () => []),
+  ),
   zabMutant(
     'diff-with-a-gap',
     'A leader sends followers only what it proposed itself, and not what it got from others (ZK-4925).',
-    saying('diff', (message, { node }) => [{ ...message, entries: message.entries.filter(({ leader }) => leader === node) }]),
+    saying('diff', (message, { node }) => [
+      { ...message, entries: message.entries.filter(({ leader }) => leader === node) },
+    ]),
   ),
-  zabMutant('truncates-too-much', 'A follower that takes over a history removes one transaction more than it should, committed or not.', removesOneMore),
-  zabMutant('established-without-a-quorum', 'A leader begins to broadcast before a quorum has acknowledged its history.', leadsAtOnce),
-  zabMutant('committed-by-the-leader-alone', 'A leader commits a transaction as soon as it has saved that itself.', commitsAlone),
-  zabMutant('change-decided-by-the-new-members', 'The members after a change decide alone as soon as it is proposed, and not only once it is committed.', newMembersAlone),
-  zabMutant('histories-not-compared', 'The highest number is elected, and leads, whatever its history lacks.', highestNumber),
-  zabMutant('accepted-epoch-not-saved', 'A server keeps the epoch that it has accepted in memory only.', (_, input, step) => forgetting(step(input), 'accepted')),
-  zabMutant('current-epoch-not-saved', 'A server keeps its current epoch in memory only.', (_, input, step) => forgetting(step(input), 'current')),
-  zabMutant('broken-connection-ignored', 'Servers take no notice when a connection breaks, and add whatever comes next to their history.', staysConnected),
-  zabMutant('snapshot-without-sessions', 'A server that loads a snapshot forgets which operations of its clients have taken effect.', losesSessions),
+  zabMutant(
+    'truncates-too-much',
+    'A follower that takes over a history removes one transaction more than it should, committed or not.',
+    removesOneMore,
+  ),
+  zabMutant(
+    'established-without-a-quorum',
+    'A leader begins to broadcast before a quorum has acknowledged its history.',
+    leadsAtOnce,
+  ),
+  zabMutant(
+    'committed-by-the-leader-alone',
+    'A leader commits a transaction as soon as it has saved that itself.',
+    commitsAlone,
+  ),
+  zabMutant(
+    'change-decided-by-the-new-members',
+    'The members after a change decide alone as soon as it is proposed, and not only once it is committed.',
+    newMembersAlone,
+  ),
+  zabMutant(
+    'histories-not-compared',
+    'The highest number is elected, and leads, whatever its history lacks.',
+    highestNumber,
+  ),
+  zabMutant(
+    'accepted-epoch-not-saved',
+    'A server keeps the epoch that it has accepted in memory only.',
+    (_, input, step) => forgetting(step(input), 'accepted'),
+  ),
+  zabMutant('current-epoch-not-saved', 'A server keeps its current epoch in memory only.', (_, input, step) =>
+    forgetting(step(input), 'current'),
+  ),
+  zabMutant(
+    'broken-connection-ignored',
+    'Servers take no notice when a connection breaks, and add whatever comes next to their history.',
+    staysConnected,
+  ),
+  zabMutant(
+    'snapshot-without-sessions',
+    'A server that loads a snapshot forgets which operations of its clients have taken effect.',
+    losesSessions,
+  ),
   zabMutant(
     'read-without-asking',
     'Every server answers reads from its own state, though they are to be linearizable. Only the check of that notices.',
@@ -124,10 +194,17 @@ export const zabMutants: readonly Mutant[] = [
     'A leader proposes another put than the client asked for.',
     hearing('request', (message, { mode }) => {
       const { operation } = message;
-      return mode === 'leading' && operation.type === 'put' ? { ...message, operation: { ...operation, value: 'invented' } } : message;
+      return mode === 'leading' && operation.type === 'put'
+        ? { ...message, operation: { ...operation, value: 'invented' } }
+        : message;
     }),
   ),
-  zabMutant('vote-repeated', 'A server sends every vote twice: harmless.', saying('vote', (message) => [message, message]), true),
+  zabMutant(
+    'vote-repeated',
+    'A server sends every vote twice: harmless.',
+    saying('vote', (message) => [message, message]),
+    true,
+  ),
   zabMutant(
     'one-transaction-at-a-time',
     'A leader sends each transaction that a follower lacks in a message of its own: harmless.',

@@ -1,4 +1,7 @@
-/** How ZAB is broken on purpose: a server's step, with something done differently before or after it. Clients stay as they are. */
+/**
+ * How ZAB is broken on purpose: a server's step, with something done differently before or after it. Clients stay as
+ * they are.
+ */
 import type { Mutant } from '../../../protocol/mutant.ts';
 import { isClient, type Effect, type Input, type Protocol, type Saved } from '../../../protocol/protocol.ts';
 import type { ZabConfig, ZabRequest } from '../machine/config.ts';
@@ -33,7 +36,10 @@ export function messageOf<Type extends ZabMessage['type']>(input: ZabInput, type
 }
 
 /** Takes a message of this type for another. */
-export function hearing<Type extends ZabMessage['type']>(type: Type, change: (message: MessageOf<Type>, state: ServerState) => ZabMessage): BrokenStep {
+export function hearing<Type extends ZabMessage['type']>(
+  type: Type,
+  change: (message: MessageOf<Type>, state: ServerState) => ZabMessage,
+): BrokenStep {
   return (state, input, step) => {
     const message = messageOf(input, type);
     return step(message === null || input.type !== 'message' ? input : { ...input, message: change(message, state) });
@@ -41,7 +47,10 @@ export function hearing<Type extends ZabMessage['type']>(type: Type, change: (me
 }
 
 /** Sends other messages instead of one of this type. */
-export function saying<Type extends ZabMessage['type']>(type: Type, change: (message: MessageOf<Type>, state: ServerState) => readonly ZabMessage[]): BrokenStep {
+export function saying<Type extends ZabMessage['type']>(
+  type: Type,
+  change: (message: MessageOf<Type>, state: ServerState) => readonly ZabMessage[],
+): BrokenStep {
   return (state, input, step) =>
     step(input).flatMap((effect): ZabEffects => {
       if (effect.type !== 'send' || effect.message.type !== type) return [effect];

@@ -38,7 +38,12 @@ export function readInto(disk: DiskFacts, records: readonly Saved[]): void {
     else if (fact.type === 'accepted') disk.accepted = fact.epoch;
     else if (fact.type === 'current') disk.current = { epoch: fact.epoch, leader: fact.leader, base: fact.base };
     else if (fact.type === 'snapshot') disk.edge = fact.snapshot.upTo;
-    else if (fact.type === 'entry') disk.log.set(fact.index, { epoch: fact.entry.epoch, counter: fact.entry.counter, value: textOf(fact.entry.command) });
+    else if (fact.type === 'entry')
+      disk.log.set(fact.index, {
+        epoch: fact.entry.epoch,
+        counter: fact.entry.counter,
+        value: textOf(fact.entry.command),
+      });
   }
 }
 
@@ -52,11 +57,20 @@ export function lastOf({ log, edge }: DiskFacts): number {
 export function zabEvidenceOf(node: NodeId, said: readonly Saying[], stored: readonly Saved[]): ZabEvidence {
   const disk = emptyDisk();
   readInto(disk, stored);
-  const delivered = said.flatMap((saying) => (saying.type === 'chosen' ? [{ index: saying.slot, value: saying.value, epoch: saying.rank.round }] : []));
+  const delivered = said.flatMap((saying) =>
+    saying.type === 'chosen' ? [{ index: saying.slot, value: saying.value, epoch: saying.rank.round }] : [],
+  );
   return { node, disk, delivered: delivered.sort((a, b) => a.index - b.index || (a.value < b.value ? -1 : 1)) };
 }
 
 /** A text by which equal ones are one. */
 export function keyOf({ node, disk, delivered }: ZabEvidence): string {
-  return JSON.stringify([node, disk.accepted, disk.current, [...disk.log].sort(([a], [b]) => a - b), disk.edge, delivered]);
+  return JSON.stringify([
+    node,
+    disk.accepted,
+    disk.current,
+    [...disk.log].sort(([a], [b]) => a - b),
+    disk.edge,
+    delivered,
+  ]);
 }

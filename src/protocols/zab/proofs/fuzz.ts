@@ -28,7 +28,12 @@ export const zabFuzz: FuzzPlan<ZabConfig, Shape> = {
     snapshotEvery: nextItem(random, [0, 1, 1, 3, 10]),
     snapshotKeep: nextItem(random, [0, 0, 0, 1, 6]),
     // Many writes: a leader that is cut off is to have some that nobody else has.
-    load: { ...drawLoad(random), reads: nextInteger(random, 5, 40), swaps: 10, pause: nextInteger(random, 10_000, 250_000) },
+    load: {
+      ...drawLoad(random),
+      reads: nextInteger(random, 5, 40),
+      swaps: 10,
+      pause: nextInteger(random, 10_000, 250_000),
+    },
   }),
   faults: ['disconnect'],
   requests: { look: { type: 'campaign' } },

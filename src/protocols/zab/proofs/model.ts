@@ -1,6 +1,6 @@
 /**
- * ZAB as the exhaustive search looks at it: the first transactions of a history, or what can still come of a run. Time is left
- * out, and with it what only repeats or keeps waiting: pings, and votes that are said again.
+ * ZAB as the exhaustive search looks at it: the first transactions of a history, or what can still come of a run. Time
+ * is left out, and with it what only repeats or keeps waiting: pings, and votes that are said again.
  */
 import type { Agreement, Ask, Model, Properties } from '../../../protocol/model.ts';
 import type { SearchScope } from '../../../protocol/proofs.ts';
@@ -49,8 +49,14 @@ export const words: Vocabulary = {
   ]),
 };
 
-/** An election has many orders, and none of them can do any harm: whoever is elected still has to pass the discovery. */
-export const agreement: Agreement = { isTalk: (message) => (message as ZabMessage).type === 'vote', again: VOTE, settle: SETTLE };
+/**
+ * An election has many orders, and none of them can do any harm: whoever is elected still has to pass the discovery.
+ */
+export const agreement: Agreement = {
+  isTalk: (message) => (message as ZabMessage).type === 'vote',
+  again: VOTE,
+  settle: SETTLE,
+};
 
 export function zabModel(scope: SearchScope): Model {
   const { protocol, nodes, config, values, rounds, slot, begun = false } = scope;

@@ -25,10 +25,18 @@ const search: Searchable = {
   }),
   model: zabModel,
   onward: {
-    round: (state) => ('accepted' in (state as ZabState) ? Math.max((state as { readonly accepted: number }).accepted, (state as { readonly round: number }).round) : 0),
+    round: (state) =>
+      'accepted' in (state as ZabState)
+        ? Math.max((state as { readonly accepted: number }).accepted, (state as { readonly round: number }).round)
+        : 0,
     // Clients ask; nothing new is asked for when a run is continued.
     asked: () => null,
   },
 };
 
-export const zabProofs: Proofs = { checkers: [zabInvariants, zabConformance], search, outlook: zabOutlook, fuzz: zabFuzz };
+export const zabProofs: Proofs = {
+  checkers: [zabInvariants, zabConformance],
+  search,
+  outlook: zabOutlook,
+  fuzz: zabFuzz,
+};

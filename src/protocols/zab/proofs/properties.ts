@@ -1,6 +1,6 @@
 /**
- * The invariants of ZAB (../checks/invariants.ts, by the same names) as functions of the global state: of what every server has
- * on its disk, and has delivered.
+ * The invariants of ZAB (../checks/invariants.ts, by the same names) as functions of the global state: of what every
+ * server has on its disk, and has delivered.
  */
 import type { Broken, CheckFilter, Moment, Sometimes } from '../../../protocol/model.ts';
 import { nameOf, type NodeId, type Saved } from '../../../protocol/protocol.ts';
@@ -36,7 +36,8 @@ export const zabSometimes: readonly Sometimes[] = [
 type Check = (evidence: readonly ZabEvidence[], values: readonly string[]) => string | null;
 
 const isSame = (a: Logged, b: Logged): boolean => a.epoch === b.epoch && a.counter === b.counter && a.value === b.value;
-const has = ({ disk }: ZabEvidence, index: number, value: string): boolean => index <= disk.edge || disk.log.get(index)?.value === value;
+const has = ({ disk }: ZabEvidence, index: number, value: string): boolean =>
+  index <= disk.edge || disk.log.get(index)?.value === value;
 /** Whether it began the epoch whose history it has. */
 const began = ({ node, disk: { current } }: ZabEvidence): boolean => current.epoch > 0 && current.leader === node;
 
@@ -66,15 +67,21 @@ const checks: { readonly [name: string]: Check } = {
     for (const { node, delivered } of evidence) {
       for (const { index, value } of delivered) {
         const copies = evidence.filter((one) => has(one, index, value)).length;
-        if (copies < majorityOf(evidence.length)) return `${nameOf(node)} delivered transaction ${index}, ${JSON.stringify(value)}, which only ${copies} of ${evidence.length} servers have`;
+        if (copies < majorityOf(evidence.length))
+          return `${nameOf(node)} delivered transaction ${index}, ${JSON.stringify(value)}, which only ${copies} of ${evidence.length} servers have`;
       }
     }
     return null;
   },
   OneLeaderPerEpoch(evidence) {
-    for (const { disk: { current } } of evidence) {
-      const other = evidence.find(({ disk }) => disk.current.epoch === current.epoch && disk.current.leader !== current.leader);
-      if (other !== undefined) return `${nameOf(current.leader)} and ${nameOf(other.disk.current.leader)} both lead in epoch ${current.epoch}`;
+    for (const {
+      disk: { current },
+    } of evidence) {
+      const other = evidence.find(
+        ({ disk }) => disk.current.epoch === current.epoch && disk.current.leader !== current.leader,
+      );
+      if (other !== undefined)
+        return `${nameOf(current.leader)} and ${nameOf(other.disk.current.leader)} both lead in epoch ${current.epoch}`;
     }
     return null;
   },
@@ -83,17 +90,22 @@ const checks: { readonly [name: string]: Check } = {
       for (const other of evidence) {
         if (one.node >= other.node || one.disk.current.epoch !== other.disk.current.epoch) continue;
         const index = partingOf(one.disk, other.disk);
-        if (index !== null) return `${nameOf(one.node)} and ${nameOf(other.node)} have the history of epoch ${one.disk.current.epoch}, and differ at index ${index}`;
+        if (index !== null)
+          return `${nameOf(one.node)} and ${nameOf(other.node)} have the history of epoch ${one.disk.current.epoch}, and differ at index ${index}`;
       }
     }
     return null;
   },
   GlobalPrimaryOrder: (evidence) => orderOf(evidence, (before, entry) => compare(before, entry) >= 0),
   LocalPrimaryOrder: (evidence) =>
-    orderOf(evidence, (before, entry) => (before.epoch === entry.epoch ? entry.counter !== before.counter + 1 : entry.counter !== 1)),
+    orderOf(evidence, (before, entry) =>
+      before.epoch === entry.epoch ? entry.counter !== before.counter + 1 : entry.counter !== 1,
+    ),
   Integrity(evidence, values) {
     const strange = evidence.flatMap(({ delivered }) => delivered).find(({ value }) => !values.includes(value));
-    return strange === undefined ? null : `transaction ${strange.index}, ${JSON.stringify(strange.value)}, is committed, but no client asked for that`;
+    return strange === undefined
+      ? null
+      : `transaction ${strange.index}, ${JSON.stringify(strange.value)}, is committed, but no client asked for that`;
   },
 };
 
@@ -110,14 +122,21 @@ function orderOf(evidence: readonly ZabEvidence[], isWrong: (before: Logged, ent
   for (const { node, disk } of evidence) {
     for (const [index, entry] of disk.log) {
       const before = disk.log.get(index - 1);
-      if (before !== undefined && isWrong(before, entry)) return `${nameOf(node)} has ${zxidText(entry)} at index ${index}, right after ${zxidText(before)}`;
+      if (before !== undefined && isWrong(before, entry))
+        return `${nameOf(node)} has ${zxidText(entry)} at index ${index}, right after ${zxidText(before)}`;
     }
   }
   return null;
 }
 
-/** The first property that does not hold, of those that are looked at. @param values what clients may have asked for; `null`: anything */
-export function checkState(selected: CheckFilter, values: readonly string[] | null): (evidence: readonly ZabEvidence[]) => Broken | null {
+/**
+ * The first property that does not hold, of those that are looked at.
+ * @param values what clients may have asked for; `null`: anything
+ */
+export function checkState(
+  selected: CheckFilter,
+  values: readonly string[] | null,
+): (evidence: readonly ZabEvidence[]) => Broken | null {
   const wanted = Object.entries(checks).filter(([name]) => selected(name) && (values !== null || name !== 'Integrity'));
   return (evidence) => {
     for (const [check, find] of wanted) {
@@ -143,7 +162,13 @@ export function seenIn(evidence: readonly ZabEvidence[]): number {
 }
 
 /** The invariants that one server alone can break: what it says now against its disk. */
-export function checkStep(node: NodeId, servers: number, stored: readonly Saved[], moments: readonly Moment[], selected: CheckFilter): Broken | null {
+export function checkStep(
+  node: NodeId,
+  servers: number,
+  stored: readonly Saved[],
+  moments: readonly Moment[],
+  selected: CheckFilter,
+): Broken | null {
   const disk = emptyDisk();
   readInto(disk, stored);
   for (const moment of moments) {
@@ -159,24 +184,42 @@ function checkMoment(name: string, servers: number, disk: DiskFacts, moment: Mom
     const { accepted, current } = disk;
     readInto(disk, moment.records);
     if (disk.accepted >= accepted && disk.current.epoch >= current.epoch) return null;
-    return { check: 'EpochNeverFalls', text: `${name} went back from epoch ${accepted}, ${current.epoch} to epoch ${disk.accepted}, ${disk.current.epoch}` };
+    return {
+      check: 'EpochNeverFalls',
+      text: `${name} went back from epoch ${accepted}, ${current.epoch} to epoch ${disk.accepted}, ${disk.current.epoch}`,
+    };
   }
   const { saying } = moment;
   if (saying.type === 'message') return checkMessage(name, disk, saying.message as ZabMessage);
   // Followers take the word of their leader.
-  if (saying.type !== 'chosen' || saying.quorum.length === 0 || saying.quorum.length >= majorityOf(servers)) return null;
-  return { check: 'CommittedByQuorum', text: `${name} delivered transaction ${saying.slot}, which only ${saying.quorum.map(nameOf).join(', ')} had acknowledged` };
+  if (saying.type !== 'chosen' || saying.quorum.length === 0 || saying.quorum.length >= majorityOf(servers))
+    return null;
+  return {
+    check: 'CommittedByQuorum',
+    text: `${name} delivered transaction ${saying.slot}, which only ${saying.quorum.map(nameOf).join(', ')} had acknowledged`,
+  };
 }
 
 function checkMessage(name: string, disk: DiskFacts, message: ZabMessage): Broken | null {
   if (message.type === 'new-epoch' || message.type === 'ack-epoch') {
     if (message.epoch <= disk.accepted) return null;
-    return { check: 'EpochNeverFalls', text: `${name} accepted epoch ${message.epoch}, but had saved only epoch ${disk.accepted}` };
+    return {
+      check: 'EpochNeverFalls',
+      text: `${name} accepted epoch ${message.epoch}, but had saved only epoch ${disk.accepted}`,
+    };
   }
   if (message.type !== 'ack') return null;
   if (message.epoch > disk.current.epoch) {
-    return { check: 'HistoryDurable', text: `${name} acknowledged the history of epoch ${message.epoch}, but had saved only that of epoch ${disk.current.epoch}` };
+    return {
+      check: 'HistoryDurable',
+      text: `${name} acknowledged the history of epoch ${message.epoch}, but had saved only that of epoch ${disk.current.epoch}`,
+    };
   }
   const last = lastOf(disk);
-  return message.upTo <= last ? null : { check: 'HistoryDurable', text: `${name} acknowledged transaction ${message.upTo}, but had saved only those up to ${last}` };
+  return message.upTo <= last
+    ? null
+    : {
+        check: 'HistoryDurable',
+        text: `${name} acknowledged transaction ${message.upTo}, but had saved only those up to ${last}`,
+      };
 }

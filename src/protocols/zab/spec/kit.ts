@@ -8,5 +8,6 @@ import type { ZabRules } from './rules.ts';
 export const zabSpecKit: SpecKit<ZabRules> = {
   ...withLeaders({ rank: 'epoch', logs: 'histories', entry: 'transaction' }),
   mutants: zabSpecMutants,
-  build: ({ voters, values, rankMax, slots, quorums }, rules) => zabSpec({ servers: voters, values, epochs: rankMax, entries: slots, quorums }, rules),
+  build: ({ voters, values, rankMax, slots, quorums }, rules) =>
+    zabSpec({ servers: voters, values, epochs: rankMax, entries: slots, quorums }, rules),
 };

@@ -22,14 +22,19 @@ export interface ZabLayout {
   readonly accepted: readonly Field[];
   readonly current: readonly Field[];
   readonly history: readonly HistoryFields[];
-  /** By epoch and server: from whom it has accepted the epoch, counted from 1, and what it had then (`standingNumber`). */
+  /**
+   * By epoch and server: from whom it has accepted the epoch, counted from 1, and what it had then (`standingNumber`).
+   */
   readonly vote: readonly (readonly Field[])[];
   readonly standing: readonly (readonly Field[])[];
   /** By epoch: its leader, counted from 1, the history that this has in it, and how much of that it began with. */
   readonly leader: readonly Field[];
   readonly sent: readonly HistoryFields[];
   readonly base: readonly Field[];
-  /** By epoch and server: how much of the history of the leader it has acknowledged, counted from 1; 0: it has not taken that over. */
+  /**
+   * By epoch and server: how much of the history of the leader it has acknowledged, counted from 1; 0: it has not taken
+   * that over.
+   */
   readonly acknowledged: readonly (readonly Field[])[];
   /** A second leader has begun an epoch. */
   readonly twice: Field;
@@ -48,7 +53,8 @@ export function zabLayout(scope: ZabScope): ZabLayout {
   if (values < 1) throw new ScopeError('there must be a value');
   const layout = new Layout();
   const historyOf = (): HistoryFields => times(entries, () => layout.upTo(epochs * values));
-  const byEpoch = (most: number): readonly (readonly Field[])[] => times(epochs, () => times(servers, () => layout.upTo(most)));
+  const byEpoch = (most: number): readonly (readonly Field[])[] =>
+    times(epochs, () => times(servers, () => layout.upTo(most)));
   const byServer = (most: number): readonly Field[] => times(servers, () => layout.upTo(most));
   const sent = times(epochs, historyOf);
   const history = times(servers, historyOf);
@@ -73,7 +79,14 @@ export function lengthOf(state: State, history: HistoryFields): number {
 }
 
 /** The first `length` transactions of one history take the place of another; what stands after them stays or goes. */
-export function copyHistory(from: State, history: HistoryFields, to: State, into: HistoryFields, length = history.length, keepsRest = false): void {
+export function copyHistory(
+  from: State,
+  history: HistoryFields,
+  to: State,
+  into: HistoryFields,
+  length = history.length,
+  keepsRest = false,
+): void {
   for (let index = 0; index < history.length; index++) {
     if (index < length) write(to, into[index]!, read(from, history[index]!));
     else if (!keepsRest) write(to, into[index]!, 0);

@@ -1,4 +1,7 @@
-/** The rules of ZAB that the specification and the live check share, and that can be broken on purpose in the specification. */
+/**
+ * The rules of ZAB that the specification and the live check share, and that can be broken on purpose in the
+ * specification.
+ */
 
 export interface ZabRules {
   /** A server accepts an epoch only if it is later than the last one accepted. */
@@ -15,7 +18,14 @@ export interface ZabRules {
   readonly keepsOrder: boolean;
 }
 
-export const ZABS_RULES: ZabRules = { acceptsOnce: true, comparesHistories: true, waitsForQuorum: true, historyWithEpoch: true, truncates: true, keepsOrder: true };
+export const ZABS_RULES: ZabRules = {
+  acceptsOnce: true,
+  comparesHistories: true,
+  waitsForQuorum: true,
+  historyWithEpoch: true,
+  truncates: true,
+  keepsOrder: true,
+};
 
 /** What a server has: its current epoch, and the epoch and place of the last transaction of its history. */
 export interface Standing {

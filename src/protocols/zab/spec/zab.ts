@@ -1,20 +1,38 @@
 /**
- * ZAB (Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup systems*, section 4), as states and
- * actions. What was said stays true, and may be acted on at once, later or never. A crash is no action: what a server has here
- * is what its disk has. Elections are left out: whoever wants to may try to lead.
+ * ZAB (Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup systems*, section 4), as
+ * states and actions. What was said stays true, and may be acted on at once, later or never. A crash is no action: what
+ * a server has here is what its disk has. Elections are left out: whoever wants to may try to lead.
  *
  * - `Accept(s, l, e)`: s accepts epoch e from l, and says what it has; l itself is the first;
- * - `BeginEpoch(l, e)`: a quorum has accepted e from l, and nobody in it is ahead of l: the history of l is that of the epoch;
- * - `TakeHistory(s, e, n)`: s takes over the first n transactions that the leader of e has, at least those it began with. Since
- *   connections keep their order, they are never fewer than s had of this epoch before;
+ * - `BeginEpoch(l, e)`: a quorum has accepted e from l, and nobody in it is ahead of l: the history of l is that of the
+ *   epoch;
+ * - `TakeHistory(s, e, n)`: s takes over the first n transactions that the leader of e has, at least those it began
+ *   with. Since connections keep their order, they are never fewer than s had of this epoch before;
  * - `Propose(e, v)`: the leader of e, established by a quorum that took over its history, adds v to it;
  * - `Log(s, e)`: s takes the next transaction of the leader whose history it has.
  *
  * What a quorum has acknowledged to the leader of an epoch is committed.
  */
 import { copy, read, write } from '../../../protocol/layout.ts';
-import type { Invariant, Inspected, Sink, Specification, State, StepProperty } from '../../../protocol/specification.ts';
-import { copyHistory, epochOf, lengthOf, nameEntry, standingNumber, zabLayout, type HistoryFields, type ZabLayout, type ZabScope } from './layout.ts';
+import type {
+  Invariant,
+  Inspected,
+  Sink,
+  Specification,
+  State,
+  StepProperty,
+} from '../../../protocol/specification.ts';
+import {
+  copyHistory,
+  epochOf,
+  lengthOf,
+  nameEntry,
+  standingNumber,
+  zabLayout,
+  type HistoryFields,
+  type ZabLayout,
+  type ZabScope,
+} from './layout.ts';
 import { ZABS_RULES, type ZabRules } from './rules.ts';
 
 const ACCEPT = 0;
@@ -31,7 +49,8 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
   const layout = zabLayout(scope);
   const { servers, epochs, entries, values, quorums } = scope;
   const { accepted, current, history, vote, standing, leader, sent, base, acknowledged, twice } = layout;
-  const action = (type: number, server = 0, epoch = 0, what = 0): number => ((what * ROOM + epoch) * ROOM + server) * ROOM + type;
+  const action = (type: number, server = 0, epoch = 0, what = 0): number =>
+    ((what * ROOM + epoch) * ROOM + server) * ROOM + type;
 
   function standingOf(state: State, server: number): number {
     const length = lengthOf(state, history[server]!);
@@ -63,11 +82,13 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
 
   function beginEpoch(state: State, server: number, sink: Sink): void {
     const epoch = read(state, accepted[server]!);
-    if (epoch === 0 || read(state, vote[epoch - 1]![server]!) !== server + 1 || read(state, current[server]!) === epoch) return;
+    if (epoch === 0 || read(state, vote[epoch - 1]![server]!) !== server + 1 || read(state, current[server]!) === epoch)
+      return;
     const before = read(state, leader[epoch - 1]!);
     const own = standingOf(state, server);
     const follows = (other: number): boolean =>
-      read(state, vote[epoch - 1]![other]!) === server + 1 && (!rules.comparesHistories || read(state, standing[epoch - 1]![other]!) <= own);
+      read(state, vote[epoch - 1]![other]!) === server + 1 &&
+      (!rules.comparesHistories || read(state, standing[epoch - 1]![other]!) <= own);
     if (before === server + 1 || !hasQuorum(quorums.phase1, follows)) return;
     const length = lengthOf(state, history[server]!);
     copy(state, sink.next);
@@ -106,7 +127,11 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
   function propose(state: State, epoch: number, sink: Sink): void {
     const server = read(state, leader[epoch - 1]!) - 1;
     if (server < 0 || read(state, accepted[server]!) !== epoch || read(state, current[server]!) !== epoch) return;
-    if (rules.waitsForQuorum && !hasQuorum(quorums.phase2, (other) => read(state, acknowledged[epoch - 1]![other]!) > 0)) return;
+    if (
+      rules.waitsForQuorum &&
+      !hasQuorum(quorums.phase2, (other) => read(state, acknowledged[epoch - 1]![other]!) > 0)
+    )
+      return;
     const length = lengthOf(state, history[server]!);
     if (length === entries) return;
     for (let value = 0; value < values; value++) {
@@ -121,7 +146,8 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
 
   function log(state: State, server: number, sink: Sink): void {
     const epoch = read(state, accepted[server]!);
-    if (epoch === 0 || read(state, current[server]!) !== epoch || read(state, leader[epoch - 1]!) === server + 1) return;
+    if (epoch === 0 || read(state, current[server]!) !== epoch || read(state, leader[epoch - 1]!) === server + 1)
+      return;
     if (read(state, acknowledged[epoch - 1]![server]!) === 0) return;
     const length = lengthOf(state, history[server]!);
     const entry = length === entries ? 0 : read(state, sent[epoch - 1]![length]!);
@@ -133,7 +159,12 @@ export function zabSpec(scope: ZabScope, changed: Partial<ZabRules> = {}): Speci
   }
 
   function describe(taken: number): string {
-    const [type, server, epoch, what] = [taken % ROOM, Math.floor(taken / ROOM) % ROOM, Math.floor(taken / ROOM ** 2) % ROOM, Math.floor(taken / ROOM ** 3)];
+    const [type, server, epoch, what] = [
+      taken % ROOM,
+      Math.floor(taken / ROOM) % ROOM,
+      Math.floor(taken / ROOM ** 2) % ROOM,
+      Math.floor(taken / ROOM ** 3),
+    ];
     const name = `s${server + 1}`;
     switch (type) {
       case ACCEPT:
@@ -178,7 +209,8 @@ function committedIn({ servers, epochs, quorums }: ZabScope, { acknowledged }: Z
       lengths[at] = 0;
       for (const quorum of quorums.phase2) {
         let least = Infinity;
-        for (let server = 0; server < servers; server++) if ((quorum & (1 << server)) !== 0) least = Math.min(least, read(state, acknowledged[at]![server]!));
+        for (let server = 0; server < servers; server++)
+          if ((quorum & (1 << server)) !== 0) least = Math.min(least, read(state, acknowledged[at]![server]!));
         lengths[at] = Math.max(lengths[at]!, least - 1);
       }
     }
@@ -188,14 +220,23 @@ function committedIn({ servers, epochs, quorums }: ZabScope, { acknowledged }: Z
 
 /** Whether two histories are the same in their first places. */
 function isSame(state: State, one: HistoryFields, other: HistoryFields, length: number): boolean {
-  for (let index = 0; index < length; index++) if (read(state, one[index]!) !== read(state, other[index]!)) return false;
+  for (let index = 0; index < length; index++)
+    if (read(state, one[index]!) !== read(state, other[index]!)) return false;
   return true;
 }
 
-function invariantsOf(scope: ZabScope, { history, sent, leader, twice }: ZabLayout, committed: (state: State) => Int32Array): readonly Invariant[] {
+function invariantsOf(
+  scope: ZabScope,
+  { history, sent, leader, twice }: ZabLayout,
+  committed: (state: State) => Int32Array,
+): readonly Invariant[] {
   const { epochs, entries } = scope;
   return [
-    { name: 'OneLeaderPerEpoch', meaning: 'An epoch has one leader at most.', holds: (state) => read(state, twice) === 0 },
+    {
+      name: 'OneLeaderPerEpoch',
+      meaning: 'An epoch has one leader at most.',
+      holds: (state) => read(state, twice) === 0,
+    },
     {
       name: 'PrimaryOrder',
       meaning: 'In every history, the transactions of an earlier epoch come before those of a later one.',
@@ -214,7 +255,12 @@ function invariantsOf(scope: ZabScope, { history, sent, leader, twice }: ZabLayo
         const lengths = committed(state);
         for (let at = 0; at < epochs; at++) {
           for (let later = at + 1; later < epochs; later++) {
-            if (lengths[at]! > 0 && read(state, leader[later]!) !== 0 && !isSame(state, sent[at]!, sent[later]!, lengths[at]!)) return false;
+            if (
+              lengths[at]! > 0 &&
+              read(state, leader[later]!) !== 0 &&
+              !isSame(state, sent[at]!, sent[later]!, lengths[at]!)
+            )
+              return false;
           }
         }
         return true;
@@ -237,7 +283,11 @@ function invariantsOf(scope: ZabScope, { history, sent, leader, twice }: ZabLayo
 }
 
 /** What is committed stays so: the history of a leader only grows in its epoch. */
-function neverShrinks({ epochs }: ZabScope, { sent }: ZabLayout, committed: (state: State) => Int32Array): StepProperty {
+function neverShrinks(
+  { epochs }: ZabScope,
+  { sent }: ZabLayout,
+  committed: (state: State) => Int32Array,
+): StepProperty {
   let before: State | null = null;
   let lengths = new Int32Array(epochs);
   return {
@@ -251,7 +301,8 @@ function neverShrinks({ epochs }: ZabScope, { sent }: ZabLayout, committed: (sta
       const now = committed(to);
       return lengths.every((length, at) => {
         if (now[at]! < length) return false;
-        for (let index = 0; index < length; index++) if (read(before!, sent[at]![index]!) !== read(to, sent[at]![index]!)) return false;
+        for (let index = 0; index < length; index++)
+          if (read(before!, sent[at]![index]!) !== read(to, sent[at]![index]!)) return false;
         return true;
       });
     },
@@ -262,16 +313,31 @@ function inspect(scope: ZabScope, layout: ZabLayout, committed: Int32Array, stat
   const { accepted, current, history, vote, standing, leader, sent, base, acknowledged } = layout;
   const text = (one: HistoryFields): string => {
     const length = lengthOf(state, one);
-    return length === 0 ? 'empty' : one.slice(0, length).map((field) => nameEntry(scope, read(state, field))).join(' ');
+    return length === 0
+      ? 'empty'
+      : one
+          .slice(0, length)
+          .map((field) => nameEntry(scope, read(state, field)))
+          .join(' ');
   };
   const said = (fields: ZabLayout['vote'], tell: (value: number, server: number, epoch: number) => string): string[] =>
-    fields.flatMap((ofEpoch, at) => ofEpoch.flatMap((field, server) => (read(state, field) === 0 ? [] : [tell(read(state, field), server, at + 1)])));
+    fields.flatMap((ofEpoch, at) =>
+      ofEpoch.flatMap((field, server) => (read(state, field) === 0 ? [] : [tell(read(state, field), server, at + 1)])),
+    );
   return {
     accepted: accepted.map((field) => read(state, field)),
     current: current.map((field) => read(state, field)),
     history: history.map(text),
-    votes: said(vote, (value, server, epoch) => `s${server + 1} for s${value} in ${epoch}, with ${read(state, standing[epoch - 1]![server]!)}`),
-    leaders: leader.flatMap((field, at) => (read(state, field) === 0 ? [] : [`s${read(state, field)} in ${at + 1}, from ${read(state, base[at]!)}: ${text(sent[at]!)}`])),
+    votes: said(
+      vote,
+      (value, server, epoch) =>
+        `s${server + 1} for s${value} in ${epoch}, with ${read(state, standing[epoch - 1]![server]!)}`,
+    ),
+    leaders: leader.flatMap((field, at) =>
+      read(state, field) === 0
+        ? []
+        : [`s${read(state, field)} in ${at + 1}, from ${read(state, base[at]!)}: ${text(sent[at]!)}`],
+    ),
     acknowledged: said(acknowledged, (value, server, epoch) => `s${server + 1} in ${epoch}: ${value - 1}`),
     committed: [...committed],
   };
