@@ -13,7 +13,14 @@ import { raftKit } from './raft/kit.ts';
 import { twophaseKit } from './twophase/kit.ts';
 import { zabKit } from './zab/kit.ts';
 
-export const kits: readonly Kit[] = [paxosKit, multipaxosKit, raftKit, zabKit, twophaseKit];
+export const kits: readonly Kit[] = [
+  // In the order in which menus list them.
+  paxosKit,
+  multipaxosKit,
+  raftKit,
+  zabKit,
+  twophaseKit,
+];
 
 export const protocols: readonly AnyProtocol[] = kits.map(({ machine }) => machine);
 

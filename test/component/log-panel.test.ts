@@ -124,7 +124,8 @@ describe('log', () => {
     const click = (row: number): boolean =>
       document
         .querySelectorAll('.place .row')
-        [row]!.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
+        .item(row)
+        .dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey: true }));
     const copied = async (label: string): Promise<(string | undefined)[]> => {
       one<HTMLButtonElement>(`button[aria-label^="${label}"]`).click();
       await settled();
