@@ -203,7 +203,15 @@ describe('sentences', () => {
   const face = faceOf({ name: 'paxos' });
 
   it('are made once', () => {
-    expect(sentenceOf(rows[0]!)).toBe(sentenceOf(rows[0]!));
+    // Equal strings cannot be told apart, so count how often the protocol is asked for its words.
+    let made = 0;
+    const cached = sentenceCache(() => {
+      made += 1;
+      return protocolNamed('paxos');
+    });
+    const asked = [rows[0]!, rows[1]!, rows[0]!, rows[1]!];
+    expect(asked.map(cached)).toEqual(asked.map(sentenceOf));
+    expect(made).toBe(2);
   });
 
   it('are taken apart without losing anything', () => {
