@@ -14,7 +14,7 @@ import type { ScriptedCommand } from './scripted.ts';
 export { ENGINE_VERSION };
 
 /** The engines whose runs replay exactly: their events, to the byte, are still made for them (protocol/engine.ts). */
-export const EXACT_ENGINES: readonly number[] = [3, ENGINE_VERSION];
+export const EXACT_ENGINES: readonly number[] = [3, 4, ENGINE_VERSION];
 
 export interface RunHeader {
   readonly engine: number;

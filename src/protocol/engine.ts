@@ -4,8 +4,8 @@
  * a setting, a fault or a sentence.
  */
 
-/** The engine of new runs. Engine 4 stays open until it is released; from then on the next change needs engine 5. */
-export const ENGINE_VERSION = 4;
+/** The engine of new runs. Engine 5 stays open until it is released; from then on the next change needs engine 6. */
+export const ENGINE_VERSION = 5;
 
 /** The last engine of which a release made runs that say nothing of younger settings, faults and sentences. */
 export const ENGINE_FIRST_KEPT = 3;

@@ -3,7 +3,7 @@
  */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { filesEnding, FILES, jsonLines, readJson, synod } from './released.ts';
+import { filesEnding, ENGINE_4, FILES, jsonLines, readJson, synod } from './released.ts';
 
 interface Summary {
   readonly digest: string;
@@ -12,16 +12,20 @@ interface Summary {
   readonly exact: boolean;
 }
 
-const runs = filesEnding('.synod').filter((name) => !name.endsWith('-restored'));
+const runs = [FILES, ENGINE_4].flatMap((folder) =>
+  filesEnding('.synod', folder)
+    .filter((name) => !name.endsWith('-restored'))
+    .map((name) => [name, folder]),
+);
 
-it('there are runs of both protocols, and of mutants', () => {
-  expect(runs.length).toBeGreaterThanOrEqual(15);
+it('there are runs of every released engine', () => {
+  expect(runs.length).toBeGreaterThanOrEqual(31);
 });
 
 describe.each(['inline', 'threads'])('replayed %s', (host) => {
-  it.each(runs)('%s', async (name) => {
-    const saved = readJson<Summary>(join(FILES, `${name}.json`));
-    const { output, errors } = await synod(['replay', `${name}.synod`, '--json', '--host', host]);
+  it.each(runs)('%s', async (name, folder) => {
+    const saved = readJson<Summary>(join(folder, `${name}.json`));
+    const { output, errors } = await synod(['replay', `${name}.synod`, '--json', '--host', host], { cwd: folder });
     expect(errors).toBe('');
     const { digest, events, at, exact } = jsonLines(output).at(-1) as unknown as Summary;
     expect({ digest, events, at, exact }).toEqual({

@@ -20,6 +20,33 @@ const golden: { readonly [engine: number]: Readonly<Record<string, string>> } = 
     'every command': '5db1d146b9cc2133',
     'every command of a log': 'd037f1a8cb720550',
   },
+  4: {
+    'network classroom': 'd1b6403a1b239071',
+    'network lan': 'b756a2f3d0ff5551',
+    'network wan': '6534b3fdec9eb680',
+    'network terrible': '917028c59b86dded',
+    'every command': '206eb9e5ab7f0cd1',
+    'every command of a log': '1f514d60483119e2',
+    'multipaxos, network classroom': 'aaa4526b0e5dc09f',
+    'multipaxos, network lan': 'e13f0db224404e5d',
+    'multipaxos, network wan': 'a118e304376f421b',
+    'multipaxos, network terrible': '17e85f314deae8b9',
+    'raft, network classroom': 'a8ddb269e08609c2',
+    'raft, network lan': '49c48e936a7e9ddb',
+    'raft, network wan': 'e5db576e8a84ed69',
+    'raft, network terrible': '62a70c84b99bebec',
+    'zab, network classroom': '6a944d3eef0b7ab6',
+    'zab, network lan': 'f23b38e84c10e8e8',
+    'zab, network wan': '0124af4b2701ae60',
+    'zab, network terrible': '4d72e075645b0918',
+    'twophase, network classroom': 'ac4f8a20e077ab23',
+    'twophase, network lan': '68881ff02141f06b',
+    'twophase, network wan': '31e50835feff4eeb',
+    'twophase, network terrible': '006468c7f0a610b0',
+    'multipaxos, every command': 'fb0e8e1786d0064d',
+    'raft, every command': 'f469735f9927e606',
+    'zab, every command': '5ba056f50c0689c8',
+  },
 };
 
 /** Every command, and every fault with settings that act. */
@@ -123,14 +150,45 @@ function digests(engine: number): Record<string, string> {
   cluster.runUntil(60_000_000);
   expect(cluster.scheduler.refused).toEqual([]);
   found['every command'] = cluster.digest;
-  found['every command of a log'] = digestOfLog(engine);
+  found['every command of a log'] = digestOfLog(engine, 'multipaxos', ofLog);
+  return engine < 4 ? found : { ...found, ...sinceEngine4(engine) };
+}
+
+/** The protocols, commands, settings and faults that came with engine 4. */
+function sinceEngine4(engine: number): Record<string, string> {
+  const found: Record<string, string> = {};
+  for (const name of ['multipaxos', 'raft', 'zab', 'twophase']) {
+    const load = name === 'twophase' ? {} : { clients: 2, config: { load: { pause: 400_000 }, snapshotEvery: 20 } };
+    for (const { name: preset, network } of presets) {
+      const header = headerOfEngine(engine, protocolNamed(name), { nodes: 5, seed: 4, network, ...load });
+      const cluster = new InlineCluster(header);
+      cluster.runUntil(40_000_000);
+      found[`${name}, network ${preset}`] = cluster.digest;
+    }
+  }
+  const shared = [
+    ...ofLog.filter((command) => command.type !== 'configure' && command.request?.reads === undefined),
+    { type: 'retire', node: 4 },
+    { type: 'network', settings: { disconnect: { share: 0.02 }, duplication: { probability: 0.1 } } },
+  ];
+  const own = {
+    multipaxos: [{ type: 'configure', config: { checkQuorum: true, preVote: true } }],
+    raft: [
+      { type: 'configure', config: { reads: 'lease' } },
+      { type: 'request', node: 2, request: { type: 'transfer', to: 3 } },
+    ],
+    zab: [{ type: 'configure', config: { reads: 'local' } }],
+  };
+  for (const [name, commands] of Object.entries(own)) {
+    found[`${name}, every command`] = digestOfLog(engine, name, [...commands, ...shared]);
+  }
   return found;
 }
 
-function digestOfLog(engine: number): string {
+function digestOfLog(engine: number, protocol: string, commands: readonly unknown[]): string {
   const config = { load: { pause: 400_000 }, snapshotEvery: 20, clientTimeout: 2_000_000 };
-  const header = headerOfEngine(engine, protocolNamed('multipaxos'), { nodes: 5, clients: 2, seed: 9, config });
-  const script = ofLog.map((command, i) => ({ at: (i + 10) * 900_000, command: commandSchema.parse(command) }));
+  const header = headerOfEngine(engine, protocolNamed(protocol), { nodes: 5, clients: 2, seed: 9, config });
+  const script = commands.map((command, i) => ({ at: (i + 10) * 900_000, command: commandSchema.parse(command) }));
   const cluster = new InlineCluster({ ...header, script });
   cluster.runUntil(40_000_000);
   expect(cluster.scheduler.refused).toEqual([]);
