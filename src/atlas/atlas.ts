@@ -14,6 +14,8 @@ export interface Question {
   /** Every cell has so many runs, with the same seeds, from this one on. */
   readonly seed: number;
   readonly seeds: number;
+  /** The engine whose rules the runs follow. A saved atlas keeps its own. */
+  readonly engine: number;
 }
 
 /** One graph under one protocol. */
@@ -31,7 +33,7 @@ export interface Cell {
 }
 
 /** The run that a cell opens: the first that came to what most of them did. */
-export interface Example extends Place {
+export interface Example extends Place, Pick<Question, 'engine'> {
   readonly class: ClassName;
   readonly seed: number;
   /** From the poster. */
@@ -67,10 +69,10 @@ export function countOf(outcomes: string, letter: Letter): number {
   return outcomes.split(letter).length - 1;
 }
 
-export function exampleOf({ seed }: Question, cell: Cell): Example {
+export function exampleOf({ seed, engine }: Question, cell: Cell): Example {
   const { row, graph, outcomes } = cell;
   const { name, letter } = mainClass(cell);
-  return { row, graph, class: name, seed: seed + outcomes.indexOf(letter), file: `runs/${row}-${graph}.synod` };
+  return { row, graph, engine, class: name, seed: seed + outcomes.indexOf(letter), file: `runs/${row}-${graph}.synod` };
 }
 
 export function rowNamed(name: string): Row {

@@ -8,7 +8,10 @@ import { play, type StartCluster } from './trial.ts';
 /** @param app version of the program that writes it */
 export function exampleRun(example: Example, app: string, start: StartCluster): RunFile {
   const row = rowNamed(example.row);
-  const { header, commands, at, leader } = play({ row, graph: graphNamed(example.graph), seed: example.seed }, start);
+  const { header, commands, at, leader } = play(
+    { row, graph: graphNamed(example.graph), seed: example.seed, engine: example.engine },
+    start,
+  );
   // This time everything is checked.
   const cluster = start(header, true);
   for (const one of commands.filter((command) => command.at <= at)) {

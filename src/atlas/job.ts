@@ -6,7 +6,7 @@ import { exampleRun } from './example.ts';
 import { play, type StartCluster } from './trial.ts';
 
 /** The runs of one cell. */
-export interface AtlasPiece extends Place, Pick<Question, 'seed' | 'seeds'> {
+export interface AtlasPiece extends Place, Pick<Question, 'seed' | 'seeds' | 'engine'> {
   readonly type: 'atlas';
 }
 
@@ -15,13 +15,13 @@ export type AtlasNews =
   { readonly type: 'progress'; readonly runs: number } | { readonly type: 'cell'; readonly cell: Cell };
 
 export function* atlasJob(
-  { row, graph, seed: first, seeds }: AtlasPiece,
+  { row, graph, seed: first, seeds, engine }: AtlasPiece,
   start: StartCluster,
 ): Generator<AtlasNews, readonly Cell[]> {
   const after: number[] = [];
   let outcomes = '';
   for (let seed = first; seed < first + seeds; seed++) {
-    const tried = play({ row: rowNamed(row), graph: graphNamed(graph), seed }, start);
+    const tried = play({ row: rowNamed(row), graph: graphNamed(graph), seed, engine }, start);
     outcomes += classes.find(({ name }) => name === tried.class)!.letter;
     if (tried.after !== null) after.push(tried.after);
     yield { type: 'progress', runs: outcomes.length };
@@ -38,8 +38,8 @@ export class AtlasPlan {
   private readonly rest: AtlasPiece[];
 
   /** @param places the cells that are still missing */
-  constructor({ seed, seeds }: Question, places: readonly Place[]) {
-    this.rest = places.map((place) => ({ type: 'atlas', ...place, seed, seeds }));
+  constructor({ seed, seeds, engine }: Question, places: readonly Place[]) {
+    this.rest = places.map((place) => ({ type: 'atlas', ...place, seed, seeds, engine }));
   }
 
   next(): AtlasPiece | null {

@@ -7,7 +7,7 @@ import type { Command } from '../cluster/commands.ts';
 import { eventTypes } from '../cluster/events.ts';
 import { readEvent } from '../cluster/packed-events.ts';
 import type { EventLog } from '../cluster/event-log.ts';
-import { createHeader, type Run, type RunHeader } from '../cluster/run.ts';
+import { createHeader, ENGINE_VERSION, type Run, type RunHeader } from '../cluster/run.ts';
 import { completeNetwork } from '../network/settings.ts';
 import { protocolNamed } from '../protocols/kits.ts';
 import { Reader } from '../protocol/codec.ts';
@@ -33,6 +33,8 @@ export interface Trial {
   readonly row: Pick<Row, 'protocol' | 'config'>;
   readonly graph: Graph;
   readonly seed: number;
+  /** @default the engine of new runs */
+  readonly engine?: number;
   /** The network right before, from the time at which there is a leader on, and for how long, µs. @default healthy */
   readonly before?: { readonly graph: Graph; readonly lasts: number };
 }
@@ -68,8 +70,8 @@ const LOOKS = 8;
 /** Stream of the random numbers that say who takes which place in the graph. */
 const PLACES = 0xa71a5;
 
-export function play({ row, graph, seed, before }: Trial, start: StartCluster): Tried {
-  const header = headerOf(row, graph.servers, seed);
+export function play({ row, graph, seed, before, engine = ENGINE_VERSION }: Trial, start: StartCluster): Tried {
+  const header = { ...headerOf(row, graph.servers, seed), engine };
   const timeout = timeoutOf(header);
   const cluster = start(header, false);
   const watch = new Watch(cluster.scheduler.log);

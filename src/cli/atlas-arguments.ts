@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { graphNamed, type Question } from '../atlas/atlas.ts';
 import { allGraphs } from '../atlas/graphs.ts';
 import { allRows, rowsNamed } from '../atlas/rows.ts';
-import { seedSchema } from '../cluster/run.ts';
+import { ENGINE_VERSION, seedSchema } from '../cluster/run.ts';
 import { splitArguments, UsageError } from './argument-values.ts';
 import { named, numberOr, shardOf, threadsOf, type Shard } from './job-arguments.ts';
 
@@ -83,7 +83,13 @@ export function readAtlasArguments(args: readonly string[]): AtlasOptions | Atla
   const graphs = allGraphs.filter((graph) => wanted === null || wanted.includes(graph));
   return {
     type: 'atlas',
-    question: { rows: rows.map(({ name }) => name), graphs: graphs.map(({ name }) => name), seed, seeds },
+    question: {
+      rows: rows.map(({ name }) => name),
+      graphs: graphs.map(({ name }) => name),
+      seed,
+      seeds,
+      engine: ENGINE_VERSION,
+    },
     shard: shardOf(values.shard, 'cells', rows.length * graphs.length),
     out,
     threads: threadsOf(values.threads),

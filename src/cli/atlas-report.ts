@@ -2,10 +2,13 @@
 import * as z from 'zod';
 import { graphNamed, isAt, mainClass, placesOf, rowNamed, sorted, type Cell, type Question } from '../atlas/atlas.ts';
 import { classes } from '../atlas/classes.ts';
-import { ENGINE_VERSION, seedSchema } from '../cluster/run.ts';
+import { ENGINE_VERSION, EXACT_ENGINES, seedSchema } from '../cluster/run.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { UsageError } from './argument-values.ts';
 import type { Shard } from './job-arguments.ts';
+
+/** Earlier engines had no atlas. */
+const ENGINE_FIRST_ATLAS = 4;
 
 const name = z.string().max(100);
 const timeouts = z.number().min(0).nullable();
@@ -31,13 +34,13 @@ const summarySchema = z.object({
 export type AtlasSummary = z.output<typeof summarySchema>;
 
 export function atlasSummary(question: Question, cells: readonly Cell[], shard: Shard | null): AtlasSummary {
-  const { rows, graphs, seed, seeds } = question;
+  const { rows, graphs, seed, seeds, engine } = question;
   const places = placesOf(question);
   const asked = placesOf(question, shard ?? undefined);
   return {
     synod: 'atlas',
     app: manifest.version,
-    engine: ENGINE_VERSION,
+    engine,
     seed,
     seeds,
     rows: rows.map(rowNamed).map(({ name: row, title, protocol, config }) => ({ name: row, title, protocol, config })),
@@ -52,13 +55,13 @@ export function atlasSummary(question: Question, cells: readonly Cell[], shard: 
   };
 }
 
-export function questionOf({ rows, graphs, seed, seeds }: AtlasSummary): Question {
-  return { rows: rows.map((row) => row.name), graphs: graphs.map((graph) => graph.name), seed, seeds };
+export function questionOf({ rows, graphs, seed, seeds, engine }: AtlasSummary): Question {
+  return { rows: rows.map((row) => row.name), graphs: graphs.map((graph) => graph.name), seed, seeds, engine };
 }
 
 /**
  * Reads what `--json` has printed, or atlas.json.
- * @throws UsageError when it is something else, or of another version of the program
+ * @throws UsageError when it is something else, or of an engine that this program cannot play
  */
 export function readAtlas(text: string, file: string): AtlasSummary {
   let given: unknown;
@@ -71,7 +74,7 @@ export function readAtlas(text: string, file: string): AtlasSummary {
   if (!parsed.success)
     throw new UsageError(`${file} is not a result of synod atlas --json: ${z.prettifyError(parsed.error)}`);
   const { app, engine } = parsed.data;
-  if (app === manifest.version && engine === ENGINE_VERSION) return parsed.data;
+  if (engine >= ENGINE_FIRST_ATLAS && EXACT_ENGINES.includes(engine)) return parsed.data;
   throw new UsageError(
     `${file} was made by Synod ${app} with engine ${engine}; this is ${manifest.version} with engine ${ENGINE_VERSION}. Make it again`,
   );
@@ -91,7 +94,9 @@ export function mergedAtlas(parts: readonly Part[]): AtlasSummary {
   const question = questionOf(first!.summary);
   for (const { file, summary } of parts) {
     if (!isSame(questionOf(summary), question))
-      throw new UsageError(`--merge: ${file} is of another atlas than ${first!.file}: rows, graphs or seeds differ`);
+      throw new UsageError(
+        `--merge: ${file} is of another atlas than ${first!.file}: rows, graphs, seeds or engines differ`,
+      );
   }
   const cells = parts.flatMap(({ summary }) => summary.cells);
   const missing = placesOf(question).filter((place) => !cells.some(isAt(place)));
@@ -121,6 +126,11 @@ export function describeAtlas(summary: AtlasSummary, out: string | null): string
   const all = placesOf(questionOf(summary)).length;
   const runs = (cells.length * seeds).toLocaleString('en-US');
   const head = `${cells.length} cells${cells.length === all ? '' : ` of ${all}`}, ${runs} runs. What most runs of a graph came to:`;
+  if (summary.engine !== ENGINE_VERSION) {
+    lines.push(
+      `This atlas was begun with engine ${summary.engine} and keeps its rules; a new one uses engine ${ENGINE_VERSION}.`,
+    );
+  }
   return [head, ...lines, ...(out === null ? [] : [`The poster is in ${out}, with a run for each cell.`]), ''].join(
     '\n',
   );

@@ -32,12 +32,14 @@ const SAVE_MS = 10_000;
 const FILE = 'atlas.json';
 
 /** @returns the exit code */
-export async function atlas({ question, shard, out, threads, json }: AtlasOptions): Promise<number> {
+export async function atlas({ question: asked, shard, out, threads, json }: AtlasOptions): Promise<number> {
+  let question = asked;
   const places = placesOf(question, shard ?? undefined);
   const cells: Cell[] = [];
   if (out !== null) {
     await makeFolder(out);
     const before = await begun(out);
+    question = { ...asked, engine: before?.engine ?? asked.engine };
     if (before !== null && !isSame(questionOf(before), question)) {
       throw new UsageError(
         `--out: ${join(out, FILE)} is of another atlas: rows, graphs or seeds differ. Choose another folder`,

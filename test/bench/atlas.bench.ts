@@ -13,6 +13,7 @@ import { allRows } from '../../src/atlas/rows.ts';
 import { startInline } from '../../src/cli/atlas-host.ts';
 import { finish } from '../../src/host/replay.ts';
 import type { Row } from './row.ts';
+import { ENGINE_VERSION } from '../../src/protocol/engine.ts';
 
 /** One of so many cells is played in this thread: every row, and graphs of every kind. */
 const EVERY = 13;
@@ -23,6 +24,7 @@ function runsPerSecond(): number {
     graphs: allGraphs.map(({ name }) => name),
     seed: 1,
     seeds: 3,
+    engine: ENGINE_VERSION,
   };
   const places = placesOf(question, { index: 1, of: EVERY });
   const begin = process.cpuUsage();

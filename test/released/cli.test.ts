@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../build/setup/paths.mjs';
-import { fieldsOf, readFields, type Fields } from './fields.ts';
+import { changedFields, fieldsOf, readFields, type Fields } from './fields.ts';
 import { filesEnding, FILES, interruptedSynod, jsonLines, LIBRARY, synod } from './released.ts';
 
 const released = readFileSync(join(root, 'test', 'released', 'cli.txt'), 'utf8');
@@ -87,19 +87,7 @@ describe('fields of --json', () => {
   );
 
   it('are all there, with a type that they had', () => {
-    const wrong = [...readFields(released.slice(released.indexOf('== Fields of --json')))].flatMap(([line, fields]) => {
-      return [...fields].flatMap(([field, types]) => {
-        const now = found.get(line)?.get(field);
-        if (now === undefined) return [`${line}: ${field} is gone`];
-        const others = [...now].filter(
-          (type) => !types.has(type) && !(type.endsWith('number') && [...types].some((one) => one.endsWith('number'))),
-        );
-        return others.length === 0
-          ? []
-          : [`${line}: ${field} was ${[...types].join(' | ')} and can be ${others.join(' | ')}`];
-      });
-    });
-    expect(wrong).toEqual([]);
+    expect(changedFields(readFields(released.slice(released.indexOf('== Fields of --json'))), found)).toEqual([]);
   });
 });
 

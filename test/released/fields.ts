@@ -38,3 +38,18 @@ export function readFields(text: string): Fields {
   }
   return all;
 }
+
+/** The released fields that are gone, or that have a type which they did not have. */
+export function changedFields(released: Fields, found: Fields): string[] {
+  return [...released].flatMap(([line, fields]) =>
+    [...fields].flatMap(([field, types]) => {
+      const now = found.get(line)?.get(field);
+      if (now === undefined) return [`${line}: ${field} is gone`];
+      const wasNumber = [...types].some((type) => type.endsWith('number'));
+      const others = [...now].filter((type) => !types.has(type) && !(wasNumber && type.endsWith('number')));
+      return others.length === 0
+        ? []
+        : [`${line}: ${field} was ${[...types].join(' | ')} and can be ${others.join(' | ')}`];
+    }),
+  );
+}

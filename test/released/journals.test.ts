@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { parseSession } from '../../src/cluster/run-file/read-journal.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { replayTo } from '../../src/host/replay.ts';
-import { FILES, readJson } from './released.ts';
+import { ENGINE_4, FILES, readJson } from './released.ts';
 
 interface Wanted {
   readonly branches: readonly {
@@ -25,12 +25,25 @@ it.each(['journal-paxos-two-branches', 'journal-multipaxos-scripted'])('%s', (na
   expect(
     session.branches.map(({ id, name: called, parent, end }) => ({ id, name: called, parent, seq: end.seq })),
   ).toEqual(branches.map(({ id, name: called, parent, seq }) => ({ id, name: called, parent, seq })));
-  for (const { run, end, digest } of session.branches) {
+  expectExact(session);
+});
+
+it.each([
+  ['20261227T203154327Z-8863-42e4959a.journal', 2],
+  ['20261227T203640547Z-8863-d0cb841d.journal', 1],
+])('%s of engine 4', (file, branches) => {
+  const session = parseSession(readFileSync(join(ENGINE_4, 'data', 'sessions', file), 'utf8'), file);
+  expect([session.readOnly, session.branches.length]).toEqual(['', branches]);
+  expectExact(session);
+});
+
+function expectExact({ branches }: ReturnType<typeof parseSession>): void {
+  for (const { run, end, digest } of branches) {
     const cluster = new InlineCluster(run.header);
     const divergence = [...stepsOf(replayTo(cluster, run.journal, end))].at(-1);
     expect([divergence, cluster.scheduler.log.seq, cluster.digest]).toEqual([null, end.seq, digest]);
   }
-});
+}
 
 /** What a generator gives, and in the end what it returns. */
 function* stepsOf<T, R>(steps: Generator<T, R>): Generator<T | R> {

@@ -8,8 +8,15 @@ import { parseRunFile, runFileText } from '../../../src/cluster/run-file/run-fil
 import { InlineCluster } from '../../../src/host/inline.ts';
 import { finish, replayTo } from '../../../src/host/replay.ts';
 import { kits } from '../../../src/protocols/kits.ts';
+import { ENGINE_VERSION } from '../../../src/protocol/engine.ts';
 
-const question: Question = { rows: ['raft-basic', 'raft-checked'], graphs: ['1', '32', 'd4'], seed: 1, seeds: 3 };
+const question: Question = {
+  rows: ['raft-basic', 'raft-checked'],
+  graphs: ['1', '32', 'd4'],
+  seed: 1,
+  seeds: 3,
+  engine: ENGINE_VERSION,
+};
 const cell = (row: string, graph: string, outcomes: string): Cell => ({
   row,
   graph,

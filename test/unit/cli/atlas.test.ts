@@ -10,6 +10,7 @@ import { atlas, mergeAtlas } from '../../../src/cli/atlas.ts';
 import { startInline } from '../../../src/cli/atlas-host.ts';
 import { atlasSummary, describeAtlas, mergedAtlas, readAtlas } from '../../../src/cli/atlas-report.ts';
 import { finish } from '../../../src/host/replay.ts';
+import { ENGINE_VERSION } from '../../../src/protocol/engine.ts';
 
 /** Jobs are done in this thread: the built ones are not there. */
 vi.mock('../../../src/host/jobs/run-job.ts', () => ({
@@ -57,7 +58,13 @@ test('what it takes', () => {
       '2/3',
     ),
   ).toMatchObject({
-    question: { rows: ['multipaxos-classic', 'raft-checked'], graphs: ['7', 'd4'], seed: 5, seeds: 3 },
+    question: {
+      rows: ['multipaxos-classic', 'raft-checked'],
+      graphs: ['7', 'd4'],
+      seed: 5,
+      seeds: 3,
+      engine: ENGINE_VERSION,
+    },
     shard: { index: 2, of: 3 },
   });
   expect(read('--merge', 'a.json', 'b.json', '--out', 'all')).toMatchObject({
@@ -92,6 +99,7 @@ describe('parts', () => {
     graphs: ['14', '31', 'd4'],
     seed: 3,
     seeds: 2,
+    engine: ENGINE_VERSION,
   };
   const folder = mkdtempSync(join(tmpdir(), 'synod-atlas-'));
   afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,0 +1,61 @@
+/**
+ * What came to the command line with engine 4, against that release (engine-4/cli.txt and help.txt): `compare`, `export`
+ * and `atlas` take every flag, end with the same codes, and print every JSON field and CSV column.
+ */
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { changedFields, fieldsOf, readFields, type Fields } from './fields.ts';
+import { ENGINE_4, jsonLines, readJson, synod } from './released.ts';
+
+const released = readFileSync(join(ENGINE_4, 'cli.txt'), 'utf8');
+const help = readFileSync(join(ENGINE_4, 'help.txt'), 'utf8');
+const lines = [...released.matchAll(/^ +(\d+) {2}synod (.*?)(?: {3}→ (.*))?$/gm)].map(([, code, line, columns]) => ({
+  code: Number(code),
+  line,
+  columns,
+}));
+const flagsIn = (text: string) => [...new Set(text.match(/--[a-z][a-z0-9-]*/g))];
+
+let folder = '';
+beforeAll(() => cpSync(ENGINE_4, (folder = mkdtempSync(join(tmpdir(), 'synod-released-'))), { recursive: true }));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+it.each(['compare', 'export', 'atlas'])('%s has its flags, exit codes, fields and columns', async (command) => {
+  const own = lines.filter(({ line }) => line.startsWith(command));
+  const options = new RegExp(`^${command} .*?\\n\\n(.*?)\\n\\n`, 'ms').exec(help)![1].match(/^ {2}--\S+/gm)!;
+  expect(flagsIn(own.map(({ line }) => line).join(' '))).toEqual(expect.arrayContaining(flagsIn(options.join())));
+
+  const found: Fields = new Map();
+  for (const { code, line, columns } of own) {
+    const args = line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''));
+    const ended = await synod(args, { cwd: folder });
+    expect(ended.code, `synod ${line}\n${ended.errors}`).toBe(code);
+    if (code !== 0) continue;
+    for (const [, file] of line.matchAll(/--(?:out|svg) (\S+)/g))
+      expect(existsSync(join(folder, file)), line).toBe(true);
+    if (columns !== undefined) expect(ended.output.slice(0, columns.length), line).toBe(columns);
+    if (/--json|jsonl/.test(line)) for (const one of jsonLines(ended.output)) fieldsOf(command, one, found);
+  }
+  const fields = [...readFields(released.slice(released.indexOf('== Fields')))].filter(([name]) =>
+    name.startsWith(command),
+  );
+  expect(fields).not.toEqual([]);
+  expect(changedFields(new Map(fields), found)).toEqual([]);
+});
+
+it('--help names every flag', async () => {
+  expect(flagsIn((await synod(['--help'])).output)).toEqual(expect.arrayContaining(flagsIn(help)));
+});
+
+it('half an atlas is completed by the rules of its own engine', async () => {
+  cpSync(join(folder, 'atlas-shard-2.json'), join(folder, 'half', 'atlas.json'));
+  const line = 'atlas --protocols raft-basic,zab --graphs 32,d4 --seeds 2 --seed 3 --threads 1 --out half --json';
+  const { code, output, errors } = await synod(line.split(' '), { cwd: folder });
+  expect([code, errors]).toEqual([0, '']);
+  const cells = [1, 2].flatMap((shard) => readJson(join(ENGINE_4, `atlas-shard-${shard}.json`)).cells);
+  expect(JSON.parse(output)).toMatchObject({ engine: 4, complete: true, cells: expect.arrayContaining(cells) });
+  const runs = join(folder, 'half', 'runs');
+  expect(readdirSync(runs).map((file) => readJson(join(runs, file)).header.engine)).toEqual([4, 4, 4, 4]);
+});
