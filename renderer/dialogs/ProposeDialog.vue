@@ -2,7 +2,6 @@
 /** Asks a node to have a value chosen. */
 import { computed, onMounted, ref } from 'vue';
 import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '../../src/contract/index.ts';
-import { useBridge } from '../bridge.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { capital } from '../moment-text.ts';
@@ -12,7 +11,6 @@ const props = defineProps<{ node: NodeId }>();
 const emit = defineEmits<{ close: [] }>();
 
 const run = useRun();
-const bridge = useBridge();
 const asked = ref(String(props.node));
 const value = ref('');
 const field = ref<HTMLInputElement | null>(null);
@@ -31,8 +29,6 @@ async function propose(): Promise<void> {
     `Propose at ${nameOf(node)}`,
   );
   if (done === null) return;
-  // While the run is paused nobody would see it otherwise: carry out what is due now.
-  if (!run.playing) await run.answered('Propose', bridge.request('transport:step', { due: true }));
   emit('close');
 }
 

@@ -36,8 +36,8 @@ import { stableList } from '../stable.ts';
 import { beforeShown, writtenSoon } from '../written.ts';
 import { useUi } from './ui.ts';
 
-/** Commands that are a step of a node: in a pause, nothing is seen of them. */
-const FOR_NEXT_STEP: ReadonlySet<string> = new Set(['restart', 'propose', 'request']);
+/** Commands that take effect in a step of a node. A paused run makes that step at once, or nothing would show. */
+const NEED_A_STEP: ReadonlySet<string> = new Set(['restart', 'add', 'propose', 'request', 'configure', 'fire']);
 
 export const useRun = defineStore('run', () => {
   const ui = useUi();
@@ -228,9 +228,9 @@ export const useRun = defineStore('run', () => {
     const answer = await answered(what, bridge.request('session:command', argument));
     if (!answer.ok) return null;
     changes.value++;
-    if (holding.value) await answered(what, bridge.request('transport:step', { due: true }));
-    else if (!transport.value.playing && FOR_NEXT_STEP.has(argument.type))
-      ui.toast({ tone: 'done', title: 'That happens with the next step', detail: 'The run is paused.' });
+    if (holding.value || (!playing.value && NEED_A_STEP.has(argument.type))) {
+      await answered(what, bridge.request('transport:step', { due: true }));
+    }
     return answer.value;
   }
 

@@ -75,12 +75,14 @@ it('a selected slot does not take the promise for all slots from a server that h
   ).toMatchObject({ vote: '', what1: 'promised', rank1: '2.4' });
 });
 
-it('a restart in a pause says that it waits', async () => {
-  const { run, ui } = await at('two-leaders', 1);
+it('a restart in a pause shows at once, and no time passes', async () => {
+  const { run } = await at('two-leaders', 1);
   await run.setTransport({ playing: false });
+  const before = run.frameNow;
   await run.command({ type: 'crash', node: 2 });
   await run.command({ type: 'restart', node: 2 });
-  expect(ui.toasts.map(({ title }) => title)).toContain('That happens with the next step');
+  await expect.poll(() => run.world!.nodes.get(2)).toMatchObject({ up: true, incarnation: 2 });
+  expect(run.frameNow - before).toBeLessThanOrEqual(1);
 });
 
 it('hold ends with its run', async () => {
