@@ -173,6 +173,10 @@ export class ClusterService {
     return null;
   }
 
+  async advance(by: number): Promise<number> {
+    return (await this.#current()).advance(by);
+  }
+
   async inspect(node: NodeId): Promise<NodeInspection> {
     const session = await this.#current();
     session.mustHaveNode(node);

@@ -42,7 +42,6 @@ interface OpenComparison extends ComparisonBegin {
   readonly thread: ComparisonThread;
 }
 
-const TRANSPORT_AT_START: Transport = { playing: true, speed: 1 };
 const LOST: Problem = {
   title: 'The comparison has ended',
   detail: 'Its thread ended by itself. Start it again: the same seed gives the same runs.',
@@ -58,12 +57,12 @@ export class Comparisons {
   }
 
   /** The run of the window is paused meanwhile, and stays as it is. */
-  async begin({ title, about, starts }: ComparisonBegin): Promise<ComparisonInfo> {
+  async begin({ title, about, starts }: ComparisonBegin, paused = false): Promise<ComparisonInfo> {
     await this.#parts.service.setTransport({ playing: false }).catch(() => undefined);
     // Another may begin while this one waits: each closes the one before it.
     while (this.#open !== null) await this.close();
     const comparison = ++this.#count;
-    const transport = TRANSPORT_AT_START;
+    const transport: Transport = { playing: !paused, speed: 1 };
     const info: ComparisonInfo = {
       comparison,
       title,
@@ -93,7 +92,14 @@ export class Comparisons {
   }
 
   /** What a person put together in the window. @throws ProtocolError naming what cannot be. */
-  beginChosen({ clusters, nodes, clients, seed, network }: WindowOutput<'compare:new'>): Promise<ComparisonInfo> {
+  beginChosen({
+    clusters,
+    nodes,
+    clients,
+    seed,
+    network,
+    paused,
+  }: WindowOutput<'compare:new'>): Promise<ComparisonInfo> {
     const titles = titlesOf(clusters);
     const starts = clusters.map(({ protocol: name, config, mutant }, index): ComparedStart => {
       const protocol = protocolNamed(name);
@@ -107,7 +113,7 @@ export class Comparisons {
       });
       return { title: titles[index]!, header, expected: null };
     });
-    return this.begin({ title: '', about: '', starts });
+    return this.begin({ title: '', about: '', starts }, paused);
   }
 
   /** Those that come with Synod. */

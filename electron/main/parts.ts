@@ -39,6 +39,7 @@ export interface Cluster {
   command(command: Command): Promise<CommandPlace>;
   setTransport(change: Partial<Transport>): Promise<void>;
   step(due: boolean): Promise<void>;
+  advance(by: number): Promise<number>;
   inspect(node: NodeId): Promise<NodeInspection>;
   attach(): Promise<void>;
   acknowledge(frame: number): void;

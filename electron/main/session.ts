@@ -273,6 +273,12 @@ export class Session {
     this.transport = { ...this.transport, playing: false };
   }
 
+  async advance(by: number): Promise<number> {
+    this.mustGoOn();
+    await this.pause();
+    return this.cluster.advance(by);
+  }
+
   async pause(): Promise<void> {
     if (this.transport.playing) await this.setTransport({ ...this.transport, playing: false });
   }

@@ -67,6 +67,7 @@ export interface LiveRequests {
    * the last.
    */
   readonly step: { readonly argument: { readonly which: 'next' | 'due' | 'back' }; readonly answer: null };
+  readonly advance: { readonly argument: { readonly by: number }; readonly answer: number };
   /**
    * Shows all clusters as they were at a virtual time, µs; `null`: as they are now. The answer is `seeks` of the first
    * news of it.

@@ -51,6 +51,9 @@ const cluster = z
   .min(0)
   .max(COMPARED_MAX - 1);
 
+/** Virtual µs. At most a minute, since no other request is answered meanwhile. */
+export const advanceSchema = z.strictObject({ by: z.int().min(0).max(60_000_000) });
+
 export const compareRequests = {
   /** Begins a comparison. The run that was open before stays as it is, paused. */
   'compare:new': z.strictObject({
@@ -59,6 +62,8 @@ export const compareRequests = {
     clients: clientCountSchema.optional(),
     seed: seedSchema,
     network: z.record(z.string(), z.record(z.string(), z.unknown())).default({}),
+    /** The clusters wait at time 0. */
+    paused: z.boolean().default(false),
   }),
   /** Comparisons that come with Synod. */
   'compare:stories': z.undefined(),
@@ -79,6 +84,8 @@ export const compareRequests = {
    * it was before the last.
    */
   'compare:step': z.strictObject({ which: z.enum(['next', 'due', 'back']) }),
+  /** `transport:advance` for all clusters. */
+  'compare:advance': advanceSchema,
   /** Shows all clusters as they were at a virtual time, µs; `null`: as they are now. */
   'compare:seek': z.strictObject({ at: z.int().min(0).nullable() }),
   /** Takes back the last command, in all clusters; `redo`: returns to where they were before that. */
@@ -108,6 +115,8 @@ export interface CompareResults {
   'compare:command': Followed;
   'compare:transport': null;
   'compare:step': null;
+  /** The virtual time reached, µs. */
+  'compare:advance': number;
   /** `seeks` of the first news that show this moment. */
   'compare:seek': number;
   /** The command that it was about; `null`: there was none. */

@@ -17,7 +17,7 @@ import { exportFormats } from './exports.ts';
 import { protocols } from '../protocols/kits.ts';
 import { SPEED_MAX, SPEED_MIN, type Frame, type SessionInfo } from '../cluster/frames.ts';
 import type { Branch, Comparison, Deeds, Moment, RecentRun, TaskNews, TimelineNews } from '../cluster/timeline.ts';
-import { compareMessages, compareRequests, type CompareResults } from './compare.ts';
+import { advanceSchema, compareMessages, compareRequests, type CompareResults } from './compare.ts';
 import { futureRequests, type Decision, type Delay, type Disaster, type FutureAnswer } from './futures.ts';
 import { labNewsShape, labRequests, type LabNews } from './lab.ts';
 
@@ -95,6 +95,8 @@ export const windowRequests = {
    * all that is due at this very moment: virtual time does not move.
    */
   'transport:step': z.strictObject({ due: z.literal(true) }).optional(),
+  /** Pauses, then lets exactly so much virtual time pass, as fast as possible. It stops early at a violation. */
+  'transport:advance': advanceSchema,
   'node:inspect': z.strictObject({ node }),
   /**
    * The run after its first `seq` events, with up to `before` of the latest events and `after` of those that follow. It
@@ -207,6 +209,8 @@ export interface WindowResults extends CompareResults {
   'session:command': CommandPlace;
   'transport:set': null;
   'transport:step': null;
+  /** The virtual time reached, µs. */
+  'transport:advance': number;
   'node:inspect': NodeInspection;
   'history:seek': Moment;
   'history:overview': Overview;

@@ -137,6 +137,8 @@ export class LiveComparison {
         this.setTransport({ ...this.transport, playing: false });
         this.step(argument.which);
         return null;
+      case 'advance':
+        return this.advance(argument.by);
       case 'seek':
         this.seek(argument.at);
         return ++this.seeks;
@@ -222,6 +224,16 @@ export class LiveComparison {
     if (past !== null) return this.seek(Math.min(next, live.commandAfter(past.now)));
     if (next === Infinity || (which === 'due' && shown.next > shown.now)) return;
     this.runUntil(next);
+  }
+
+  /** Pauses, then lets `by` µs pass in the live clusters, or less if a check fails. Returns the time reached. */
+  private advance(by: number): number {
+    this.past = null;
+    this.setTransport({ ...this.transport, playing: false });
+    const until = this.now + by;
+    const { violations } = this;
+    while (this.now < until && this.violations === violations) this.runUntil(Math.min(until, this.now + STRIDE_US));
+    return this.now;
   }
 
   /** Shows a moment of the past, paused. Left again, the clusters play if they did before. */

@@ -190,20 +190,25 @@ export class RouterServer {
         this.dirty = true;
         return { ...this.status(), divergence };
       }
-      case 'runUntil': {
-        this.setTransport({ ...this.transport, playing: false });
-        for (
-          let w = this.scheduler.plan(request.until, false);
-          w !== null;
-          w = this.scheduler.plan(request.until, false)
-        ) {
-          await this.runWindow(w);
-          await this.sendFrame();
-        }
-        this.dirty = true;
+      case 'runUntil':
+        await this.runUntil(request.until, Infinity);
         return this.status();
-      }
+      case 'advance':
+        await this.runUntil(this.scheduler.now + request.by, this.scheduler.violations.length);
+        return this.scheduler.now;
     }
+  }
+
+  /** Pauses, then runs up to a virtual time, µs, or until there are more violations than `violationsMax`. */
+  private async runUntil(until: number, violationsMax: number): Promise<void> {
+    this.setTransport({ ...this.transport, playing: false });
+    while (this.scheduler.violations.length <= violationsMax) {
+      const window = this.scheduler.plan(until, false);
+      if (window === null) break;
+      await this.runWindow(window);
+      await this.sendFrame();
+    }
+    this.dirty = true;
   }
 
   /** @returns why the run does not replay; `null` when it came to its end exactly. */

@@ -149,6 +149,11 @@ export class ThreadCluster {
     return this.ask({ type: 'step', due });
   }
 
+  /** Lets `by` µs of virtual time pass, or less if a check fails. Returns the time reached. */
+  advance(by: number): Promise<number> {
+    return this.ask({ type: 'advance', by });
+  }
+
   /** Memory and disk of a node; of one that is down, its disk. */
   async inspect(node: NodeId): Promise<NodeInspection> {
     for (;;) {
