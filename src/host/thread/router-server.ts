@@ -6,7 +6,7 @@ import type { MessagePort } from 'node:worker_threads';
 import type { NodeOutput } from '../../cluster/batch.ts';
 import { CommandBug, CommandError } from '../../cluster/command-error.ts';
 import type { JournalEntry } from '../../cluster/commands.ts';
-import type { Transport } from '../../cluster/frames.ts';
+import { FRAME_EVENTS_MAX, type Transport } from '../../cluster/frames.ts';
 import { replayWindows, stepsTo } from '../../cluster/replay.ts';
 import type { NodeInspection, Place } from '../../cluster/run.ts';
 import type { HostOperation } from '../../cluster/node-state.ts';
@@ -191,21 +191,29 @@ export class RouterServer {
         return { ...this.status(), divergence };
       }
       case 'runUntil':
-        await this.runUntil(request.until, Infinity);
+        await this.runUntil(request.until);
         return this.status();
       case 'advance':
-        await this.runUntil(this.scheduler.now + request.by, this.scheduler.violations.length);
+        await this.runUntil(this.scheduler.now + request.by, {
+          violationsMax: this.scheduler.violations.length,
+          // A paused window draws every frame in full, so it gets as few as will hold all events.
+          eventsPerFrame: FRAME_EVENTS_MAX / 2,
+        });
         return this.scheduler.now;
     }
   }
 
   /** Pauses, then runs up to a virtual time, µs, or until there are more violations than `violationsMax`. */
-  private async runUntil(until: number, violationsMax: number): Promise<void> {
+  private async runUntil(until: number, { violationsMax = Infinity, eventsPerFrame = 0 } = {}): Promise<void> {
     this.setTransport({ ...this.transport, playing: false });
+    const { log } = this.scheduler;
+    let framed = log.seq;
     while (this.scheduler.violations.length <= violationsMax) {
       const window = this.scheduler.plan(until, false);
       if (window === null) break;
       await this.runWindow(window);
+      if (log.seq - framed < eventsPerFrame) continue;
+      framed = log.seq;
       await this.sendFrame();
     }
     this.dirty = true;
