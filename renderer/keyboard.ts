@@ -7,12 +7,14 @@
 import { onMounted, onUnmounted } from 'vue';
 import { actions, useActions, type Action } from './actions.ts';
 import { belongsToFocus, isTakingKeys, matches } from './keys.ts';
+import { useNotes } from './stores/notes.ts';
 import { useUi } from './stores/ui.ts';
 
 /** Listens while the component that calls this is mounted. */
 export function useKeyboard(): void {
   const { bind, perform } = useActions();
   const ui = useUi();
+  const notes = useNotes();
   /** The focus was last moved with Tab, not with the pointer. */
   let tabbed = false;
 
@@ -25,7 +27,7 @@ export function useKeyboard(): void {
     // Escape first closes whatever is open.
     if (ui.covered || tabbed || event.key === 'Escape' || event.isComposing || isTakingKeys(event)) return;
     const action = actionOf(event);
-    if (action === undefined) return;
+    if (action === undefined || notes.takesKey(event)) return;
     // Live already, End is for the list that was clicked.
     if (event.key === 'End' && bind(action.id).blocked !== null) return;
     event.stopPropagation();

@@ -17,7 +17,7 @@ import { spreadsOf, type SeedResult } from '../../src/compare/spread.ts';
 import { completeNetwork } from '../../src/network/settings.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { provenOf } from '../../src/protocols/proofs.ts';
-import { comparisonText } from '../../src/scenario/comparison-text.ts';
+import { comparisonText, savedInPart } from '../../src/scenario/comparison-text.ts';
 import { parseComparison, titlesOf } from '../../src/scenario/comparison.ts';
 import type { ClusterService } from './cluster-service.ts';
 import type { ComparisonThread, ThreadListener } from './comparison-thread.ts';
@@ -183,15 +183,12 @@ export class Comparisons {
     });
   }
 
-  /** The comparison as a scenario, with all that was done to it so far. */
-  async text(): Promise<string> {
+  /** The comparison as a scenario, with the commands that all clusters got, and the clusters that got others too. */
+  async scenario(): Promise<{ readonly text: string; readonly partial: readonly string[] }> {
     const { title, starts, thread } = this.#here;
     const runs = await thread.ask('runs', null);
-    return comparisonText(
-      title === '' ? 'Comparison' : title,
-      starts.map(({ title: own }, i) => ({ title: own, run: runs[i]!.run })),
-      runs[0]!.end.at,
-    );
+    const compared = starts.map(({ title: own }, i) => ({ title: own, run: runs[i]!.run }));
+    return { text: comparisonText(title || 'Comparison', compared, runs[0]!.end.at), partial: savedInPart(compared) };
   }
 
   async close(): Promise<null> {

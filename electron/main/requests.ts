@@ -126,8 +126,11 @@ export function requestHandlers({
     'compare:acknowledge': ({ frames }) => comparisons.acknowledge(frames),
     'compare:alone': ({ cluster }) => comparisons.alone(cluster),
     'compare:repeat': () => comparisons.repeat(),
-    'compare:save': async () =>
-      files.saveScenarioText(comparisons.state?.title || 'comparison', await comparisons.text()),
+    'compare:save': async () => {
+      const { text, partial } = await comparisons.scenario();
+      const file = await files.saveScenarioText(comparisons.state?.title || 'comparison', text);
+      return file === null ? null : { file, partial };
+    },
     'compare:export': ({ kind, text }) => files.saveTable(comparisons.state?.title || 'comparison', kind, text),
     'compare:close': () => comparisons.close(),
     'frame:acknowledge': ({ run, frame }) => service.acknowledge(run, frame),

@@ -18,6 +18,7 @@ import {
   type World,
 } from '../../src/contract/index.ts';
 import MenuButton from '../components/MenuButton.vue';
+import UiDialog from '../components/UiDialog.vue';
 import UiTip from '../components/UiTip.vue';
 import { sentence } from '../moment-text.ts';
 import WordMark from '../panels/bar/WordMark.vue';
@@ -43,6 +44,12 @@ const panes = shallowRef<readonly Pane[]>([]);
 const table = useTemplateRef<{ readonly shown: readonly Compared[] }>('table');
 /** The table shows what came of other seeds. */
 const spread = ref(false);
+const confirmsClose = ref(false);
+
+function close(): void {
+  if (comparison.unsaved) confirmsClose.value = true;
+  else void comparison.close();
+}
 
 function bind(index: number, pane: unknown): void {
   if (pane === null || panes.value[index] === pane) return;
@@ -136,7 +143,7 @@ function save(kind: 'csv' | 'svg'): void {
         <DropdownMenuItem class="menu-item" @select="save('svg')">Table as a picture…</DropdownMenuItem>
       </MenuButton>
       <UiTip text="Ends the comparison and returns to the run that was open before.">
-        <button type="button" class="button ghost" @click="comparison.close()"><X aria-hidden="true" />Close</button>
+        <button type="button" class="button ghost" @click="close"><X aria-hidden="true" />Close</button>
       </UiTip>
     </header>
 
@@ -211,6 +218,19 @@ function save(kind: 'csv' | 'svg'): void {
     </div>
 
     <CompareTime />
+
+    <UiDialog
+      v-if="confirmsClose"
+      title="Close the comparison?"
+      description="Some of your commands are not saved. A comparison is not kept under Recent runs."
+      width="420px"
+      @close="confirmsClose = false"
+    >
+      <template #buttons>
+        <button type="button" class="button" @click="confirmsClose = false">Cancel</button>
+        <button type="button" class="button danger" @click="comparison.close()">Close without saving</button>
+      </template>
+    </UiDialog>
   </main>
 </template>
 

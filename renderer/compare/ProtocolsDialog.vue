@@ -30,7 +30,8 @@ const comparison = useComparison();
 
 /** Those that serve clients are most alike: they come first. */
 const first = protocols.filter(({ clients }) => clients > 0).slice(0, COMPARED_MAX - 1);
-const chosen = ref<readonly ClusterChoice[]>(
+// Shallow, because a reactive proxy cannot be sent to the main process.
+const chosen = shallowRef<readonly ClusterChoice[]>(
   (first.length < COMPARED_MIN ? protocols.slice(0, COMPARED_MIN) : first).map(({ name }) => plain(name)),
 );
 const nodes = ref(5);

@@ -22,6 +22,8 @@ export function useCompareKeys(): void {
     ['Mod+Z', () => comparison.undo()],
     ['Mod+Shift+Z', () => comparison.undo(true)],
     ['Mod+Y', () => comparison.undo(true)],
+    ['Mod+S', () => comparison.save()],
+    ['Mod+Shift+S', () => comparison.save()],
     ['F5', () => ui.present(!ui.presenting)],
     [
       'Mod+K',

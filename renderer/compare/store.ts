@@ -31,6 +31,8 @@ export const useComparison = defineStore('comparison', () => {
   const shown = ref(false);
   /** What is done to one cluster is done to all. */
   const together = ref(true);
+  /** A command was given that no saved file has. */
+  const unsaved = ref(false);
   /** What came of other seeds; `null`: nobody has asked. */
   const repeated = shallowRef<Repeated | null>(null);
   const repeating = ref(false);
@@ -73,6 +75,8 @@ export const useComparison = defineStore('comparison', () => {
     taken.clear();
     awaited = 0;
     news.value = repeated.value = aim.value = null;
+    together.value = true;
+    unsaved.value = false;
     shown.value = next !== null;
   }
 
@@ -181,6 +185,7 @@ export const useComparison = defineStore('comparison', () => {
 
   /** Says which of the others could not follow, and what became of a future. */
   function tell({ refused, fromPast }: Followed): void {
+    unsaved.value = true;
     if (fromPast)
       ui.toast({
         tone: 'done',
@@ -212,14 +217,20 @@ export const useComparison = defineStore('comparison', () => {
   }
 
   async function save(): Promise<void> {
-    saved(await run.answered('Save as a scenario', bridge.request('compare:save', undefined)));
+    const answer = await run.answered('Save as a scenario', bridge.request('compare:save', undefined));
+    if (!answer.ok || answer.value === null) return;
+    const { file, partial } = answer.value;
+    unsaved.value = partial.length > 0;
+    if (!unsaved.value) return ui.toast({ tone: 'done', title: 'Saved', detail: file });
+    ui.toast({
+      tone: 'warning',
+      title: 'Saved in part',
+      detail: `${file} has only the commands that every cluster got. To keep the rest, open ${partial.join(' and ')} alone and save the run.`,
+    });
   }
 
   async function exportTable(kind: 'csv' | 'svg', text: string): Promise<void> {
-    saved(await run.answered('Save table', bridge.request('compare:export', { kind, text })));
-  }
-
-  function saved(answer: { readonly ok: boolean; readonly value?: string | null }): void {
+    const answer = await run.answered('Save table', bridge.request('compare:export', { kind, text }));
     if (answer.ok && answer.value != null) ui.toast({ tone: 'done', title: 'Saved', detail: answer.value });
   }
 
@@ -235,6 +246,7 @@ export const useComparison = defineStore('comparison', () => {
     past,
     shown,
     together,
+    unsaved,
     repeated,
     repeating,
     look,

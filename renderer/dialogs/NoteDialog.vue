@@ -19,8 +19,7 @@ const wrong = computed(() => (given.value.length === 1 ? 'A question has at leas
 
 async function save(): Promise<void> {
   if (text.value.trim() === '' || wrong.value !== '') return;
-  await notes.save(text.value.trim(), given.value);
-  emit('close');
+  if (await notes.save(text.value.trim(), given.value)) emit('close');
 }
 
 async function remove(): Promise<void> {

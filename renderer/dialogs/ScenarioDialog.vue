@@ -50,8 +50,8 @@ const offers = computed(() => {
 
 async function save(): Promise<void> {
   if (title.value.trim() === '') return;
-  emit('close');
-  await files.saveScenario({ title: title.value.trim(), about: about.value.trim(), expect: [...wanted.value] });
+  const written = { title: title.value.trim(), about: about.value.trim(), expect: [...wanted.value] };
+  if (await files.saveScenario(written)) emit('close');
 }
 </script>
 

@@ -25,11 +25,9 @@ useCovering('note', useTemplateRef<HTMLElement>('card'), [raised, () => ui.prese
 
 /** Before digits select nodes, and before Space plays. */
 function press(event: KeyboardEvent): void {
-  if (!notes.isAsking || isTakingKeys(event) || event.ctrlKey || event.metaKey || event.altKey) return;
-  const answer = Number(event.key) - 1;
+  if (!notes.takesKey(event) || isTakingKeys(event)) return;
   if (event.key === ' ') notes.playOn();
-  else if (notes.shown?.answers?.[answer] !== undefined) notes.vote(answer);
-  else return;
+  else notes.vote(Number(event.key) - 1);
   event.preventDefault();
   event.stopImmediatePropagation();
 }

@@ -67,10 +67,11 @@ export const useFiles = defineStore('files', () => {
     ui.toast({ tone: 'done', title: 'Saved', detail: answer.value });
   }
 
-  async function saveScenario(written: WindowArgument<'run:save-scenario'>): Promise<void> {
+  async function saveScenario(written: WindowArgument<'run:save-scenario'>): Promise<boolean> {
     const answer = await run.answered('Save as a scenario', bridge.request('run:save-scenario', written));
-    if (answer.ok && answer.value !== null)
-      ui.toast({ tone: 'done', title: 'Saved as a scenario', detail: answer.value });
+    if (!answer.ok || answer.value === null) return false;
+    ui.toast({ tone: 'done', title: 'Saved as a scenario', detail: answer.value });
+    return true;
   }
 
   async function exportRun(wanted: WindowArgument<'run:export'>): Promise<void> {

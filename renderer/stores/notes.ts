@@ -45,7 +45,8 @@ export const useNotes = defineStore('notes', () => {
 
   function write(): void {
     const seq = history.position;
-    draft.value = { at: run.past?.at ?? Math.round(run.now()), seq, of: null };
+    // A replay can halt between two microseconds.
+    draft.value = { at: Math.floor(run.now()), seq, of: null };
     ui.open({ name: 'note' });
   }
 
@@ -54,15 +55,18 @@ export const useNotes = defineStore('notes', () => {
     ui.open({ name: 'note' });
   }
 
-  async function save(text: string, answers: readonly string[]): Promise<void> {
-    if (draft.value === null) return;
+  /** Returns whether the note was saved. */
+  async function save(text: string, answers: readonly string[]): Promise<boolean> {
+    if (draft.value === null) return false;
     const { at, seq, of } = draft.value;
     const note: RunNote = { at, seq, text, ...(answers.length >= 2 && { answers: [...answers] }) };
     const isRead = of !== null && shown.value === of;
     await keep([...list.value.filter((one) => one !== of), note]);
     // What is written at the moment that everybody looks at is for them.
     const isNow = of === null && !run.playing && history.position === seq;
-    if ((isRead || isNow) && list.value.includes(note)) show(note);
+    const isSaved = list.value.includes(note);
+    if ((isRead || isNow) && isSaved) show(note);
+    return isSaved;
   }
 
   async function remove(note: RunNote): Promise<void> {
@@ -73,7 +77,7 @@ export const useNotes = defineStore('notes', () => {
     const session = run.session;
     if (session === null) return;
     const notes = [...next].sort((a, b) => a.at - b.at);
-    const answer = await run.answered('Keep the note', bridge.request('notes:set', { run: session.run, notes }));
+    const answer = await run.answered('Saving the note', bridge.request('notes:set', { run: session.run, notes }));
     if (!answer.ok) return;
     list.value = notes;
     run.changes++;
@@ -90,6 +94,12 @@ export const useNotes = defineStore('notes', () => {
 
   function vote(answer: number): void {
     votes.value = votes.value.map((count, i) => (i === answer ? count + 1 : count));
+  }
+
+  /** While a question is open, Space and the digits of its answers belong to it, and to no other action. */
+  function takesKey({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+    if (!isAsking.value || ui.covered || ctrlKey || metaKey || altKey) return false;
+    return key === ' ' || shown.value?.answers?.[Number(key) - 1] !== undefined;
   }
 
   /** What the room has said stays in sight while the run answers. */
@@ -184,6 +194,7 @@ export const useNotes = defineStore('notes', () => {
     remove,
     show,
     vote,
+    takesKey,
     playOn,
   };
 });

@@ -177,9 +177,9 @@ export const useUi = defineStore('ui', () => {
     toasts.value = toasts.value.filter(isPassing);
   }
 
-  /** Another run is shown. */
+  /** Another run is shown: verdicts and refusals were about the previous one. */
   function dismissVerdicts(): void {
-    toasts.value = toasts.value.filter(({ aboutRun }) => aboutRun !== true);
+    toasts.value = toasts.value.filter(({ aboutRun, tone }) => aboutRun !== true && tone !== 'refused');
   }
 
   watch(covered, dismissVerdicts);

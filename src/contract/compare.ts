@@ -125,8 +125,9 @@ export interface CompareResults {
   'compare:acknowledge': null;
   'compare:alone': SessionInfo;
   'compare:repeat': Repeated;
-  /** The name of the file; `null`: the person thought better of it. */
-  'compare:save': string | null;
+  /** `partial`: titles of the clusters with commands that the file lacks. `null`: the dialog was cancelled. */
+  'compare:save': { readonly file: string; readonly partial: readonly string[] } | null;
+  /** The name of the file; `null`: the dialog was cancelled. */
   'compare:export': string | null;
   'compare:close': null;
 }

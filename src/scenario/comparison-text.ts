@@ -8,20 +8,35 @@ import type { Run } from '../cluster/run.ts';
 import { protocolNamed } from '../protocols/kits.ts';
 import { toScenario } from './to-scenario.ts';
 import type { Plain } from './units.ts';
+import { sameJson } from '../protocol/json.ts';
 
 interface ComparedRun {
   readonly title: string;
   readonly run: Run;
 }
 
-/** @param until when the scenario is over, virtual time in µs */
-export function comparisonText(title: string, compared: readonly ComparedRun[], until: number): string {
+/** The commands that every cluster got, as the journal of one of them has them. */
+function sharedBy(compared: readonly ComparedRun[]) {
   // What is proposed to a server directly is understood by every protocol.
   const reference = compared.find(({ run }) => protocolNamed(run.header.protocol).propose !== null) ?? compared[0]!;
   const others = compared.filter((one) => one !== reference).map(({ run }) => run.journal);
   const journal = reference.run.journal.filter((entry) =>
     others.every((other) => other.some((one) => isSame(entry, one))),
   );
+  return { reference, journal };
+}
+
+/** The titles of the clusters that got a command which the scenario leaves out. */
+export function savedInPart(compared: readonly ComparedRun[]): string[] {
+  const { journal } = sharedBy(compared);
+  return compared
+    .filter(({ run }) => run.journal.filter(({ refused }) => refused === undefined).length !== journal.length)
+    .map(({ title }) => title);
+}
+
+/** @param until when the scenario is over, virtual time in µs */
+export function comparisonText(title: string, compared: readonly ComparedRun[], until: number): string {
+  const { reference, journal } = sharedBy(compared);
   const texts = compared.map(
     ({ run }) => parseDocument(toScenario({ ...run, journal: [] }, { title })).toJS() as Plain,
   );
@@ -49,5 +64,7 @@ function ownOf({ title }: ComparedRun, { protocol, mutant, config }: Plain): Pla
 /** Whether it is the same deed: a proposal to one is a client's request to another. */
 function isSame(a: JournalEntry, b: JournalEntry): boolean {
   const kind = ({ command: { type } }: JournalEntry): string => (type === 'propose' ? 'request' : type);
-  return a.at === b.at && kind(a) === kind(b) && a.refused === undefined && b.refused === undefined;
+  if (a.at !== b.at || kind(a) !== kind(b) || a.refused !== undefined || b.refused !== undefined) return false;
+  // Requests and partitions are translated for each cluster.
+  return kind(a) === 'request' || kind(a) === 'partition' || sameJson(a.command, b.command);
 }
