@@ -1,7 +1,9 @@
 /** Automated accessibility checks on every view and dialog, in both themes, at the least and at the usual size. */
 import { expectAccessible } from './accessible.ts';
 import { onLink } from './hand.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 const SIZES = [
   { width: 1024, height: 700 },
@@ -9,136 +11,139 @@ const SIZES = [
 ] as const;
 const THEMES = ['Light', 'Dark'] as const;
 
-for (const size of SIZES) {
-  for (const theme of THEMES) {
-    test(`nothing to complain of in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
-      person,
-    }) => {
-      const { page } = person;
-      await scene(person, size, theme);
+const LOOKS = SIZES.flatMap((size) => THEMES.map((theme) => ({ size, theme })));
 
-      for (const tab of ['Story', 'Chosen', 'Ballots', 'Node', 'Checks'] as const) {
-        await person.show(tab);
-        await expectAccessible(person, `the panel ${tab}, a parted network, a crashed node`);
-      }
-      if (await person.openSettings()) {
-        await expect(page.getByRole('slider', { name: 'Loss' })).toBeVisible();
-        await expectAccessible(person, 'the settings');
-        await page.getByRole('button', { name: 'Settings', exact: true }).click();
-      }
+for (const { size, theme } of sample(LOOKS, 2)) {
+  test(`nothing to complain of in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+    person,
+  }) => {
+    const { page } = person;
+    await scene(person, size, theme);
 
-      await person.filterLog('/(/');
-      await expectAccessible(person, 'a wrong filter');
-      await person.filterLog('');
+    for (const tab of ['Story', 'Chosen', 'Ballots', 'Node', 'Checks'] as const) {
+      await person.show(tab);
+      await expectAccessible(person, `the panel ${tab}, a parted network, a crashed node`);
+    }
+    if (await person.openSettings()) {
+      await expect(page.getByRole('slider', { name: 'Loss' })).toBeVisible();
+      await expectAccessible(person, 'the settings');
+      await page.getByRole('button', { name: 'Settings', exact: true }).click();
+    }
 
-      await person.app.node(1).locator('.disc').click({ button: 'right' });
-      await cleanPopup(person, 'the menu of a node');
+    await person.filterLog('/(/');
+    await expectAccessible(person, 'a wrong filter');
+    await person.filterLog('');
+
+    await person.app.node(1).locator('.disc').click({ button: 'right' });
+    await cleanPopup(person, 'the menu of a node');
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Theme' }).click();
+    await cleanPopup(person, 'the menu of themes');
+    await page.keyboard.press('Escape');
+    await page.getByRole('combobox', { name: 'Speed' }).click();
+    await cleanPopup(person, 'the list of speeds');
+    await page.keyboard.press('Escape');
+
+    for (const [action, title] of [
+      ['new-run', 'New run'],
+      ['show-shortcuts', 'Keyboard shortcuts'],
+      ['about', 'Synod'],
+    ] as const) {
+      await person.menu(action);
+      await expect(page.getByRole('dialog', { name: title })).toBeVisible();
+      await expectAccessible(person, `the dialog ${title}`);
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: 'Theme' }).click();
-      await cleanPopup(person, 'the menu of themes');
-      await page.keyboard.press('Escape');
-      await page.getByRole('combobox', { name: 'Speed' }).click();
-      await cleanPopup(person, 'the list of speeds');
-      await page.keyboard.press('Escape');
-
-      for (const [action, title] of [
-        ['new-run', 'New run'],
-        ['show-shortcuts', 'Keyboard shortcuts'],
-        ['about', 'Synod'],
-      ] as const) {
-        await person.menu(action);
-        await expect(page.getByRole('dialog', { name: title })).toBeVisible();
-        await expectAccessible(person, `the dialog ${title}`);
-        await page.keyboard.press('Escape');
-        await expect(page.getByRole('dialog')).toHaveCount(0);
-      }
-      await person.choose(1, /^Propose/);
-      await expectAccessible(person, 'the dialog Propose a value');
-      await page.keyboard.press('Escape');
-      await lab(person);
-    });
-
-    test(`nothing to complain of among the faults in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
-      person,
-    }) => {
-      const { page } = person;
-      await scene(person, size, theme);
-      await faults(person);
-      await expectAccessible(person, 'cuts, a frozen node, slow clocks, held packets');
-
-      await page.getByRole('button', { name: /^Clock, disk and timers/ }).click();
-      await expectAccessible(person, 'the faults of a node');
-      await page.getByRole('button', { name: /^Clock, disk and timers/ }).click();
-      const wasClosed = await person.openSettings();
-      await page.getByRole('button', { name: /^More faults/ }).click();
-      await page.locator('[data-fault="latency"]').getByText('Trace', { exact: true }).first().click();
-      await expectAccessible(person, 'all faults of the network');
-      if (wasClosed) {
-        await page.getByRole('button', { name: 'Settings', exact: true }).click();
-        await expect(page.getByRole('slider', { name: 'Loss' })).toHaveCount(0);
-      }
-
-      await person.stageIsStill();
-      await menuOfLink(person, 1, 3);
-      await cleanPopup(person, 'the menu of a link');
-      await page.getByRole('menuitem', { name: /^Loss, latency/ }).click();
-      await expect(page.getByRole('dialog', { name: /^Link n\d/ })).toBeVisible();
-      await expectAccessible(person, 'the particulars of a link');
-      await page.keyboard.press('Escape');
-
-      await person.clickWithin(1, 'Packets in flight', /^prepare · n1 → n2/);
-      await expect(page.getByRole('menu', { name: 'Packet' })).toBeVisible();
-      await cleanPopup(person, 'the menu of a packet');
-      await page.keyboard.press('Escape');
-
-      await person.app.node(1).focus();
-      await page.keyboard.press('m');
-      await expect(page.getByRole('grid')).toBeVisible();
-      await expectAccessible(person, 'the table of links');
-      await page.keyboard.press('Escape');
-      await person.app.node(1).focus();
-      await page.keyboard.press('k');
-      await expectAccessible(person, 'the knife');
-      await page.keyboard.press('Escape');
-    });
-
-    test(`nothing to complain of in a replicated log in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
-      person,
-    }) => {
-      const { page } = person;
-      await person.begin({ protocol: 'multipaxos', seed: 41 });
-      await dress(person, size, theme);
-      await expect(page.locator('button[data-node]:has(.leader)')).toBeVisible();
-      await person.pause();
-      for (const tab of ['Log', 'Slots', 'Database', 'History'] as const) {
-        await page.getByRole('tab', { name: tab, exact: true }).click();
-        await expectAccessible(person, `the stage with servers and clients, and ${tab} below it`);
-      }
-      await page.getByRole('button', { name: 'Legend' }).click();
-      await expect(page.getByRole('list', { name: 'Kinds of packets' })).toBeInViewport({ ratio: 1 });
-      await expectAccessible(person, 'the card of packets');
-      await page.getByRole('button', { name: 'Legend' }).click();
-
-      await person.app.node(1).focus();
-      await page.keyboard.press('m');
-      await expect(page.getByRole('gridcell', { name: /^n1 to c1/ })).toBeVisible();
-      await expectAccessible(person, 'the table of links, clients among them');
-      await page.keyboard.press('Escape');
-      await person.menu('new-run');
-      await expect(page.getByRole('dialog', { name: 'New run' })).toBeVisible();
-      await expectAccessible(person, 'the dialog New run with a database');
-      await page.keyboard.press('Escape');
-    });
-  }
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+    }
+    await person.choose(1, /^Propose/);
+    await expectAccessible(person, 'the dialog Propose a value');
+    await page.keyboard.press('Escape');
+    await lab(person);
+  });
 }
 
-for (const theme of THEMES) {
+for (const { size, theme } of sample(LOOKS, 1)) {
+  test(`nothing to complain of among the faults in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+    person,
+  }) => {
+    const { page } = person;
+    await scene(person, size, theme);
+    await faults(person);
+    await expectAccessible(person, 'cuts, a frozen node, slow clocks, held packets');
+
+    await page.getByRole('button', { name: /^Clock, disk and timers/ }).click();
+    await expectAccessible(person, 'the faults of a node');
+    await page.getByRole('button', { name: /^Clock, disk and timers/ }).click();
+    const wasClosed = await person.openSettings();
+    await page.getByRole('button', { name: /^More faults/ }).click();
+    await page.locator('[data-fault="latency"]').getByText('Trace', { exact: true }).first().click();
+    await expectAccessible(person, 'all faults of the network');
+    if (wasClosed) {
+      await page.getByRole('button', { name: 'Settings', exact: true }).click();
+      await expect(page.getByRole('slider', { name: 'Loss' })).toHaveCount(0);
+    }
+
+    await person.stageIsStill();
+    await menuOfLink(person, 1, 3);
+    await cleanPopup(person, 'the menu of a link');
+    await page.getByRole('menuitem', { name: /^Loss, latency/ }).click();
+    await expect(page.getByRole('dialog', { name: /^Link n\d/ })).toBeVisible();
+    await expectAccessible(person, 'the particulars of a link');
+    await page.keyboard.press('Escape');
+
+    await person.clickWithin(1, 'Packets in flight', /^prepare · n1 → n2/);
+    await expect(page.getByRole('menu', { name: 'Packet' })).toBeVisible();
+    await cleanPopup(person, 'the menu of a packet');
+    await page.keyboard.press('Escape');
+
+    await person.app.node(1).focus();
+    await page.keyboard.press('m');
+    await expect(page.getByRole('grid')).toBeVisible();
+    await expectAccessible(person, 'the table of links');
+    await page.keyboard.press('Escape');
+    await person.app.node(1).focus();
+    await page.keyboard.press('k');
+    await expectAccessible(person, 'the knife');
+    await page.keyboard.press('Escape');
+  });
+}
+
+for (const { size, theme } of sample(LOOKS, 3)) {
+  test(`nothing to complain of in a replicated log in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+    person,
+  }) => {
+    const { page } = person;
+    await person.begin({ protocol: 'multipaxos', seed: 41 });
+    await dress(person, size, theme);
+    await person.app.advance(15);
+    await expect(page.locator('button[data-node]:has(.leader)')).toBeVisible();
+    for (const tab of ['Log', 'Slots', 'Database', 'History'] as const) {
+      await page.getByRole('tab', { name: tab, exact: true }).click();
+      await expectAccessible(person, `the stage with servers and clients, and ${tab} below it`);
+    }
+    await page.getByRole('button', { name: 'Legend' }).click();
+    await expect(page.getByRole('list', { name: 'Kinds of packets' })).toBeInViewport({ ratio: 1 });
+    await expectAccessible(person, 'the card of packets');
+    await page.getByRole('button', { name: 'Legend' }).click();
+
+    await person.app.node(1).focus();
+    await page.keyboard.press('m');
+    await expect(page.getByRole('gridcell', { name: /^n1 to c1/ })).toBeVisible();
+    await expectAccessible(person, 'the table of links, clients among them');
+    await page.keyboard.press('Escape');
+    await person.menu('new-run');
+    await expect(page.getByRole('dialog', { name: 'New run' })).toBeVisible();
+    await expectAccessible(person, 'the dialog New run with a database');
+    await page.keyboard.press('Escape');
+  });
+}
+
+for (const theme of sample(THEMES, 0)) {
   test(`nothing to complain of when a check is violated in the ${theme.toLowerCase()} theme`, async ({ person }) => {
     const { app, page } = person;
-    await person.begin({ nodes: 4, seed: 2 });
+    await app.openStory('quorums-that-miss');
     await dress(person, SIZES[0], theme);
-    await app.request('library:open', { name: 'quorums-that-miss' });
-    await app.request('transport:set', { playing: true, speed: 16 });
+    await person.app.advance(30);
     const alert = page.getByRole('alert', { name: 'Agreement is violated' });
     await alert.getByRole('button', { name: 'Open Checks' }).click();
     await person.filterLog('violated');
@@ -163,10 +168,9 @@ async function scene(person: Person, size: (typeof SIZES)[number], theme: (typeo
   const { app, page } = person;
   await person.begin({ seed: 41, client: { enabled: true } });
   await dress(person, size, theme);
-  await app.waitForChosen(2);
+  await app.advanceToChosen(2);
   await person.choose(5, 'Isolate');
   await person.crash(4);
-  await person.pause();
   await app.node(3).locator('.disc').click();
   await page.mouse.move(0, 0);
 }
@@ -191,12 +195,10 @@ async function lab(person: Person): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-/** Gives the window its size and its theme. */
-async function dress(
-  { app, page }: Person,
-  size: (typeof SIZES)[number],
-  theme: (typeof THEMES)[number],
-): Promise<void> {
+/** Gives the window its size and its theme, with all panels open. */
+async function dress(person: Person, size: (typeof SIZES)[number], theme: (typeof THEMES)[number]): Promise<void> {
+  const { app, page } = person;
+  await person.openPanels();
   await app.resize(size.width, size.height);
   await page.getByRole('button', { name: 'Theme' }).click();
   await page.getByRole('menuitemradio', { name: theme }).click();

@@ -1,10 +1,11 @@
 /** The accessibility check on a window as it first opens: it finds a fault that is there, and no other. */
 import { expectAccessible, violationsOn } from './accessible.ts';
-import { expect, test } from './app.ts';
+import { expect, test } from './fixtures.ts';
 
-test('faint text is found while the run plays, and nothing else while the theme changes', async ({
-  synod: { page },
-}) => {
+test('faint text is found while the run plays, and nothing else while the theme changes', async ({ synod }) => {
+  const { page } = synod;
+  await synod.withMotion();
+  await synod.playAt(1);
   await page.evaluate(() => {
     const faint = Object.assign(document.createElement('p'), { textContent: 'Faint words' });
     faint.style.cssText = 'position: fixed; z-index: 99; top: 300px; left: 8px; color: #bbb; background: #fff';
@@ -18,11 +19,10 @@ test('faint text is found while the run plays, and nothing else while the theme 
   }
 });
 
-test('nothing to complain of in a database that was asked nothing, nor in a presentation', async ({ launch }) => {
-  const app = await launch({ args: ['--protocol', 'raft', '--seed', '7'] });
-  const { page } = app;
-  await app.resize(1440, 900);
-  await app.request('transport:set', { playing: false });
+test('nothing to complain of in a database that was asked nothing, nor in a presentation', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ protocol: 'raft', seed: 7 });
+  await app.advance(8);
   await page.getByRole('tab', { name: 'Database' }).click();
   await expect(page.getByText('Your operations appear here')).toBeVisible();
   await expectAccessible(app, 'the database');

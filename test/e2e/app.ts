@@ -1,14 +1,14 @@
-/**
- * The app as end-to-end tests use it: the real program, a fresh folder for its data, a real pointer. Whatever goes
- * wrong in the window while a test runs, an error on the console or an exception nobody caught, fails that test.
- */
+/** The app as end-to-end tests use it: the real program, a fresh folder for its data, a real pointer. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { _electron, expect, test as base, type ElectronApplication, type Locator, type Page } from '@playwright/test';
+import { _electron, expect, type ElectronApplication, type Locator, type Page } from '@playwright/test';
 import type { Answer, SynodBridge, WindowArgument, WindowChannel, WindowResults } from '../../src/contract/contract.ts';
 import { inMain, type MainFunction } from './main-process.ts';
 import { loaded } from './loaded.ts';
+import { clockText } from '../../src/contract/format.ts';
+import type { Speed } from '../../src/cluster/frames.ts';
+import { STATE_MS } from '../support/patience.ts';
 
 declare global {
   interface Window {
@@ -24,6 +24,9 @@ export interface LaunchOptions {
   /** The packaged program instead of the development tree. */
   readonly packaged?: boolean;
 }
+
+/** By default five nodes of single-decree Paxos on the classroom network, and a client that proposes nothing. */
+export type RunChoices = Partial<WindowArgument<'session:new'>> & { readonly seed: number };
 
 export interface Point {
   readonly x: number;
@@ -45,6 +48,10 @@ const ATTACH_MS = 10_000;
 const ATTEMPTS_MAX = 4;
 /** Moves of the pointer in one drag: a hand does not jump. */
 const DRAG_MOVES = 12;
+/** Virtual seconds that one request may let pass. */
+const ADVANCE_MAX = 60;
+/** Strides after which `advanceUntil` gives up. */
+const STRIDES_MAX = 120;
 
 export class SynodApp {
   /** Without `evaluate`, which loses an answer now and then: `inMain` does not. */
@@ -52,7 +59,7 @@ export class SynodApp {
   readonly page: Page;
   readonly userData: string;
   /** Errors of the window so far, oldest first. */
-  readonly errors: readonly string[];
+  readonly errors: string[];
   readonly #fresh: boolean;
   readonly #expected: RegExp[] = [];
   #output = '';
@@ -60,6 +67,7 @@ export class SynodApp {
   private constructor(electron: ElectronApplication, page: Page, userData: string, fresh: boolean, errors: string[]) {
     this.electron = electron;
     this.page = page;
+    page.setDefaultTimeout(STATE_MS);
     this.userData = userData;
     this.errors = errors;
     this.#fresh = fresh;
@@ -90,6 +98,88 @@ export class SynodApp {
     return app;
   }
 
+  /** Undoes what an earlier test did to the window itself. Motion is reduced, so that nobody waits for animations. */
+  async reset(): Promise<void> {
+    this.errors.length = this.#expected.length = 0;
+    this.#output = '';
+    await this.request('window:present', { on: false });
+    await this.request('window:zoom', { how: 'reset' });
+    await this.page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+    await this.resize(1440, 900);
+  }
+
+  /** Turns animations on again, for a test of something that moves. */
+  withMotion(): Promise<void> {
+    return this.page.emulateMedia({ reducedMotion: 'no-preference' });
+  }
+
+  /** Begins a run, paused at time 0, in the window that a new user gets. */
+  async begin({ nodes = 5, client = { enabled: false }, ...rest }: RunChoices): Promise<void> {
+    await this.#showAnew('session:new', { nodes, client, ...rest, paused: true });
+  }
+
+  /** The same with a story of the library. */
+  async openStory(name: string): Promise<void> {
+    await this.#showAnew('library:open', { name });
+  }
+
+  async #showAnew<C extends 'session:new' | 'library:open'>(channel: C, argument: WindowArgument<C>): Promise<void> {
+    const { header } = await this.request(channel, argument);
+    await this.page.mouse.move(0, 0);
+    await this.page.evaluate(() => localStorage.clear());
+    await this.reload();
+    await expect(this.page.locator('.stage.ready button[data-node]')).toHaveCount(header.nodes.length + header.clients);
+    await expect(this.node(header.nodes.length)).toHaveAccessibleName(/\bup\b/);
+  }
+
+  /** Lets exactly so many virtual seconds pass, or fewer if a check fails, and waits until the window shows that. */
+  async advance(seconds: number, what: 'transport' | 'compare' = 'transport'): Promise<void> {
+    // The window may still have to send a command, or the step that shows it.
+    await this.drawn();
+    for (; seconds > ADVANCE_MAX; seconds -= ADVANCE_MAX)
+      await this.request(`${what}:advance`, { by: ADVANCE_MAX * 1e6 });
+    const at = await this.request(`${what}:advance`, { by: Math.round(seconds * 1e6) });
+    await this.page.waitForFunction(
+      (time) => [...document.querySelectorAll('[role="timer"]')].some((clock) => clock.textContent === time),
+      clockText(at),
+    );
+    await this.drawn();
+  }
+
+  /** Advances in strides of virtual seconds until an element is there, or a condition holds. */
+  async advanceUntil(wanted: Locator | (() => Promise<boolean>), stride = 2): Promise<void> {
+    const holds = typeof wanted === 'function' ? wanted : async () => (await wanted.count()) > 0;
+    await loaded(this.page);
+    for (let strides = 0; !(await holds()); strides++) {
+      if (strides === STRIDES_MAX) throw new Error(`not within ${strides * stride} virtual seconds: ${wanted}`);
+      await this.advance(stride);
+    }
+  }
+
+  /** Plays against the wall clock. Only for tests of playing itself, which wait for states that last. */
+  async playAt(speed: Speed): Promise<void> {
+    await this.request('transport:set', { playing: true, speed });
+    await expect(this.page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  }
+
+  /** Waits until the page has drawn what it knows. */
+  async drawn(): Promise<void> {
+    await this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  }
+
+  /** Brings a tab to the front with the pointer, unless it is there. */
+  async show(name: string): Promise<void> {
+    const tab = this.page.getByRole('tab', { name, exact: true });
+    // The panels on the right give way to the settings, and in a narrow window.
+    if (!(await tab.isVisible()) && (await this.page.locator('aside[aria-label="Cluster state"]').count()) === 0) {
+      await this.page.getByRole('button', { name: /panels on the right/ }).click();
+    }
+    if ((await tab.getAttribute('aria-selected')) === 'true') return;
+    await tab.click();
+    await loaded(this.page);
+    await this.drawn();
+  }
+
   /** Loads the page again, and waits until all of it is there. */
   async reload(): Promise<void> {
     await this.page.reload();
@@ -115,6 +205,14 @@ export class SynodApp {
   /** Runs a function in the main process. */
   inMain<R, A = undefined>(work: MainFunction<A, R>, argument?: A): Promise<R> {
     return inMain(this.electron as ElectronApplication, work, argument);
+  }
+
+  /** The next file dialogs of the system answer with this path, or, for `null`, were dismissed. */
+  async chooseFile(path: string | null): Promise<void> {
+    await this.inMain(({ dialog }, chosen) => {
+      dialog.showSaveDialog = async () => ({ canceled: chosen === null, filePath: chosen ?? '' });
+      dialog.showOpenDialog = async () => ({ canceled: chosen === null, filePaths: chosen === null ? [] : [chosen] });
+    }, path);
   }
 
   /** Gives the window's page a size, px, and waits until it has it. */
@@ -223,17 +321,20 @@ export class SynodApp {
     return names.map(chosenRow);
   }
 
-  /** Brings the chosen values to the front, if a window shows the story first. */
-  async showChosen(): Promise<void> {
-    await this.page.getByRole('tab', { selected: true }).first().waitFor();
-    if ((await this.page.getByRole('tab', { name: 'Story', selected: true }).count()) > 0)
-      await this.page.getByRole('tab', { name: 'Chosen' }).click();
-    await loaded(this.page);
+  /** Advances until some value is chosen in the instance, and known to these nodes, if any are named. */
+  async advanceToChosen(slot: number, knownTo: readonly number[] = []): Promise<ChosenRow> {
+    await this.show('Chosen');
+    let row: ChosenRow | undefined;
+    await this.advanceUntil(async () => {
+      row = await this.#findChosen(slot);
+      return row !== undefined && knownTo.every((node) => row!.knownTo.includes(node));
+    }, 3);
+    return row!;
   }
 
-  /** Waits until some value is chosen in the instance, and known to these nodes, if any are named. */
+  /** The same for a run that plays by itself, as after a start of the app. */
   async waitForChosen(slot: number, knownTo: readonly number[] = []): Promise<ChosenRow> {
-    await this.showChosen();
+    await this.show('Chosen');
     let found: ChosenRow | undefined;
     await expect
       .poll(
@@ -273,50 +374,12 @@ export class SynodApp {
 
   /** Waits until the log shows a sentence. */
   async waitForLog(sentence: RegExp): Promise<void> {
-    await this.page.getByRole('tab', { selected: true }).first().waitFor();
-    if ((await this.page.getByRole('tab', { name: 'Stage', selected: true }).count()) > 0)
-      await this.page.getByRole('tab', { name: 'Log' }).click();
+    await this.show('Log');
     await expect
       .poll(async () => (await this.log()).some((line) => sentence.test(line)), `the log says ${sentence}`)
       .toBe(true);
   }
 }
-
-/** Gives each test the apps it starts, and fails it on any error of their windows. */
-export const test = base.extend<{
-  folder: string;
-  launch: (options?: LaunchOptions) => Promise<SynodApp>;
-  synod: SynodApp;
-}>({
-  folder: async ({}, use) => {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
-    await use(folder);
-    removeData(folder);
-  },
-  // It asks for the folder so that its apps have ended before that is removed: they may keep their data in it.
-  launch: async ({ folder: _outlasts }, use, info) => {
-    const apps: SynodApp[] = [];
-    await use(async (options) => {
-      const app = await SynodApp.launch(options);
-      apps.push(app);
-      return app;
-    });
-    for (const app of apps) {
-      if (info.status !== info.expectedStatus) {
-        await info.attach('window', {
-          body: await app.page.screenshot().catch(() => Buffer.alloc(0)),
-          contentType: 'image/png',
-        });
-        await info.attach('standard error', { body: app.output, contentType: 'text/plain' });
-      }
-      await app.close();
-    }
-    expect(apps.flatMap((app) => app.unexpectedErrors)).toEqual([]);
-  },
-  synod: async ({ launch }, use) => use(await launch({ args: ['--seed', '1'] })),
-});
-
-export { expect };
 
 /** The program, and the arguments that come before those of a person. */
 export function programArguments(userData: string, packaged = false): [string, ...string[]] {
@@ -328,7 +391,7 @@ export function programArguments(userData: string, packaged = false): [string, .
 }
 
 /** Processes of Chromium outlive the app by a moment, and may write their caches meanwhile. */
-function removeData(folder: string): void {
+export function removeData(folder: string): void {
   for (let attempt = 1; ; attempt++) {
     try {
       return rmSync(folder, { recursive: true, force: true, maxRetries: 3 });

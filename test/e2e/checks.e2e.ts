@@ -5,8 +5,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { expect, test as started } from './app.ts';
-import { expect as expected, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 const alert = (page: Page): Locator => page.getByRole('alert', { name: 'Agreement is violated' });
 const moment = async (page: Page): Promise<number> =>
@@ -16,73 +16,74 @@ const agreement = (page: Page): Locator => page.locator('[data-check="Agreement"
 /** Quorums that miss each other: two values are chosen, and the run stands still. */
 async function disagreement(person: Person): Promise<void> {
   const { app, page } = person;
-  await person.begin({ nodes: 4, seed: 2 });
-  await app.request('library:open', { name: 'quorums-that-miss' });
+  await app.openStory('quorums-that-miss');
+  await person.openPanels();
+  await app.resize(1024, 700);
+  // Played, since the run has to pause by itself.
   await app.request('transport:set', { playing: true, speed: 16 });
-  await expected(alert(page)).toBeVisible();
+  await expect(alert(page)).toBeVisible();
 }
 
 test('a violation pauses the run; its card covers no node, and leads to the events behind it', async ({ person }) => {
   const { app, page } = person;
-  await app.resize(1024, 700);
   await disagreement(person);
-  await expected(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expected(alert(page)).toContainText('At most one value is chosen in an instance.');
-  await expected(alert(page)).toContainText(/"left", accepted by n1, n2, and .*"right", accepted by n3, n4/);
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(alert(page)).toContainText('At most one value is chosen in an instance.');
+  await expect(alert(page)).toContainText(/"left", accepted by n1, n2, and .*"right", accepted by n3, n4/);
 
   await person.stageIsStill();
   const card = (await alert(page).boundingBox())!;
   for (const { x, y } of (await app.positions()).values()) {
-    expected(x > card.x && x < card.x + card.width && y > card.y && y < card.y + card.height).toBe(false);
+    expect(x > card.x && x < card.x + card.width && y > card.y && y < card.y + card.height).toBe(false);
   }
 
   await alert(page).getByRole('button', { name: 'Open Checks' }).click();
   await alert(page).getByRole('button', { name: 'Close' }).click();
-  await expected(alert(page)).toHaveCount(0);
-  await expected(agreement(page)).toContainText('violated');
+  await expect(alert(page)).toHaveCount(0);
+  await expect(agreement(page)).toContainText('violated');
   const behind = agreement(page).getByRole('list', { name: 'Events that led to it' }).getByRole('button');
-  await expected(behind).toHaveCount(4);
+  await expect(behind).toHaveCount(4);
   const told = await behind.nth(2).locator('.sentence').textContent();
   await behind.nth(2).click();
-  await expected(page.getByText('— the past')).toBeVisible();
-  await expected(page.locator('.row.moment .sentence')).toHaveText(told!);
-  await expected(agreement(page)).toContainText('holds here');
-  await expected(behind.nth(2)).toHaveAttribute('aria-current', 'true');
+  await expect(page.getByText('— the past')).toBeVisible();
+  await expect(page.locator('.row.moment .sentence')).toHaveText(told!);
+  await expect(agreement(page)).toContainText('holds here');
+  await expect(behind.nth(2)).toHaveAttribute('aria-current', 'true');
 
   // The last of them is of the step that broke it: the violation is the next mark.
   await behind.last().click();
-  await expected(behind.last()).toHaveAttribute('aria-current', 'true');
-  await expected(page.locator('.row.moment .sentence')).toHaveText(
+  await expect(behind.last()).toHaveAttribute('aria-current', 'true');
+  await expect(page.locator('.row.moment .sentence')).toHaveText(
     (await behind.last().locator('.sentence').textContent())!,
   );
   const last = await moment(page);
   await page.keyboard.press('>');
-  await expected.poll(() => moment(page)).toBeGreaterThan(last);
-  await expected(page.locator('.row.moment')).toContainText('is violated');
+  await expect.poll(() => moment(page)).toBeGreaterThan(last);
+  await expect(page.locator('.row.moment')).toContainText('is violated');
   await agreement(page).getByRole('button', { name: 'Show the moment' }).click();
-  await expected(page.locator('.row.moment')).toContainText('Agreement is violated');
-  await expected(agreement(page)).toContainText('since');
+  await expect(page.locator('.row.moment')).toContainText('Agreement is violated');
+  await expect(agreement(page)).toContainText('since');
 
   await page.keyboard.press('End');
   await person.play();
   const before = await person.clock();
-  await expected.poll(() => person.clock()).toBeGreaterThan(before + 1000);
-  await expected(alert(page)).toHaveCount(0);
+  await expect.poll(() => person.clock()).toBeGreaterThan(before + 1000);
+  await expect(alert(page)).toHaveCount(0);
 });
 
 test('all checks hold in a run that does nothing wrong, and each says what it means', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'multipaxos', seed: 11 });
-  await app.waitForChosen(3);
+  await app.advanceToChosen(3);
   await page.keyboard.press('v');
   const checks = page.getByRole('region', { name: 'Checks', exact: true });
-  await expected(checks.getByRole('heading', { name: /^All \d+ checks hold$/ })).toBeVisible();
-  await expected(checks.locator('[data-check]', { hasText: 'At most one command is chosen in a slot.' })).toContainText(
+  await expect(checks.getByRole('heading', { name: /^All \d+ checks hold$/ })).toBeVisible();
+  await expect(checks.locator('[data-check]', { hasText: 'At most one command is chosen in a slot.' })).toContainText(
     'holds',
   );
 });
 
-started('a protocol broken on purpose is called so, and is found out', async ({ launch, folder }) => {
+test('a protocol broken on purpose is called so, and is found out', async ({ launch, folder }) => {
   const file = join(folder, 'broken.yaml');
   writeFileSync(
     file,
@@ -97,13 +98,13 @@ started('a protocol broken on purpose is called so, and is found out', async ({ 
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
 
-started('a failed check is told in words in a narrow window, and in a presentation', async ({ launch }) => {
-  const app = await launch();
-  const { page } = app;
+test('a failed check is told in words in a narrow window, and in a presentation', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
   await app.resize(1024, 600);
   await expect(page.getByRole('complementary', { name: 'Cluster state' })).toBeHidden();
   await app.request('library:open', { name: 'broken-memory' });
-  await app.request('transport:set', { playing: true, speed: 16 });
+  await app.advance(30);
   await expect(page.getByRole('alert')).toContainText('VoteDurable is violated');
   await page.getByRole('button', { name: /^Present/ }).click();
   await expect(page.locator('.headline .now')).toHaveText(/^A rule is broken\. n1 announced its vote/);

@@ -1,20 +1,20 @@
 /** A value is chosen as soon as a quorum has saved its votes; who knows that is a second fact. */
-import { expect, test } from './person.ts';
+import { expect, test } from './fixtures.ts';
 
 test('a value that three of five voted for is chosen, even if they are all parted before anybody knows', async ({
   person,
 }) => {
   const { app, page } = person;
-  await person.begin({ seed: 1, speed: 1 / 8, network: { latency: { distribution: 'constant', min: 1_000_000 } } });
+  await person.begin({ seed: 1, network: { latency: { distribution: 'constant', min: 1_000_000 } } });
   await person.propose(1, 'raven');
   await person.show('Ballots');
   const panel = page.getByRole('tabpanel', { name: 'Ballots' });
-  // The votes are saved 3 s of virtual time after the proposal, and heard of a second later: 8 s at this speed.
+  // The votes are saved 3 s of virtual time after the proposal, and heard of a second later.
+  await app.advance(3.5);
   await expect(panel).toContainText('"raven" is chosen. Nobody knows it yet');
-  await person.pause();
   for (const node of [3, 4, 5]) await person.pullAway(node);
   await app.expectIslands([[1, 2], [3], [4], [5]]);
-  await app.request('transport:set', { playing: true, speed: 16 });
+  await person.app.advance(40);
 
   await expect(person.island(1, 2)).toHaveAccessibleName(
     /2 of 5 acceptors, 3 needed: one more would do, cannot choose/,
@@ -25,6 +25,7 @@ test('a value that three of five voted for is chosen, even if they are all parte
   expect(await app.chosen()).toMatchObject([{ slot: 1, value: 'raven', knownTo: [] }]);
 
   await person.putOnto(3, 1);
+  await person.app.advance(30);
   await person.show('Ballots');
   await expect(panel).toContainText(/"raven" is chosen, known to n1, n2/);
 });

@@ -1,17 +1,17 @@
 /** A cluster agrees, is pulled apart with the mouse, cannot agree in the minority, and is healed. */
 import type { Json } from '../../src/contract/index.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 const learned = /^n(\d+) learned that "(.*)" is chosen in instance (\d+),/;
 
 test('five nodes choose values, and stage, panels and log agree about each of them', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 11, client: { enabled: true } });
-  await app.waitForChosen(3, [1, 2, 3, 4, 5]);
-  await person.pause();
+  await app.advanceToChosen(3, [1, 2, 3, 4, 5]);
   const rows = await app.chosen();
   expect(rows.map(({ slot }) => slot)).toEqual(rows.map((_, index) => rows[0]!.slot - index));
-  // Nodes show their latest instances only, however many have followed on a busy machine.
+  // Nodes show their latest instances only.
   const latest = rows.filter(({ knownTo }) => knownTo.length > 0).slice(0, 3);
   expect(latest).toHaveLength(3);
   for (const { slot, value, quorum, knownTo } of latest) {
@@ -45,6 +45,7 @@ test('five nodes choose values, and stage, panels and log agree about each of th
 test('a node that is held shows what letting go would cut, and Escape lets go without', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 12 });
+  await person.app.withMotion();
   await expect(person.preview).toHaveCount(0);
   await person.pullAway(4, async () => {
     await expect(person.preview).toContainText('4 links');
@@ -69,6 +70,7 @@ test('a node that is held shows what letting go would cut, and Escape lets go wi
 test('nodes chosen together are pulled away together, and an island put onto another heals', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 13 });
+  await person.app.withMotion();
   for (const node of [2, 3])
     await app
       .node(node)
@@ -98,7 +100,7 @@ test('a minority island cannot choose, the majority can, and healing tells the l
   const { app } = person;
   await person.begin({ seed: 14 });
   await person.propose(1, 'together');
-  await app.waitForChosen(1, [1, 2, 3, 4, 5]);
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   await person.pullAway(4);
   await app.expectIslands([[1, 2, 3, 5], [4]]);
   await person.putOnto(5, 4);
@@ -110,6 +112,7 @@ test('a minority island cannot choose, the majority can, and healing tells the l
   await expect(person.island(1, 2, 3)).toHaveAccessibleName(/can choose/);
 
   await person.propose(4, 'minority');
+  await person.app.advance(25);
   await person.show('Ballots');
   await expect
     .poll(async () => (await person.ballots())[3]!.promised, 'n4 tries again and again')
@@ -120,7 +123,7 @@ test('a minority island cannot choose, the majority can, and healing tells the l
   const values = ['alpha', 'beta', 'gamma'];
   for (const [index, value] of values.entries()) {
     await person.propose(index + 1, value);
-    const row = await app.waitForChosen(index + 2, [1, 2, 3]);
+    const row = await app.advanceToChosen(index + 2, [1, 2, 3]);
     expect(row).toMatchObject({ value, quorum: [1, 2, 3], knownTo: [1, 2, 3] });
   }
   await expect(app.node(4)).toHaveAccessibleName(/island of n4 and n5/);
@@ -130,11 +133,12 @@ test('a minority island cannot choose, the majority can, and healing tells the l
   await person.putOnto(5, 1);
   await app.expectIslands([[1, 2, 3, 4, 5]]);
   for (const [index, value] of values.entries()) {
-    expect((await app.waitForChosen(index + 2, [1, 2, 3, 4, 5])).value).toBe(value);
+    expect((await app.advanceToChosen(index + 2, [1, 2, 3, 4, 5])).value).toBe(value);
   }
   await expect(app.node(4)).toHaveAccessibleName(/knows gamma is chosen/);
   expect(await chosenInMemory(person, 4)).toEqual(['together', ...values]);
   expect(await chosenInMemory(person, 5)).toEqual(['together', ...values]);
+  await person.app.advance(10);
   await person.expectLogged(/n4 answered: another proposer's "alpha" was chosen in instance .*, not "minority"/);
 });
 
@@ -145,7 +149,7 @@ for (const nodes of [1, 9, 15]) {
     await expect(person.discs).toHaveCount(nodes);
     const everybody = Array.from({ length: nodes }, (_, index) => index + 1);
     await app.expectIslands([everybody]);
-    const { quorum } = await app.waitForChosen(2, everybody);
+    const { quorum } = await app.advanceToChosen(2, everybody);
     expect(quorum.length).toBeGreaterThan(nodes / 2);
   });
 }

@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { expectAccessible } from './accessible.ts';
-import { expect, test, type SynodApp } from './app.ts';
+import { expect, test } from './fixtures.ts';
+import type { SynodApp } from './app.ts';
 
 /** One of the compared clusters. */
 const cluster = (app: SynodApp, title: string): Locator => app.page.getByRole('region', { name: title, exact: true });
@@ -26,26 +27,23 @@ async function dragOff(app: SynodApp, title: string, node: number): Promise<void
   await mouse.up();
 }
 
-/** Begins a comparison of the protocols that the dialog proposes. */
-async function begin(app: SynodApp, seed: string): Promise<void> {
-  const { page } = app;
-  await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
-  await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Compare protocols' });
-  await dialog.getByRole('textbox', { name: 'Seed' }).fill(seed);
-  await dialog.getByRole('button', { name: 'Start' }).click();
+/** Begins a comparison, and advances it until each cluster has a leader. */
+async function begin(app: SynodApp, seed: number): Promise<void> {
+  const clusters = ['multipaxos', 'raft', 'zab'].map((protocol) => ({ protocol }));
+  await app.request('compare:new', { clusters, nodes: 5, seed, paused: true });
+  await app.advance(8, 'compare');
   for (const title of compared) await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
 }
 
 const compared = ['Multi-Paxos', 'Raft'];
 
-test('a node that is dragged away in one cluster leaves in all, until only one is meant', async ({ launch }) => {
-  const app = await launch({ args: ['--seed', '1'] });
-  const { page } = app;
-  await app.resize(1440, 900);
-  await begin(app, '11');
+test('a node that is dragged away in one cluster leaves in all, until only one is meant', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
+  await begin(app, 11);
   await dragOff(app, 'Raft', 5);
   for (const title of compared) await expect.poll(() => islandsOf(app, title)).toHaveLength(2);
+  await app.advance(2, 'compare');
   await expect(page.getByText(/^n5 was cut off .* ago/)).toBeVisible();
 
   await page
@@ -64,17 +62,17 @@ test('a node that is dragged away in one cluster leaves in all, until only one i
 });
 
 test('a hand on the timeline shows all clusters as they were, and what is done there they go on from', async ({
-  launch,
+  person,
 }) => {
-  const app = await launch({ args: ['--seed', '1'] });
-  const { page } = app;
-  await app.resize(1440, 900);
-  await begin(app, '11');
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
+  await begin(app, 11);
   const islands = (): Promise<number[]> =>
     Promise.all(compared.map(async (title) => (await islandsOf(app, title)).length));
   await dragOff(app, 'Raft', 5);
   await expect.poll(islands).toEqual([2, 2]);
 
+  await app.advance(2, 'compare');
   const moment = page.getByRole('slider', { name: 'Moment of the comparison' });
   const { x, y, width } = (await moment.boundingBox())!;
   await page.mouse.move(x + width - 2, y + 30);
@@ -107,26 +105,28 @@ test('a hand on the timeline shows all clusters as they were, and what is done t
   await expect.poll(islands).toEqual([2, 2]);
 });
 
-test('stories of the atlas open from the dialog, with what to watch for', async ({ launch }) => {
-  const app = await launch({ args: ['--seed', '1'] });
-  const { page } = app;
-  await app.resize(1440, 900);
+test('stories of the atlas open from the dialog, with what to watch for', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
   await page.getByRole('button', { name: /^Two-phase commit is blocked/ }).click();
   // The dialog has the same words, and stays until the comparison is open.
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await expect(comparison.getByText('must wait for n1')).toBeVisible();
-  await app.request('compare:transport', { speed: 16 });
+  // The coordinator is down from 20.7 s to 80 s.
+  await app.advance(40, 'compare');
   await expect(comparison.getByRole('heading', { level: 1 })).toHaveText('Raft can decide. Two-phase commit cannot.');
 });
 
-test('a compared run opens alone, exact and with its past; the comparison waits', async ({ launch }) => {
-  const app = await launch({ args: ['--seed', '1'] });
-  const { page } = app;
-  await begin(app, '12');
-  await page.keyboard.press('Space');
+test('a compared run opens alone, exact and with its past; the comparison waits', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
+  await begin(app, 12);
   const comparison = page.getByRole('main', { name: 'Comparison' });
+  await page.keyboard.press('Space');
+  await expect(comparison.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await page.keyboard.press('Space');
   await expect(comparison.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Open Raft alone' }).click();
   await expect(comparison).toHaveCount(0);
@@ -136,15 +136,15 @@ test('a compared run opens alone, exact and with its past; the comparison waits'
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
   await expect(cluster(app, 'Multi-Paxos')).toBeVisible();
   await page.getByRole('button', { name: 'Repeat with 200 seeds' }).click();
-  await expect(page.getByText('200 seeds: median, and half of them')).toBeVisible({ timeout: 300_000 });
+  await expect(page.getByText('200 seeds: median, and half of them')).toBeVisible({ timeout: 120_000 });
   await page.getByRole('button', { name: 'Close', exact: true }).click();
   await expect(comparison).toHaveCount(0);
   await expect(app.node(1)).toBeVisible();
 });
 
-test('a check that fails in one cluster pauses all, and is what the comparison says', async ({ launch }) => {
-  const app = await launch({ args: ['--seed', '1'] });
-  const { page } = app;
+test('a check that fails in one cluster pauses all, and is what the comparison says', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Compare protocols' });
@@ -153,6 +153,8 @@ test('a check that fails in one cluster pauses all, and is what the comparison s
   await page.getByRole('option', { name: 'broken: committed-by-the-leader-alone' }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
+  await expect(comparison).toBeVisible();
+  await app.request('compare:transport', { speed: 'max' });
   await expect(comparison.getByRole('heading', { level: 1 })).toHaveText(
     /^ZAB, committed-by-the-leader-alone: \w+ is violated\.$/,
   );
@@ -161,23 +163,24 @@ test('a check that fails in one cluster pauses all, and is what the comparison s
 
 test('a file with several protocols opens as a comparison', async ({ launch }) => {
   const app = await launch({ args: [join(import.meta.dirname, '..', 'unit', 'compare', 'leader-cut-off.yaml')] });
+  await expect(cluster(app, 'Raft')).toBeVisible();
+  await app.advance(6, 'compare');
   for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
     await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
   await expect(app.page.getByText('3 clusters, 5 nodes each, seed 11')).toBeVisible();
-  await app.request('compare:transport', { speed: 16 });
+  await app.advance(20, 'compare');
   await expect(app.page.getByText(/cut off .* ago, in all three at once/)).toBeVisible();
-  await app.resize(1440, 900);
 });
 
-test('comparisons and their dialog are accessible, in both themes', async ({ launch }) => {
-  const app = await launch({ args: ['--seed', '1'] });
-  const { page } = app;
+test('comparisons and their dialog are accessible, in both themes', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
   await expect(page.getByRole('dialog', { name: 'Compare protocols' })).toBeVisible();
   await expectAccessible(app, 'the dialog');
-  await page.getByRole('button', { name: 'Start' }).click();
-  for (const title of compared) await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
+  await page.keyboard.press('Escape');
+  await begin(app, 11);
   for (const [colorScheme, width, height] of [
     ['light', 1440, 900],
     ['dark', 1024, 700],
@@ -189,11 +192,10 @@ test('comparisons and their dialog are accessible, in both themes', async ({ lau
   }
 });
 
-test('F5 presents all clusters, and no key gives one stage its tools', async ({ launch }) => {
-  const app = await launch({ args: ['--seed', '1'] });
-  const { page } = app;
-  await app.resize(1440, 900);
-  await begin(app, '11');
+test('F5 presents all clusters, and no key gives one stage its tools', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
+  await begin(app, 11);
   await cluster(app, 'Raft').locator('button[data-node="1"] .disc').click();
   const zoom = () => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.getZoomFactor());
   for (const [key, isLarge] of [

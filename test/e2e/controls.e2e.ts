@@ -1,6 +1,7 @@
 /** Time, network, runs and the log, as they are controlled from the window; and all of it from the keyboard. */
 import { clockMs } from './numbers.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 /** What begins a row of the log that is a step of a node. */
 const STEPS = '/^n\\d+ (got|timer fired|started|restarted)|asked n\\d+/';
@@ -8,7 +9,9 @@ const STEPS = '/^n\\d+ (got|timer fired|started|restarted)|asked n\\d+/';
 test('a pause stands still, and one event is exactly one', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 31, client: { enabled: true } });
-  await person.app.waitForChosen(1);
+  await person.app.withMotion();
+  await person.app.advanceToChosen(1);
+  await person.play();
   await person.pause();
   await expect.poll(() => painted(person, 30), 'no packet moves').toBe(true);
   const paused = await person.clock();
@@ -33,6 +36,7 @@ test('a pause stands still, and one event is exactly one', async ({ person }) =>
 
 test('one event lets a running cluster pause', async ({ person }) => {
   await person.begin({ seed: 32, client: { enabled: true } });
+  await person.play();
   await person.page.getByRole('button', { name: 'One event' }).click();
   await expect(person.page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   expect((await person.app.request('session:attach', undefined)).transport.playing).toBe(false);
@@ -40,7 +44,8 @@ test('one event lets a running cluster pause', async ({ person }) => {
 
 test('speed goes from a sixteenth to as fast as possible', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 33, speed: 1 });
+  await person.begin({ seed: 33 });
+  await person.play();
   const speedOf = async () => (await app.request('session:attach', undefined)).transport.speed;
   await page.getByRole('button', { name: 'Faster' }).click();
   await expect.poll(speedOf).toBe(2);
@@ -63,6 +68,7 @@ test('speed goes from a sixteenth to as fast as possible', async ({ person }) =>
 test('presets of the network act at once', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 34 });
+  await person.openSettings();
   const preset = (name: string) =>
     person.settings.getByRole('group', { name: 'Presets' }).getByRole('button', { name });
   await expect(preset('Classroom')).toHaveAttribute('aria-pressed', 'true');
@@ -94,13 +100,12 @@ test('a new run from the dialog, and the same seed twice gives the same run', as
     await dialog.getByLabel('Seed', { exact: true }).fill('none');
     await expect(dialog.getByText('A whole number from 0 to 4294967295.')).toBeVisible();
     await dialog.getByLabel('Seed', { exact: true }).fill(seed);
+    await dialog.getByRole('switch', { name: 'Start paused' }).setChecked(true);
     await dialog.getByRole('button', { name: 'Start' }).click();
     await expect(dialog).toHaveCount(0);
     await expect(person.discs).toHaveCount(3);
     await expect(page.getByRole('banner')).toContainText(`seed ${seed}`);
-    for (let press = 0; press < 4; press++) await page.keyboard.press(']');
-    await person.show('Chosen');
-    await person.app.waitForChosen(2, [1, 2, 3]);
+    await person.app.advanceToChosen(2, [1, 2, 3]);
     await person.filterLog('/is chosen in instance [12],/');
     await expect.poll(() => person.logCount()).toBe(6);
     decisions.push(await timedLog(person));
@@ -170,8 +175,8 @@ test('the log is filtered by node, kind, words and expressions', async ({ person
   const { app, page } = person;
   await person.begin({ seed: 38 });
   await person.propose(2, 'pear');
-  await app.waitForChosen(1, [1, 2, 3, 4, 5]);
-  await person.pause();
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
+  await person.show('Log');
   const all = await person.logCount();
 
   await person.filterKinds('Decisions');
@@ -204,6 +209,8 @@ test('the log is filtered by node, kind, words and expressions', async ({ person
 test('the log follows what happens, holds when scrolled up, and follows again', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 39, client: { enabled: true } });
+  await person.show('Log');
+  await app.advance(10);
   const latest = page.getByRole('button', { name: /^Latest/ }).and(page.locator('.pill'));
   await expect.poll(() => person.logCount()).toBeGreaterThan(60);
   await expect(latest).toHaveCount(0);
@@ -213,6 +220,7 @@ test('the log follows what happens, holds when scrolled up, and follows again', 
   await scrollIsStill(person);
   const held = await app.log();
   const count = await person.logCount();
+  await person.app.advance(10);
   await expect.poll(() => person.logCount()).toBeGreaterThan(count + 60);
   expect(await app.log()).toEqual(held);
   await expect(latest).toContainText(/\d\+? new/);
@@ -268,7 +276,7 @@ async function progress(person: Person): Promise<number> {
 /** Proposes a value at n1; from the proposal to the first learner that knows, in virtual ms by the log. */
 async function decisionTime(person: Person, slot: number, value: string): Promise<number> {
   await person.propose(1, value);
-  await person.app.waitForChosen(slot, [1, 2, 3, 4, 5]);
+  await person.app.advanceToChosen(slot, [1, 2, 3, 4, 5]);
   await person.filterLog(`/asked n1: .*"${value}"|learned that "${value}"/`);
   await expect.poll(() => person.logCount()).toBe(6);
   const times = (await timedLog(person)).map((row) => clockMs(row.split(' ')[0]!));

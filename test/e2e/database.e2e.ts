@@ -1,10 +1,14 @@
 /** A person as a client of the replicated database: by way of the panel only, over the network that they have cut. */
 import type { Locator } from '@playwright/test';
 import { expectAccessible } from './accessible.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 const SERVERS = [1, 2, 3, 4, 5] as const;
 const [C1, C2] = [16, 17] as const;
+/** Virtual seconds within which a quorum answers an operation, a retry included. */
+const ANSWERED = 20;
 
 const panel = ({ page }: Person): Locator => page.getByRole('region', { name: 'Database', exact: true });
 /** What became of the person's latest operation by way of the client that is chosen. */
@@ -15,6 +19,7 @@ const button = (person: Person, name: string): Locator => panel(person).getByRol
 async function begin(person: Person): Promise<void> {
   await person.begin({ seed: 7, protocol: 'multipaxos', clients: 2, config: { load: { sessions: 0 } } });
   await person.page.getByRole('tab', { name: 'Database' }).click();
+  await person.app.advance(8);
   await expect(panel(person).getByText('leads', { exact: true })).toBeVisible();
 }
 
@@ -46,6 +51,7 @@ async function put(person: Person, key: string, value: string): Promise<void> {
   await panel(person).getByRole('textbox', { name: 'Value', exact: true }).fill(value);
   await person.page.keyboard.press('Enter');
   await expect(latest(person)).toContainText(`put ${key} = ${value}`);
+  await person.app.advance(ANSWERED);
 }
 
 async function as(person: Person, client: 'c1' | 'c2'): Promise<void> {
@@ -60,15 +66,18 @@ async function pick(person: Person, list: string, choice: RegExp): Promise<void>
 test('a transaction: it gets its ID, notes a write, and is seen everywhere once it commits', async ({ person }) => {
   await begin(person);
   await button(person, 'Begin').click();
+  await person.app.advance(ANSWERED);
   const open = panel(person).getByRole('group', { name: 'Open transactions' });
   await expect(open.getByLabel('Transaction #1: 0 writes.')).toBeVisible();
   await expect(latest(person)).toContainText('#1');
   await panel(person).getByRole('textbox', { name: 'Key to write' }).fill('colour');
   await panel(person).getByRole('textbox', { name: 'Value to write' }).fill('blue');
   await button(person, 'Write').click();
+  await person.app.advance(ANSWERED);
   await expect(open.getByLabel('Transaction #1: 1 write.')).toBeVisible();
   expect(await row(person, 1)).not.toHaveProperty('colour');
   await button(person, 'Commit').click();
+  await person.app.advance(ANSWERED);
   await expect(latest(person)).toContainText('done');
   for (const server of SERVERS) {
     await expect
@@ -105,6 +114,7 @@ test('a server that was cut off answers a local read with what is old, and the p
   await pick(person, 'How it is answered', /^by its own table/);
   await expect(panel(person).getByText('The answer can be stale')).toBeVisible();
   await panel(person).getByRole('button', { name: 'Get', exact: true }).last().click();
+  await person.app.advance(ANSWERED);
   await expect(latest(person)).toContainText('before');
   await expect(latest(person)).toContainText('Stale: after had been written');
 });
@@ -133,6 +143,7 @@ test('in a minority an operation waits and says why; another is asked meanwhile;
   const mine = panel(person).getByRole('list', { name: 'Your operations, newest first' });
   await expect(mine.getByText('waits', { exact: true })).toHaveCount(2);
   await person.app.request('session:command', { type: 'partition', groups: [[...SERVERS, C1, C2]] });
+  await person.app.advance(40);
   await expect(mine.getByText('done', { exact: true })).toHaveCount(2);
   await person.page.getByText('Tables', { exact: true }).click();
   for (const server of SERVERS)
@@ -146,24 +157,29 @@ test('a run with a database is begun from the panel, and is driven from the keyb
   await page.getByRole('button', { name: 'New run with a database…' }).click();
   await expect(page.getByRole('dialog', { name: 'New run' })).toContainText('Servers keep the same database');
   await page.getByRole('switch', { name: 'Clients send requests' }).click();
+  await page.getByRole('switch', { name: 'Start paused' }).click();
   await page.getByRole('textbox', { name: 'Seed' }).fill('7');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await person.app.request('transport:set', { playing: true, speed: 16 });
+  await person.app.advance(8);
   await expect(panel(person).getByText('leads', { exact: true })).toBeVisible();
   await page.keyboard.press('Shift+T');
+  await person.app.advance(ANSWERED);
   await expect(panel(person).getByLabel('Transaction #1: 0 writes.')).toBeVisible();
   await page.keyboard.press('t');
   await expect(button(person, 'Begin')).toBeFocused();
   await page.keyboard.press('Enter');
+  await person.app.advance(ANSWERED);
   await expect(panel(person).getByLabel('Transaction #2: 0 writes.')).toBeVisible();
 });
 
 test('the load and the protocol are set while it runs', async ({ person }) => {
   await begin(person);
   const { page } = person;
+  await person.openSettings();
   await person.settings.getByRole('switch', { name: 'Clients send requests' }).click();
   await person.setNumber('Pause', '500');
+  await person.app.advance(ANSWERED);
   await expect(person.settings.getByText('in progress')).toBeVisible();
   await page.getByText('All', { exact: true }).last().click();
   await expect(
@@ -175,12 +191,15 @@ test('the load and the protocol are set while it runs', async ({ person }) => {
   await expect(person.settings.getByRole('textbox', { name: 'Clock drift' })).toHaveValue('10');
 });
 
-for (const theme of ['Light', 'Dark'] as const) {
-  for (const size of [
-    { width: 1024, height: 700 },
-    { width: 1440, height: 900 },
-    { width: 1920, height: 1080 },
-  ]) {
+for (const theme of sample(['Light', 'Dark'], 1)) {
+  for (const size of sample(
+    [
+      { width: 1024, height: 700 },
+      { width: 1440, height: 900 },
+      { width: 1920, height: 1080 },
+    ],
+    0,
+  )) {
     test(`nothing to complain of in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
       person,
     }) => {
@@ -206,9 +225,9 @@ for (const theme of ['Light', 'Dark'] as const) {
       await as(person, 'c2');
       await panel(person).getByText('Transaction', { exact: true }).first().click();
       await button(person, 'Begin').click();
+      await person.app.advance(ANSWERED);
       await expect(latest(person)).toContainText('no quorum');
       await expect(panel(person).getByText('1 behind')).toBeVisible();
-      await person.pause();
       await clean(person, 'tables: behind, down, waiting');
       for (const view of ['Yours', 'All']) {
         await page.getByText(view, { exact: true }).last().click();

@@ -2,7 +2,9 @@
 import { once } from 'node:events';
 import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, type SynodApp } from './app.ts';
+import { expect, test } from './fixtures.ts';
+import type { SynodApp } from './app.ts';
+import { sample } from '../support/breadth.ts';
 
 const signal =
   (...signals: readonly NodeJS.Signals[]) =>
@@ -14,7 +16,7 @@ const signal =
 const signalAll = (name: NodeJS.Signals) => (app: SynodApp) => process.kill(-app.electron.process().pid!, name);
 
 /** How the app ends, and whether it has time to close the run. The number of nodes tells the runs apart. */
-const ways: readonly [name: string, nodes: number, closed: boolean, end: (app: SynodApp) => unknown][] = [
+const allWays: readonly [name: string, nodes: number, closed: boolean, end: (app: SynodApp) => unknown][] = [
   [
     'closing the window',
     2,
@@ -29,7 +31,9 @@ const ways: readonly [name: string, nodes: number, closed: boolean, end: (app: S
   ['closing the terminal', 8, true, signalAll('SIGHUP')],
 ];
 
-test('a run survives every end of the app, and opens from the menu', async ({ launch, folder: userData }) => {
+const ways = sample(allWays, 0, 3, 4);
+
+test('a run survives the end of the app, and opens from the menu', async ({ launch, folder: userData }) => {
   for (const [name, nodes, closed, end] of ways) {
     const app = await launch({ userData, args: ['--nodes', String(nodes)] });
     await app.request('session:command', { type: 'crash', node: 2 });
@@ -62,7 +66,8 @@ test('a home folder that is in use on another machine can be used here too', asy
   expect(existsSync(join(userData, 'machines'))).toBe(true);
 });
 
-test('when the process of the graphics dies, the run goes on in the same window', async ({ synod }) => {
+test('when the process of the graphics dies, the run goes on in the same window', async ({ launch }) => {
+  const synod = await launch({ args: ['--seed', '1'] });
   const { run } = await synod.request('session:attach', undefined);
   const pid = await synod.inMain(({ app }) => app.getAppMetrics().find(({ type }) => type === 'GPU')?.pid ?? 0);
   expect(pid).toBeGreaterThan(0);

@@ -3,27 +3,30 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clickHere, cutWithKnife, findPacket, onLink } from './hand.ts';
 import { rank } from './numbers.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 test('with three of ten packets lost, values are still chosen, and the log names what was lost', async ({ person }) => {
   const { app } = person;
   await person.begin({ seed: 21, client: { enabled: true } });
-  await app.waitForChosen(1);
+  await app.advanceToChosen(1);
   await person.setNumber('Loss', '30');
   await expect(person.slider('Loss')).toHaveAttribute('aria-valuetext', '30 %');
   const before = (await app.chosen()).length;
   for (const slot of [before + 1, before + 2, before + 3]) {
-    expect((await app.waitForChosen(slot)).quorum.length).toBeGreaterThanOrEqual(3);
+    expect((await app.advanceToChosen(slot)).quorum.length).toBeGreaterThanOrEqual(3);
   }
   await person.filterLog('lost on the link:');
   const lost = await person.logCount();
   expect(lost).toBeGreaterThan(0);
+  await person.app.advance(10);
   await expect.poll(() => person.logCount()).toBeGreaterThan(lost);
 });
 
 test('the loss that a slider is dragged to acts at once, and with all of it nothing is chosen', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 22 });
+  await person.openSettings();
   const thumb = (await person.slider('Loss').boundingBox())!;
   const middle = { x: thumb.x + thumb.width / 2, y: thumb.y + thumb.height / 2 };
   await page.mouse.move(middle.x, middle.y);
@@ -34,23 +37,25 @@ test('the loss that a slider is dragged to acts at once, and with all of it noth
   await expect(person.slider('Loss')).toHaveAttribute('aria-valuetext', '100 %');
   await person.expectLogged('the network was changed');
   await person.propose(1, 'shout');
+  await person.app.advance(25);
   await person.show('Ballots');
   await expect.poll(() => person.highestRound(), 'n1 tries again and again').toBeGreaterThanOrEqual(3);
   expect((await person.ballots()).filter(({ promised }) => promised !== '').map(({ node }) => node)).toEqual([1]);
   await person.setNumber('Loss', '0');
   await person.show('Chosen');
-  expect((await app.waitForChosen(1)).value).toBe('shout');
+  expect((await app.advanceToChosen(1)).value).toBe('shout');
 });
 
 test('a crash and a restart keep the promise: on disk before anybody heard of it', async ({ person }) => {
   const { app } = person;
   await person.begin({ seed: 23 });
   await person.propose(1, 'first');
-  await app.waitForChosen(1, [1, 2, 3, 4, 5]);
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   await person.chooseCrashPoint(3, /after its next save/i);
   await person.propose(2, 'second');
+  await person.app.advance(2);
   await person.expectUp(3, false);
-  await app.waitForChosen(2, [1, 2, 4, 5]);
+  await app.advanceToChosen(2, [1, 2, 4, 5]);
 
   const crashed = await person.disk(3);
   expect(crashed.instances.get(1)).toMatchObject({ value: 'first' });
@@ -72,7 +77,7 @@ test('a crash and a restart keep the promise: on disk before anybody heard of it
 
   await person.choose(3, /Move to the island/);
   await person.show('Chosen');
-  expect((await app.waitForChosen(2, [1, 2, 3, 4, 5])).value).toBe('second');
+  expect((await app.advanceToChosen(2, [1, 2, 3, 4, 5])).value).toBe('second');
   await person.crash(3);
   const again = await person.disk(3);
   for (const [instance, { promised }] of crashed.instances) {
@@ -85,7 +90,7 @@ test('a restart with an erased disk begins with nothing and is marked unsafe', a
   const { app, page } = person;
   await person.begin({ seed: 24 });
   await person.propose(5, 'kept');
-  await app.waitForChosen(1, [1, 2, 3, 4, 5]);
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   await person.choose(5, 'Isolate');
   await person.crash(5);
   const before = await person.disk(5);
@@ -106,18 +111,18 @@ test('a restart with an erased disk begins with nothing and is marked unsafe', a
 test('two proposers without backoff duel for ever; with backoff a value is chosen', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 25 });
+  await person.openSettings();
   await person.settings.getByRole('button', { name: 'Constant' }).click();
   await person.setNumber('Shortest', '500');
   await person.settings.getByRole('switch', { name: 'Random backoff' }).click();
   await expect(person.settings.getByRole('switch', { name: 'Random backoff' })).not.toBeChecked();
   // Both proposals at one virtual time: less than a latency apart.
-  await person.pause();
   await person.propose(1, 'red');
   await person.propose(5, 'blue');
-  await person.play();
 
   await person.show('Ballots');
   for (const rounds of [10, 20, 30]) {
+    await app.advanceUntil(async () => (await person.highestRound()) >= rounds, 10);
     await expect.poll(() => person.highestRound(), `${rounds} rounds`).toBeGreaterThanOrEqual(rounds);
     await expect(page.getByRole('tabpanel', { name: 'Ballots' })).toContainText('Nothing is chosen yet');
   }
@@ -128,7 +133,7 @@ test('two proposers without backoff duel for ever; with backoff a value is chose
 
   await person.settings.getByRole('switch', { name: 'Random backoff' }).click();
   await person.show('Chosen');
-  const { value, quorum } = await app.waitForChosen(1, [1, 2, 3, 4, 5]);
+  const { value, quorum } = await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   expect(['red', 'blue']).toContain(value);
   expect(quorum.length).toBeGreaterThanOrEqual(3);
 });
@@ -137,7 +142,7 @@ test('a node whose disk cannot be read shows as crashed with the error, and the 
   const { app, page } = person;
   await person.begin({ seed: 26 });
   await person.propose(2, 'before');
-  await app.waitForChosen(1, [1, 2, 3, 4, 5]);
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   await person.crash(2);
   await damageDisk(person, 2);
   await person.restart(2);
@@ -148,16 +153,17 @@ test('a node whose disk cannot be read shows as crashed with the error, and the 
   await expect(page.getByRole('region', { name: 'Messages' })).toContainText('The disk of n2 cannot be read');
   await person.propose(1, 'after');
   await person.show('Chosen');
-  expect((await app.waitForChosen(2, [1, 3, 4, 5])).value).toBe('after');
+  expect((await app.advanceToChosen(2, [1, 3, 4, 5])).value).toBe('after');
 
   // With a disk that works again it comes back, and hears what it has missed.
   rmSync(join(await person.runFolder(), 'n2'));
   await person.choose(2, /erased disk/);
   await person.expectUp(2, true);
+  await person.app.advance(10);
   // It has forgotten what it promised, which stands the run still until somebody lets it go on.
   await expect(page.getByRole('alert').filter({ hasText: 'PromisedNeverFalls' })).toBeVisible();
   await page.getByRole('button', { name: 'Continue' }).click();
-  await app.waitForChosen(2, [1, 2, 3, 4, 5]);
+  await app.advanceToChosen(2, [1, 2, 3, 4, 5]);
 });
 
 test('the knife cuts the link it is drawn across, one way with Shift, and all cuts are mended at once', async ({
@@ -173,8 +179,9 @@ test('the knife cuts the link it is drawn across, one way with Shift, and all cu
 
   // What is sent over the cut is lost there; what is sent the other way arrives.
   await person.propose(3, 'around');
+  await person.app.advance(2);
   await person.expectLogged("lost at the cut: n3's prepare to n4");
-  await person.app.waitForChosen(1);
+  await person.app.advanceToChosen(1);
   await page.getByRole('button', { name: 'Mend 2 links' }).click();
   await expect(page.getByRole('button', { name: /^Mend/ })).toHaveCount(0);
 });
@@ -186,12 +193,13 @@ test('a mute node hears all and is heard by nobody: what it proposes is chosen o
   await person.begin({ seed: 28 });
   await person.chooseWithin(1, 'Cut around n1', /^Mute/);
   await person.propose(1, 'quiet');
+  await person.app.advance(2);
   await person.expectLogged("lost at the cut: n1's prepare to n3");
   await person.propose(2, 'loud');
-  expect((await app.waitForChosen(1, [1, 2, 3, 4, 5])).value).toBe('loud');
+  expect((await app.advanceToChosen(1, [1, 2, 3, 4, 5])).value).toBe('loud');
   await page.getByRole('button', { name: /^Mend 4 links/ }).click();
   await person.propose(1, 'heard');
-  expect((await app.waitForChosen(2)).value).toBe('heard');
+  expect((await app.advanceToChosen(2)).value).toBe('heard');
 });
 
 test('hold stops time: packets and timers wait in a list, and a click, a key or a menu has one thing happen', async ({
@@ -199,7 +207,8 @@ test('hold stops time: packets and timers wait in a list, and a click, a key or 
 }) => {
   const { app, page } = person;
   // The five learners ask once when they start, and then not again: what waits later is what was proposed.
-  await person.begin({ seed: 29, speed: 4, config: { learnEvery: 3_600_000_000 } });
+  await person.begin({ seed: 29, config: { learnEvery: 3_600_000_000 } });
+  await person.app.advance(3);
   const before = 5;
   await expect.poll(() => arrivals(person)).toBe(before);
   await app.node(1).focus();
@@ -228,19 +237,17 @@ test('hold stops time: packets and timers wait in a list, and a click, a key or 
 
   await hold.getByRole('button', { name: 'Release' }).click();
   await expect(hold).toHaveCount(0);
-  await app.waitForChosen(1);
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await app.advanceToChosen(1);
 });
 
 test('a frozen node stands still while the others choose, and learns of it when it thaws', async ({ person }) => {
   const { app } = person;
-  await person.begin({ seed: 30, speed: 4 });
-  // Held while it is frozen and asked, so that it does not thaw before anybody has looked.
-  await person.pause();
+  await person.begin({ seed: 30 });
   await person.chooseWithin(3, /^Clock, disk/, 'Freeze for 10 s');
   await expect(app.node(3)).toHaveAccessibleName(/\bfrozen\b/);
   await person.propose(1, 'patience');
-  await person.play();
-  await app.waitForChosen(1, [1, 2, 3, 4, 5]);
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
   await expect(app.node(3)).not.toHaveAccessibleName(/\bfrozen\b/);
   await person.filterLog('learned that "patience"');
   await expect.poll(() => person.logCount()).toBe(5);
@@ -263,8 +270,10 @@ test('a link is clicked and spoiled in one direction; the table of links says so
   await person.expectLogged('the link n1 → n2 was changed');
   await page.keyboard.press('Escape');
   await person.propose(1, 'around');
+  await person.app.advance(2);
   await person.expectLogged("lost on the link: n1's prepare to n2");
-  await person.app.waitForChosen(1);
+  await person.app.advanceToChosen(1);
+  await person.openSettings();
   await person.settings.getByRole('button', { name: 'Links' }).click();
   const grid = page.getByRole('grid', { name: /^Links/ });
   await expect(grid.getByRole('gridcell', { name: /^n1 to n2: loses 100 %/ })).toBeVisible();

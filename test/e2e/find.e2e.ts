@@ -1,20 +1,22 @@
 /** Find or do takes the keyboard to each setting, wherever in the column that is. */
-import { expect, test } from './app.ts';
+import { expect, test } from './fixtures.ts';
+import { sample } from '../support/breadth.ts';
 
-for (const [name, title] of [
-  ['paxos', 'Single-decree Paxos'],
-  ['multipaxos', 'Multi-Paxos'],
-  ['raft', 'Raft'],
-  ['zab', 'ZAB'],
-] as const) {
-  test(`every setting of ${name} is reached, and the window stays where it is`, async ({ launch }) => {
-    const app = await launch();
-    const { page } = app;
+for (const [name, title] of sample(
+  [
+    ['paxos', 'Single-decree Paxos'],
+    ['multipaxos', 'Multi-Paxos'],
+    ['raft', 'Raft'],
+    ['zab', 'ZAB'],
+  ] as const,
+  0,
+)) {
+  test(`every setting of ${name} is reached, and the window stays where it is`, async ({ person }) => {
+    const { app, page } = person;
+    await person.begin({ protocol: name, nodes: 3, seed: 1, client: {} });
     await app.resize(1366, 768);
-    await app.request('session:new', { protocol: name, nodes: 3, seed: 1 });
     await expect(page.getByRole('button', { name: `${title}, 3 nodes` })).toBeVisible();
     await expect(page.locator('.stage.ready')).toBeVisible();
-    await app.request('transport:set', { playing: false });
     const field = page.getByRole('combobox', { name: 'Find or do' });
     const settings = page.getByRole('option').filter({ has: page.getByText('Setting', { exact: true }) });
     await page.keyboard.press('ControlOrMeta+k');

@@ -1,15 +1,15 @@
 /** The history of the clients in the real window: a stale read is found, named, and gone to. */
 import type { Locator } from '@playwright/test';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 const panel = ({ page }: Person): Locator => page.getByRole('region', { name: 'History', exact: true });
 
 test('a stale read is not linearizable: the window says so, names it, and goes to the moment', async ({ person }) => {
   const { app, page } = person;
-  await app.request('library:open', { name: 'stale-read' });
-  await app.request('transport:set', { playing: true, speed: 'max' });
+  await app.openStory('stale-read');
+  await app.advance(60);
   await expect(page.getByText('What clients saw is not linearizable')).toBeVisible();
-  await app.request('transport:set', { playing: false });
   await page.getByRole('button', { name: 'Show the history' }).click();
   await expect(page.getByRole('tab', { name: /^History.*not linearizable/ })).toHaveAttribute('aria-selected', 'true');
   await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');

@@ -3,7 +3,9 @@
  * focus.
  */
 import { loaded } from './loaded.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { STATE_MS } from '../support/patience.ts';
 
 /** What can be clicked, of every kind that has keys of its own. None of these changes the run. */
 const CONTROLS: readonly { readonly what: string; click(person: Person): Promise<void> }[] = [
@@ -32,6 +34,8 @@ const CONTROLS: readonly { readonly what: string; click(person: Person): Promise
 test('Space pauses and End goes live, whatever was clicked', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 41 });
+  await person.openPanels();
+  await person.app.playAt(16);
   const playing = page.getByRole('button', { name: 'Pause', exact: true });
   const live = page.getByRole('button', { name: 'Go live' });
   for (const { what, click } of CONTROLS) {
@@ -49,11 +53,11 @@ test('Space pauses and End goes live, whatever was clicked', async ({ person }) 
 
 test('every key that the window lists does its work after a click', async ({ person }) => {
   const { app, page } = person;
-  await app.inMain(({ dialog }) => {
-    dialog.showOpenDialog = () => Promise.resolve({ canceled: true, filePaths: [] });
-    dialog.showSaveDialog = () => Promise.resolve({ canceled: true, filePath: '' });
-  });
+  await app.chooseFile(null);
   await person.begin({ seed: 42 });
+  await person.openPanels();
+  // The keys of speed and pause need a run that plays.
+  await app.playAt(16);
   const dialog = (name: string | RegExp) => page.getByRole('dialog', { name });
   const tab = (name: RegExp) => page.getByRole('tab', { name, selected: true });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -114,6 +118,7 @@ test('every key that the window lists does its work after a click', async ({ per
   const place = ({ what }: { what: string }): number => (order.includes(what) ? order.indexOf(what) : order.length);
   expect(rows.map(({ what }) => what)).toEqual(expect.arrayContaining(order));
   for (const { what, keys } of [...rows].sort((a, b) => place(a) - place(b))) {
+    await person.blur();
     await page.getByRole('tab', { name: 'Chosen' }).click();
     await page.keyboard.press(keys.map(pressed).join('+'));
     if (seen[what] !== undefined) await seen[what]();
@@ -123,7 +128,7 @@ test('every key that the window lists does its work after a click', async ({ per
       await loaded(page);
       if ((await page.getByRole('dialog').count()) > 0) await page.keyboard.press('Escape');
       await expect(page.getByRole('dialog')).toHaveCount(0, { timeout: 500 });
-    }).toPass();
+    }).toPass({ timeout: STATE_MS });
   }
 });
 
@@ -132,8 +137,7 @@ function pressed(shown: string): string {
   return { Ctrl: 'Control', Esc: 'Escape', '1 – 9': '3' }[shown] ?? shown;
 }
 
-test('in a field, letters are text, and Find and Present still work', async ({ launch }) => {
-  const { page } = await launch();
+test('in a field, letters are text, and Find and Present still work', async ({ synod: { page } }) => {
   await page.getByRole('button', { name: /^Settings/ }).click();
   const field = page.getByRole('complementary', { name: 'Settings' }).locator('input:visible').first();
   await field.press('s');

@@ -2,7 +2,8 @@
  * Fuzzer and exhaustive search in the window: what is found opens at the violation, and what takes too long is
  * cancelled.
  */
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 test('a broken protocol is caught, and the run that shows it stands at the violation', async ({ person }) => {
   const { page } = person;
@@ -45,8 +46,7 @@ test('a small scope is searched to its end, and a large one until it is cancelle
 test('a search goes on from where the run is now', async ({ person }) => {
   const { page } = person;
   await person.begin({ nodes: 3, seed: 41, client: { enabled: true } });
-  await person.app.waitForChosen(2);
-  await person.pause();
+  await person.app.advanceToChosen(2);
   const lab = await search(person);
   await lab.getByRole('switch', { name: 'From the current state' }).click();
   await lab.getByLabel('Maximum states').fill('2000');

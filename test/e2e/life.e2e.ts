@@ -2,7 +2,8 @@
 import { spawn } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { expect, programArguments, test } from './app.ts';
+import { expect, test } from './fixtures.ts';
+import { programArguments } from './app.ts';
 
 const library = resolve(import.meta.dirname, '../../src/scenario/library');
 const duel = join(library, 'duelling-proposers.yaml');
@@ -99,37 +100,37 @@ test('a second start brings the first to the front, and hands it its file, whate
 });
 
 test('a new run replaces the one before, and its disks', async ({ synod }) => {
-  await synod.waitForChosen(1);
+  await synod.advanceToChosen(1);
   const folders = () => readdirSync(join(synod.userData, 'runs'));
+  await expect.poll(folders).toHaveLength(1);
   const before = folders();
-  await synod.request('session:new', { nodes: 3, seed: 9 });
+  await synod.request('session:new', { nodes: 3, seed: 9, paused: true });
   await expect(synod.page.locator('button[data-node]')).toHaveCount(3);
   await expect.poll(folders).toHaveLength(1);
   expect(folders()).not.toEqual(before);
-  await synod.waitForChosen(1);
+  await synod.advanceToChosen(1);
 });
 
 test('the window can be loaded again, and shows the same run', async ({ synod }) => {
   const { run } = await synod.request('session:attach', undefined);
-  const chosen = await synod.waitForChosen(1);
+  const chosen = await synod.advanceToChosen(1);
   await synod.reload();
-  expect((await synod.waitForChosen(1)).value).toBe(chosen.value);
+  expect((await synod.advanceToChosen(1)).value).toBe(chosen.value);
   expect((await synod.request('session:attach', undefined)).run).toBe(run);
 });
 
 for (const playing of [false, true]) {
   test(`a window that comes late to a ${playing ? 'playing' : 'paused'} run tells its story from the start`, async ({
-    synod,
+    person: { app: synod },
   }) => {
-    await synod.request('session:new', { nodes: 5, seed: 1, client: { enabled: false } });
-    await synod.request('transport:set', { playing: true, speed: 2 });
+    await synod.begin({ seed: 1 });
     for (const [slot, value] of [
       [1, 'first'],
       [2, 'second'],
       [3, 'third'],
     ] as const) {
       await synod.request('session:command', { type: 'propose', node: 1, value, slot });
-      await synod.waitForChosen(slot, [1, 2, 3, 4, 5]);
+      await synod.advanceToChosen(slot, [1, 2, 3, 4, 5]);
     }
     await synod.request('transport:set', { playing, speed: 0.25 });
     await synod.reload();
@@ -140,7 +141,8 @@ for (const playing of [false, true]) {
   });
 }
 
-test('when the process of the window dies, the run goes on and the window comes back', async ({ synod }) => {
+test('when the process of the window dies, the run goes on and the window comes back', async ({ launch }) => {
+  const synod = await launch({ args: ['--seed', '1'] });
   const { run } = await synod.request('session:attach', undefined);
   const inWindow = (script: string) =>
     synod.inMain(

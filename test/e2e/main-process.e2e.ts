@@ -1,7 +1,9 @@
 /** What other tests ask of the main process is answered, however busy it is. */
-import { expect, test } from './app.ts';
+import { expect, test } from './fixtures.ts';
 
-test('a call that meets a garbage collection in a busy main process is answered, and made once', async ({ synod }) => {
+test('a call that meets a garbage collection in a busy main process is answered, and made once', async ({
+  person: { app: synod },
+}) => {
   const busy = synod.inMain(async () => {
     process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc');
     const collect = process.getBuiltinModule('node:vm').runInNewContext('gc') as () => void;

@@ -1,6 +1,7 @@
 /** Servers come and go by the pointer, and a client goes with the leader it was asking. */
 import type { Point } from './app.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 /** The clients ask for nothing by themselves. */
 const quiet = { load: { sessions: 0 } };
@@ -11,6 +12,7 @@ const MOVES = 12;
 test('the spare server is dragged onto the island, learns, and becomes a member', async ({ person }) => {
   const { app, page } = person;
   await begin(person, 61);
+  await person.app.withMotion();
   await person.stageIsStill();
   const to = await app.centre(1);
   const between = { x: to.x, y: to.y + 90 };
@@ -18,6 +20,7 @@ test('the spare server is dragged onto the island, learns, and becomes a member'
     await expect(person.preview).toContainText(/^n6 joins and catches up .* 6 members, majority 4$/);
   });
   await expect(app.node(6)).toHaveAccessibleName(/\bup\b/);
+  await person.app.advance(30);
   await expect(page.getByRole('region', { name: 'Dock' })).toContainText('6 members');
   await expect(app.node(6)).not.toHaveAccessibleName(/joining/);
   await expect(person.island(1, 2, 3, 4, 5, 6, C1, C1 + 1)).toContainText('6 of 6 acceptors');
@@ -33,6 +36,7 @@ test('a crashed server that is dropped on the bin leaves through the log, and go
   await carry(person, await app.centre(going), await middleOf(person, '[data-bin]'), async () => {
     await expect(person.preview).toContainText(`n${going} leaves through the log`);
   });
+  await person.app.advance(30);
   await expect(app.node(going)).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Dock' })).toContainText('4 members');
   await person.expectLogged(`n${going} was removed`);
@@ -40,7 +44,7 @@ test('a crashed server that is dropped on the bin leaves through the log, and go
 
 test('in ZAB, a server joins, and the leader leaves: another is elected', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ protocol: 'zab', seed: 64, speed: 4, config: quiet });
+  await person.begin({ protocol: 'zab', seed: 64, config: quiet });
   const leader = await leaderOf(person);
   const dock = page.getByRole('region', { name: 'Dock' });
   await person.stageIsStill();
@@ -48,11 +52,13 @@ test('in ZAB, a server joins, and the leader leaves: another is elected', async 
   await carry(person, await middleOf(person, '[data-spare] .disc'), { x: to.x, y: to.y + 90 }, async () => {
     await expect(person.preview).toContainText(/^n6 joins and catches up/);
   });
+  await person.app.advance(30);
   await expect(dock).toContainText('6 members');
   await person.stageIsStill();
   await carry(person, await app.centre(leader), await middleOf(person, '[data-bin]'), async () => {
     await expect(person.preview).toContainText(`n${leader} leaves through the log`);
   });
+  await person.app.advance(40);
   await expect(app.node(leader)).toHaveCount(0);
   await expect(dock).toContainText('5 members');
   expect(await leaderOf(person)).not.toBe(leader);
@@ -79,10 +85,13 @@ test('a client that is dragged away with the old leader waits, and two servers s
     node: C1,
     request: { type: 'operate', operation: { type: 'put', key: 'x', value: '3' }, server: old },
   });
+  await person.app.advance(1);
   await expect(app.node(C1)).toHaveAccessibleName(/waits for put x = 3/);
+  await person.app.advance(20);
   await expect(app.node(old)).toHaveAccessibleName(/leading with .*outdated: n\d leads with/);
   await expect(app.node(C1)).toHaveAccessibleName(/waits for put x = 3/);
   await page.getByRole('button', { name: /^Heal both islands/ }).click();
+  await person.app.advance(30);
   await expect(app.node(C1)).not.toHaveAccessibleName(/waits for/);
   await expect(app.node(old)).not.toHaveAccessibleName(/outdated/);
 });
@@ -93,9 +102,10 @@ async function begin(person: Person, seed: number, config = {}): Promise<void> {
   await leaderOf(person);
 }
 
-/** Who leads; waits until somebody does. */
-async function leaderOf({ page }: Person): Promise<number> {
+/** Who leads; advances until somebody does. */
+async function leaderOf({ app, page }: Person): Promise<number> {
   const leader = page.locator('button[data-node]:has(.leader)').first();
+  await app.advanceUntil(leader, 4);
   await expect(leader).toBeVisible();
   return Number(await leader.getAttribute('data-node'));
 }

@@ -1,6 +1,8 @@
 /** What is painted on the stage covers nothing that is written there: packets in a pause, and why packets are lost. */
 import { SIZES } from './overlapping.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 /** How many packets are in sight, and what the letter of one lies on. */
 function underPackets({ page }: Person): Promise<{ packets: number; covered: string[] }> {
@@ -28,11 +30,12 @@ function underPackets({ page }: Person): Promise<{ packets: number; covered: str
   });
 }
 
-for (const nodes of [5, 9]) {
+for (const nodes of sample([5, 9], 1)) {
   test(`packets that one of ${nodes} nodes has just sent to all can each be read`, async ({ person }) => {
     const { app, page } = person;
-    await person.begin({ nodes, seed: 41, speed: 16 });
-    await person.pause();
+    await person.begin({ nodes, seed: 41 });
+    await person.openPanels();
+    await app.advance(3);
     await page.keyboard.press('h');
     await expect(page.getByText('Time is stopped.')).toBeVisible();
     await app.request('session:command', { type: 'propose', node: 2, value: 'red', slot: 1 });
@@ -51,9 +54,13 @@ for (const nodes of [5, 9]) {
 
 test('why a packet was lost is written on no node and no caption', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 41, speed: 4, client: { enabled: true } });
+  await person.begin({ seed: 41, client: { enabled: true } });
   await app.request('session:command', { type: 'partition', groups: [[1], [2], [3], [4, 5]] });
-  for (const [width, height] of SIZES) {
+  await person.openPanels();
+  // The words are painted while a packet breaks, and so only in a run that plays.
+  await person.app.withMotion();
+  await app.playAt(4);
+  for (const [width, height] of sample(SIZES, 0)) {
     await app.resize(width, height);
     await person.stageIsStill();
     const painted = page.evaluate(

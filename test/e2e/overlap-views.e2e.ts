@@ -1,7 +1,9 @@
 /** Every view, panel and dialog in turn: no text covers another, and the sentence above the stage is whole. */
 import { expectAccessible } from './accessible.ts';
 import { overlapping, SIZES } from './overlapping.ts';
-import { expect, Person, test } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 /** Keys that open something beside the stage or on it, and those that close it again. */
 const PANELS = [
@@ -20,20 +22,20 @@ async function expectReadable(person: Person, what: string): Promise<void> {
 }
 
 // From that sentence on, the stage of these stories stays as it is.
-for (const [story, sentence] of [
-  ['bridge', 'Blue is chosen in instance 2. Everybody knows it.'],
-  ['joint-consensus', '4 entries are committed.'],
-] as const) {
-  test(`every view of the story ${story} can be read`, async ({ launch }) => {
-    const app = await launch();
-    const person = new Person(app);
-    const { page } = app;
-    await app.request('library:open', { name: story });
-    await app.request('transport:set', { playing: true, speed: 8 });
+for (const [story, sentence] of sample(
+  [
+    ['bridge', 'Blue is chosen in instance 2. Everybody knows it.'],
+    ['joint-consensus', '4 entries are committed.'],
+  ] as const,
+  1,
+)) {
+  test(`every view of the story ${story} can be read`, async ({ person }) => {
+    const { app, page } = person;
+    await app.openStory(story);
+    await app.advanceUntil(page.locator('.headline', { hasText: sentence }));
     await expect(page.locator('.headline')).toContainText(sentence);
-    await person.pause();
     await page.keyboard.press('1');
-    for (const [width, height] of SIZES.slice(0, 2)) {
+    for (const [width, height] of sample(SIZES.slice(0, 2), 0)) {
       await app.resize(width, height);
       for (const name of ['Cluster state', 'Views']) {
         for (const tab of await page.getByRole('tablist', { name }).getByRole('tab').all()) {
@@ -60,12 +62,11 @@ for (const [story, sentence] of [
   });
 }
 
-test('a presentation answers why, and Escape closes the answer first', async ({ launch }) => {
-  const app = await launch();
-  const person = new Person(app);
-  const { page } = app;
+test('a presentation answers why, and Escape closes the answer first', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
+  await app.advanceUntil(page.locator('.headline .now', { hasText: 'is chosen' }), 1);
   await expect(page.locator('.headline .now')).toContainText('is chosen');
-  await person.pause();
   await page.getByRole('button', { name: /^Present/ }).click();
   await page.keyboard.press('y');
   await expect(page.getByRole('region', { name: 'Why' })).toBeVisible();
@@ -74,11 +75,10 @@ test('a presentation answers why, and Escape closes the answer first', async ({ 
   await expect(page.getByRole('banner')).toBeHidden();
 });
 
-test('the stage has three fifths of the window, and says why under its sentence', async ({ launch }) => {
-  const app = await launch();
-  const { page } = app;
-  await app.request('session:new', { protocol: 'multipaxos', nodes: 5, seed: 7 });
-  await app.request('transport:set', { playing: true, speed: 8 });
+test('the stage has three fifths of the window, and says why under its sentence', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ protocol: 'multipaxos', nodes: 5, seed: 7, client: {} });
+  await app.advanceUntil(page.locator('.headline .now', { hasText: 'leads' }), 0.5);
   await expect(page.locator('.headline .now')).toContainText('leads');
   for (const [width, height] of [
     [1024, 600],
@@ -100,10 +100,9 @@ test('the stage has three fifths of the window, and says why under its sentence'
   }
 });
 
-test('in a small window a story stands beside a stage of three fifths, and leaves with its run', async ({ launch }) => {
-  const app = await launch();
-  const person = new Person(app);
-  const { page } = app;
+test('in a small window a story stands beside a stage of three fifths, and leaves with its run', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
   await app.resize(1024, 600);
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Find or do' }).fill('three copies are not enough');
@@ -123,18 +122,15 @@ test('in a small window a story stands beside a stage of three fifths, and leave
     ).toBeGreaterThanOrEqual(0.6 * width * height);
   }
   await expectAccessible(app, 'a story in its own column');
-  await app.request('session:new', { nodes: 5, seed: 7 });
+  await app.request('session:new', { nodes: 5, seed: 7, paused: true });
   await expect(page.getByRole('complementary')).toHaveCount(0);
 });
 
-test('twelve servers with faults can be read between panels at 200 %, and in a presentation', async ({ launch }) => {
-  const app = await launch();
-  const person = new Person(app);
-  const { page } = app;
-  await app.request('session:new', { protocol: 'zab', nodes: 12, seed: 7 });
-  await app.request('transport:set', { playing: true, speed: 4 });
+test('twelve servers with faults can be read between panels at 200 %, and in a presentation', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ protocol: 'zab', nodes: 12, seed: 7, client: {} });
+  await app.advanceUntil(page.locator('.headline .now', { hasText: 'leads in epoch' }), 1);
   await expect(page.locator('.headline .now')).toContainText('leads in epoch');
-  await person.pause();
   for (const node of [1, 4, 7, 10])
     await app.request('session:command', { type: 'fault', node, fault: 'clock', settings: { rate: 0.5 } });
   await expect(page.locator('.node .fault')).toHaveCount(4);

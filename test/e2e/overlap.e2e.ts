@@ -2,8 +2,10 @@
  * What is written in the window covers nothing else that is written, whatever the size and however many nodes there
  * are.
  */
-import { overlapping, SIZES } from './overlapping.ts';
-import { expect, Person, test } from './person.ts';
+import { arrange, inLayouts, overlapping, SIZES } from './overlapping.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 test('a text that covers another is found', async ({ person }) => {
   await person.begin({ seed: 41 });
@@ -17,17 +19,18 @@ test('a text that covers another is found', async ({ person }) => {
   await person.app.reload();
 });
 
-for (const nodes of [3, 5, 9, 15]) {
-  test(`no text covers another with ${nodes} nodes`, async ({ person }) => {
+for (const [nodes, layout] of sample(inLayouts([3, 5, 9, 15]), 2, 7)) {
+  test(`no text covers another with ${nodes} nodes, ${layout}`, async ({ person }) => {
     const { app, page } = person;
-    await person.begin({ nodes, seed: 41, speed: 1 });
+    await person.begin({ nodes, seed: 41 });
+    await arrange(person, layout);
     for (const [node, value] of [
       [1, 'red'],
       [nodes, 'a value that is rather long'],
     ] as const) {
       await app.request('session:command', { type: 'propose', node, value, slot: 1 });
     }
-    await person.pause();
+    await person.app.advance(0.5);
     for (const parted of [false, true]) {
       if (parted)
         await app.request('session:command', {
@@ -60,14 +63,14 @@ function covered({ page }: Person, card: string): Promise<string[]> {
   }, card);
 }
 
-for (const protocol of ['multipaxos', 'raft', 'zab', 'twophase']) {
-  test(`captions of ${protocol} leave each other, the hint and a note to be read, with a panel below`, async ({
+for (const [protocol, layout] of sample(inLayouts(['multipaxos', 'raft', 'zab', 'twophase']), 2)) {
+  test(`captions of ${protocol} leave each other, the hint and a note to be read, with a panel below, ${layout}`, async ({
     person,
   }) => {
     const { app, page } = person;
-    await person.begin({ protocol, seed: 41, speed: 16 });
-    await expect.poll(() => person.clock()).toBeGreaterThan(12_000);
-    await person.pause();
+    await person.begin({ protocol, seed: 41 });
+    await arrange(person, layout);
+    await person.app.advance(13);
     const clients = await page.locator('button[data-node="16"]').count();
     for (const islands of [
       [[1, 2, 3, 4, 5]],
@@ -110,8 +113,7 @@ for (const protocol of ['multipaxos', 'raft', 'zab', 'twophase']) {
 
 test('the nodes make room for a note', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ protocol: 'zab', seed: 41, speed: 4 });
-  await person.pause();
+  await person.begin({ protocol: 'zab', seed: 41 });
   const at = 1000 * (await person.clock()) + 500_000;
   const { run } = await app.request('session:attach', undefined);
   await app.request('notes:set', {
@@ -125,9 +127,9 @@ test('the nodes make room for a note', async ({ person }) => {
     ],
   });
   await app.reload();
-  await person.play();
+  await person.openPanels();
+  await app.advance(1);
   await expect(page.getByRole('status', { name: 'Note' })).toBeVisible();
-  await person.pause();
   for (const [width, height] of SIZES) {
     await app.resize(width, height);
     await person.stageIsStill();
@@ -138,17 +140,20 @@ test('the nodes make room for a note', async ({ person }) => {
   }
 });
 
-for (const [protocol, nodes] of [
-  ['paxos', 5],
-  ['paxos', 15],
-  ['multipaxos', 5],
-  ['multipaxos', 9],
-] as const) {
-  test(`${nodes} nodes of ${protocol} make room for the quorums and the legend`, async ({ person }) => {
+for (const [[protocol, nodes], layout] of sample(
+  inLayouts([
+    ['paxos', 5],
+    ['paxos', 15],
+    ['multipaxos', 5],
+    ['multipaxos', 9],
+  ] as const),
+  7,
+)) {
+  test(`${nodes} nodes of ${protocol} make room for the quorums and the legend, ${layout}`, async ({ person }) => {
     const { app, page } = person;
-    await person.begin({ protocol, nodes, seed: 41, speed: 16 });
-    await expect.poll(() => person.clock()).toBeGreaterThan(6000);
-    await person.pause();
+    await person.begin({ protocol, nodes, seed: 41 });
+    await arrange(person, layout);
+    await person.app.advance(7);
     await page.keyboard.press('q');
     await expect(page.getByRole('region', { name: 'Quorums on the stage' })).toBeVisible();
     if (protocol !== 'paxos') await page.getByRole('button', { name: 'Legend' }).click();
@@ -170,7 +175,8 @@ for (const [protocol, nodes] of [
 
 test('the tools of a narrow stage stay in sight beside held packets, a cut and two islands', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 41, speed: 1 });
+  await person.begin({ seed: 41 });
+  await person.openPanels();
   await app.request('session:command', {
     type: 'partition',
     groups: [
@@ -181,24 +187,20 @@ test('the tools of a narrow stage stay in sight beside held packets, a cut and t
   await app.request('session:command', { type: 'cut', links: [{ from: 1, to: 2 }] });
   await app.request('session:command', { type: 'hold', on: true });
   await expect(page.getByRole('group', { name: 'Held packets' })).toBeVisible();
-  await person.pause();
   for (const [width, height] of SIZES) {
     await app.resize(width, height);
     await person.stageIsStill();
     for (const button of await page.locator('.stage .footer > :not(.legend)').getByRole('button').all())
-      await expect(button, `${width} × ${height}`).toBeInViewport({ ratio: 1, timeout: 30_000 });
+      await expect(button, `${width} × ${height}`).toBeInViewport({ ratio: 1 });
   }
 });
 
-for (const story of ['broken-memory', 'figure-8']) {
-  test(`every view of the story ${story} can be read in a small window, and at 200 %`, async ({ launch }) => {
-    const app = await launch();
-    const person = new Person(app);
-    const { page } = app;
-    await app.request('library:open', { name: story });
-    await app.request('transport:set', { playing: true, speed: 16 });
+for (const story of sample(['broken-memory', 'figure-8'], 1)) {
+  test(`every view of the story ${story} can be read in a small window, and at 200 %`, async ({ person }) => {
+    const { app, page } = person;
+    await app.openStory(story);
+    await person.app.advance(40);
     await expect(story === 'figure-8' ? page.getByText('3 of 3 met') : page.getByRole('alert')).toBeVisible();
-    await app.request('transport:set', { playing: false });
     for (const [width, height, zoom] of [
       [1024, 600, 1],
       [1600, 1000, 2],
@@ -222,24 +224,23 @@ for (const story of ['broken-memory', 'figure-8']) {
   });
 }
 
-for (const [protocol, nodes] of [
-  ['raft', 5],
-  ['paxos', 15],
-] as const) {
-  test(`a small screen at 200 % scrolls, and has room for ${nodes} nodes of ${protocol}`, async ({ launch }) => {
-    const app = await launch();
-    const person = new Person(app);
-    const { page } = app;
-    await app.request('session:new', { protocol, nodes, seed: 7 });
-    await app.request('transport:set', { playing: true, speed: 16 });
+for (const [protocol, nodes] of sample(
+  [
+    ['raft', 5],
+    ['paxos', 15],
+  ] as const,
+  0,
+)) {
+  test(`a small screen at 200 % scrolls, and has room for ${nodes} nodes of ${protocol}`, async ({ person }) => {
+    const { app, page } = person;
+    await person.begin({ protocol, nodes, seed: 7, client: {} });
     await expect(app.node(nodes)).toBeVisible();
     await expect(
       page.getByRole('button', {
         name: new RegExp(`^${protocol === 'raft' ? 'Raft' : 'Single-decree Paxos'}, ${nodes} nodes`),
       }),
     ).toBeVisible();
-    await expect.poll(() => person.clock()).toBeGreaterThan(6000);
-    await app.request('transport:set', { playing: false });
+    await person.app.advance(7);
     await app.resize(1024, 600);
     await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(2));
     await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(512);
@@ -271,9 +272,9 @@ for (const [protocol, nodes] of [
   });
 }
 
-test('the name of a run keeps its room beside the chips of the bar', async ({ launch }) => {
-  const app = await launch();
-  const { page } = app;
+test('the name of a run keeps its room beside the chips of the bar', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
   await app.resize(1024, 600);
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Find or do' }).fill('reported votes are ignored');
@@ -311,12 +312,12 @@ function outOfReach({ page }: Person): Promise<string[]> {
   );
 }
 
-for (const protocol of ['paxos', 'raft']) {
+for (const protocol of sample(['paxos', 'raft'], 1)) {
   test(`every control of ${protocol} can be reached in a low window`, async ({ person }) => {
     const { app, page } = person;
-    await person.begin({ protocol, seed: 41, speed: 16 });
-    await expect.poll(() => person.clock()).toBeGreaterThan(8000);
-    await person.pause();
+    await person.begin({ protocol, seed: 41 });
+    await person.openPanels();
+    await person.app.advance(9);
     await app.node(2).locator('.disc').click();
     for (const [width, height] of [
       [1366, 768],

@@ -7,6 +7,18 @@ export const SIZES = [
   [1920, 1080],
 ] as const;
 
+const LAYOUTS = ['as the window opens', 'with all panels open'] as const;
+type Layout = (typeof LAYOUTS)[number];
+
+/** Each case in both layouts, in this order. */
+export function inLayouts<T>(cases: readonly T[]): [T, Layout][] {
+  return cases.flatMap((one) => LAYOUTS.map((layout): [T, Layout] => [one, layout]));
+}
+
+export async function arrange(person: Person, layout: Layout): Promise<void> {
+  if (layout === 'with all panels open') await person.openPanels();
+}
+
 /** Pairs of texts of which one lies on the other, each as `one / other`. */
 export function overlapping({ page }: Person, within = 'body'): Promise<string[]> {
   return page.evaluate((selector) => {

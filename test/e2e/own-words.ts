@@ -1,5 +1,7 @@
 /** What the window says, and who leads, of protocols that have words of their own. */
-import { expect, type Person } from './person.ts';
+import { expect } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { loaded } from './loaded.ts';
 
 /** Everything that is written in the window, or said of what is in it. */
 async function textIn({ page }: Person): Promise<string> {
@@ -13,24 +15,22 @@ async function textIn({ page }: Person): Promise<string> {
 
 /** Opens every tab, and expects no line with a word of other protocols. */
 export async function expectOwnWords(person: Person, foreign: RegExp): Promise<void> {
+  await person.openPanels();
   for (const tab of await person.page.getByRole('tab').all()) {
     await tab.click();
+    await loaded(person.page);
     expect((await textIn(person)).match(foreign) ?? [], `on ${await tab.innerText()}`).toEqual([]);
   }
 }
 
-/** Waits until one of these servers leads, and nobody above it. @returns its number */
+/** Advances until one of these servers leads, and nobody above it. @returns its number */
 export async function leaderAmong({ app }: Person, nodes: readonly number[]): Promise<number> {
   let found = 0;
-  await expect
-    .poll(async () => {
-      for (const node of nodes)
-        if (
-          /, leading in (?:term|epoch) \d+(?!.*outdated)/.test((await app.node(node).getAttribute('aria-label')) ?? '')
-        )
-          found = node;
-      return found;
-    }, `one of ${nodes.join()} leads`)
-    .toBeGreaterThan(0);
+  await app.advanceUntil(async () => {
+    for (const node of nodes)
+      if (/, leading in (?:term|epoch) \d+(?!.*outdated)/.test((await app.node(node).getAttribute('aria-label')) ?? ''))
+        found = node;
+    return found > 0;
+  });
   return found;
 }

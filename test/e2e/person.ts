@@ -1,36 +1,13 @@
-/**
- * A person at the app: what they do with the pointer and the keyboard, and what they read off the screen. One app
- * serves all tests that run in one worker; each begins a run of its own in a window that remembers nothing.
- */
+/** A person at the app: what they do with the pointer and the keyboard, and what they read off the screen. */
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Locator, Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
-import type { MenuAction, Speed, WindowArgument } from '../../src/contract/index.ts';
-import { SynodApp, expect, test as base, type Point } from './app.ts';
+import type { MenuAction } from '../../src/contract/index.ts';
+import type { Point, RunChoices, SynodApp } from './app.ts';
 import { loaded } from './loaded.ts';
 import { clockMs } from './numbers.ts';
-
-type Client = NonNullable<WindowArgument<'session:new'>['client']>;
-type Network = NonNullable<WindowArgument<'session:new'>['network']>;
-
-export interface RunChoices {
-  /** @default 5 */
-  readonly nodes?: number;
-  /** @default single-decree Paxos */
-  readonly protocol?: string;
-  /** @default as many as the protocol has, which is none in single-decree Paxos */
-  readonly clients?: number;
-  readonly seed: number;
-  /** @default a client that proposes nothing */
-  readonly client?: Client;
-  readonly config?: Record<string, unknown>;
-  /** @default the network of the classroom */
-  readonly network?: Network;
-  /** @default 16 */
-  readonly speed?: Speed;
-}
 
 /** A row of the table of ballots; empty strings for none. */
 export interface BallotRow {
@@ -64,23 +41,18 @@ export class Person {
     this.page = app.page;
   }
 
-  /**
-   * Begins a run, at once and without the dialog, in a window of somebody who has settings, values and log in sight.
-   */
-  async begin({ nodes = 5, speed = 16, client = { enabled: false }, ...rest }: RunChoices): Promise<void> {
-    const { header } = await this.app.request('session:new', { nodes, client, ...rest });
-    // Held while the window loads, so that the test sees the run from its start.
-    await this.app.request('transport:set', { playing: false });
-    await this.page.evaluate(() => {
-      localStorage.clear();
-      for (const panel of ['log-open', 'settings-open']) localStorage.setItem(`synod.${panel}`, 'true');
-      localStorage.setItem('synod.side', '"shown"');
-      localStorage.setItem('synod.tab', '"chosen"');
-    });
-    await this.app.reload();
-    await expect(this.discs).toHaveCount(nodes + header.clients);
-    await this.app.request('transport:set', { playing: true, speed });
-    await expect(this.app.node(nodes)).toHaveAccessibleName(/\bup\b/);
+  /** Begins a run, paused at time 0, in the window that a new user gets. */
+  begin(choices: RunChoices): Promise<void> {
+    return this.app.begin(choices);
+  }
+
+  /** Opens the log, the settings and the chosen values at once, which leaves the stage the least room. */
+  async openPanels(): Promise<void> {
+    // Panels that were opened by hand stay in a narrow window.
+    for (const key of ['w', 'w']) await this.page.keyboard.press(key);
+    await this.page.getByRole('tab', { name: /^(Chosen|Committed|Decided)$/ }).click();
+    await this.show('Log');
+    await this.openSettings();
   }
 
   /** The discs of all nodes. */
@@ -96,10 +68,9 @@ export class Person {
     );
   }
 
-  /** Brings one of the panels on the right to the front. */
-  async show(tab: 'Story' | 'Chosen' | 'Ballots' | 'Node' | 'Messages' | 'Checks'): Promise<void> {
-    await this.page.getByRole('tab', { name: tab, exact: true }).click();
-    await loaded(this.page);
+  /** Brings a panel to the front. */
+  show(tab: string): Promise<void> {
+    return this.app.show(tab);
   }
 
   /** Does what an entry of a node's context menu says. */
@@ -107,6 +78,11 @@ export class Person {
     await this.app.node(node).locator('.disc').click({ button: 'right' });
     await this.page.getByRole('menuitem', { name: entry }).click();
     await expect(this.page.getByRole('menu')).toHaveCount(0);
+  }
+
+  /** Takes the focus away: a button that gets it back from a dialog shows its tooltip. */
+  async blur(): Promise<void> {
+    await this.page.evaluate(() => (document.activeElement as HTMLElement).blur());
   }
 
   /** Crashes a node between two steps, and waits until it is down. */
@@ -276,6 +252,7 @@ export class Person {
 
   /** Types a number into a field of the settings. */
   async setNumber(label: string, text: string): Promise<void> {
+    await this.openSettings();
     const field = this.settings.getByRole('textbox', { name: label });
     await field.fill(text);
     await field.press('Enter');
@@ -291,18 +268,20 @@ export class Person {
     return this.page.getByRole('complementary', { name: 'Settings' });
   }
 
-  /** Opens the settings, if they are closed, as in a narrow window. @returns whether they were */
+  /** Opens the settings, if they are closed. @returns whether they were */
   async openSettings(): Promise<boolean> {
     const closed = (await this.settings.count()) === 0;
     if (closed) await this.page.getByRole('button', { name: 'Settings', exact: true }).click();
+    await loaded(this.page);
     return closed;
   }
 
   /** Writes into the log's filter. */
   async filterLog(text: string): Promise<void> {
+    await this.show('Log');
     await this.page.getByRole('textbox', { name: 'Filter the log' }).fill(text);
     // What is counted next is what passes the filter, and no more what was there.
-    await this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    await this.app.drawn();
   }
 
   /** Waits until the log holds a sentence with these words, or one that matches; leaves it as the filter. */
@@ -322,6 +301,7 @@ export class Person {
 
   /** Leaves only these kinds of events in the log, by their names on the screen. */
   async filterKinds(...kinds: string[]): Promise<void> {
+    await this.show('Log');
     const buttons = this.page.getByRole('group', { name: 'Kinds of events' }).getByRole('button');
     for (const button of await buttons.all()) {
       const wanted = kinds.includes((await button.getAttribute('aria-label')) ?? '');
@@ -384,33 +364,3 @@ export class Person {
     return { round, instances };
   }
 }
-
-/** Tests with a person at an app that is there already. Any error in its window fails the test it came up in. */
-export const test = base.extend<{ person: Person }, { shared: SynodApp }>({
-  shared: [
-    async ({}, use) => {
-      const app = await SynodApp.launch({ args: ['--seed', '1'] });
-      await use(app);
-      await app.close();
-    },
-    { scope: 'worker' },
-  ],
-  person: async ({ shared }, use, info) => {
-    const before = shared.unexpectedErrors.length;
-    // Whatever size a test before this one has left it in.
-    await shared.resize(1440, 900);
-    await use(new Person(shared));
-    if (info.status !== info.expectedStatus) {
-      await info.attach('window', {
-        body: await shared.page.screenshot().catch(() => Buffer.alloc(0)),
-        contentType: 'image/png',
-      });
-      await info.attach('standard error', { body: shared.output, contentType: 'text/plain' });
-    }
-    // Or it would take the processor from tests that start an app of their own.
-    await shared.ask('transport:set', { playing: false });
-    expect(shared.unexpectedErrors.slice(before)).toEqual([]);
-  },
-});
-
-export { expect };

@@ -1,6 +1,7 @@
 // End-to-end tests in real Electron. `npm test` starts them with SYNOD_DISPLAYS, SYNOD_ELECTRON_PATH,
 // SYNOD_ELECTRON_ARGS and SYNOD_PACKAGED_PATH set; `npm run screenshots` takes pictures instead.
 import { defineConfig } from '@playwright/test';
+import { STATE_MS, TEST_MS } from '../support/patience.ts';
 
 // One test at a time on a display: windows would take the keyboard, the pointer and the clipboard from each other.
 const displays = process.env.SYNOD_DISPLAYS?.split(' ').filter(Boolean) ?? [];
@@ -9,13 +10,17 @@ if (display !== undefined) process.env.DISPLAY = display;
 
 export default defineConfig({
   testDir: '.',
-  testMatch: process.env.SYNOD_SCREENSHOTS ? '**/screenshots.ts' : '**/*.e2e.ts',
-  outputDir: '../../out/.report/e2e-results',
+  projects: [
+    { name: 'e2e', testMatch: '*.e2e.ts', testIgnore: 'packaged.e2e.ts' },
+    { name: 'packaged', testMatch: 'packaged.e2e.ts' },
+    // Its runs play at the speed of a lecture.
+    { name: 'screenshots', testMatch: 'screenshots.ts', expect: { timeout: 120_000 } },
+  ].map((project) => ({ ...project, outputDir: `../../out/.report/${project.name}-results` })),
   workers: Math.max(1, displays.length),
   retries: 0,
-  // Tests wait for states. On a busy machine these come later, and a test that passes never waits so long.
-  timeout: 1_200_000,
-  expect: { timeout: 300_000 },
+  fullyParallel: true,
+  timeout: TEST_MS,
+  expect: { timeout: STATE_MS },
   forbidOnly: true,
   reporter: [['list'], ['json', { outputFile: '../../out/.report/e2e.json' }]],
 });

@@ -1,6 +1,7 @@
 /** Raft in the hands of a person: an election, a leader that is dragged away, and what becomes of its entries. */
 import { expectOwnWords, leaderAmong } from './own-words.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 /** What only other protocols speak of. */
 const FOREIGN = /.*\b(?:ballots?|acceptors?|accepted|proposers?|promises?|chosen|slots?|instances?|phase [12])\b.*/gi;
@@ -27,7 +28,11 @@ test('a new run offers every protocol with a sentence', async ({ person }) => {
     .or(dialog.getByRole('group', { name: 'Protocol' }).getByRole('button'));
   for (const text of await choices.allInnerTexts()) expect(text).toMatch(/^[^\n]+\n+[A-Z][^\n]+\.$/);
   await dialog.getByText('Raft', { exact: true }).click();
+  await dialog.getByLabel('Seed', { exact: true }).fill('2');
+  await dialog.getByRole('switch', { name: 'Start paused' }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();
+  await expect(dialog).toHaveCount(0);
+  await person.app.advanceUntil(page.locator('.headline', { hasText: /leads in term/ }), 0.5);
   await expect(page.locator('.headline')).toContainText(/leads in term \d+/);
 });
 
@@ -35,12 +40,11 @@ test('the leader is dragged away, another is elected, and what the old one wrote
   person,
 }) => {
   const { app, page } = person;
-  await person.begin({ protocol: 'raft', seed: 3, speed: 4, clients: 1, config: { load: { sessions: 0 } } });
+  await person.begin({ protocol: 'raft', seed: 3, clients: 1, config: { load: { sessions: 0 } } });
   const old = await leaderAmong(person, [1, 2, 3, 4, 5]);
+  await person.app.advance(4);
   await expect(app.node(old)).toHaveAccessibleName(/committed 1\b/);
 
-  // Time stands still meanwhile: a leader that hears nobody steps down.
-  await person.pause();
   await person.pullAway(old);
   await expect(person.island(old)).toHaveAccessibleName(/2 more would do, cannot commit/);
   // The client goes with it, and asks it for something that nobody else hears of.
@@ -51,12 +55,12 @@ test('the leader is dragged away, another is elected, and what the old one wrote
     node: 16,
     request: { type: 'operate', server: old, operation: { type: 'put', key: 'x', value: 'red' } },
   });
-  await person.play();
   await page.getByRole('tab', { name: 'Entries' }).click();
 
   const others = [1, 2, 3, 4, 5].filter((node) => node !== old);
   const next = await leaderAmong(person, others);
   await expect(person.island(...others)).toHaveAccessibleName(/can commit/);
+  await person.app.advance(4);
   await expect(app.node(next)).toHaveAccessibleName(/committed 2\b/);
   expect(await entry(person, old, 2)).toMatch(
     new RegExp(
@@ -65,6 +69,7 @@ test('the leader is dragged away, another is elected, and what the old one wrote
   );
 
   await person.putOnto(old, next);
+  await person.app.advance(10);
   await person.show('Story');
   await expect(page.getByRole('list', { name: 'Story' })).toContainText(`n${old} overwrote entry 2`);
   await expect

@@ -1,7 +1,7 @@
 /** What a killed app of the release left behind is offered and restored, whole: the journals of test/released. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { expect, test } from './app.ts';
+import { expect, test } from './fixtures.ts';
 
 const files = resolve(import.meta.dirname, '../released/files');
 
@@ -29,9 +29,7 @@ for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']
     });
 
     const path = join(userData, 'again.synod');
-    await app.inMain(({ dialog }, filePath) => {
-      dialog.showSaveDialog = async () => ({ canceled: false, filePath });
-    }, path);
+    await app.chooseFile(path);
     await app.request('run:save', { as: true });
     const saved = JSON.parse(readFileSync(path, 'utf8')) as Record<string, unknown>;
     const { version: _version, ...then } = readJson(`${name}-restored.synod`) as Record<string, unknown>;
@@ -39,3 +37,20 @@ for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']
     expect(((saved.branches as unknown[] | undefined) ?? []).length).toBe(branches.length - 1);
   });
 }
+
+test('the data folder of engine 4 offers its recent runs, which come back exact', async ({
+  launch,
+  folder: userData,
+}) => {
+  cpSync(resolve(files, '../engine-4/data'), userData, { recursive: true });
+  const app = await launch({ userData });
+  const offers = (await app.request('recent:list', undefined)).toSorted((a, b) => a.at - b.at);
+  expect(offers).toMatchObject([
+    { commands: 2, at: 26_591_829, branches: 1, closed: true },
+    { commands: 9, at: 49_113_552, branches: 2, closed: true },
+  ]);
+  for (const { id } of offers) {
+    expect(await app.request('recent:open', { id })).toMatchObject({ header: { engine: 4 }, readOnly: '' });
+    await expect(app.page.getByRole('button', { name: 'This run is exact' })).toBeVisible();
+  }
+});

@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Branch, SessionInfo, TimelineNews } from '../../src/contract/index.ts';
-import { expect, programArguments, test, type SynodApp } from './app.ts';
+import { expect, test } from './fixtures.ts';
+import { programArguments, type SynodApp } from './app.ts';
 
 const session = (app: SynodApp): Promise<SessionInfo> => app.request('session:attach', undefined);
 const crash = (app: SynodApp, node: number) => app.request('session:command', { type: 'crash', node });
@@ -38,14 +39,6 @@ async function waitForExact(app: SynodApp, run: number): Promise<TimelineNews> {
   return (await told<TimelineNews>(app, 'timeline'))!;
 }
 
-/** The next dialogs of the system answer with this path, or, for `null`, were dismissed. */
-async function choose(app: SynodApp, path: string | null): Promise<void> {
-  await app.inMain(({ dialog }, chosen) => {
-    dialog.showSaveDialog = async () => ({ canceled: chosen === null, filePath: chosen ?? '' });
-    dialog.showOpenDialog = async () => ({ canceled: chosen === null, filePaths: chosen === null ? [] : [chosen] });
-  }, path);
-}
-
 const title = (app: SynodApp) => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.getTitle());
 
 interface Saved {
@@ -57,23 +50,25 @@ const read = (path: string): Saved => JSON.parse(readFileSync(path, 'utf8')) as 
 
 /** A paused run with something in it, in a file. */
 async function saveSomething(app: SynodApp, path: string): Promise<Saved> {
-  await app.waitForChosen(1);
+  await app.begin({ seed: 7, client: {} });
+  await app.advanceToChosen(1);
   await crash(app, 2);
-  await app.request('transport:set', { playing: false });
-  await choose(app, path);
+  await app.chooseFile(path);
   expect(await app.request('run:save', { as: true })).toBe('broken.synod');
   return read(path);
 }
 
-test('a saved run opens again with the same events, and goes on', async ({ launch, folder }) => {
+test('a saved run opens again with the same events, and goes on', async ({
+  person: { app: first },
+  launch,
+  folder,
+}) => {
   const path = join(folder, 'broken.synod');
-  const first = await launch({ args: ['--seed', '7'] });
   const saved = await saveSomething(first, path);
   expect(saved.commands).toHaveLength(1);
   expect(await title(first)).toBe('broken.synod – Synod');
   await crash(first, 3);
   expect(await title(first)).toBe('• broken.synod – Synod');
-  await first.close();
 
   const second = await launch({ args: [path] });
   const info = await session(second);
@@ -93,7 +88,7 @@ test('a saved run opens again with the same events, and goes on', async ({ launc
   expect(read(path)).toMatchObject({ digest: saved.digest, end: saved.end, commands: saved.commands });
   expect((await second.request('node:inspect', { node: 2 })).up).toBe(false);
   await second.request('session:command', { type: 'restart', node: 2 });
-  await second.request('transport:set', { playing: true, speed: 8 });
+  await second.advance(10);
   await expect
     .poll(async () => (await told<TimelineNews>(second, 'timeline'))!.seq)
     .toBeGreaterThan(saved.end.seq + 50);
@@ -101,15 +96,16 @@ test('a saved run opens again with the same events, and goes on', async ({ launc
 });
 
 test('a dialog that is dismissed changes nothing', async ({ synod }) => {
-  await choose(synod, null);
+  const { run } = await session(synod);
+  await synod.chooseFile(null);
   expect(await synod.request('run:open', undefined)).toBeNull();
   expect(await synod.request('run:save', { as: false })).toBeNull();
   expect(await synod.request('run:save-scenario', undefined)).toBeNull();
-  expect((await session(synod)).run).toBe(1);
+  expect((await session(synod)).run).toBe(run);
 });
 
 test('a run that cannot be saved says why, and where; nothing is lost', async ({ synod, folder }) => {
-  await choose(synod, join(folder, 'nowhere', 'run.synod'));
+  await synod.chooseFile(join(folder, 'nowhere', 'run.synod'));
   const answer = await synod.ask('run:save', { as: true });
   expect(answer).toMatchObject({ ok: false });
   if (!answer.ok) {
@@ -123,18 +119,17 @@ test('a run that cannot be saved says why, and where; nothing is lost', async ({
 });
 
 test('a run can be saved as a scenario, which opens', async ({ synod, folder }) => {
-  await synod.waitForChosen(1);
+  await synod.advanceToChosen(1);
   await crash(synod, 2);
   const path = join(folder, 'lesson.yaml');
-  await choose(synod, path);
+  await synod.chooseFile(path);
   expect(await synod.request('run:save-scenario', undefined)).toBe('lesson.yaml');
   expect(readFileSync(path, 'utf8')).toContain('crash');
   expect(await synod.request('run:open', undefined)).toMatchObject({ title: 'lesson', file: '', header: { seed: 1 } });
 });
 
-test('a run that was changed by hand can only be looked at, and says so', async ({ launch, folder }) => {
+test('a run that was changed by hand can only be looked at, and says so', async ({ person: { app }, folder }) => {
   const path = join(folder, 'broken.synod');
-  const app = await launch({ args: ['--seed', '7'] });
   const saved = await saveSomething(app, path);
   writeFileSync(path, readFileSync(path, 'utf8').replace(saved.digest, '0123456789abcdef'));
   const info = await app.request('run:open', undefined);
@@ -148,13 +143,14 @@ test('a run that was changed by hand can only be looked at, and says so', async 
 });
 
 test('what is no run is refused with line and field; the run that goes on stays', async ({ synod, folder }) => {
+  const { run } = await session(synod);
   const path = join(folder, 'bad.synod');
   writeFileSync(path, '{\n  "synod": "run",\n  "version": 1,\n  "header": 3\n}\n');
-  await choose(synod, path);
+  await synod.chooseFile(path);
   const answer = await synod.ask('run:open');
   expect(answer).toMatchObject({ ok: false });
   if (!answer.ok) expect(answer.error).toContain('bad.synod, line');
-  expect((await session(synod)).run).toBe(1);
+  expect((await session(synod)).run).toBe(run);
 });
 
 test('killed without a warning, the app offers the session again, and has all of it', async ({ launch, folder }) => {
@@ -213,9 +209,11 @@ test('what was interrupted can be thrown away', async ({ launch, folder }) => {
 test('a moment of the past is forked, gone back from, compared, and all of it taken back', async ({ synod }) => {
   await listen(synod);
   const { run } = await session(synod);
-  await synod.waitForChosen(1);
+  await synod.advanceToChosen(1);
   const place = await crash(synod, 2);
-  await synod.request('transport:set', { speed: 8 });
+  await synod.advance(10);
+  // Asking for the past pauses a run that plays.
+  await synod.playAt(1);
   await expect
     .poll(async () => (await told<TimelineNews>(synod, 'timeline'))?.seq ?? 0)
     .toBeGreaterThan(place.seq + 30);
@@ -229,7 +227,7 @@ test('a moment of the past is forked, gone back from, compared, and all of it ta
   expect((await synod.request('node:inspect', { node: 2 })).up).toBe(true);
   expect(await synod.ask('history:seek', { run, seq: 1, before: 0, after: 0 })).toMatchObject({ ok: false });
   await crash(synod, 4);
-  await synod.request('transport:set', { playing: true });
+  await synod.advance(5);
   await waitForExact(synod, forked.run);
 
   const comparison = await synod.request('branch:compare', { a: 1, b: 2 });
@@ -252,7 +250,7 @@ test('a moment of the past is forked, gone back from, compared, and all of it ta
   expect((await synod.request('node:inspect', { node: 2 })).up).toBe(true);
   expect(await synod.request('session:undo', undefined)).toBe('');
   const last = await session(synod);
-  await synod.request('transport:set', { playing: true });
+  await synod.advance(5);
   await waitForExact(synod, last.run);
 });
 
@@ -272,8 +270,8 @@ test('the menu does what the window does', async ({ synod, folder }) => {
       },
       [menu, entry] as const,
     );
-  await synod.waitForChosen(1);
-  await choose(synod, join(folder, 'menu.synod'));
+  await synod.advanceToChosen(1);
+  await synod.chooseFile(join(folder, 'menu.synod'));
   await click('&File', 'Save As…');
   await expect.poll(() => readdirSync(folder)).toEqual(['menu.synod']);
   await expect.poll(() => title(synod)).toBe('menu.synod – Synod');
@@ -286,9 +284,11 @@ test('the menu does what the window does', async ({ synod, folder }) => {
   await expect.poll(async () => (await session(synod)).run).toBe(run + 3);
 });
 
-test('a second start hands its run to the first, which waits for it and opens it', async ({ launch, folder }) => {
+test('a second start hands its run to the first, which waits for it and opens it', async ({
+  person: { app },
+  folder,
+}) => {
   const path = join(folder, 'broken.synod');
-  const app = await launch({ args: ['--seed', '7'] });
   await saveSomething(app, path);
   await app.request('session:new', { nodes: 3, seed: 1 });
   const [program, ...before] = programArguments(app.userData);

@@ -4,7 +4,8 @@
  */
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { expect, test, type SynodApp } from './app.ts';
+import { expect, test } from './fixtures.ts';
+import type { SynodApp } from './app.ts';
 import { Person } from './person.ts';
 
 const root = resolve(import.meta.dirname, '../..');

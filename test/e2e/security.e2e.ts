@@ -3,7 +3,8 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import type { SessionInfo } from '../../src/contract/index.ts';
-import { expect, test, type SynodApp } from './app.ts';
+import { expect, test } from './fixtures.ts';
+import type { SynodApp } from './app.ts';
 
 test('the bridge is the only thing of ours in the page, and has two functions', async ({ synod }) => {
   const found = await synod.page.evaluate(() => ({

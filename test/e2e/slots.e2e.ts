@@ -1,17 +1,21 @@
 /** A replicated log on the screen: thousands of slots, who leads, what it costs, and all of it at any moment. */
 import { expectAccessible } from './accessible.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { breadth, sample } from '../support/breadth.ts';
 
 /** Eight operations at once, each a tenth of a second after the one before was answered. */
 const BUSY = { load: { sessions: 4, pause: 100_000 } };
 
-test('thousands of slots fill live, and any of them can be gone back to', async ({ person }) => {
+const SLOTS = breadth(500, 2000);
+
+test(`${SLOTS} slots fill live, and any of them can be gone back to`, async ({ person }) => {
   const { page } = person;
-  await person.begin({ protocol: 'multipaxos', seed: 3, speed: 'max', config: BUSY });
+  await person.begin({ protocol: 'multipaxos', seed: 3, config: BUSY });
   await page.getByRole('tab', { name: 'Slots' }).click();
-  await expect.poll(() => applied(person, 1), { message: 'two thousand slots are applied' }).toBeGreaterThan(2000);
+  await person.app.advanceUntil(async () => (await applied(person, 1)) > SLOTS, 60);
+  await expect.poll(() => applied(person, 1)).toBeGreaterThan(SLOTS);
   await expect(page.getByText(/leads with \d+\.\d · phase 1 once, for [\d,]+ slots/)).toBeVisible();
-  await person.pause();
 
   const grid = page.getByRole('grid');
   const spoken = page.locator('#slot-in-focus');
@@ -33,19 +37,20 @@ test('thousands of slots fill live, and any of them can be gone back to', async 
 test('a parted leader stays in office in its own opinion, and its row falls behind', async ({ person }) => {
   const { app, page } = person;
   // A leader that checks for its quorum would step down.
-  await person.begin({ protocol: 'multipaxos', seed: 3, speed: 'max', config: { ...BUSY, checkQuorum: false } });
+  await person.begin({ protocol: 'multipaxos', seed: 3, config: { ...BUSY, checkQuorum: false } });
   await page.getByRole('tab', { name: 'Slots' }).click();
+  await person.app.advance(40);
   await expect.poll(() => applied(person, 1)).toBeGreaterThan(50);
   const first = await leaders(person);
   expect(first).toHaveLength(1);
   const rest = [1, 2, 3, 4, 5, 16, 17].filter((node) => node !== first[0]);
   await app.request('session:command', { type: 'partition', groups: [first, rest] });
+  await person.app.advance(40);
   await expect.poll(() => leaders(person), { message: 'two lead' }).toHaveLength(2);
   await expect.poll(async () => /, [\d,]+ behind/.test(await label(person, first[0]!))).toBe(true);
   await expect(page.locator('.band')).toContainText(/led with .* on; .*led with .* on/);
 
   const now = await applied(person, rest[0]!);
-  await person.pause();
   await page.getByRole('slider', { name: 'Moment of the run' }).focus();
   await page.keyboard.press('Home');
   await expect.poll(() => applied(person, rest[0]!), 'the beginning').toBeLessThan(now);
@@ -53,8 +58,9 @@ test('a parted leader stays in office in its own opinion, and its row falls behi
 
 test('the messages of a term say what one slot costs', async ({ person }) => {
   const { page } = person;
-  await person.begin({ protocol: 'multipaxos', seed: 3, speed: 'max', config: BUSY });
+  await person.begin({ protocol: 'multipaxos', seed: 3, config: BUSY });
   await person.show('Messages');
+  await person.app.advance(240);
   const figure = page.locator('.big strong');
   // Four followers, there and back.
   await expect.poll(async () => Math.abs(Number(await figure.innerText()) - 8)).toBeLessThan(0.2);
@@ -62,17 +68,17 @@ test('the messages of a term say what one slot costs', async ({ person }) => {
   await expect(page.getByRole('columnheader', { name: 'This ballot' })).toBeVisible();
 });
 
-for (const theme of ['Light', 'Dark'] as const) {
+for (const theme of sample(['Light', 'Dark'], 0)) {
   test(`nothing to complain of in the ${theme.toLowerCase()} theme`, async ({ person }) => {
     const { app, page } = person;
-    await person.begin({ protocol: 'multipaxos', seed: 3, speed: 'max', config: BUSY });
+    await person.begin({ protocol: 'multipaxos', seed: 3, config: BUSY });
     await page.getByRole('button', { name: 'Theme' }).click();
     await page.getByRole('menuitemradio', { name: theme }).click();
     await page.getByRole('tab', { name: 'Slots' }).click();
     await person.show('Messages');
+    await person.app.advance(150);
     await expect.poll(() => applied(person, 1)).toBeGreaterThan(250);
     await app.request('session:command', { type: 'crash', node: 2 });
-    await person.pause();
     await page.getByRole('grid').focus();
     await expectAccessible(person, 'slots and messages', '.lower, .side, .strip');
   });

@@ -1,6 +1,7 @@
 /** The room that the stage has, the size of its words in a lecture hall, the story beside it, and what it costs. */
 import { checksOf } from '../../src/protocols/proofs.ts';
-import { expect, Person, test } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
 
 test('the stage has 60 % of the window as it opens, and beside the settings', async ({ synod }) => {
   const { page } = synod;
@@ -42,10 +43,9 @@ function smallerThan({ page }: Person, pixels: number): Promise<string[]> {
   }, pixels);
 }
 
-test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22 px', async ({ launch }) => {
-  const app = await launch();
-  const person = new Person(app);
-  const { page } = app;
+test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22 px', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 1, client: {} });
   expect(await smallerThan(person, 22)).not.toEqual([]);
   await page.keyboard.press('F5');
   await expect(page.getByRole('heading', { name: 'Presentation' })).toBeAttached();
@@ -56,11 +56,9 @@ test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22
     ['raft', 9],
     ['multipaxos', 5],
   ] as const) {
-    await app.request('session:new', { protocol, nodes, seed: 1 });
-    await app.request('transport:set', { playing: true, speed: 16 });
+    await app.request('session:new', { protocol, nodes, seed: 1, paused: true });
     await expect(page.locator('.stage.ready [data-node]').nth(nodes - 1)).toBeVisible();
-    await expect.poll(() => person.clock()).toBeGreaterThan(7000);
-    await app.request('transport:set', { playing: false });
+    await person.app.advance(8);
     await person.stageIsStill();
     expect(await smallerThan(person, 22), protocol).toEqual([]);
   }
@@ -68,13 +66,17 @@ test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22
 
 test('the story keeps its end in sight as it grows, and stays where a reader has scrolled to', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 41, speed: 16, client: { enabled: true } });
+  await person.begin({ seed: 41, client: { enabled: true } });
   await app.resize(1440, 900);
+  await person.app.advance(30);
   await person.show('Story');
   const parts = page.getByRole('list', { name: 'Story' }).getByRole('listitem');
   const told = async (): Promise<number> => Number.parseInt(await page.getByText(/^\d+ parts? of /).innerText());
   await page.mouse.move(5, 5);
-  await expect.poll(told).toBeGreaterThan(24);
+  await app.advanceUntil(async () => (await told()) > 24, 30);
+  const before = await told();
+  await app.playAt(16);
+  await expect.poll(told).toBeGreaterThan(before);
   // While it plays and nobody reads, the latest parts fill the panel, and the others are not on the page.
   const filling = await page.getByRole('group', { name: 'What has happened' }).evaluate((story) => ({
     parts: story.querySelectorAll('li').length,
@@ -115,8 +117,8 @@ function packetsOn({ page }: Person): Promise<{ gliding: number; places: number[
 test('packets glide while the run plays, and stand when it is paused', async ({ person }) => {
   const { app } = person;
   await person.begin({ seed: 41, client: { enabled: true } });
-  await person.pause();
-  while ((await packetsOn(person)).places.length < 4) await app.request('transport:step', undefined);
+  await person.app.withMotion();
+  await app.advanceUntil(async () => (await packetsOn(person)).places.length >= 4, 0.1);
   await person.stageIsStill();
   const before = await packetsOn(person);
   expect(before.gliding).toBe(0);

@@ -1,23 +1,20 @@
 import type { Locator } from '@playwright/test';
 import { expectAccessible } from './accessible.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 const timeline = ({ page }: Person): Locator => page.getByRole('slider', { name: 'Moment of the run' });
 const moment = async (person: Person): Promise<number> => Number(await timeline(person).getAttribute('aria-valuenow'));
 const branches = ({ page }: Person): Locator => page.getByRole('list', { name: 'Branches' }).locator('.entry');
 
-/** Waits for this instance or a later one: on a busy machine an early one is out of sight before anybody looks. */
-async function chosenUpTo({ app }: Person, slot: number): Promise<void> {
-  await expect.poll(async () => (await app.chosen())[0]?.slot ?? 0).toBeGreaterThanOrEqual(slot);
-}
-
 /** A run in which something was chosen, a node crashed, and more was chosen. */
 async function eventful(person: Person): Promise<void> {
   await person.begin({ seed: 17, client: { enabled: true } });
-  await chosenUpTo(person, 2);
+  await person.app.advanceToChosen(2);
   await person.crash(4);
-  await chosenUpTo(person, 4);
-  await person.pause();
+  await person.app.advanceToChosen(4);
+  await person.show('Log');
 }
 
 /** Drags the timeline to a share of its length. */
@@ -108,7 +105,7 @@ test('what is done in the past starts a branch there; the branch that was left i
   await person.expectUp(4, false);
 });
 
-for (const theme of ['light', 'dark'] as const) {
+for (const theme of sample(['light', 'dark'] as const, 1)) {
   test(`nothing to complain of in the past, among branches and in the dialogs of time, in the ${theme} theme`, async ({
     person,
   }) => {

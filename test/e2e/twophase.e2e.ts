@@ -1,6 +1,6 @@
 /** A protocol without quorums and ballots: the window shows it in its own words, on every view. */
 import { expectOwnWords } from './own-words.ts';
-import { expect, test } from './person.ts';
+import { expect, test } from './fixtures.ts';
 
 /** What other protocols speak of. */
 const FOREIGN = /.*\b(?:ballots?|majorit(?:y|ies)|acceptors?|quorums?|proposers?|learners?)\b.*/gi;
@@ -16,7 +16,12 @@ test('it is chosen for a new run, which asks for nothing that it does not have',
     await dialog.locator('form').evaluate((form) => form.parentElement!.scrollWidth - form.parentElement!.clientWidth),
     'wider than the dialog',
   ).toBe(0);
+  await dialog.getByLabel('Seed', { exact: true }).fill('2');
+  await dialog.getByRole('switch', { name: 'Start paused' }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();
+  await expect(dialog).toHaveCount(0);
+  await person.app.advance(10);
+  await person.show('Decided');
   await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button').first()).toHaveAccessibleName(
     /^Transaction \d+: commit /,
   );
@@ -26,6 +31,8 @@ test('two-phase commit blocks without its coordinator, and says so', async ({ pe
   const { app, page } = person;
   await person.begin({ protocol: 'twophase', nodes: 3, seed: 3 });
   await person.propose(1, 'red');
+  await app.advance(5);
+  await person.show('Decided');
   await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button')).toHaveAccessibleName(
     /^Transaction 1: commit red .*known to n1, n2 and n3/,
   );
@@ -37,6 +44,7 @@ test('two-phase commit blocks without its coordinator, and says so', async ({ pe
     .toMatchObject({ 1: { stage: 'commit', missing: [] } });
   await app.request('session:command', { type: 'crash', node: 1, point: 'after-step' });
   await person.propose(1, 'blue');
+  await person.app.advance(5);
   await expect(app.node(1)).toHaveAccessibleName(/crashed/);
   await expect(person.island(1, 2, 3)).toContainText('Blocked: waits for n1');
   await expect(app.node(2)).toHaveAccessibleName(/^n2, participant, up, said yes/);
@@ -49,6 +57,7 @@ test('two-phase commit blocks without its coordinator, and says so', async ({ pe
   await expect(page.getByRole('dialog')).toBeHidden();
 
   await person.choose(1, /^Restart R/);
+  await person.app.advance(10);
   await expect(app.node(3)).toHaveAccessibleName('n3, participant, up, knows blue is aborted, island of n1, n2 and n3');
   await app.node(3).hover();
   await expect(page.getByText('knows that “blue” is aborted')).toBeVisible();

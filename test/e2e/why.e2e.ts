@@ -1,19 +1,22 @@
 /** What happened, why, and what could still happen: in the window, by hand and in words. */
 import { expectAccessible } from './accessible.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 /** Two want something; then everybody knows what is chosen, and nothing moves. */
 async function duel(person: Person): Promise<void> {
   const { app } = person;
-  await person.begin({ nodes: 5, seed: 3, speed: 16 });
-  await app.request('transport:set', { playing: false });
+  await person.begin({ nodes: 5, seed: 3 });
+  await app.advance(3);
+  await person.show('Chosen');
   await app.request('session:command', { type: 'propose', node: 1, value: 'red', slot: 1 });
   for (let i = 0; i < 12; i++) await app.request('transport:step', undefined);
   await app.request('session:command', { type: 'propose', node: 3, value: 'blue', slot: 1 });
 }
 
 async function clean({ page }: Person, what: string): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
+  for (const colorScheme of sample(['dark', 'light'] as const, 0)) {
     await page.emulateMedia({ colorScheme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
     await expectAccessible({ page }, `${what}, ${colorScheme}`);
@@ -23,11 +26,10 @@ async function clean({ page }: Person, what: string): Promise<void> {
 test('a person asks why a value is chosen, sees it in the diagram, and goes back along its causes', async ({
   person,
 }) => {
-  const { app, page } = person;
+  const { page } = person;
   await duel(person);
-  await app.request('transport:set', { playing: true });
+  await person.app.advance(20);
   await expect(page.getByRole('list', { name: 'Chosen values' }).getByRole('listitem')).toHaveCount(1);
-  await person.pause();
   await page.getByRole('button', { name: /^Why is (red|blue) chosen\?$/ }).click();
   const why = page.getByRole('region', { name: 'Why' });
   await expect(why.getByRole('listitem').first()).toContainText('that made three');
@@ -78,6 +80,7 @@ test('a question stands on the timeline: the run stops there, and the room answe
   const question = page.getByRole('status', { name: 'Question' });
   await page.keyboard.press('2');
   await expect(question.getByRole('button', { name: 'blue: 1' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Chosen', selected: true }), 'the digit selects no node').toBeVisible();
   await clean(person, 'a question');
   await page.keyboard.press(' ');
   await expect(question).toHaveCount(0);
@@ -94,6 +97,7 @@ test('a lecture begins at 0, with all nodes up, and an election that cannot succ
   await page.getByRole('button', { name: /^New run/ }).click();
   const dialog = page.getByRole('dialog', { name: 'New run' });
   await dialog.getByText('Raft', { exact: true }).click();
+  await dialog.getByLabel('Seed', { exact: true }).fill('4');
   await dialog.getByRole('switch', { name: 'Start paused' }).click();
   await clean(person, 'the dialog of a new run');
   await dialog.getByRole('button', { name: 'Start' }).click();
@@ -109,22 +113,21 @@ test('a lecture begins at 0, with all nodes up, and an election that cannot succ
       [5, 16, 17],
     ],
   });
-  await app.request('transport:set', { playing: true, speed: 4 });
+  await person.app.advance(10);
   await page.keyboard.press('y');
   const why = page.getByRole('region', { name: 'Why' });
   await expect(why).toContainText(/n\d asks who would vote for it in term 1\./);
-  await person.pause();
+  await person.blur();
   await clean(person, 'what a cluster waits for');
   await why.getByRole('button', { name: 'Heal the network' }).click();
-  await app.request('transport:set', { playing: true });
+  await app.advanceUntil(page.getByText(/^n\d leads in term \d+\.$/), 0.5);
   await expect(page.getByText(/^n\d leads in term \d+\.$/)).toBeVisible();
 });
 
 test('the diagram shows a time that was typed, also one of which the window keeps no events', async ({ person }) => {
   const { page } = person;
-  await person.begin({ nodes: 9, seed: 3, speed: 64, client: { enabled: true } });
-  await expect.poll(() => person.clock()).toBeGreaterThan(800_000);
-  await person.pause();
+  await person.begin({ nodes: 9, seed: 3, client: { enabled: true } });
+  await person.app.advance(801);
   await page.getByRole('tab', { name: 'Stage', exact: true }).click();
   for (const seconds of [700, 20, 50]) {
     await page.keyboard.press('ControlOrMeta+k');

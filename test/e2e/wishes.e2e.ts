@@ -1,6 +1,8 @@
 /** What a node wears when it is forced, and when it crashes. */
 import { overlapping, SIZES } from './overlapping.ts';
-import { expect, test, type Person } from './person.ts';
+import { expect, test } from './fixtures.ts';
+import type { Person } from './person.ts';
+import { sample } from '../support/breadth.ts';
 
 /** Lines beside nodes that reach into the sea, or that lose letters. */
 function astray({ page }: Person): Promise<string[]> {
@@ -22,15 +24,18 @@ function astray({ page }: Person): Promise<string[]> {
   });
 }
 
-for (const [first, second] of [
-  ['red', 'blue'],
-  ['a value that is rather long', 'and so is the other one'],
-] as const) {
+for (const [first, second] of sample(
+  [
+    ['red', 'blue'],
+    ['a value that is rather long', 'and so is the other one'],
+  ] as const,
+  1,
+)) {
   test(`a node that must ask for “${first}” says so on its island`, async ({ person }) => {
     const { app, page } = person;
     const command = (given: object) => app.request('session:command', given as never);
-    await person.begin({ nodes: 5, seed: 41, speed: 1 });
-    await person.pause();
+    await person.begin({ nodes: 5, seed: 41 });
+    await person.openPanels();
     await page.getByRole('tab', { name: 'Stage', exact: true }).click();
     await command({
       type: 'partition',
@@ -40,7 +45,7 @@ for (const [first, second] of [
       ],
     });
     await command({ type: 'propose', node: 1, value: first, slot: 1 });
-    while ((await page.locator('.chip.vote').count()) === 0) await app.request('transport:step', undefined);
+    await app.advanceUntil(page.locator('.chip.vote'), 0.2);
     await command({
       type: 'partition',
       groups: [
@@ -50,7 +55,7 @@ for (const [first, second] of [
     });
     await command({ type: 'propose', node: 2, value: second, slot: 1 });
     const forced = app.node(2).locator('.wanted s');
-    while ((await forced.count()) === 0) await app.request('transport:step', undefined);
+    await app.advanceUntil(forced, 0.2);
     for (const groups of [
       [
         [1, 2, 5],
@@ -73,11 +78,11 @@ for (const [first, second] of [
 
 test('at a crash memory falls away, and the vote on the disk stays', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ nodes: 5, seed: 41, speed: 16 });
+  await person.begin({ nodes: 5, seed: 41 });
   await app.request('session:command', { type: 'propose', node: 1, value: 'red', slot: 1 });
+  await person.app.advance(5);
   await expect(page.locator('.headline')).toContainText('Everybody knows it');
-  await person.pause();
-  await app.request('transport:set', { speed: 1 });
+  await person.app.withMotion();
   await app
     .node(2)
     .evaluate((node) =>
@@ -91,18 +96,21 @@ test('at a crash memory falls away, and the vote on the disk stays', async ({ pe
   await expect(app.node(2).locator('.chip.vote')).toContainText('red');
 });
 
-for (const [protocol, nodes] of [
-  ['multipaxos', 5],
-  ['raft', 9],
-  ['zab', 15],
-] as const) {
+for (const [protocol, nodes] of sample(
+  [
+    ['multipaxos', 5],
+    ['raft', 9],
+    ['zab', 15],
+  ] as const,
+  1,
+)) {
   test(`the votes for a slot of ${protocol} cover no words of ${nodes} nodes`, async ({ person }) => {
     const { app, page } = person;
-    await person.begin({ protocol, nodes, seed: 41, speed: 2 });
+    await person.begin({ protocol, nodes, seed: 41 });
+    await person.openPanels();
     await page.getByRole('tab', { name: 'Stage', exact: true }).click();
+    await app.advanceUntil(page.locator('.decider .chip'), 0.5);
     await expect(page.locator('.decider').first()).toBeVisible();
-    await person.pause();
-    while ((await page.locator('.decider .chip').count()) === 0) await app.request('transport:step', undefined);
     for (const [width, height] of SIZES) {
       await app.resize(width, height);
       await person.stageIsStill();
@@ -117,8 +125,8 @@ for (const [protocol, nodes] of [
 
 test('the smallest discs wear what they want, also side by side', async ({ person }) => {
   const { app } = person;
-  await person.begin({ nodes: 15, seed: 41, speed: 1 });
-  await person.pause();
+  await person.begin({ nodes: 15, seed: 41 });
+  await person.openPanels();
   await app.resize(1024, 600);
   for (let node = 1; node <= 15; node++)
     await app.request('session:command', {

@@ -1,6 +1,6 @@
 /** ZAB in the hands of a person: a leader that is dragged away, the next epoch, and a server that joins. */
 import { expectOwnWords, leaderAmong } from './own-words.ts';
-import { expect, test } from './person.ts';
+import { expect, test } from './fixtures.ts';
 
 /** What only other protocols speak of. */
 const FOREIGN = /.*\b(?:ballots?|acceptors?|proposers?|promises?|chosen|slots?|instances?|terms?|phase [12])\b.*/gi;
@@ -9,7 +9,7 @@ test('the leader is dragged away, another is elected in a later epoch, and the o
   person,
 }) => {
   const { app, page } = person;
-  await person.begin({ protocol: 'zab', seed: 3, speed: 4, clients: 1, config: { load: { sessions: 0 } } });
+  await person.begin({ protocol: 'zab', seed: 3, clients: 1, config: { load: { sessions: 0 } } });
   const old = await leaderAmong(person, [1, 2, 3, 4, 5]);
   await expect(page.locator('.headline')).toContainText(`n${old} leads in epoch 1.`);
 
@@ -25,9 +25,11 @@ test('the leader is dragged away, another is elected in a later epoch, and the o
     node: 16,
     request: { type: 'operate', server: next, operation: { type: 'put', key: 'x', value: 'red' } },
   });
+  await person.app.advance(10);
   await expect(app.node(next)).toHaveAccessibleName(/committed 1\b/);
 
   await person.putOnto(old, next);
+  await person.app.advance(30);
   await expect(app.node(old)).toHaveAccessibleName(/committed 1\b/);
   await expectOwnWords(person, FOREIGN);
 });

@@ -5,3 +5,10 @@ export const LONG = process.env.SYNOD_LONG === '1';
 export function breadth<T>(quick: T, long: T): T {
   return LONG ? long : quick;
 }
+
+/** All cases in the long suite; in `npm test`, those at these positions. */
+export function sample<T>(all: readonly T[], ...positions: number[]): readonly T[] {
+  if (positions.length === 0 || positions.some((at) => at >= all.length))
+    throw new Error('a sample needs cases that exist');
+  return LONG ? all : positions.map((at) => all[at]!);
+}

@@ -1,0 +1,23 @@
+/** Other window tests rely on this: advancing is exact, however it is cut into strides. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { jsonLines, synod as commandLine } from '../released/released.ts';
+import { expect, test } from './fixtures.ts';
+
+test('a run that is advanced in strides is the run of the command line', async ({ synod, folder }) => {
+  for (const seconds of [0.25, 7, 2.75]) await synod.advance(seconds);
+  await expect(synod.page.getByRole('timer')).toHaveText('00:10.000');
+  const path = join(folder, 'run.synod');
+  await synod.chooseFile(path);
+  await synod.request('run:save', { as: true });
+  const { output } = await commandLine(['run', '--seed', '1', '--until', '10', '--host', 'inline', '--json']);
+  expect(JSON.parse(readFileSync(path, 'utf8')).digest).toBe(jsonLines(output).at(-1)!.digest);
+});
+
+test('advancing stops at a violation, and refuses more than a minute', async ({ person }) => {
+  await person.app.openStory('quorums-that-miss');
+  await person.app.advance(60);
+  await expect(person.page.getByRole('alert', { name: /is violated$/ })).toBeVisible();
+  expect(await person.clock()).toBeLessThan(10_000);
+  expect(await person.app.ask('transport:advance', { by: 61e6 })).toMatchObject({ ok: false });
+});

@@ -1,0 +1,77 @@
+/**
+ * What a window test gets. One app serves all tests of a worker; only a test of how the program starts or ends launches
+ * its own. An error on the window's console, or an exception that nobody caught, fails the test that it came up in.
+ */
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test as base, type TestInfo } from '@playwright/test';
+import { removeData, SynodApp, type LaunchOptions } from './app.ts';
+import { Person } from './person.ts';
+
+interface Fixtures {
+  /** An empty folder, removed at the end. */
+  folder: string;
+  launch: (options?: LaunchOptions) => Promise<SynodApp>;
+  /** Somebody at the shared app. The test begins a run or opens a story. */
+  person: Person;
+  /** The shared app with the usual run of seed 1, paused at time 0. */
+  synod: SynodApp;
+}
+
+export const test = base.extend<Fixtures, { shared: SynodApp }>({
+  folder: async ({}, use) => {
+    const folder = mkdtempSync(join(tmpdir(), 'synod-e2e-'));
+    await use(folder);
+    removeData(folder);
+  },
+  // It asks for the folder so that its apps have ended before that is removed: they may keep their data in it.
+  launch: async ({ folder: _outlasts }, use, info) => {
+    const apps: SynodApp[] = [];
+    await use(async (options) => {
+      const app = await SynodApp.launch(options);
+      apps.push(app);
+      return app;
+    });
+    for (const app of apps) {
+      await attachIfFailed(app, info);
+      await app.close();
+    }
+    expect(apps.flatMap((app) => app.unexpectedErrors)).toEqual([]);
+  },
+  shared: [
+    async ({}, use) => {
+      const app = await SynodApp.launch({ args: ['--seed', '1'] });
+      await use(app);
+      await app.close();
+    },
+    { scope: 'worker' },
+  ],
+  person: async ({ shared }, use, info) => {
+    expect(shared.unexpectedErrors, 'errors before this test began').toEqual([]);
+    await shared.reset();
+    await use(new Person(shared));
+    await attachIfFailed(shared, info);
+    // Whatever still ran would take the processor from the next test.
+    await shared.ask('compare:close');
+    await shared.ask('transport:set', { playing: false });
+    expect(shared.unexpectedErrors).toEqual([]);
+  },
+  synod: async ({ person: { app } }, use) => {
+    await app.begin({ seed: 1, client: {} });
+    await use(app);
+  },
+});
+
+export { expect };
+
+async function attachIfFailed(app: SynodApp, info: TestInfo): Promise<void> {
+  if (info.status === info.expectedStatus) return;
+  const path = info.outputPath('window.png');
+  // A window that is gone has no picture.
+  await app.page.screenshot({ path }).then(
+    () => info.attach('window', { path }),
+    () => {},
+  );
+  await info.attach('standard error', { body: app.output, contentType: 'text/plain' });
+}
