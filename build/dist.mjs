@@ -27,21 +27,23 @@ const INPUTS = [
 /**
  * Packages what is in out/, unless the same was packaged before.
  * @param {import('./setup/electron.mjs').Electron} electron
+ * @param {{ deb?: boolean }} [options] with `deb: false`, only the unpacked program
  * @returns {Promise<import('./packages.mjs').Distribution>}
  * @throws {SetupError} when electron-builder or dpkg-deb fail
  */
-export async function makeDistribution(electron) {
+export async function makeDistribution(electron, { deb = true } = {}) {
   return runStep(TITLE, async (step) => {
-    const pending = withLock(`dist ${root}`, () => pack(electron, step), () => step.phase('waiting for another,'));
+    const pending = withLock(`dist ${root}`, () => pack(electron, deb, step), () => step.phase('waiting for another,'));
     const { distribution, outcome } = await pending;
     return { outcome, value: distribution };
   });
 }
 
-async function pack(electron, step) {
+async function pack(electron, wantsDeb, step) {
+  const withDeb = wantsDeb && process.platform === 'linux' && onPath('dpkg-deb');
   const key = inputKey(electron);
   const done = finished();
-  if (done?.key === key) return { outcome: 'up to date', distribution: done.distribution };
+  if (done?.key === key && (done.distribution.deb !== null || !withDeb)) return { outcome: 'up to date', distribution: done.distribution };
   rmSync(distDir, { recursive: true, force: true });
   const version = versionFor(electron);
   step.phase(`${version},`);
@@ -51,7 +53,7 @@ async function pack(electron, step) {
   const release = releaseFolder();
   step.progress(0.5, 'packed');
   const testProgram = process.platform === 'linux' ? await makeTestProgram(release) : programIn(release);
-  const deb = process.platform === 'linux' && onPath('dpkg-deb') ? await makeDeb(release, version) : null;
+  const deb = withDeb ? await makeDeb(release, version) : null;
   const distribution = { version, release, testProgram, deb };
   writeFileSync(resultFile(), JSON.stringify({ key, distribution }, null, 2));
   return { outcome: `${relative(root, release)}${deb ? `, ${relative(root, deb)}` : ''}`, distribution };

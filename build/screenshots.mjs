@@ -15,11 +15,10 @@ await runCommand(async () => {
   await build();
   const env = {
     ...process.env,
-    SYNOD_SCREENSHOTS: '1',
     SYNOD_ELECTRON_PATH: electron.path,
     SYNOD_ELECTRON_ARGS: JSON.stringify(electronArguments(electron)),
   };
   const tally = new Tally();
-  await runPlaywright(tally, { env });
+  await runPlaywright(tally, { env, project: 'screenshots' });
   return tally.failed === 0 ? 0 : 1;
 });

@@ -1,9 +1,10 @@
-// npm test: set-up, then every check there is. Its last line is `N passed, N failed`.
+// npm test: set-up, then tests of every feature. Its last line is `N passed, N failed`.
+// npm run test:long (--long): the same over more seeds, sizes and themes, and with installations.
 // For developers: npm test -- --only types,unit,e2e runs those stages; --grep TEXT narrows vitest and Playwright;
 // --changed runs the tests of files that differ from the last commit, --watch does so again at every save.
 import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
-import { lint } from './check/lint.mjs';
+import { checkFormat, lint } from './check/lint.mjs';
 import { Tally } from './check/tally.mjs';
 import { checkTypes } from './check/types.mjs';
 import { runPlaywright } from './check/playwright.mjs';
@@ -15,14 +16,21 @@ import { SetupError, runCommand, say } from './setup/steps.mjs';
 import { ensureSystemPackages } from './setup/system.mjs';
 
 const PACKAGING = 'packaging';
-const STAGES = ['types', 'lint', ...VITEST_PROJECTS, PACKAGING, 'e2e'];
+const STAGES = ['types', 'lint', 'format', ...VITEST_PROJECTS, PACKAGING, 'e2e'];
 
 await runCommand(async () => {
   const { values } = parseArgs({
-    options: { only: { type: 'string' }, grep: { type: 'string' }, changed: { type: 'boolean' }, watch: { type: 'boolean' } },
+    options: {
+      only: { type: 'string' },
+      grep: { type: 'string' },
+      changed: { type: 'boolean' },
+      watch: { type: 'boolean' },
+      long: { type: 'boolean', default: false },
+    },
   });
+  process.env.SYNOD_LONG = values.long ? '1' : '0';
   if (values.watch) return watchTests();
-  const wanted = values.only?.split(',') ?? (values.changed ? ['types', 'lint', ...VITEST_PROJECTS] : STAGES);
+  const wanted = values.only?.split(',') ?? (values.changed ? ['types', 'lint', 'format', ...VITEST_PROJECTS] : STAGES);
   const unknown = wanted.filter((name) => !STAGES.includes(name));
   if (unknown.length > 0) {
     process.stderr.write(`unknown stage ${unknown.join(', ')}; there are: ${STAGES.join(', ')}\n`);
@@ -31,39 +39,50 @@ await runCommand(async () => {
   const runs = (name) => wanted.includes(name);
   const drawn = runs('e2e') || runs(PACKAGING);
 
-  await ensureDependencies();
-  // The tidy tests ask git which files there are, and the packaging tests install from a git address.
-  const git = runs('tidy') || runs(PACKAGING) || values.changed === true;
-  if (drawn || git) await ensureSystemPackages({ libraries: drawn, display: drawn, git });
-  const electron = drawn ? await ensureElectron() : null;
-
   const tally = new Tally();
-  if (runs('types')) await checkTypes(tally);
-  if (runs('lint')) await lint(tally);
-  const projects = VITEST_PROJECTS.filter(runs);
-  if (projects.length > 0 || electron) {
-    await runTests({ runs, projects, electron, grep: values.grep, changed: values.changed }, tally);
+  const { times } = tally;
+  const electron = await times.stage('set-up', async () => {
+    await ensureDependencies();
+    // The tidy tests ask git which files there are, and the packaging tests install from a git address.
+    const git = runs('tidy') || runs(PACKAGING) || values.changed === true;
+    if (drawn || git) await ensureSystemPackages({ libraries: drawn, display: drawn, git });
+    return drawn ? ensureElectron() : null;
+  });
+
+  if (runs('format')) await times.stage('format', () => checkFormat(tally));
+  if (runs('lint')) await times.stage('lint', () => lint(tally));
+  if (runs('types')) await times.stage('types', () => checkTypes(tally));
+  await attempt(tally, () => runTests({ ...values, runs, electron }, tally));
+  if (values.grep && tally.tests === 0) {
+    say(`No test has "${values.grep}" in its name.`);
+    tally.check(false);
   }
-  say('');
+  say(times.text());
+  const left = STAGES.filter((name) => !runs(name));
+  if (left.length > 0) say(`Stages not run: ${left.join(', ')}.`);
+  if (!values.long) say('Left to npm run test:long: more seeds, every size in every theme, the .deb, installations.');
   say(tally.line());
   return tally.failed === 0 ? 0 : 1;
 });
 
-async function runTests({ runs, projects, electron, grep, changed }, tally) {
-  const built = await attempt(tally, () => build());
-  if (!built) return;
-  if (projects.length > 0) await runVitest(projects, tally, { grep, changed });
+async function runTests({ runs, electron, grep, changed, long }, tally) {
+  const { times } = tally;
+  // Projects of vitest build the bundles that they need themselves.
+  if (electron) await times.stage('build', () => build());
+  const projects = VITEST_PROJECTS.filter(runs);
+  if (projects.length > 0) await times.stage('vitest', () => runVitest(projects, tally, { grep, changed }));
   if (!electron) return;
-  await attempt(tally, async () => {
-    const distribution = await makeDistribution(electron);
-    const env = {
-      ...process.env,
-      SYNOD_ELECTRON_PATH: electron.path,
-      SYNOD_ELECTRON_ARGS: JSON.stringify(electronArguments(electron)),
-      SYNOD_PACKAGED_PATH: distribution.testProgram,
-    };
-    if (runs(PACKAGING)) await runVitest([PACKAGING], tally, { grep, env });
-    if (runs('e2e')) await runPlaywright(tally, { grep, env });
+  const env = {
+    ...process.env,
+    SYNOD_ELECTRON_PATH: electron.path,
+    SYNOD_ELECTRON_ARGS: JSON.stringify(electronArguments(electron)),
+  };
+  if (runs('e2e')) await times.stage('e2e', () => runPlaywright(tally, { grep, env }));
+  if (!runs(PACKAGING)) return;
+  await times.stage(PACKAGING, async () => {
+    env.SYNOD_PACKAGED_PATH = (await makeDistribution(electron, { deb: long })).testProgram;
+    await runVitest([PACKAGING], tally, { grep, env });
+    await runPlaywright(tally, { grep, env, project: 'packaged' });
   });
 }
 
@@ -71,11 +90,9 @@ async function runTests({ runs, projects, electron, grep, changed }, tally) {
 async function attempt(tally, work) {
   try {
     await work();
-    return true;
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     say(`\n${error.step}: ${error.message}\nRun this:  ${error.command}`);
     tally.check(false);
-    return false;
   }
 }

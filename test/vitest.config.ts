@@ -2,22 +2,30 @@
 import { fileURLToPath } from 'node:url';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
+import { breadth } from './support/breadth.ts';
 import { STATE_MS, TEST_MS } from './support/patience.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Tests that replace modules, clocks or parts of the process: each file has a process of its own. */
-const ISOLATED = [
-  'test/unit/{build,cli,electron}/**/*.test.ts',
-  'test/unit/network/own-fault.test.ts',
-  'test/unit/host/router-server.test.ts',
-];
+/** Tests that replace modules or listen for signals: each file has a process of its own. */
+const ISOLATED = ['test/unit/cli/{atlas,interrupted}.test.ts', 'test/unit/network/own-fault.test.ts'];
+const HOOKS = 'test/support/native/register.mjs';
+const LONG_ONLY = breadth(['**/*.long.test.ts'], []);
 
-/** The engine keeps nothing from one run to the next, and to load it takes longer than most files of tests do. */
-function sharing(name: string) {
+/**
+ * Node loads the engine itself. Through vitest, every use of an imported name is a call of a getter, which slows the
+ * engine's hot loops. Watch mode does without: Node could not load a changed module again.
+ */
+const native = process.argv.includes('run') && {
+  server: { deps: { external: [new RegExp(`${root.replaceAll('\\', '/').replace(/\W/g, '\\$&')}src/(?!cli/)`)] } },
+};
+
+/** Files share a process: the engine keeps nothing between runs, and loading it takes longer than most files do. */
+function project(name: string, options: object = {}) {
+  const files = { include: [`test/${name}/**/*.test.ts`], exclude: [...ISOLATED, ...LONG_ONLY] };
   return {
     extends: true as const,
-    test: { name, include: [`test/${name}/**/*.test.ts`], exclude: ISOLATED, isolate: false },
+    test: { name, ...files, isolate: false, setupFiles: [HOOKS], ...native, ...options },
   };
 }
 
@@ -32,25 +40,11 @@ export default defineConfig({
     // By itself, vitest leaves one core idle: of two, half.
     maxWorkers: '100%',
     projects: [
-      ...['tidy', 'unit', 'paper', 'interaction', 'property'].map(sharing),
+      ...['tidy', 'unit', 'paper', 'interaction', 'property', 'packaging'].map((name) => project(name)),
       { extends: true, test: { name: 'unit-isolated', include: ISOLATED } },
-      { extends: true, test: { name: 'packaging', include: ['test/packaging/**/*.test.ts'] } },
-      {
-        extends: true,
-        test: {
-          name: 'threads',
-          include: ['test/threads/**/*.test.ts'],
-          globalSetup: ['test/support/build-threads.ts'],
-        },
-      },
-      {
-        extends: true,
-        test: { name: 'released', include: ['test/released/**/*.test.ts'], globalSetup: ['test/released/build.ts'] },
-      },
-      {
-        extends: true,
-        test: { name: 'component', include: ['test/component/**/*.test.ts'], environment: 'happy-dom' },
-      },
+      project('threads', { globalSetup: ['test/support/build-threads.ts'] }),
+      project('released', { globalSetup: ['test/released/build.ts'] }),
+      project('component', { environment: 'happy-dom', setupFiles: [HOOKS, 'test/component/setup.ts'] }),
     ],
   },
 });

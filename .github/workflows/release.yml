@@ -16,6 +16,9 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/long.yml
+
   build:
     name: ${{ matrix.platform }}
     runs-on: ${{ matrix.runner }}
@@ -65,7 +68,7 @@ jobs:
 
   publish:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -80,6 +83,7 @@ jobs:
         with:
           path: packages
           merge-multiple: true
+          pattern: '*64'
       - name: Add the npm package
         run: npm ci --ignore-scripts && npm pack --pack-destination packages
       - name: Add the bill of materials

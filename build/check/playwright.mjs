@@ -8,26 +8,36 @@ import { say } from '../setup/steps.mjs';
 
 /**
  * @param {import('./tally.mjs').Tally} tally
- * @param {{ grep?: string, env: NodeJS.ProcessEnv }} options
+ * @param {{ grep?: string, env: NodeJS.ProcessEnv, project?: string }} options
  */
-export async function runPlaywright(tally, { grep, env }) {
-  say('\nplaywright: e2e');
-  const report = join(outDir, '.report', 'e2e.json');
+export async function runPlaywright(tally, { grep, env, project = 'e2e' }) {
+  say(`\nplaywright: ${project}`);
+  const report = join(outDir, '.report', `${project}.json`);
   mkdirSync(join(outDir, '.report'), { recursive: true });
   rmSync(report, { force: true });
   const args = [
     join(root, 'node_modules', '@playwright', 'test', 'cli.js'),
     'test',
     '--config', join(root, 'test', 'e2e', 'playwright.config.ts'),
-    ...(grep ? ['--grep', grep] : []),
+    `--project=${project}`,
+    ...(grep ? ['--grep', grep, '--pass-with-no-tests'] : []),
   ];
   const code = await withVirtualDisplay((one) => withVirtualDisplay((other) => runShown(process.execPath, args, {
     cwd: root,
     // Only Linux has displays in memory: elsewhere these are the same.
     env: { ...env, SYNOD_DISPLAYS: [...new Set([one.DISPLAY, other.DISPLAY])].join(' '), PLAYWRIGHT_JSON_OUTPUT_FILE: report },
   })));
-  const stats = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')).stats : {};
+  const { stats = {}, suites = [] } = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : {};
+  const specs = suites.flatMap(specsOf);
+  for (const { file, tests } of specs) {
+    for (const { duration } of tests.flatMap(({ results }) => results)) tally.times.file(`test/e2e/${file}`, duration);
+  }
+  const untested = specs.filter(({ tests }) => tests.some(({ status }) => status === 'skipped')).map(({ title }) => title);
   // A test that passes only now and then counts as failed.
   const failed = (stats.unexpected ?? 0) + (stats.flaky ?? 0);
-  tally.runner({ passed: stats.expected ?? 0, failed, code });
+  tally.runner({ passed: stats.expected ?? 0, failed, code, untested, narrowed: Boolean(grep) });
+}
+
+function specsOf({ specs = [], suites = [] }) {
+  return [...specs, ...suites.flatMap(specsOf)];
 }

@@ -1,11 +1,15 @@
 // Counts what passed and what failed over all runners.
+import { Times } from './times.mjs';
 
 /** Sums the checks and tests of a whole `npm test`. */
 export class Tally {
   passed = 0;
   failed = 0;
+  /** How many of both were tests. */
+  tests = 0;
   /** Names of tests that this machine cannot do. */
   untested = [];
+  times = new Times();
 
   /**
    * Counts a check that is one question, such as the types of one program.
@@ -18,14 +22,15 @@ export class Tally {
 
   /**
    * Counts what a test runner did. A runner that fails without a failed test (a crash, an unhandled error), or that
-   * executed nothing, is a failure of its own.
-   * @param {{ passed: number, failed: number, code: number, untested?: string[] }} result
+   * executed nothing, is a failure of its own, unless it was `narrowed` to tests that it may not have.
+   * @param {{ passed: number, failed: number, code: number, untested?: string[], narrowed?: boolean }} result
    */
-  runner({ passed, failed, code, untested = [] }) {
+  runner({ passed, failed, code, untested = [], narrowed = false }) {
+    this.tests += passed + failed;
     this.untested.push(...untested);
     this.passed += passed;
     this.failed += failed;
-    if (failed === 0 && (code !== 0 || passed === 0)) this.failed += 1;
+    if (failed === 0 && (code !== 0 || (passed === 0 && !narrowed))) this.failed += 1;
   }
 
   /** The closing line, after one for each test that was not done: nobody shall take it for passed. */

@@ -1,4 +1,4 @@
-// Type-checks each program: what a folder may use differs, so each has its own tsconfig.json.
+// Type-checks the source: what a folder may use differs, so each has its own tsconfig.json.
 import { mkdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -8,12 +8,10 @@ import { beginStep, say } from '../setup/steps.mjs';
 
 /** The largest first, or one core would wait for it at the end. */
 const PROGRAMS = [
-  { folder: 'test', compiler: 'vue-tsc' },
   { folder: 'renderer', compiler: 'vue-tsc' },
   { folder: 'electron', compiler: 'tsc' },
   { folder: 'src', compiler: 'tsc' },
   { folder: 'src/cli', compiler: 'tsc' },
-  { folder: 'src/host', compiler: 'tsc' },
 ];
 const SCRIPTS = { tsc: 'typescript/bin/tsc', 'vue-tsc': 'vue-tsc/bin/vue-tsc.js' };
 

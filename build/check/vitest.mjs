@@ -1,6 +1,6 @@
 // Runs vitest projects (test/vitest.config.ts) and counts from its JSON report.
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { ensureDependencies } from '../setup/npm.mjs';
 import { outDir, root } from '../setup/paths.mjs';
 import { runShown } from '../setup/run.mjs';
@@ -35,8 +35,10 @@ export async function runVitest(projects, tally, { grep, changed, env = process.
   // With `grep`, most are left out because nobody asked for them.
   const tests = grep ? [] : (counts.testResults ?? []).flatMap((file) => file.assertionResults);
   const untested = tests.filter(({ status }) => status !== 'passed' && status !== 'failed').map(({ fullName }) => fullName);
+  for (const { name, startTime, endTime } of counts.testResults ?? []) tally.times.file(relative(root, name), endTime - startTime);
+  if (changed && code === 0 && counts.numTotalTests === 0) say('No test imports a file that has changed.');
   // A file that does not load is a failed suite without a failed test; the runner's code tells.
-  tally.runner({ passed: counts.numPassedTests ?? 0, failed: counts.numFailedTests ?? 0, code, untested });
+  tally.runner({ passed: counts.numPassedTests ?? 0, failed: counts.numFailedTests ?? 0, code, untested, narrowed: Boolean(grep || changed) });
 }
 
 /** Runs the tests of what differs from the last commit, and again at every save, until it is interrupted. */

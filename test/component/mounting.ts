@@ -26,13 +26,24 @@ export interface Scene {
 const LIST_HEIGHT = 480;
 Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => LIST_HEIGHT });
 
+const FRAME_MS = 16;
+
 const scenes: Scene[] = [];
 const wrappers: VueWrapper[] = [];
 /** Of the scene that is on; what an earlier one left unfinished may make its own the active one. */
 let pinia: Pinia = createPinia();
 
+/** The page's timers and frames follow a clock that tests move, so that nobody waits for a throttle or an animation. */
+function useVirtualClock(): void {
+  if (vi.isFakeTimers()) return;
+  vi.useFakeTimers({
+    toFake: ['setTimeout', 'clearTimeout', 'requestAnimationFrame', 'cancelAnimationFrame', 'performance'],
+  });
+}
+
 /** Stores on a cluster that has run for `us` of virtual time. */
 export async function scene(options: BridgeOptions & { readonly us?: number } = {}): Promise<Scene> {
+  useVirtualClock();
   localStorage.clear();
   const bridge = new InlineBridge(options);
   Object.defineProperty(window, 'synod', { configurable: true, value: bridge });
@@ -64,9 +75,10 @@ export function show(component: Component, props: Record<string, unknown> = {}):
 
 /** Waits until what was sent is folded in and on the page. */
 export async function settled(): Promise<void> {
+  useVirtualClock();
   // When much happens, what is written follows what is painted a moment later.
   for (let frames = 0; frames < 3 || scenes.some(isBehind); frames++) {
-    await new Promise<void>((done) => requestAnimationFrame(() => done()));
+    await vi.advanceTimersByTimeAsync(FRAME_MS);
     await vi.dynamicImportSettled();
     await nextTick();
   }
@@ -77,9 +89,10 @@ function isBehind({ run }: Scene): boolean {
   return run.past === null && (run.painted()?.seq ?? 0) > run.liveSeq;
 }
 
-/** Waits at least this long, for what happens at most so often. */
+/** Lets this much of the page's time pass, for what happens at most so often. */
 export async function waited(ms: number): Promise<void> {
-  await new Promise((done) => setTimeout(done, ms));
+  useVirtualClock();
+  await vi.advanceTimersByTimeAsync(ms);
   await settled();
 }
 

@@ -47,7 +47,7 @@ afterEach(() => {
 /** Everything on the page that is written, and everything that is said of it. */
 function said(): string[] {
   return [...document.querySelectorAll('body *')].flatMap((element) => [
-    ...[...element.childNodes].flatMap((node) => (node.nodeType === Node.TEXT_NODE ? [node.textContent ?? ''] : [])),
+    ...[...element.childNodes].flatMap((node) => (node.nodeType === Node.TEXT_NODE ? [node.textContent!.trim()] : [])),
     ...SAID_IN.map((name) => element.getAttribute(name) ?? ''),
   ]);
 }

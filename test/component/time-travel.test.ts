@@ -241,6 +241,7 @@ describe('acting in the past', () => {
     expect(useActions().bind('crash', 2).blocked).toBeNull();
     // The second is given before the branch is there, and belongs into the same.
     const both = [on.run.command({ type: 'crash', node: 2 }), on.run.command({ type: 'crash', node: 3 })];
+    await settled();
     for (const place of await Promise.all(both)) expect(place!.seq).toBeLessThan(320);
     await settled();
     expect(on.run.past).toBeNull();

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
 import { withVirtualDisplay } from '../../build/setup/display.mjs';
+import { LONG } from '../support/breadth.ts';
 
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'synod-npm-'));
@@ -90,18 +91,21 @@ it('is installed from a file for the whole machine, and opens the window as well
   });
 });
 
-it('is installed from a git address in one folder, where NODE_ENV is production', async () => {
-  const repository = emptyFolder('repository');
-  const git = (cwd: string, ...args: string[]) => execFileSync('git', args, { cwd, encoding: 'utf8' });
-  const files = git(checkout, 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0');
-  for (const name of files.filter((path) => path !== '' && existsSync(join(checkout, path))))
-    cpSync(join(checkout, name), join(repository, name));
-  git(repository, 'init', '--quiet');
-  git(repository, 'add', '--all');
-  git(repository, '-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '--quiet', '--message=all');
+// npm installs every tool of the build for it, and builds.
+if (LONG) {
+  it('is installed from a git address in one folder, where NODE_ENV is production', async () => {
+    const repository = emptyFolder('repository');
+    const git = (cwd: string, ...args: string[]) => execFileSync('git', args, { cwd, encoding: 'utf8' });
+    const files = git(checkout, 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0');
+    for (const name of files.filter((path) => path !== '' && existsSync(join(checkout, path))))
+      cpSync(join(checkout, name), join(repository, name));
+    git(repository, 'init', '--quiet');
+    git(repository, 'add', '--all');
+    git(repository, '-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '--quiet', '--message=all');
 
-  const cwd = emptyFolder('project');
-  const installed = await run('npm', ['install', `git+file://${repository}`], cwd, { NODE_ENV: 'production' });
-  expect(installed.code, installed.error).toBe(0);
-  await expectCommands(['npx', '--no', 'synod'], cwd);
-});
+    const cwd = emptyFolder('project');
+    const installed = await run('npm', ['install', `git+file://${repository}`], cwd, { NODE_ENV: 'production' });
+    expect(installed.code, installed.error).toBe(0);
+    await expectCommands(['npx', '--no', 'synod'], cwd);
+  });
+}

@@ -10,6 +10,7 @@ import { finish, replayTo } from '../../src/host/replay.ts';
 import { createRandom, nextInteger, nextItem } from '../../src/protocol/random.ts';
 import { LOG_START } from '../support/events.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';
+import { breadth } from '../support/breadth.ts';
 
 const SECONDS = 8;
 const SHARE = 50;
@@ -47,7 +48,7 @@ function liveRun(seed: number): {
 }
 
 describe('a run with everything in it', () => {
-  it.each(shares(1000))('replays to the same digest (seeds from %i)', (from) => {
+  it.each(shares(breadth(SHARE, 1000)))('replays to the same digest (seeds from %i)', (from) => {
     everySeed(from, (seed) => {
       const { header: bare, script, until } = wildRun(seed, SECONDS);
       const header = { ...bare, script };
@@ -112,21 +113,24 @@ describe('a run with everything in it', () => {
 });
 
 describe('a checkpoint', () => {
-  it.each(shares(200))('is gone on from to the same digest, also as a clone (seeds from %i)', (from) => {
-    everySeed(from, (seed) => {
-      const { cluster, checkpoints } = liveRun(seed);
-      const run = cluster.run();
-      const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
-      const random = createRandom(seed, 12);
-      if (checkpoints.length === 0) return;
-      for (let i = 0; i < 4; i++) {
-        const checkpoint = nextItem(random, checkpoints);
-        const resumed = InlineCluster.resume(run, i % 2 === 0 ? checkpoint : structuredClone(checkpoint));
-        expect(finish(replayTo(resumed, run.journal, end)), `seed ${seed}`).toBeNull();
-        expect(resumed.digest, `seed ${seed}, from event ${checkpoint.scheduler.log.seq}`).toBe(cluster.digest);
-      }
-    });
-  });
+  it.each(shares(breadth(SHARE, 200)))(
+    'is gone on from to the same digest, also as a clone (seeds from %i)',
+    (from) => {
+      everySeed(from, (seed) => {
+        const { cluster, checkpoints } = liveRun(seed);
+        const run = cluster.run();
+        const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
+        const random = createRandom(seed, 12);
+        if (checkpoints.length === 0) return;
+        for (let i = 0; i < 4; i++) {
+          const checkpoint = nextItem(random, checkpoints);
+          const resumed = InlineCluster.resume(run, i % 2 === 0 ? checkpoint : structuredClone(checkpoint));
+          expect(finish(replayTo(resumed, run.journal, end)), `seed ${seed}`).toBeNull();
+          expect(resumed.digest, `seed ${seed}, from event ${checkpoint.scheduler.log.seq}`).toBe(cluster.digest);
+        }
+      });
+    },
+  );
 
   it('is not touched by what happens afterwards', () => {
     const { cluster, checkpoints } = liveRun(3);

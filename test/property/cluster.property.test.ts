@@ -10,8 +10,9 @@ import { replay } from '../../src/host/replay.ts';
 import { createRandom, nextFloat, nextInteger } from '../../src/protocol/random.ts';
 import { Driver } from '../support/driver.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';
+import { breadth } from '../support/breadth.ts';
 
-const SEEDS = 300;
+const SEEDS = breadth(50, 300);
 /** Runs are checked in shares, so that a failure names its seed and the runner shows progress. */
 const SHARE = 50;
 const shares = Array.from({ length: SEEDS / SHARE }, (_, i) => i * SHARE + 1);

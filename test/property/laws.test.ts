@@ -8,9 +8,12 @@ import { CLIENT_FIRST } from '../../src/protocol/protocol.ts';
 import { faceOf, kits, mutantsOf } from '../../src/protocols/kits.ts';
 import { checkersOf, fuzzable } from '../../src/protocols/proofs.ts';
 import { lawful, type Seen } from '../support/lawful.ts';
+import { breadth } from '../support/breadth.ts';
 
 /** Runs of the fuzzer for each law. */
 const RUNS = 40;
+/** States are compared in every step of the first runs, up to about this many steps: it is by far the dearest law. */
+const COMPARED_STEPS = breadth(3000, Infinity);
 /** Runs in which a broken protocol has to be found out. */
 const BROKEN_RUNS = 400;
 
@@ -30,7 +33,7 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
   });
 
   it('does the same in a run that is executed again', () => {
-    for (const run of runs.slice(0, 10)) {
+    for (const run of runs.slice(0, breadth(3, 10))) {
       const [first, second] = [1, 2].map(() => {
         const cluster = new InlineCluster(run.header);
         cluster.runUntil(run.until);
@@ -43,7 +46,10 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
   it('keeps the laws in every step, and has every kind of message and timer that it names', () => {
     const seen: Seen = { steps: 0, kinds: new Set(), timers: new Map(), broken: new Set() };
     for (const run of runs) {
-      const cluster = new InlineCluster(run.header, { protocol: lawful(protocol, seen), checks: false });
+      const cluster = new InlineCluster(run.header, {
+        protocol: lawful(protocol, seen, seen.steps < COMPARED_STEPS),
+        checks: false,
+      });
       cluster.runUntil(Math.min(run.until, 20_000_000));
     }
     expect([...seen.broken]).toEqual([]);

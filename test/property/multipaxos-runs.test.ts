@@ -10,6 +10,7 @@ import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts
 import { checkRun, type Checked } from '../support/log-check.ts';
 import { logRun } from '../support/log-run.ts';
 import { randomRun, type RandomRun } from '../support/random-run.ts';
+import { breadth } from '../support/breadth.ts';
 
 const SHARE = 50;
 const SECONDS = 8;
@@ -35,15 +36,18 @@ function note(checked: Checked): void {
 }
 
 describe('in every run', () => {
-  it.each(shares(500))('no invariant is broken, and clients see one service (seeds from %i)', (from) => {
-    for (let seed = from; seed < from + SHARE; seed++) {
-      const checked = checkRun(logRun(seed, SECONDS, { reads: ['log', 'quorum'] }), true);
-      expect(checked.wrong, `seed ${seed}`).toEqual([]);
-      note(checked);
-    }
-  });
+  it.each(shares(breadth(SHARE, 500)))(
+    'no invariant is broken, and clients see one service (seeds from %i)',
+    (from) => {
+      for (let seed = from; seed < from + SHARE; seed++) {
+        const checked = checkRun(logRun(seed, SECONDS, { reads: ['log', 'quorum'] }), true);
+        expect(checked.wrong, `seed ${seed}`).toEqual([]);
+        note(checked);
+      }
+    },
+  );
 
-  it.each(shares(200))(
+  it.each(shares(breadth(SHARE, 200)))(
     'with any network, any configuration and any command no invariant is broken (seeds from %i)',
     (from) => {
       for (let seed = from; seed < from + SHARE; seed++) {
@@ -53,7 +57,7 @@ describe('in every run', () => {
     },
   );
 
-  it.each(shares(200))('a lease is kept while timers are right (seeds from %i)', (from) => {
+  it.each(shares(breadth(SHARE, 200)))('a lease is kept while timers are right (seeds from %i)', (from) => {
     for (let seed = from; seed < from + SHARE; seed++) {
       // A node that stands still, or waits for its disk, hears of the end of a lease too late.
       const checked = checkRun(
@@ -91,15 +95,15 @@ describe('in every run', () => {
       ],
     ];
     expect(wanted.filter((one) => !sometimes.has(one))).toEqual([]);
-    expect(answered).toBeGreaterThan(10_000);
-    expect(unknown).toBeLessThan(30);
+    expect(answered).toBeGreaterThan(breadth(1000, 10_000));
+    expect(unknown).toBeLessThan(breadth(3, 30));
   });
 });
 
 describe('what is not linearizable is found out', () => {
   it('in random runs: reads from the own table', () => {
     const runs = Array.from({ length: 100 }, (_, i) => logRun(i + 1, SECONDS, { reads: ['local'] }));
-    expect(runs.filter((run) => checkRun(run, false).linearizable === false).length).toBeGreaterThan(0);
+    expect(runs.some((run) => checkRun(run, false).linearizable === false)).toBe(true);
   });
 
   const partedLeader = (reads: string, rate: number) => checkRun(stalled(reads, rate), false);

@@ -4,6 +4,7 @@ import { checkHistory } from '../../src/check/linearizability/check.ts';
 import { schedules, settings } from './multipaxos-settings.ts';
 import { World } from './multipaxos-world.ts';
 import type { Setting } from './multipaxos-world.ts';
+import { breadth } from '../support/breadth.ts';
 
 /** With pauses, for time passes here. */
 const load = { sessions: 1, pause: 2_000_000, keys: 2, hot: 60 };
@@ -16,7 +17,7 @@ describe('Multi-Paxos under any schedule', () => {
       fc.property(settings, schedules(300), (setting, schedule) => {
         expect(new World(setting).play(schedule).violations).toEqual([]);
       }),
-      { numRuns: 1200 },
+      { numRuns: breadth(240, 1200) },
     );
   });
 
@@ -81,7 +82,7 @@ describe('Multi-Paxos under any schedule', () => {
         for (const replica of replicas)
           expect([replica.applied, replica.database]).toEqual([replicas[0]!.applied, replicas[0]!.database]);
       }),
-      { numRuns: 150 },
+      { numRuns: breadth(30, 150) },
     );
   });
 

@@ -14,9 +14,10 @@ import { Driver } from '../support/driver.ts';
 import { eventsOf } from '../support/events.ts';
 import { randomNodeCommand } from '../support/node-faults.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';
+import { breadth } from '../support/breadth.ts';
 
-const SEEDS = 300;
-const SHARE = 75;
+const SEEDS = breadth(40, 300);
+const SHARE = breadth(40, 75);
 const SECONDS = 10;
 const shares = Array.from({ length: SEEDS / SHARE }, (_, i) => i * SHARE + 1);
 

@@ -16,6 +16,7 @@ import {
 import { createRandom } from '../../src/protocol/random.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';
 import { scriptedRunFile, shortRunFile, shortRunText } from '../support/run-files.ts';
+import { breadth } from '../support/breadth.ts';
 
 const base = shortRunFile();
 const text = shortRunText();
@@ -74,7 +75,7 @@ function placesOf(value: unknown, found: { holder: Record<string, unknown>; key:
 const keys = fc.constantFrom('__proto__', 'constructor', 'prototype', 'toString', 'at', 'seq', 'node', '0', '', 'name');
 
 describe('files changed by chance', () => {
-  test('cut short, and with characters changed, taken out or put in (6,000)', () => {
+  test('cut short, and with characters changed, taken out or put in', () => {
     const place = fc.nat(Math.max(text.length, scripted.length));
     const stray = fc.oneof(
       fc.constantFrom(
@@ -115,11 +116,11 @@ describe('files changed by chance', () => {
           check(cut === null ? given : given.slice(0, cut % (given.length + 1)));
         },
       ),
-      { numRuns: 6000, seed },
+      { numRuns: breadth(1200, 6000), seed },
     );
   });
 
-  test('with values of other types and sizes, fields taken out, put in, or moved (5,000)', () => {
+  test('with values of other types and sizes, fields taken out, put in, or moved', () => {
     const change = fc.record({
       place: fc.nat(),
       how: fc.constantFrom('replace', 'remove', 'add', 'wrap', 'repeat', 'swap'),
@@ -147,11 +148,11 @@ describe('files changed by chance', () => {
           check(JSON.stringify(value));
         },
       ),
-      { numRuns: 5000, seed },
+      { numRuns: breadth(1000, 5000), seed },
     );
   });
 
-  test('with fields doubled, numbers made huge, and nested deeply (1,500)', () => {
+  test('with fields doubled, numbers made huge, and nested deeply', () => {
     const fields = [...text.matchAll(/"\w+": ?(?=["\d[{])/g)];
     const huge = fc.constantFrom(
       '1e999',
@@ -179,23 +180,23 @@ describe('files changed by chance', () => {
           else check(`${before}"x": ${'{"a":'.repeat(depth)}1${'}'.repeat(depth)}, ${after}`);
         },
       ),
-      { numRuns: 1500, seed },
+      { numRuns: breadth(300, 1500), seed },
     );
   });
 });
 
 describe('files that never were runs', () => {
-  test('any JSON (1,500)', () => {
+  test('any JSON', () => {
     fc.assert(
       fc.property(fc.json({ maxDepth: 6 }), (given) => check(given)),
-      { numRuns: 1500, seed },
+      { numRuns: breadth(300, 1500), seed },
     );
   });
 
-  test('any bytes, read as text (1,500)', () => {
+  test('any bytes, read as text', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => check(new TextDecoder().decode(bytes))),
-      { numRuns: 1500, seed },
+      { numRuns: breadth(300, 1500), seed },
     );
   });
 });
@@ -203,7 +204,7 @@ describe('files that never were runs', () => {
 test.each([
   ['', base],
   [' with a script', half],
-])('journals of sessions%s, changed by chance (1,000)', (_what, { run, end, digest }) => {
+])('journals of sessions%s, changed by chance', (_what, { run, end, digest }) => {
   const branch = { id: 1, name: 'Branch 1', parent: null, forkedAt: null, chosen: 3, run, end, digest };
   const fork = { ...branch, id: 2, parent: 1, forkedAt: end };
   const session = { title: base.title, app: base.app, branches: [branch, fork], live: 2 };
@@ -230,11 +231,11 @@ test.each([
         }
       },
     ),
-    { numRuns: 1000, seed },
+    { numRuns: breadth(200, 1000), seed },
   );
 });
 
-test('runs of every protocol, network and command are read as they were written (300)', () => {
+test('runs of every protocol, network and command are read as they were written', () => {
   const whole = fc.integer({ min: 0, max: 1_000_000_000 });
   fc.assert(
     fc.property(
@@ -258,6 +259,6 @@ test('runs of every protocol, network and command are read as they were written 
         expect(parseRunFile(written, 'a.json')).toEqual({ ...file, tree, readOnly: '' });
       },
     ),
-    { numRuns: 300, seed },
+    { numRuns: breadth(60, 300), seed },
   );
 });

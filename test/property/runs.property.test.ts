@@ -8,8 +8,9 @@ import type { RestartDisk } from '../../src/cluster/events.ts';
 import type { TimedCommand } from '../../src/cluster/scripted.ts';
 import { eventsOf } from '../support/events.ts';
 import { randomRun } from '../support/random-run.ts';
+import { breadth } from '../support/breadth.ts';
 
-const SEEDS = 400;
+const SEEDS = breadth(100, 400);
 const SHARE = 50;
 const SECONDS = 20;
 const shares = Array.from({ length: SEEDS / SHARE }, (_, i) => i * SHARE + 1);

@@ -15,9 +15,10 @@ import { createRandom, nextInteger } from '../../src/protocol/random.ts';
 import { protocolOf } from '../../src/protocols/kits.ts';
 import { scriptedRun, wander } from '../support/scripted-run.ts';
 import { wildCommand } from '../support/wild-run.ts';
+import { breadth } from '../support/breadth.ts';
 
 const SECONDS = 8;
-const SHARE = 25;
+const SHARE = breadth(12, 25);
 const shares = (seeds: number): number[] => Array.from({ length: seeds / SHARE }, (_, i) => i * SHARE + 1);
 
 const everySeed = (from: number, check: (seed: number) => void): void => {
@@ -56,7 +57,7 @@ function goOn(cluster: InlineCluster, whole: InlineCluster, what: string): void 
 }
 
 describe('a run with a script goes on as it would have', () => {
-  it.each(shares(150))('from checkpoints of it (seeds from %i)', (from) => {
+  it.each(shares(breadth(SHARE, 150)))('from checkpoints of it (seeds from %i)', (from) => {
     everySeed(from, (seed) => {
       const whole = undisturbed(seed);
       for (let salt = 1; salt <= 3; salt++) {
@@ -68,7 +69,7 @@ describe('a run with a script goes on as it would have', () => {
     });
   });
 
-  it.each(shares(150))('from its journal up to anywhere (seeds from %i)', (from) => {
+  it.each(shares(breadth(SHARE, 150)))('from its journal up to anywhere (seeds from %i)', (from) => {
     everySeed(from, (seed) => {
       const whole = undisturbed(seed);
       for (let salt = 4; salt <= 6; salt++) {
@@ -81,7 +82,7 @@ describe('a run with a script goes on as it would have', () => {
     });
   });
 
-  it.each(shares(100))('from a run file and from an autosave journal (seeds from %i)', (from) => {
+  it.each(shares(breadth(SHARE, 100)))('from a run file and from an autosave journal (seeds from %i)', (from) => {
     everySeed(from, (seed) => {
       const whole = undisturbed(seed);
       const before = cutShort(seed, 7);
@@ -97,7 +98,7 @@ describe('a run with a script goes on as it would have', () => {
     });
   });
 
-  it.each(shares(100))('from any moment of its history (seeds from %i)', (from) => {
+  it.each(shares(breadth(SHARE, 100)))('from any moment of its history (seeds from %i)', (from) => {
     everySeed(from, (seed) => {
       const whole = undisturbed(seed);
       const history = new History({ protocolOf });
@@ -139,19 +140,22 @@ function disturbed(seed: number): {
 }
 
 describe('a run with a script, to which a person does something', () => {
-  it.each(shares(200))('is had again, and goes on; undo goes on without what is undone (seeds from %i)', (from) => {
-    everySeed(from, (seed) => {
-      const { cluster, before, index } = disturbed(seed);
-      const run = cluster.run();
-      const loaded = again(run, endOf(cluster));
-      expect(loaded.digest, `seed ${seed}`).toBe(cluster.digest);
-      cluster.runUntil(cluster.now + 3_000_000);
-      goOn(loaded, cluster, `seed ${seed}`);
-      const undone = again({ ...run, journal: run.journal.slice(0, index) }, endOf(before));
-      before.runUntil(cluster.now);
-      goOn(undone, before, `seed ${seed}, undone`);
-    });
-  });
+  it.each(shares(breadth(SHARE, 200)))(
+    'is had again, and goes on; undo goes on without what is undone (seeds from %i)',
+    (from) => {
+      everySeed(from, (seed) => {
+        const { cluster, before, index } = disturbed(seed);
+        const run = cluster.run();
+        const loaded = again(run, endOf(cluster));
+        expect(loaded.digest, `seed ${seed}`).toBe(cluster.digest);
+        cluster.runUntil(cluster.now + 3_000_000);
+        goOn(loaded, cluster, `seed ${seed}`);
+        const undone = again({ ...run, journal: run.journal.slice(0, index) }, endOf(before));
+        before.runUntil(cluster.now);
+        goOn(undone, before, `seed ${seed}, undone`);
+      });
+    },
+  );
 
   it('had all of it: commands of both kinds and of a person, some of them refused', () => {
     const seen = new Set<string>();

@@ -4,6 +4,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { filesEnding, ENGINE_4, FILES, jsonLines, readJson, synod } from './released.ts';
+import { breadth } from '../support/breadth.ts';
 
 interface Summary {
   readonly digest: string;
@@ -22,8 +23,25 @@ it('there are runs of every released engine', () => {
   expect(runs.length).toBeGreaterThanOrEqual(31);
 });
 
-describe.each(['inline', 'threads'])('replayed %s', (host) => {
-  it.each(runs)('%s', async (name, folder) => {
+/** Runs of every protocol and of both engines. */
+const SOME = [
+  'paxos-every-command',
+  'multipaxos-configured',
+  'slow-disk',
+  'figure-8',
+  'zab-truncated',
+  'coordinator-gone',
+];
+const onThreads = breadth(
+  runs.filter(([name]) => SOME.includes(name)),
+  runs,
+);
+
+describe.each([
+  ['inline', runs],
+  ['threads', onThreads],
+])('replayed %s', (host, replayed) => {
+  it.each(replayed)('%s', async (name, folder) => {
     const saved = readJson<Summary>(join(folder, `${name}.json`));
     const { output, errors } = await synod(['replay', `${name}.synod`, '--json', '--host', host], { cwd: folder });
     expect(errors).toBe('');

@@ -14,9 +14,11 @@ export interface Seen {
 /** Steps after which an older state is looked at again. */
 const KEPT = 25;
 
-export function lawful(protocol: AnyProtocol, seen: Seen): AnyProtocol {
+/** @param withStates false: only the laws about messages, records and timers */
+export function lawful(protocol: AnyProtocol, seen: Seen, withStates = true): AnyProtocol {
   const kept = new Map<NodeId, { state: unknown; text: string; steps: number }>();
-  const textOf = (state: unknown): string => JSON.stringify([protocol.memory(state), protocol.view(state)]);
+  const textOf = (state: unknown, view = protocol.view(state)): string =>
+    JSON.stringify([protocol.memory(state), view]);
 
   function demand(law: string, isKept: boolean): void {
     if (!isKept) seen.broken.add(law);
@@ -48,6 +50,11 @@ export function lawful(protocol: AnyProtocol, seen: Seen): AnyProtocol {
     ...protocol,
     step(state, input) {
       const { node } = state as { readonly node: NodeId };
+      if (!withStates) {
+        const effects = protocol.step(state, input);
+        for (const one of effects) effect(node, one);
+        return effects;
+      }
       const twin = protocol.fork(state);
       const before = textOf(twin);
       const view = protocol.view(state);
@@ -57,9 +64,10 @@ export function lawful(protocol: AnyProtocol, seen: Seen): AnyProtocol {
       demand('a fork does not see what happens to the other', textOf(twin) === before);
       demand('the same input has the same effects', isDeepStrictEqual(protocol.step(twin, input), effects));
       const after = textOf(twin);
-      demand('the same input leads to the same state', after === textOf(state));
+      const viewAfter = protocol.view(state);
+      demand('the same input leads to the same state', after === textOf(state, viewAfter));
       for (const one of effects) effect(node, one);
-      const { slots } = protocol.view(state);
+      const { slots } = viewAfter;
       demand(
         'slots ascend',
         slots.every(({ slot }, i) => i === 0 || slots[i - 1]!.slot < slot),

@@ -8,6 +8,7 @@ import { LINEARIZABILITY } from '../../src/check/linearizability/check.ts';
 import { LIVENESS } from '../../src/explore/fuzz/execute.ts';
 import { mutantsOf } from '../../src/protocols/kits.ts';
 import { hunt } from './mutant-hunt.ts';
+import { breadth } from '../support/breadth.ts';
 
 /** The table is measured with more. */
 const HUNTS = 6;
@@ -15,7 +16,7 @@ const HUNTS = 6;
 /** Far more runs than the rarest takes, which is one of some hundred. */
 const RUNS_MAX = 5_000;
 /** Runs of each harmless one. */
-const CONTROL_RUNS = 150;
+const CONTROL_RUNS = breadth(15, 150);
 
 /** The tests of all mutants of a protocol. */
 export function testMutants(protocol: string): void {

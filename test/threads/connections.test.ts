@@ -5,8 +5,9 @@ import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { eventsOf } from '../support/events.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
+import { breadth } from '../support/breadth.ts';
 
-const SEEDS = 12;
+const SEEDS = breadth(2, 12);
 
 it('a run of ZAB on threads has the digest of the same run inline', async () => {
   const folder = scratch();

@@ -9,6 +9,7 @@ import { createRandom, nextInteger } from '../../src/protocol/random.ts';
 import { randomNodeCommand } from '../support/node-faults.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
+import { breadth, LONG } from '../support/breadth.ts';
 
 const SEEDS = 200;
 /** Runs in one test. */
@@ -42,6 +43,7 @@ describe('a run on threads', () => {
         command: randomNodeCommand(random, header),
       }));
       const script = [...base, ...ofNodes].sort((a, b) => a.at - b.at);
+      const known = sometimes.size;
       const inline = new InlineCluster({ ...header, script });
       const start = inline.scheduler.log.mark();
       inline.runUntil(until);
@@ -52,6 +54,8 @@ describe('a run on threads', () => {
         else if (event.type === 'crash' && event.error !== '') sometimes.add(event.error.split(':')[0]!);
       }
 
+      // Threads are dear to start: the quick suite takes only the runs that bring something new.
+      if (!LONG && sometimes.size === known) return;
       const { cluster, problems } = await startCluster(
         { ...header, script },
         { directory: join(folder, String(seed)) },
@@ -97,7 +101,7 @@ describe('a live run on threads', () => {
   it('with commands whenever they came replays inline to the same events', async () => {
     const folder = scratch();
     let played = 0;
-    await forSeeds(1001, 12, async (seed) => {
+    await forSeeds(1001, breadth(4, 12), async (seed) => {
       const { header } = randomRun(seed, SECONDS, { protocol: 'mixed' });
       const random = createRandom(seed, 8);
       const { cluster, problems } = await startCluster(header, {

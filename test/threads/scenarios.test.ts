@@ -6,8 +6,9 @@ import { randomConditions } from '../support/random-conditions.ts';
 import { randomRun } from '../support/random-run.ts';
 import { libraryRun, outcome, played } from '../support/scenarios.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
+import { breadth } from '../support/breadth.ts';
 
-const SEEDS = Array.from({ length: 16 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: breadth(4, 16) }, (_, i) => i + 1);
 const SECONDS = 4;
 
 describe('on threads', () => {

@@ -14,8 +14,9 @@ import { createRandom, nextInteger } from '../../src/protocol/random.ts';
 import type { Said } from '../support/journal-child.ts';
 import { scratch } from '../support/thread-cluster.ts';
 import { realWorkers, testEntry } from '../support/workers.ts';
+import { breadth } from '../support/breadth.ts';
 
-const KILLS = 50;
+const KILLS = breadth(6, 50);
 /** Processes at a time, on two cores. */
 const AT_ONCE = 3;
 /** Most events that a process has synced before it can be killed, and its longest life after that, ms. */

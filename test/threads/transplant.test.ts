@@ -16,6 +16,7 @@ import { scriptedRun, wander } from '../support/scripted-run.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';
 import { realWorkers } from '../support/workers.ts';
+import { breadth } from '../support/breadth.ts';
 
 const SECONDS = 4;
 /** Runs at a time: each has up to eight threads, most of which wait. */
@@ -39,9 +40,9 @@ function inlineRun(seed: number): { readonly run: Run; readonly end: Place; read
 }
 
 describe('a run of which only header and commands are left', () => {
-  it.each([1, 26, 51, 76])('has the same digest on threads (25 seeds from %i)', async (from) => {
+  it.each(breadth([1], [1, 26, 51, 76]))('has the same digest on threads (seeds from %i)', async (from) => {
     const folder = scratch();
-    await forSeeds(from, 25, async (seed) => {
+    await forSeeds(from, breadth(6, 25), async (seed) => {
       const { run, end, digest } = inlineRun(seed);
       const again = await replayOnThreads(run, end, { directory: join(folder, String(seed)), workers: realWorkers });
       expect(again, `seed ${seed}`).toMatchObject({ divergence: null, digest, events: end.seq, now: end.at });
@@ -59,44 +60,47 @@ describe('a run of which only header and commands are left', () => {
 });
 
 describe('a run that goes on from a checkpoint on fresh threads', () => {
-  it.each([1, 16])('has the events it has in-process, whatever is done to it (15 seeds from %i)', async (from) => {
-    const folder = scratch();
-    await forSeeds(from, 15, async (seed) => {
-      const wild = wildRun(seed, SECONDS);
-      const header = { ...wild.header, script: wild.script };
-      const random = createRandom(seed, 30);
-      const before = new InlineCluster(header);
-      before.runUntil(nextInteger(random, 0, SECONDS * 1_000_000));
-      for (let steps = nextInteger(random, 0, 6); steps > 0; steps--) before.step();
-      const checkpoint = before.checkpoint();
-      const run = before.run();
-      const end = { at: before.now, seq: before.scheduler.log.seq };
-      const { cluster, problems } = await startCluster(header, {
-        directory: join(folder, String(seed)),
-        resume: { run, end, checkpoint, world: createWorld(header) },
+  it.each(breadth([1], [1, 16]))(
+    'has the events it has in-process, whatever is done to it (seeds from %i)',
+    async (from) => {
+      const folder = scratch();
+      await forSeeds(from, breadth(4, 15), async (seed) => {
+        const wild = wildRun(seed, SECONDS);
+        const header = { ...wild.header, script: wild.script };
+        const random = createRandom(seed, 30);
+        const before = new InlineCluster(header);
+        before.runUntil(nextInteger(random, 0, SECONDS * 1_000_000));
+        for (let steps = nextInteger(random, 0, 6); steps > 0; steps--) before.step();
+        const checkpoint = before.checkpoint();
+        const run = before.run();
+        const end = { at: before.now, seq: before.scheduler.log.seq };
+        const { cluster, problems } = await startCluster(header, {
+          directory: join(folder, String(seed)),
+          resume: { run, end, checkpoint, world: createWorld(header) },
+        });
+        expect(await cluster.snapshot(), `seed ${seed}`).toMatchObject({ run, end, digest: before.digest });
+        for (const node of before.scheduler.actors) {
+          expect(await cluster.inspect(node), `seed ${seed}, ${nameOf(node)}`).toEqual(before.inspect(node));
+        }
+        for (let i = 0; i < 8; i++) {
+          await cluster
+            .command(wildCommand(random, header))
+            .catch((error: unknown) => expect(error).toBeInstanceOf(CommandError));
+          await cluster.runUntil((await cluster.status()).now + nextInteger(random, 0, 800_000));
+        }
+        const after = await cluster.snapshot();
+        await cluster.close();
+        expect(problems.filter(({ detail }) => !detail.includes('was skipped'))).toEqual([]);
+        expect(replay(after.run, after.end.at).digest, `seed ${seed}`).toBe(after.digest);
       });
-      expect(await cluster.snapshot(), `seed ${seed}`).toMatchObject({ run, end, digest: before.digest });
-      for (const node of before.scheduler.actors) {
-        expect(await cluster.inspect(node), `seed ${seed}, ${nameOf(node)}`).toEqual(before.inspect(node));
-      }
-      for (let i = 0; i < 8; i++) {
-        await cluster
-          .command(wildCommand(random, header))
-          .catch((error: unknown) => expect(error).toBeInstanceOf(CommandError));
-        await cluster.runUntil((await cluster.status()).now + nextInteger(random, 0, 800_000));
-      }
-      const after = await cluster.snapshot();
-      await cluster.close();
-      expect(problems.filter(({ detail }) => !detail.includes('was skipped'))).toEqual([]);
-      expect(replay(after.run, after.end.at).digest, `seed ${seed}`).toBe(after.digest);
-    });
-  });
+    },
+  );
 });
 
 describe('a run with a script', () => {
-  it('goes on with it on fresh threads as it would have, byte for byte (16 seeds)', async () => {
+  it('goes on with it on fresh threads as it would have, byte for byte', async () => {
     const folder = scratch();
-    await forSeeds(1, 16, async (seed) => {
+    await forSeeds(1, breadth(3, 16), async (seed) => {
       const { header, until } = scriptedRun(seed, SECONDS);
       const whole = new InlineCluster(header);
       whole.runUntil(until);

@@ -81,7 +81,7 @@ describe('repository', () => {
 
   it('has a file behind every script', () => {
     const files = new Set(repositoryFiles(/^build\//));
-    const scripts = Object.values(manifest.scripts).map((command) => command.replace('node ', ''));
+    const scripts = Object.values(manifest.scripts).map((command) => command.split(' ')[1]!);
     expect(scripts.filter((file) => !files.has(file))).toEqual([]);
   });
 

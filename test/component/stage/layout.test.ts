@@ -14,6 +14,7 @@ import { centred, layOut, remember, roomOf, type Layout } from '../../../rendere
 import { layOutWith } from '../../../renderer/stage/make-room.ts';
 import { discRect, plateRect, reachOf } from '../../../renderer/stage/plate.ts';
 import { contains, DIRECTIONS, outline } from '../../../renderer/stage/shore.ts';
+import { breadth } from '../../support/breadth.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);
 
@@ -86,7 +87,7 @@ describe('layout', () => {
         expect([...layout.nodes.keys()].sort((a, b) => a - b)).toEqual(groups.flat().sort((a, b) => a - b));
         expectNothingOverlaps(layout);
       }),
-      { numRuns: 150 },
+      { numRuns: breadth(30, 150) },
     );
   });
 
@@ -101,7 +102,7 @@ describe('layout', () => {
           layOut({ groups, ...size, memory: null, drop: null, room: roomOf(size.width, size.height, 64) }),
         );
       }),
-      { numRuns: 150 },
+      { numRuns: breadth(30, 150) },
     );
   });
 
@@ -125,7 +126,7 @@ describe('layout', () => {
           expectNothingOverlaps(layout);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: breadth(12, 60) },
     );
   });
 
@@ -259,6 +260,6 @@ it('clients stand outside the line around the servers of their island', () => {
         ).toEqual([]);
       }
     }),
-    { numRuns: 30 },
+    { numRuns: breadth(6, 30) },
   );
 });

@@ -62,6 +62,7 @@ it('a cell opens the first run that came to what most of them did', () => {
     row: 'raft-basic',
     graph: '32',
     class: 'unstable',
+    engine: ENGINE_VERSION,
     seed: 2,
     file: 'runs/raft-basic-32.synod',
   });

@@ -116,3 +116,13 @@ describe('packages', () => {
     expect(text).toContain('npm run dist -- --release');
   });
 });
+
+it('the long suite runs on a schedule, and a release waits for it', () => {
+  const [long, release] = ['long', 'release'].map((name) =>
+    parse(readFileSync(new URL(`../../../.github/workflows/${name}.yml`, import.meta.url), 'utf8')),
+  );
+  expect(Object.keys(long.on)).toEqual(expect.arrayContaining(['schedule', 'workflow_call']));
+  expect(long.jobs.test.steps).toContainEqual({ run: 'npm run test:long' });
+  expect(release.jobs.test.uses).toBe('./.github/workflows/long.yml');
+  expect(release.jobs.publish.needs).toContain('test');
+});

@@ -16,6 +16,7 @@ import { openRunFile } from '../../../src/scenario/run-file.ts';
 import { eventsOf } from '../../support/events.ts';
 import { count, done } from '../../support/jobs.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
+import { breadth } from '../../support/breadth.ts';
 
 function request(some: Partial<FuzzRequest>): FuzzRequest {
   return { type: 'fuzz', protocol: 'paxos', mutant: null, runs: 100, seed: 1, shrink: true, ...some };
@@ -94,8 +95,8 @@ describe('its runs', () => {
 
 describe('a sound protocol', () => {
   it.each([
-    ['paxos', 250],
-    ['multipaxos', 150],
+    ['paxos', breadth(60, 250)],
+    ['multipaxos', breadth(40, 150)],
   ])('%s: no check fails in %i runs, and what is asked for after healing is done', (protocol, runs) => {
     const { findings, result } = done(fuzzJob(request({ protocol, runs })));
     expect(findings).toEqual([]);

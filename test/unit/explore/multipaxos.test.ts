@@ -7,6 +7,7 @@ import type { ExploreRequest } from '../../../src/explore/job.ts';
 import { Exploration } from '../../../src/explore/search/explore-job.ts';
 import { mutantsOf } from '../../../src/protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
+import { sample } from '../../support/breadth.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',
@@ -29,16 +30,22 @@ function never({ sometimes }: Exploration): readonly string[] {
   return sometimes.filter(({ seen }) => !seen).map(({ name }) => name);
 }
 
-test.each<[string, Partial<ExploreRequest>, readonly string[]]>([
-  // A leader that has only one other to ask is told of all that there is.
-  ['two servers, two commands, every takeover', { nodes: 2, rounds: 2, statesMax: 1_000_000 }, ['fills a gap']],
-  ['two servers that crash', { nodes: 2, rounds: 2, values: 1, crashes: 1, statesMax: 1_000_000 }, ['fills a gap']],
-  [
-    'how far all is chosen is told at once',
-    { nodes: 2, values: 1, rounds: 2, config: { tellAtOnce: true } },
-    ['two slots', 'fills a gap'],
-  ],
-])('all of a scope, and nothing is broken: %s', (_, change, unseen) => {
+test.each<[string, Partial<ExploreRequest>, readonly string[]]>(
+  sample(
+    [
+      // A leader that has only one other to ask is told of all that there is.
+      ['two servers, two commands, every takeover', { nodes: 2, rounds: 2, statesMax: 1_000_000 }, ['fills a gap']],
+      ['two servers that crash', { nodes: 2, rounds: 2, values: 1, crashes: 1, statesMax: 1_000_000 }, ['fills a gap']],
+      [
+        'how far all is chosen is told at once',
+        { nodes: 2, values: 1, rounds: 2, config: { tellAtOnce: true } },
+        ['two slots', 'fills a gap'],
+      ],
+    ],
+    1,
+    2,
+  ),
+)('all of a scope, and nothing is broken: %s', (_, change, unseen) => {
   const exploration = explored(change);
   expect(exploration.complete).toBe(true);
   expect(exploration.counterexample).toBeNull();

@@ -9,6 +9,7 @@ import { scopeOf } from '../../../src/explore/search/scope.ts';
 import { Search } from '../../../src/explore/search/search.ts';
 import type { PaxosConfig } from '../../../src/protocols/paxos/machine/config.ts';
 import { exploreNaively } from '../../support/naive-explore.ts';
+import { sample } from '../../support/breadth.ts';
 
 const usual: ExploreRequest = {
   type: 'explore',
@@ -33,12 +34,19 @@ function searched(change: Partial<ExploreRequest>): Search {
 }
 
 describe('as many states as a search that clones everything', () => {
-  test.each([
-    { proposers: 1, values: 1, rounds: 2, crashes: 0 },
-    { proposers: 1, values: 1, rounds: 1, crashes: 1 },
-    { nodes: 2, proposers: 2, values: 2, rounds: 1, crashes: 0, config: { nacks: true } },
-    { nodes: 2, proposers: 1, values: 1, rounds: 2, crashes: 1 },
-  ])('%o', (change) => {
+  test.each(
+    sample(
+      [
+        { proposers: 1, values: 1, rounds: 2, crashes: 0 },
+        { proposers: 1, values: 1, rounds: 1, crashes: 1 },
+        { nodes: 2, proposers: 2, values: 2, rounds: 1, crashes: 0, config: { nacks: true } },
+        { nodes: 2, proposers: 1, values: 1, rounds: 2, crashes: 1 },
+      ],
+      1,
+      2,
+      3,
+    ),
+  )('%o', (change) => {
     const { progress, complete } = searched(change);
     expect(complete).toBe(true);
     const { model } = scopeOf({ ...usual, ...change });

@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { parseScenario, ScenarioError } from '../../../src/scenario/parse.ts';
 import { scenarioRun } from '../../../src/scenario/start.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '../../../src/protocol/random.ts';
+import { breadth } from '../../support/breadth.ts';
 
-const FILES = 4000;
+const FILES = breadth(600, 4000);
 
 /** Every field and command there is. */
 const sound = {

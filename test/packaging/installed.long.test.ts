@@ -1,6 +1,6 @@
 /**
  * The .deb as people have it: installed by apt in a bare Debian, used by an ordinary user, removed again. Where no such
- * system can be made, the tests are skipped and say why, and `npm test` repeats that at its end.
+ * system can be made, the tests are skipped and say why, and the long suite repeats that at its end.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';

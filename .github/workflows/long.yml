@@ -1,0 +1,30 @@
+# The long suite: every night, by hand, and before a release.
+name: Long suite
+
+on:
+  schedule:
+    - cron: '17 3 * * *'
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    # The .deb is installed into a bare Debian, which takes a Debian host, root, and the right to mount.
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --shm-size=1g
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: npm run test:long
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-report
+          path: out/.report
+          include-hidden-files: true

@@ -1,0 +1,32 @@
+// Lets Node 20 load the engine's TypeScript itself. Types become blanks, so lines and columns stay where they are.
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { outDir } from '../../../build/setup/paths.mjs';
+
+const require = createRequire(import.meta.url);
+const cache = join(outDir, '.stripped');
+
+export function load(url, context, next) {
+  if (!url.endsWith('.ts') && !url.endsWith('?raw')) return next(url, context);
+  const text = readFileSync(new URL(url), 'utf8');
+  const source = url.endsWith('?raw') ? `export default ${JSON.stringify(text)};` : withoutTypes(text, url);
+  return { format: 'module', source, shortCircuit: true };
+}
+
+function withoutTypes(text, filename) {
+  const cached = join(cache, createHash('sha1').update(text).digest('hex'));
+  if (existsSync(cached)) return readFileSync(cached, 'utf8');
+  let code;
+  try {
+    ({ code } = require('@swc/wasm-typescript').transformSync(text, { mode: 'strip-only', filename }));
+  } catch (error) {
+    throw new SyntaxError(`${filename}:${error.startLine}: ${error.message}`, { cause: error });
+  }
+  // Another worker must not read half a file.
+  mkdirSync(cache, { recursive: true });
+  writeFileSync(`${cached}.${process.pid}`, code);
+  renameSync(`${cached}.${process.pid}`, cached);
+  return code;
+}
