@@ -1,0 +1,56 @@
+/** Running npm and the installed command in folders without the checkout. */
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+
+/** As in a shell: nothing of the npm and the test runner that started us. */
+export const shell = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITE|NODE_ENV$|INIT_CWD)/.test(name)),
+);
+
+interface Ended {
+  readonly code: number;
+  readonly out: string;
+  readonly error: string;
+}
+
+export function run(
+  command: string,
+  args: readonly string[],
+  cwd: string,
+  env: NodeJS.ProcessEnv = {},
+): Promise<Ended> {
+  return new Promise((resolve) => {
+    execFile(command, args, { cwd, env: { ...shell, ...env }, maxBuffer: 64 * 1024 * 1024 }, (failure, out, error) => {
+      resolve({ code: failure === null ? 0 : Number(failure.code ?? 1), out, error });
+    });
+  });
+}
+
+/** Removed when the test ends. */
+export function emptyFolder(name: string): string {
+  const path = mkdtempSync(join(tmpdir(), `synod-npm-${name}-`));
+  onTestFinished(() => rmSync(path, { recursive: true, force: true, maxRetries: 3 }));
+  return path;
+}
+
+/** @param synod the command, as typed in that folder */
+export async function expectCommands(synod: readonly [string, ...string[]], cwd: string): Promise<void> {
+  const [program, ...first] = synod;
+  const ended = await run(
+    program,
+    [...first, 'run', '--until', '5', '--seed', '7', '--json', '--out', 'run.synod'],
+    cwd,
+  );
+  expect([ended.code, ended.error]).toEqual([0, '']);
+  expect(ended.out).toContain('"type":"chosen"');
+  for (const words of [
+    ['replay', 'run.synod'],
+    ['fuzz', '--runs', '3', '--threads', '1'],
+  ]) {
+    const { code, error } = await run(program, [...first, ...words], cwd);
+    expect([words[0], code, error]).toEqual([words[0], 0, '']);
+  }
+}
