@@ -1,6 +1,6 @@
 // npm test: set-up, then tests of every feature. Its last line is `N passed, N failed`.
 // npm run test:long (--long): the same over more seeds, sizes and themes, and with installations.
-// For developers: npm test -- --only types,unit,e2e runs those stages; --grep TEXT narrows vitest and Playwright;
+// For developers: npm test -- --only types,unit,e2e runs those stages; --grep PATTERN narrows vitest and Playwright;
 // --changed runs the tests of files that differ from the last commit, --watch does so again at every save.
 import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
@@ -29,7 +29,6 @@ await runCommand(async () => {
     },
   });
   process.env.SYNOD_LONG = values.long ? '1' : '0';
-  if (values.watch) return watchTests();
   const wanted = values.only?.split(',') ?? (values.changed ? ['types', 'lint', 'format', ...VITEST_PROJECTS] : STAGES);
   const unknown = wanted.filter((name) => !STAGES.includes(name));
   if (unknown.length > 0) {
@@ -37,6 +36,11 @@ await runCommand(async () => {
     return 2;
   }
   const runs = (name) => wanted.includes(name);
+  if (values.watch) {
+    if (VITEST_PROJECTS.some(runs)) return watchTests(VITEST_PROJECTS.filter(runs), values.grep);
+    process.stderr.write(`--watch works with these stages: ${VITEST_PROJECTS.join(', ')}\n`);
+    return 2;
+  }
   const drawn = runs('e2e') || runs(PACKAGING);
 
   const tally = new Tally();
@@ -53,8 +57,8 @@ await runCommand(async () => {
   if (runs('lint')) await times.stage('lint', () => lint(tally));
   if (runs('types')) await times.stage('types', () => checkTypes(tally));
   await attempt(tally, () => runTests({ ...values, runs, electron }, tally));
-  if (values.grep && tally.tests === 0) {
-    say(`No test has "${values.grep}" in its name.`);
+  if (values.grep && tally.tests === 0 && tally.failed === 0) {
+    say(`No test ran whose name matches /${values.grep}/.`);
     tally.check(false);
   }
   say(times.text());

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { withVirtualDisplay } from '../setup/display.mjs';
 import { outDir, root } from '../setup/paths.mjs';
-import { runShown } from '../setup/run.mjs';
 import { say } from '../setup/steps.mjs';
+import { startRunner } from './runner.mjs';
 
 /**
  * @param {import('./tally.mjs').Tally} tally
@@ -22,10 +22,11 @@ export async function runPlaywright(tally, { grep, env, project = 'e2e' }) {
     `--project=${project}`,
     ...(grep ? ['--grep', grep, '--pass-with-no-tests'] : []),
   ];
-  const code = await withVirtualDisplay((one) => withVirtualDisplay((other) => runShown(process.execPath, args, {
-    cwd: root,
+  const code = await withVirtualDisplay((one) => withVirtualDisplay((other) => startRunner(args, {
+    ...env,
     // Only Linux has displays in memory: elsewhere these are the same.
-    env: { ...env, SYNOD_DISPLAYS: [...new Set([one.DISPLAY, other.DISPLAY])].join(' '), PLAYWRIGHT_JSON_OUTPUT_FILE: report },
+    SYNOD_DISPLAYS: [...new Set([one.DISPLAY, other.DISPLAY])].join(' '),
+    PLAYWRIGHT_JSON_OUTPUT_FILE: report,
   })));
   const { stats = {}, suites = [] } = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : {};
   const specs = suites.flatMap(specsOf);

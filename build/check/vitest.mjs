@@ -5,6 +5,8 @@ import { ensureDependencies } from '../setup/npm.mjs';
 import { outDir, root } from '../setup/paths.mjs';
 import { runShown } from '../setup/run.mjs';
 import { say } from '../setup/steps.mjs';
+import { changedTests } from './changed.mjs';
+import { startRunner } from './runner.mjs';
 
 /** The projects that need no packaged application, in the order they run. */
 export const VITEST_PROJECTS = ['tidy', 'unit', 'paper', 'interaction', 'property', 'threads', 'released', 'component'];
@@ -17,10 +19,12 @@ export const VITEST_PROJECTS = ['tidy', 'unit', 'paper', 'interaction', 'propert
  */
 export async function runVitest(projects, tally, { grep, changed, env = process.env }) {
   say(`\nvitest: ${projects.join(', ')}`);
+  const files = changed ? changedTests() : [];
+  if (changed && files.length === 0) return say('No test imports a file that has changed.');
   const report = join(outDir, '.report', `vitest-${projects[0]}.json`);
   mkdirSync(join(outDir, '.report'), { recursive: true });
   rmSync(report, { force: true });
-  const code = await runShown(process.execPath, [
+  const code = await startRunner([
     join(root, 'node_modules', 'vitest', 'vitest.mjs'),
     'run',
     '--config', join(root, 'test', 'vitest.config.ts'),
@@ -29,24 +33,25 @@ export async function runVitest(projects, tally, { grep, changed, env = process.
     // These wait for other programs and the network, most of the time.
     ...(projects.includes('packaging') ? ['--maxWorkers=3'] : []),
     ...(grep ? ['--testNamePattern', grep] : []),
-    ...(changed ? ['--changed', '--passWithNoTests'] : []),
-  ], { cwd: root, env });
+    ...(changed ? [...files, '--passWithNoTests'] : []),
+  ], env);
   const counts = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : {};
   // With `grep`, most are left out because nobody asked for them.
   const tests = grep ? [] : (counts.testResults ?? []).flatMap((file) => file.assertionResults);
   const untested = tests.filter(({ status }) => status !== 'passed' && status !== 'failed').map(({ fullName }) => fullName);
   for (const { name, startTime, endTime } of counts.testResults ?? []) tally.times.file(relative(root, name), endTime - startTime);
-  if (changed && code === 0 && counts.numTotalTests === 0) say('No test imports a file that has changed.');
   // A file that does not load is a failed suite without a failed test; the runner's code tells.
   tally.runner({ passed: counts.numPassedTests ?? 0, failed: counts.numFailedTests ?? 0, code, untested, narrowed: Boolean(grep || changed) });
 }
 
 /** Runs the tests of what differs from the last commit, and again at every save, until it is interrupted. */
-export async function watchTests() {
+export async function watchTests(projects, grep) {
   await ensureDependencies();
+  say('Reading the imports of all tests; after that, every save runs the tests that it concerns.');
   return runShown(process.execPath, [
     join(root, 'node_modules', 'vitest', 'vitest.mjs'),
-    '--config', join(root, 'test', 'vitest.config.ts'), '--changed',
-    ...VITEST_PROJECTS.map((name) => `--project=${name}*`),
+    '--config', join(root, 'test', 'vitest.config.ts'), '--watch', '--changed',
+    ...projects.map((name) => `--project=${name}*`),
+    ...(grep ? ['--testNamePattern', grep] : []),
   ], { cwd: root });
 }

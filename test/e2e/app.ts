@@ -53,6 +53,9 @@ const ADVANCE_MAX = 60;
 /** Strides after which `advanceUntil` gives up. */
 const STRIDES_MAX = 120;
 
+/** The tab of chosen values, in the word of each protocol. */
+export const CHOSEN = /^(Chosen|Committed|Decided)$/;
+
 export class SynodApp {
   /** Without `evaluate`, which loses an answer now and then: `inMain` does not. */
   readonly electron: Omit<ElectronApplication, 'evaluate'>;
@@ -168,7 +171,7 @@ export class SynodApp {
   }
 
   /** Brings a tab to the front with the pointer, unless it is there. */
-  async show(name: string): Promise<void> {
+  async show(name: string | RegExp): Promise<void> {
     const tab = this.page.getByRole('tab', { name, exact: true });
     // The panels on the right give way to the settings, and in a narrow window.
     if (!(await tab.isVisible()) && (await this.page.locator('aside[aria-label="Cluster state"]').count()) === 0) {
@@ -314,8 +317,9 @@ export class SynodApp {
     await expect.poll(() => this.islands()).toEqual(islands);
   }
 
-  /** The rows of the panel of chosen values that are in sight, newest first. */
+  /** The rows of the panel of chosen values that are in sight, newest first. Opens that panel. */
   async chosen(): Promise<ChosenRow[]> {
+    await this.show(CHOSEN);
     const rows = this.page.getByRole('list', { name: /, newest first$/ }).getByRole('button');
     const names = await rows.evaluateAll((buttons) => buttons.map((button) => button.getAttribute('aria-label') ?? ''));
     return names.map(chosenRow);
@@ -323,7 +327,6 @@ export class SynodApp {
 
   /** Advances until some value is chosen in the instance, and known to these nodes, if any are named. */
   async advanceToChosen(slot: number, knownTo: readonly number[] = []): Promise<ChosenRow> {
-    await this.show('Chosen');
     let row: ChosenRow | undefined;
     await this.advanceUntil(async () => {
       row = await this.#findChosen(slot);
@@ -334,7 +337,6 @@ export class SynodApp {
 
   /** The same for a run that plays by itself, as after a start of the app. */
   async waitForChosen(slot: number, knownTo: readonly number[] = []): Promise<ChosenRow> {
-    await this.show('Chosen');
     let found: ChosenRow | undefined;
     await expect
       .poll(
@@ -414,10 +416,7 @@ async function attached(options: Parameters<typeof _electron.launch>[0]): Promis
 
 /** From its spoken name: `Instance 2: red at 3.1 s, accepted by n1, n2 and n3; known to n1. Decided by n1 and n2`. */
 function chosenRow(name: string): ChosenRow {
-  const match =
-    /^(?:Instance|Slot) (\d+): (.*) at [^,;]*(?:, accepted by [^;]*)?; known to ([^.]*)(?:\. Decided by (.*))?$/.exec(
-      name,
-    );
+  const match = /^\w+ (\d+): (.*) at [^,;]*(?:, [^;]*)?; known to ([^.]*)(?:\. Decided by (.*))?$/.exec(name);
   if (match === null) throw new Error(`a row of chosen values has a strange name: ${name}`);
   return { slot: Number(match[1]), value: match[2]!, quorum: nodesIn(match[4]), knownTo: nodesIn(match[3]) };
 }

@@ -154,6 +154,14 @@ for (const nodes of [1, 9, 15]) {
   });
 }
 
+for (const protocol of ['raft', 'zab', 'twophase']) {
+  test(`the panel of ${protocol} lists a decision that every server knows`, async ({ person }) => {
+    await person.begin({ protocol, nodes: 3, seed: 1, client: {} });
+    expect(await person.app.chosen()).toEqual([]);
+    expect(await person.app.advanceToChosen(1, [1, 2, 3])).toMatchObject({ slot: 1, knownTo: [1, 2, 3] });
+  });
+}
+
 /** The values a node knows to be chosen, by instance, from its memory. */
 async function chosenInMemory({ app }: Person, node: number): Promise<Json[]> {
   const { memory } = await app.request('node:inspect', { node });

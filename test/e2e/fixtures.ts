@@ -73,5 +73,6 @@ async function attachIfFailed(app: SynodApp, info: TestInfo): Promise<void> {
     () => info.attach('window', { path }),
     () => {},
   );
-  await info.attach('standard error', { body: app.output, contentType: 'text/plain' });
+  // Chromium complains at length of a machine without a system bus.
+  await info.attach('standard error', { body: app.output.replace(/^.*dbus.*\n/gm, ''), contentType: 'text/plain' });
 }

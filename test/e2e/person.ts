@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
 import type { MenuAction } from '../../src/contract/index.ts';
-import type { Point, RunChoices, SynodApp } from './app.ts';
+import { CHOSEN, type Point, type RunChoices, type SynodApp } from './app.ts';
 import { loaded } from './loaded.ts';
 import { clockMs } from './numbers.ts';
 
@@ -50,7 +50,7 @@ export class Person {
   async openPanels(): Promise<void> {
     // Panels that were opened by hand stay in a narrow window.
     for (const key of ['w', 'w']) await this.page.keyboard.press(key);
-    await this.page.getByRole('tab', { name: /^(Chosen|Committed|Decided)$/ }).click();
+    await this.app.show(CHOSEN);
     await this.show('Log');
     await this.openSettings();
   }
