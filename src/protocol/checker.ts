@@ -25,6 +25,8 @@ export interface Violation {
    * run.
    */
   readonly ofEngine3?: string;
+  /** From a checker only: the sentence of runs of engine 4, if it has changed since. */
+  readonly ofEngine4?: string;
 }
 
 /** What is checked. */

@@ -199,7 +199,7 @@ describe('flagged', () => {
       'a proposal of another value than was reported',
       red().prepare('2.3').promise(3, '2.3').promise(2, '2.3', '1.1', 'red').accept('2.3', 'blue'),
       'Phase2a',
-      'n3 proposed 2.3 "blue" in instance 1, which is not a Phase2a step: no phase-1 quorum shows that it is safe; the promises of 2.3: n3 reports no vote, n2 reports 1.1 "red"',
+      'n3 proposed 2.3 "blue" in instance 1, which is not a Phase2a step: no phase-1 quorum shows that it is safe; the promises of 2.3: n3 reports no vote, n2 had voted 1.1 "red"',
       [14, 16, 18],
     ],
     [

@@ -12,6 +12,7 @@ import { LAMPORTS_RULES } from '../spec/rules.ts';
 import {
   addPrepared,
   addProposal,
+  BALLOTS_MAX,
   lastVote,
   maxBalOf,
   nameOfAcceptor,
@@ -191,12 +192,15 @@ export function phase2a<Value>(
   const promised = preparedAt(phase1, ballot);
   if (promised === null && ballot <= phase1.forgotten) return null;
   if (promised !== null && showsSafe(language, promised, phase2, value, quorum, electorate)) return null;
-  const reports =
-    promised === null ? [] : promised.acceptors.map((acceptor) => nameReport(language, phase2, acceptor, ballot));
   const name = nameProposal(language, slot, node, ballot, value);
-  const shown = reports.length > 0 ? reports.join(', ') : 'none';
-  const why = `no phase-1 quorum shows that it is safe; the promises of ${nameOfBallot(ballot)}: ${shown}`;
-  return notStep('Phase2a', slot, name, why, [...(promised?.seqs ?? []), seq]);
+  const worded = (report: typeof nameReport): Violation => {
+    const shown =
+      promised?.acceptors.map((acceptor) => report(language, phase2, acceptor, ballot)).join(', ') || 'none';
+    const why = `no phase-1 quorum shows that it is safe; the promises of ${nameOfBallot(ballot)}: ${shown}`;
+    return notStep('Phase2a', slot, name, why, [...(promised?.seqs ?? []), seq]);
+  };
+  const old = worded(nameReportOfEngine4);
+  return { ...old, text: worded(nameReport).text, ofEngine4: old.text };
 }
 
 function nameProposal<Value>(
@@ -209,7 +213,23 @@ function nameProposal<Value>(
   return `n${node} proposed ${nameVote(language, ballot, value)} in ${language.place} ${slot}`;
 }
 
+/** The specification goes by an acceptor's real vote, which a promise can omit: after a lost disk, for example. */
 function nameReport<Value>(language: Language<Value>, phase2: Phase2<Value>, acceptor: number, ballot: number): string {
+  const name = nameOfAcceptor(acceptor);
+  const last = lastVote(phase2, acceptor, ballot);
+  const cast = last === null ? 'had not voted' : `had voted ${nameVote(language, last.ballot, last.value)}`;
+  const told = phase2.misreports?.find((one) => one.acceptor === acceptor && one.ballot === ballot);
+  if (told !== undefined) return `${name} reports ${told.text} although it ${cast}`;
+  return `${name} ${last === null ? 'reports no vote' : cast}`;
+}
+
+/** Up to engine 4, the real vote was quoted as if the promise had reported it. */
+function nameReportOfEngine4<Value>(
+  language: Language<Value>,
+  phase2: Phase2<Value>,
+  acceptor: number,
+  ballot: number,
+): string {
   const last = lastVote(phase2, acceptor, ballot);
   return `${nameOfAcceptor(acceptor)} reports ${last === null ? 'no vote' : nameVote(language, last.ballot, last.value)}`;
 }
@@ -369,7 +389,7 @@ function choose<Value>(
 
 /**
  * Whether a promise of the acceptor reports its last vote below the ballot; or, sent again, what it has voted for at
- * it.
+ * it. A false report is kept in `phase2`, so that a later violation can quote it.
  */
 export function isTrueReport<Value>(
   language: Language<Value>,
@@ -380,8 +400,14 @@ export function isTrueReport<Value>(
   value: Value | null,
 ): boolean {
   const last = reported === ballot ? lastVote(phase2, acceptor, ballot + 1) : lastVote(phase2, acceptor, ballot);
-  if (last === null) return reported === NONE || phase2.forgotten !== NONE;
-  return last.ballot === reported && value !== null && isSame(language, last.value, value);
+  const isTrue =
+    last === null
+      ? reported === NONE || phase2.forgotten !== NONE
+      : last.ballot === reported && value !== null && isSame(language, last.value, value);
+  if (isTrue) return true;
+  const text = value === null ? 'no vote' : nameVote(language, reported, value);
+  phase2.misreports = [...(phase2.misreports ?? []), { acceptor, ballot, text }].slice(-BALLOTS_MAX);
+  return false;
 }
 
 /** That it does not. */

@@ -15,7 +15,7 @@ import { NO_EVENT } from '../../../protocol/violation.ts';
 /** Room for the identity of a server beside another number. */
 const NODES = NODES_MAX + 1;
 /** Ballots remembered, in phase 1 and of each slot; the lowest is forgotten first. */
-const BALLOTS_MAX = 64;
+export const BALLOTS_MAX = 64;
 
 /** No ballot. */
 export const NONE = -1;
@@ -96,6 +96,8 @@ export interface Phase2<Value> {
   readonly proposals: Proposal<Value>[];
   forgotten: number;
   chosen: Proposal<Value> | null;
+  /** Promises that reported something other than the acceptor's last vote. Never changed in place. */
+  misreports?: readonly { readonly acceptor: number; readonly ballot: number; readonly text: string }[];
 }
 
 export function noPhase1(): Phase1 {
@@ -114,8 +116,9 @@ export function copyPhase1({ maxBal, prepared, forgotten }: Phase1): Phase1 {
   };
 }
 
-export function copyPhase2<Value>({ proposals, forgotten, chosen }: Phase2<Value>): Phase2<Value> {
-  return { proposals: proposals.map(copyTally), forgotten, chosen };
+export function copyPhase2<Value>({ proposals, forgotten, chosen, misreports }: Phase2<Value>): Phase2<Value> {
+  const copy = { proposals: proposals.map(copyTally), forgotten, chosen };
+  return misreports === undefined ? copy : { misreports, ...copy };
 }
 
 function copyTally<T extends Tally>(tally: T): T {
