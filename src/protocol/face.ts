@@ -253,6 +253,8 @@ export interface Face {
   outcome?(value: string): { readonly value: string; readonly fate: string };
   /** Why it came to that, in a sentence. @param first who knew it first */
   whyDecided?(cluster: Cluster, value: string, first: NodeId | null): string;
+  /** The safety argument of a protocol without quorums: why this outcome is final. @default none is called final */
+  whyFinal?(value: string): string;
   /** A value as a person reads it. @default as it is */
   readableValue?(value: string): string;
   /**
@@ -270,6 +272,8 @@ export interface Face {
    * @default as it is
    */
   retold?(note: string): string;
+  /** The rank of the earlier vote in a slot that a message reports; `null`: none. @default no message reports votes */
+  reported?(message: unknown, slot: number): Rank | null;
   /** Whose rank a message between these two is about, and whose colour it has; `null`: nobody's. */
   owner(message: unknown, from: NodeId, to: NodeId): NodeId | null;
   /** One or two rows on the plate beside a node, about a slot; `undefined`: it knows nothing of it. */

@@ -82,7 +82,10 @@ export function groupsIsland(
       voter,
     ),
   );
-  return second === undefined ? first! : jointIsland(first!, second);
+  const status = second === undefined ? first! : jointIsland(first!, second);
+  return status.able && servers.every(({ leads }) => leads === null)
+    ? { ...status, verdict: 'can elect a leader' }
+    : status;
 }
 
 function jointIsland(old: IslandStatus, next: IslandStatus): IslandStatus {

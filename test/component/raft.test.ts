@@ -125,8 +125,12 @@ describe('entries', () => {
     expect(before).toEqual({ round: 1, node: old });
     expect(chosenEntry(on.run.world!, first)!.round).toBe(2);
     expect(entryFacts(on.run.world!, rowOf(on.run.world!, old), first)).toMatchObject([
-      { label: 'another entry', rank: { name: 'term 1' } },
+      { label: 'committed instead', rank: { name: 'term 2' } },
     ]);
+    expect(factsOf(on.run.world!, serverRows(on.run.world!), first, rowOf(on.run.world!, old))).toMatchObject({
+      chosen: false,
+      rank: { name: 'term 1' },
+    });
     expect(factsOf(on.run.world!, serverRows(on.run.world!), first).voters).not.toContain(old);
 
     show(StoryPanel);

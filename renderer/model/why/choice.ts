@@ -7,6 +7,7 @@ import {
   compareRanks,
   coneOf,
   nameOf,
+  Reader,
   sameRank,
   type AnyProtocol,
   type Rank,
@@ -70,7 +71,7 @@ export function whyChosen(known: Known): Explanation {
 
 function voted(known: Known, last: Sign, rank: Rank): Reason[] {
   const { trace, world, chosen } = known;
-  const { words, rank: shown } = faceIn(world);
+  const { words, rank: shown, reported } = faceIn(world);
   const value = readable(faceIn(world), chosen.value);
   const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === chosen.slot && sign.rank !== null);
   const quorum = votes.filter((sign) => sameRank(sign.rank!, rank) && chosen.quorum.includes(sign.node));
@@ -103,12 +104,14 @@ function voted(known: Known, last: Sign, rank: Rank): Reason[] {
   const gaveUp = wish !== null && wish.text !== chosen.value;
   const earlier = votes.filter((sign) => compareRanks(sign.rank!, rank) < 0 && sign.seq < call.seq);
   const promises = causesOf(call);
-  const told = earlier.filter(
-    (sign) =>
-      sign.text === chosen.value &&
-      (promises.some(({ from, sentBy }) => from === sign.node && sign.seq < (sentBy?.seq ?? Infinity)) ||
-        sign.node === rank.node),
-  );
+  // The message counts, not the vote: its sender may have lost its disk in between.
+  const isReported = ({ node, rank: cast }: Sign): boolean =>
+    promises.some(({ from, kind, body }) => {
+      const said = from === node ? reported?.(known.protocol.decode(kind, new Reader(body)), chosen.slot) : null;
+      return said != null && sameRank(said, cast!);
+    });
+  const isOwn = ({ node }: Sign): boolean => node === rank.node && promises.every(({ from }) => from !== node);
+  const told = earlier.filter((sign) => sign.text === chosen.value && (isReported(sign) || isOwn(sign)));
   const bound =
     told.length === 0 ? null : told.reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) > 0 ? sign : best));
   reasons.push(
@@ -156,11 +159,20 @@ function voted(known: Known, last: Sign, rank: Rank): Reason[] {
         [],
       ),
     );
+  else if (earlier.some(isReported))
+    reasons.push(
+      reasonOf(
+        latestOf(promises),
+        `It ignored the earlier vote that ${namesOf(earlier.filter(isReported).map(({ node }) => node))} reported.`,
+        promises.map(({ sentBy }) => sentBy),
+        promises,
+      ),
+    );
   else if (promises.length > 0)
     reasons.push(
       reasonOf(
         latestOf(promises),
-        `It was free to: ${namesOf(promises.map(({ from }) => from))} had ${words.held} nothing before.`,
+        `It was free to: ${namesOf(promises.map(({ from }) => from))} reported no earlier vote.`,
         promises.map(({ sentBy }) => sentBy),
         promises,
       ),

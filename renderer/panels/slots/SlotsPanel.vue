@@ -84,7 +84,9 @@ const pointing = usePointing({
 });
 const { pointed, focused } = pointing;
 const facts = computed(() =>
-  pointed.value === null || run.world === null ? null : factsOf(run.world, rows.value, pointed.value.slot),
+  pointed.value === null || run.world === null
+    ? null
+    : factsOf(run.world, rows.value, pointed.value.slot, rows.value[pointed.value.row]),
 );
 const pointedRow = computed(() => (pointed.value === null ? undefined : rows.value[pointed.value.row]));
 const pointedState = computed(() =>

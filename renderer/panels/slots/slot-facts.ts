@@ -3,6 +3,7 @@ import {
   compareRanks,
   nodeList,
   nameOf,
+  sameRank,
   type Face,
   type NodeId,
   type ShownRank,
@@ -16,14 +17,14 @@ import { rankPhrase, readable } from '../../model/words.ts';
 
 export interface SlotFacts {
   readonly slot: number;
-  /** What is chosen there or, before that, what was voted for with the highest rank; `null` when nobody shows it. */
+  /** What the server in question holds; else what is chosen, or has the highest rank. `null`: nobody shows it. */
   readonly value: string | null;
   readonly sort: ValueSort | null;
   readonly rank: ShownRank | null;
   /** Of an entry that keeps it (`Face.entries`): the one with which it was appended. */
   readonly own: ShownRank | null;
   readonly chosen: boolean;
-  /** Who voted for it, as far as anybody still knows: those who show it, and the quorum that was counted; ascending. */
+  /** Who holds this very vote or entry, ascending. */
   readonly voters: readonly NodeId[];
   /** Whose state machine holds it, ascending. */
   readonly applied: readonly NodeId[];
@@ -44,36 +45,67 @@ export function stateText({ words, entries }: Face, state: SlotState): string {
   return state === 'chosen' ? `known to be ${words.chosen}, not applied` : stateTexts[state];
 }
 
-export function factsOf(world: World, rows: readonly ServerRow[], slot: number): SlotFacts {
+type Vote = NonNullable<ReturnType<Face['held']>>;
+
+/** @param pointed the server whose cell is meant */
+export function factsOf(world: World, rows: readonly ServerRow[], slot: number, pointed?: ServerRow): SlotFacts {
   const face = faceIn(world);
   const known = world.chosen.get(slot);
-  const chosenOne = chosenEntry(world, slot);
+  const votes = rows.flatMap(({ node, slots }) => {
+    const view = slots.get(slot);
+    const vote = view === undefined ? null : face.held(view);
+    return vote === null ? [] : { node, ...vote };
+  });
   const applied = rows.filter((row) => row.applied >= slot).map(({ node }) => node);
-  const voters = new Set(known?.quorum ?? []);
-  let vote: ReturnType<Face['held']> = null;
-  for (const row of rows) {
-    const view = row.slots.get(slot);
-    const shown = view === undefined ? null : face.held(view);
-    // Another entry than the chosen one is about to be overwritten.
-    if (shown === null || (face.entries !== undefined && chosenOne !== null && !isChosenEntry(world, shown.rank, slot)))
-      continue;
-    voters.add(row.node);
-    if (vote === null || (vote.rank !== null && shown.rank !== null && compareRanks(shown.rank, vote.rank) > 0))
-      vote = shown;
+  const isChosen = (vote: Vote & { readonly node: NodeId }): boolean => {
+    if (known === undefined) return applied.includes(vote.node);
+    if (face.entries !== undefined && chosenEntry(world, slot) !== null) return isChosenEntry(world, vote.rank, slot);
+    return vote.rank === null || vote.value === known.value;
+  };
+  // Without entries, the numbers of its session are all that tells a command from its repetition.
+  const shown = (value: string): string => (face.entries === undefined ? value : readable(face, value));
+  // The cell of a server that has learned the chosen value shows that value, whatever the server had voted for.
+  const hasLearned =
+    face.entries === undefined && known !== undefined && pointed?.slots.get(slot)?.chosen?.value === known.value;
+  const own = hasLearned ? undefined : votes.find(({ node }) => node === pointed?.node);
+  const chosen = own === undefined ? known !== undefined || applied.length > 0 : isChosen(own);
+  if (!chosen) {
+    const vote = own ?? votes.toSorted((a, b) => (a.rank && b.rank ? compareRanks(b.rank, a.rank) : 0))[0];
+    const rank = rankOf(face, vote?.rank ?? null);
+    return {
+      slot,
+      value: vote === undefined ? null : shown(vote.value),
+      sort: null,
+      rank,
+      own: face.entries === undefined ? null : rank,
+      chosen,
+      voters: votes.filter((other) => isSameVote(other, vote!)).map(({ node }) => node),
+      applied: [],
+    };
   }
-  if (face.entries !== undefined) for (const node of applied) voters.add(node);
-  const value = known?.value ?? vote?.value;
+  const holders = votes.filter(isChosen);
+  // Servers show only their latest slots. Of older ones, the log and the deciding quorum tell.
+  const earlier = rows.filter((row) => {
+    if (row.slots.has(slot) || row.highest < slot) return false;
+    if (face.entries !== undefined && row.applied >= slot) return true;
+    const { disk, startedAt } = world.nodes.get(row.node)!;
+    return known?.quorum.includes(row.node) === true && (disk === 'kept' || startedAt <= known.at);
+  });
+  const value = known?.value ?? holders[0]?.value;
   return {
     slot,
-    // Without entries, the numbers of its session are all that tells a command from its repetition.
-    value: value === undefined ? null : face.entries === undefined ? value : readable(face, value),
+    value: value === undefined ? null : shown(value),
     sort: known?.sort ?? world.special.get(slot) ?? null,
-    rank: rankOf(face, known?.rank ?? vote?.rank ?? null),
-    own: face.entries === undefined ? null : rankOf(face, chosenOne ?? vote?.rank ?? null),
-    chosen: known !== undefined || applied.length > 0,
-    voters: [...voters].sort((a, b) => a - b),
+    rank: rankOf(face, known?.rank ?? holders[0]?.rank ?? null),
+    own: face.entries === undefined ? null : rankOf(face, chosenEntry(world, slot) ?? holders[0]?.rank ?? null),
+    chosen,
+    voters: [...holders, ...earlier].map(({ node }) => node).sort((a, b) => a - b),
     applied,
   };
+}
+
+function isSameVote(a: Vote, b: Vote): boolean {
+  return a.value === b.value && (a.rank === null || b.rank === null || sameRank(a.rank, b.rank));
 }
 
 /** Of an entry of one server. */
@@ -83,17 +115,19 @@ export interface EntryFacts {
   readonly value: string;
 }
 
-/** Which entry a server has in place of the chosen one, and which it had before. */
+/** The entry that is chosen in place of the server's own, and the one that the server had before. */
 export function entryFacts(world: World, row: ServerRow | undefined, slot: number): readonly EntryFacts[] {
   const face = faceIn(world);
   if (row === undefined || face.entries === undefined) return [];
   const view = row.slots.get(slot);
   const own = view === undefined ? null : face.held(view);
   const before = replacedAt(world, row, slot);
-  const other = own !== null && chosenEntry(world, slot) !== null && !isChosenEntry(world, own.rank, slot) ? own : null;
+  const known = world.chosen.get(slot);
+  const isDoomed = own !== null && known !== undefined && !isChosenEntry(world, own.rank, slot);
+  const other = isDoomed ? { rank: chosenEntry(world, slot), value: known.value } : null;
   const factsFor = (label: string, entry: typeof own): EntryFacts[] =>
     entry?.rank == null ? [] : [{ label, rank: face.rank(entry.rank), value: readable(face, entry.value) }];
-  return [...factsFor('another entry', other), ...factsFor(face.entries.replaced, before)];
+  return [...factsFor(`${face.words.chosen} instead`, other), ...factsFor(face.entries.replaced, before)];
 }
 
 /** All of it in one sentence, and what it is at one server. */

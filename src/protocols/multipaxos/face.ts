@@ -21,6 +21,7 @@ import {
   words,
 } from '../paxos-family/face/words.ts';
 import type { PaxosReplica, PaxosSlot } from '../paxos-family/view.ts';
+import type { MultiPaxosMessage } from './machine/messages.ts';
 
 const slotMeaning = (slot: number): string =>
   `Slot ${slot}: one entry of the log. The servers agree on each entry separately.`;
@@ -39,6 +40,10 @@ export const multipaxosFace: Face = {
   slotMeaning,
   rank: rankOf,
   deeds: logDeeds,
+  reported(given, slot) {
+    const message = given as MultiPaxosMessage;
+    return message.type === 'promise' ? (message.items.find((item) => item.slot === slot)?.ballot ?? null) : null;
+  },
   readableValue: commandOfClient,
   owner: ownerOf,
   now,

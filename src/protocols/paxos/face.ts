@@ -20,6 +20,7 @@ import {
 import type { PaxosSlot, Role } from '../paxos-family/view.ts';
 import { LEARN } from './machine/learner.ts';
 import { LATEST_SHOWN } from './machine/view.ts';
+import type { PaxosMessage } from './machine/messages.ts';
 
 const slotMeaning = (instance: number): string => `Instance ${instance}: one run of Paxos, which chooses one value.`;
 
@@ -43,6 +44,11 @@ export const paxosFace: Face = {
   slotMeaning,
   rank: rankOf,
   deeds,
+  reported(given, slot) {
+    const message = given as PaxosMessage;
+    const isReport = message.type === 'promise' && message.instance === slot && message.acceptedBallot.round > 0;
+    return isReport ? message.acceptedBallot : null;
+  },
   retold,
   owner: ownerOf,
   wish: wishOf,

@@ -73,9 +73,13 @@ function election(view: ReplicaView): Election | null {
 
 /** What an entry still lacks at the leader. */
 function attempt({ servers, voters }: Cluster, slot: SlotView): Attempt | null {
-  const { copies } = slot as RaftSlot;
+  const { copies, entry } = slot as RaftSlot;
   if (copies === null) return null;
   const leader = servers.find(({ view }) => view?.slots.includes(slot));
+  const term = leader?.leads?.round ?? 0;
+  // No number of copies commits an entry of an earlier term (section 5.4.2), so it gets no tally.
+  if (entry !== null && entry.rank.round < term)
+    return fact('', null, `must first commit an entry of its own term ${term}`);
   const { have, goal } = tallyIn((leader && replicaOf(leader)?.groups) ?? [voters], copies);
   return replicating(have, goal, 'copies');
 }
@@ -261,7 +265,7 @@ export const raftFace: Face = {
   replaced: (slot) => (slot as RaftSlot).overwritten,
   entries: {
     chosen:
-      'A majority has the entry: no later leader can overwrite it. The server applies it as soon as it hears of that.',
+      'A majority has this entry, or a later one, from the term’s own leader: no later leader can overwrite it. The server applies it as soon as it hears of that.',
     replaced: 'overwritten',
     gaveUp: 'overwrote',
     replacing:

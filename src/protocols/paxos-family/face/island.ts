@@ -126,7 +126,9 @@ function follows(server: Server, leader: Server): boolean {
 
 function ableText(cluster: Cluster, { phase1, leader }: Abilities, proposers: readonly Server[]): string {
   if (!phase1) return `can choose while ${nameOf(leader!)} leads`;
-  return isDuel(cluster, proposers) ? 'proposers keep overtaking each other' : 'can choose';
+  if (isDuel(cluster, proposers)) return 'proposers keep overtaking each other';
+  const lacksLeader = proposers.every(({ view, leads }) => view?.replica !== undefined && leads === null);
+  return lacksLeader ? 'can elect a leader' : 'can choose';
 }
 
 /**
