@@ -1,49 +1,33 @@
 /**
- * *Can it still change?* Looks for every outcome that is still possible in a slot: by searching all futures from the
- * moment that is shown or, where there are too many, by playing some of them. No Electron in here, so that it can be
- * tested.
+ * Runs the jobs that look at futures of the moment that is shown, and keeps their runs for opening. No Electron in
+ * here, so that it can be tested.
  */
 import { CommandError } from '../../src/cluster/command-error.ts';
 import type { SessionInfo } from '../../src/cluster/frames.ts';
 import { RUN_TITLE_MAX } from '../../src/cluster/run-file/schema.ts';
-import type {
-  Decision,
-  Delay,
-  Disaster,
-  FutureAnswer,
-  FutureOutcome,
-  FutureQuestion,
-} from '../../src/contract/futures.ts';
+import type { Decision, Delay, Disaster, FutureAnswer, FutureQuestion } from '../../src/contract/futures.ts';
+import { OUTLOOK_STATES_MAX } from '../../src/explore/can-change.ts';
+import { stepsOf } from '../../src/explore/future-finding.ts';
 import type { BegunRun, ExploreRequest, Finding, JobRequest, JobResult } from '../../src/explore/job.ts';
-import { ONLY } from '../../src/explore/outlook.ts';
-import { Refusal } from '../../src/protocol/refusal.ts';
 import { faceOf } from '../../src/protocols/kits.ts';
 import { disasterOf, explorableHere } from '../../src/protocols/proofs.ts';
 import type { ClusterService } from './cluster-service.ts';
 import type { StartJob } from './lab.ts';
 import { verdictOn } from './runs.ts';
 
-/** The search of all futures is given up after so many states, or so long, ms. */
-const STATES_MAX = 400_000;
-const SEARCH_MS = 20_000;
 /** Of each of the searches for a decision, which nobody waits for. */
 const DECISION_STATES_MAX = 200_000;
-/** Futures that are played as a sample. */
-const FUTURES = 120;
-const SEED = 1;
 const DISASTER_STATES_MAX = 150_000;
 /** As long as anybody watches. */
 const ADVERSARY_STEPS = 30;
 /** What their runs are opened by, in the place of a value. No value begins so: texts are trimmed. */
 const DISASTER = ' disaster';
 const ADVERSARY = ' adversary';
-const OTHERWISE = ' otherwise';
+const OTHERWISE = ' otherwise ';
 
 interface FuturesParts {
   readonly service: ClusterService;
   readonly startJob: StartJob;
-  /** Cores of this machine. */
-  readonly cores: number;
 }
 
 export class Futures {
@@ -51,7 +35,11 @@ export class Futures {
   #asking: AbortController | null = null;
   #deciding: AbortController | null = null;
   /** A run for each outcome of the last answer. */
-  #found = new Map<string, Finding>();
+  #outcomes = new Map<string, Finding>();
+  /** The last disaster and the last adversary. Their buttons outlive an answer. */
+  readonly #found = new Map<string, Finding>();
+  /** The other way of the last decision. */
+  #otherwise: Finding | undefined;
 
   constructor(parts: FuturesParts) {
     this.#parts = parts;
@@ -60,26 +48,25 @@ export class Futures {
   /** What is asked next calls off what was asked before. @throws GivenUpError when it was called off */
   async ask(question: FutureQuestion): Promise<FutureAnswer> {
     this.cancel();
-    const { service, cores } = this.#parts;
+    const { service } = this.#parts;
     const asking = (this.#asking = new AbortController());
     const from = await this.#runAt(question);
-    this.#found = new Map();
     return service.tasks.run('Looking at what can still happen', async ({ progress, signal }) => {
       signal.addEventListener('abort', () => asking.abort(), { once: true });
-      // One core is left to the cluster and the window, and one searches; the others play futures meanwhile.
-      const playing = linked(asking.signal);
-      const others = cores - 2;
-      const early = others > 0 ? this.#sample(from, question, others, playing.signal, progress) : null;
-      const searched = await this.#search(from, question, asking.signal, (done) => progress(done / 2));
-      if (searched.basis !== 'sample') playing.abort();
-      const sample = await (searched.basis === 'sample'
-        ? (early ?? this.#sample(from, question, 1, playing.signal, progress))
-        : early);
-      if (asking.signal.aborted)
+      const { protocol } = from.header;
+      const request: JobRequest = {
+        type: 'outlook',
+        protocol,
+        from,
+        slot: question.slot,
+        statesMax: OUTLOOK_STATES_MAX,
+      };
+      const { result, findings } = await this.#run(request, asking.signal, progress);
+      if (asking.signal.aborted || result.answer === undefined)
         throw new CommandError('the run continued, so the answer would have been about another moment');
-      if (searched.basis !== 'sample' || sample === null) return searched;
-      const rare = searched.outcomes.filter(({ value }) => !sample.outcomes.some((one) => one.value === value));
-      return { ...searched, looked: sample.looked, outcomes: [...sample.outcomes, ...rare] };
+      const ids = result.answer.outcomes.flatMap(({ id }) => id ?? []);
+      this.#outcomes = new Map(ids.map((id, i) => [id, findings[i]!]));
+      return result.answer;
     });
   }
 
@@ -99,7 +86,7 @@ export class Futures {
     if (deciding.signal.aborted) throw new CommandError('something else was asked');
     const [seq, at] = result.progress.counts.map(({ value }) => value);
     const [otherwise] = findings;
-    if (otherwise !== undefined) this.#found.set(OTHERWISE, otherwise);
+    this.#otherwise = otherwise;
     return {
       slot,
       seq: seq!,
@@ -174,7 +161,9 @@ export class Futures {
 
   /** The run in which this was chosen becomes the run that goes on, paused at its end. */
   async open(value: string): Promise<SessionInfo> {
-    const finding = this.#found.get(value);
+    const finding = value.startsWith(OTHERWISE)
+      ? await this.#otherWay(Number(value.slice(OTHERWISE.length)))
+      : (this.#outcomes.get(value) ?? this.#found.get(value));
     if (finding === undefined) throw new CommandError('this future is no longer at hand; ask again');
     const { run, end } = finding;
     const title = titleOf(value, finding);
@@ -198,96 +187,19 @@ export class Futures {
     return { header: run.header, journal, end: place, settled: true };
   }
 
-  /** Looks at every future; a `sample` is still to be taken. */
-  async #search(
-    from: BegunRun,
-    { slot }: FutureQuestion,
-    signal: AbortSignal,
-    progress: (done: number) => void,
-  ): Promise<FutureAnswer> {
-    const patience = linked(signal);
-    const timer = setTimeout(() => patience.abort(), SEARCH_MS);
-    const found: Finding[] = [];
-    const request: JobRequest = { type: 'outlook', protocol: from.header.protocol, from, slot, statesMax: STATES_MAX };
-    try {
-      const { result } = await this.#run(request, patience.signal, progress, found);
-      // What is found again is nearer.
-      for (const finding of found) this.#found.set(finding.violation.text, finding);
-      const ways = [...new Set(found.map(({ violation }) => violation.text))].map((value): FutureOutcome => {
-        const finding = this.#found.get(value)!;
-        return { value, free: finding.violation.check === 'free', steps: stepsOf(finding, from), share: 0 };
-      });
-      const decided = result.sometimes.map(({ name }): FutureOutcome => ({
-        value: name,
-        free: false,
-        steps: 0,
-        share: 0,
-      }));
-      const outcomes = [...decided, ...ways];
-      const looked = result.progress.counts[0]?.value ?? 0;
-      const why = patience.signal.aborted
-        ? 'to look at all of them takes too long'
-        : `there are more than ${looked.toLocaleString('en')} states to look at`;
-      const basis = result.complete
-        ? 'all'
-        : outcomes.length > 1
-          ? 'found'
-          : result.sometimes[0]?.meaning === ONLY
-            ? 'settled'
-            : 'sample';
-      return { basis, why, looked, outcomes };
-    } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
-      return { basis: 'sample', why: error.message, looked: 0, outcomes: [] };
-    } finally {
-      clearTimeout(timer);
-    }
-  }
-
-  async #sample(
-    from: BegunRun,
-    { slot }: FutureQuestion,
-    threads: number,
-    signal: AbortSignal,
-    progress: (done: number) => void,
-  ): Promise<Pick<FutureAnswer, 'looked' | 'outcomes'>> {
-    const each = Math.ceil(FUTURES / threads);
-    const counts = new Map<string, number>();
-    const pieces = Array.from({ length: threads }, (_, i) => SEED + i * each);
-    await Promise.all(
-      pieces.map(async (seed) => {
-        const request: JobRequest = {
-          type: 'futures',
-          protocol: from.header.protocol,
-          from,
-          slot,
-          futures: each,
-          seed,
-          first: seed === SEED,
-        };
-        const { result, findings } = await this.#run(request, signal, progress);
-        // A shortest way is better to look at.
-        for (const finding of findings)
-          if (!this.#found.has(finding.violation.text)) this.#found.set(finding.violation.text, finding);
-        for (const { name, value } of result.progress.counts) counts.set(name, (counts.get(name) ?? 0) + value);
-      }),
-    );
-    const looked = each * threads;
-    const outcomes = [...counts].map(([value, count]): FutureOutcome => ({
-      value,
-      free: false,
-      steps: 0,
-      share: count / looked,
-    }));
-    return { looked, outcomes: outcomes.sort((a, b) => b.share - a.share) };
+  /** The window remembers the decisions of many slots. Searching again is cheaper than keeping a run for each. */
+  async #otherWay(slot: number): Promise<Finding | undefined> {
+    if (!Number.isSafeInteger(slot) || slot < 1) return undefined;
+    if (this.#otherwise?.violation.slot !== slot) await this.decision({ slot });
+    return this.#otherwise;
   }
 
   async #run(
     request: JobRequest,
     signal: AbortSignal,
     told: (done: number) => void = () => {},
-    findings: Finding[] = [],
   ): Promise<{ readonly result: JobResult; readonly findings: readonly Finding[] }> {
+    const findings: Finding[] = [];
     const onNews: Parameters<StartJob>[1]['onNews'] = (news) => {
       if (news.type === 'finding') findings.push(news.finding);
       else if (news.progress.done !== null) told(news.progress.done);
@@ -300,27 +212,6 @@ function titleOf(value: string, { run, violation }: Finding): string {
   const { words, readableValue } = faceOf({ name: run.header.protocol });
   if (value === ADVERSARY) return 'A future that stays open';
   if (value === DISASTER) return `A future in which two values are ${words.chosen}`;
-  const what =
-    value === ''
-      ? 'nothing'
-      : violation.check === 'free'
-        ? 'something else'
-        : (readableValue?.(violation.text) ?? violation.text);
+  const what = violation.check === 'free' ? 'something else' : (readableValue?.(violation.text) ?? violation.text);
   return `A future in which ${what} is ${words.chosen}`.slice(0, RUN_TITLE_MAX);
-}
-
-/** Aborted with another, or by itself. */
-function linked(signal: AbortSignal): AbortController {
-  const controller = new AbortController();
-  signal.addEventListener('abort', () => controller.abort(), { once: true });
-  return controller;
-}
-
-/** How many packets and timers are brought by hand on the way. */
-function stepsOf({ run }: Finding, from: BegunRun): number {
-  const isStep = ({ command, refused }: (typeof run.journal)[number]): boolean => {
-    if (refused === true || (command.type === 'packet' && command.action !== 'deliver')) return false;
-    return ['packet', 'fire', 'request', 'propose'].includes(command.type);
-  };
-  return run.journal.slice(from.journal.length).filter(isStep).length;
 }

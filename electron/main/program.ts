@@ -99,7 +99,7 @@ export function begin(start: Start): Running {
   const comparisons = createComparisons(service);
   files.onComparison = (start) => comparisons.begin(start);
   const lab = createLab(service, files);
-  const futures = new Futures({ service, startJob: jobStarter(__dirname), cores: availableParallelism() });
+  const futures = new Futures({ service, startJob: jobStarter(__dirname) });
   const recent = createRecent(service);
   service.onRun = () => {
     void lab.end(ANOTHER_RUN);

@@ -18,7 +18,7 @@ import {
   ZoomOut,
 } from '@lucide/vue';
 import { whole } from '../../src/contract/index.ts';
-import { latestSlot, slotAtWork } from '../model/slots.ts';
+import { latestSlot, slotInFocus } from '../model/slots.ts';
 import { isStuck } from '../model/why/stuck.ts';
 import type { Action } from './action.ts';
 import { partition } from './partition.ts';
@@ -44,19 +44,22 @@ export const windowActions: readonly Action[] = [
         ? 'Nothing has been asked for yet.'
         : null,
     perform: ({ run, selection, why }) =>
-      why.explain(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!)), selection.slot !== null),
+      why.explain(slotInFocus(run.world!, selection.slot) || latestSlot(run.world!), selection.slot !== null),
   },
   {
     id: 'future',
     group: 'Run',
     title: 'Can it still change?',
-    meaning: 'Looks at every future from this moment, and says what can still be decided.',
+    meaning: 'Says whether the outcome is final, or finds futures in which it differs.',
     icon: GitFork,
     chords: ['Shift+Y'],
     blocked: ({ run }) =>
       run.world === null || latestSlot(run.world) === 0 ? 'Nothing has been asked for yet.' : null,
     perform: ({ run, selection, why }) =>
-      why.lookAhead(selection.slot ?? slotAtWork(run.world!, latestSlot(run.world!))),
+      why.lookAhead(
+        slotInFocus(run.world!, selection.slot ?? (why.question?.type === 'slot' ? why.question.slot : null)) ||
+          latestSlot(run.world!),
+      ),
   },
   {
     id: 'heal',

@@ -28,11 +28,34 @@ export function latestSlot(world: World): number {
   return latest;
 }
 
+/** The slot that the headline is about in place of the latest; `null`: none. */
+export function urgentSlot(world: World): number | null {
+  return faceIn(world).focus?.(clusterOf(world)) ?? null;
+}
+
+/**
+ * The slot on the stage: the one that was picked, or else the one at work.
+ * @returns 0 when nothing has begun
+ */
+export function slotInFocus(world: World, selected: number | null): number {
+  if (selected !== null) return selected;
+  const face = faceIn(world);
+  const urgent = urgentSlot(world);
+  if (urgent !== null) return urgent;
+  let latest = 0;
+  for (const node of world.nodes.values()) {
+    const slots = node.view?.slots ?? [];
+    for (const slot of slots) if (slot.slot > latest && face.isBegun(slot)) latest = slot.slot;
+  }
+  for (const slot of world.chosen.keys()) if (slot > latest) latest = slot;
+  return slotAtWork(world, latest);
+}
+
 /**
  * Where something happens now, or happened last. A person can ask for a slot below the highest; a leader fills gaps by
  * itself, and that is no news.
  */
-export function slotAtWork(world: World, highest: number): number {
+function slotAtWork(world: World, highest: number): number {
   if (!world.chosen.has(highest) || protocolNamed(world.protocol).leaders) return highest;
   let last = world.chosen.get(highest)!;
   for (const chosen of world.chosen.values()) if (chosen.seq > last.seq) last = chosen;

@@ -19,7 +19,7 @@ import { clusterOf, faceIn, rankOf } from '../model/cluster.ts';
 import { actingFaults, isFrozen } from '../model/freeze.ts';
 import { islandText } from '../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../model/leader.ts';
-import { isNews, slotAtWork, tallyAt } from '../model/slots.ts';
+import { isNews, tallyAt } from '../model/slots.ts';
 import { hasRoles, rolesOf } from '../model/voters.ts';
 import { fateOf, isChange, rankPhrase, readable, withoutClient } from '../model/words.ts';
 
@@ -116,24 +116,6 @@ export interface NodeCard {
   readonly faults: string;
   /** The accessible name. */
   readonly name: string;
-}
-
-/**
- * The slot on the stage: the one that was picked, or else the one at work.
- * @returns 0 when nothing has begun
- */
-export function slotInFocus(world: World, selected: number | null): number {
-  if (selected !== null) return selected;
-  const face = faceIn(world);
-  const urgent = face.focus?.(clusterOf(world)) ?? null;
-  if (urgent !== null) return urgent;
-  let latest = 0;
-  for (const node of world.nodes.values()) {
-    const slots = node.view?.slots ?? [];
-    for (const slot of slots) if (slot.slot > latest && face.isBegun(slot)) latest = slot.slot;
-  }
-  for (const slot of world.chosen.keys()) if (slot > latest) latest = slot;
-  return slotAtWork(world, latest);
 }
 
 /** Letters of a value that a badge on the rim shows at least. */

@@ -1,9 +1,10 @@
 /** The cards of all nodes, once per committed frame; a card that has not changed is the same object as before. */
 import { computed, shallowRef, watch } from 'vue';
+import { slotInFocus } from '../model/slots.ts';
 import type { NodeId } from '../../src/contract/index.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
-import { cardOf, slotInFocus, withValues, type NodeCard } from './cards.ts';
+import { cardOf, withValues, type NodeCard } from './cards.ts';
 import { isFrozen } from '../model/freeze.ts';
 
 /**

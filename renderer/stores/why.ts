@@ -3,6 +3,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { Disaster, Flight, FutureAnswer, ViolationWorld } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
+import { urgentSlot } from '../model/slots.ts';
 import { whyChosen } from '../model/why/choice.ts';
 import { whyLost } from '../model/why/loss.ts';
 import type { Explanation } from '../model/why/reason.ts';
@@ -79,7 +80,13 @@ export const useWhy = defineStore('why', () => {
    * @param picked somebody has chosen the slot
    */
   function explain(slot: number, picked: boolean): void {
-    ask(!picked && run.world !== null && isStuck(run.world) ? { type: 'waits' } : { type: 'slot', slot });
+    const { world } = run;
+    // A slot that the headline is about stays the subject, even if the cluster is stuck.
+    ask(
+      !picked && world !== null && isStuck(world) && urgentSlot(world) === null
+        ? { type: 'waits' }
+        : { type: 'slot', slot },
+    );
   }
 
   function close(): void {
@@ -151,8 +158,8 @@ export const useWhy = defineStore('why', () => {
     if (steps === 0)
       return ui.toast({
         tone: 'hint',
-        title: 'Only one outcome is left',
-        detail: 'The adversary can delay it, but not change it.',
+        title: 'The adversary found no way',
+        detail: 'None of the packet orders that it tried keeps two outcomes possible.',
       });
     const detail = beaten
       ? 'After that, no order of packets was found that keeps it open.'

@@ -19,6 +19,7 @@ import {
 import { readReplayArguments, type ReplayOptions } from './replay-arguments.ts';
 import { readRunArguments, type RunOptions } from './run-arguments.ts';
 import { readSpecArguments, SPEC_HELP, type SpecOptions } from './spec-arguments.ts';
+import { readWhyArguments, WHY_HELP, type WhyOptions } from './why-arguments.ts';
 
 export type Request =
   | { readonly type: 'help' | 'version' | 'schema' }
@@ -32,6 +33,7 @@ export type Request =
   | MergeOptions
   | ListMutantsOptions
   | ExploreOptions
+  | WhyOptions
   | AtlasOptions
   | AtlasMergeOptions;
 
@@ -43,6 +45,7 @@ export const HELP = `Usage: synod run [SCENARIO] [OPTIONS]
        synod compare FILE [OPTIONS]
        synod fuzz [OPTIONS]
        synod explore [OPTIONS]
+       synod why FILE --slot N [OPTIONS]
        synod atlas [OPTIONS]
        synod schema
        synod app [FILE] [OPTIONS]
@@ -86,6 +89,7 @@ ${EXPORT_HELP}
 ${COMPARE_HELP}
 ${FUZZ_HELP}
 ${EXPLORE_HELP}
+${WHY_HELP}
 ${ATLAS_HELP}
 schema prints the JSON Schema of scenario files: editors complete and check them with it.
 
@@ -109,6 +113,7 @@ const readers = new Map<string, (args: readonly string[]) => Request>([
   ['compare', readCompareArguments],
   ['fuzz', readFuzzArguments],
   ['explore', readExploreArguments],
+  ['why', readWhyArguments],
   ['atlas', readAtlasArguments],
   ['schema', readSchemaArguments],
 ]);

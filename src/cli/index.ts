@@ -16,6 +16,7 @@ import { printable } from './printable.ts';
 import { replay } from './replay.ts';
 import { run } from './run.ts';
 import { spec } from './spec.ts';
+import { why } from './why.ts';
 
 /** The exit code, when the command is done; for the installed program, which loads this instead of starting it. */
 export const finished: Promise<number> = main(process.argv.slice(2)).then(
@@ -37,6 +38,7 @@ async function main(args: readonly string[]): Promise<number> {
 async function executeCommand(request: Request): Promise<number> {
   if (request.type === 'run') return run(request);
   if (request.type === 'replay') return replay(request);
+  if (request.type === 'why') return why(request);
   if (request.type === 'spec') return spec(request);
   if (request.type === 'check') return check(request);
   if (request.type === 'export') return exportRun(request);

@@ -76,7 +76,7 @@ function favoured(from: InlineCluster, checkpoint: ClusterCheckpoint, slot: numb
 }
 
 /** The outcomes that somebody can still bring about, each by a proposer. */
-export function outcomesOf(cluster: InlineCluster, slot: number, enough = Infinity): ReadonlySet<string> {
+function outcomesOf(cluster: InlineCluster, slot: number, enough: number): ReadonlySet<string> {
   const { scheduler } = cluster;
   const checkpoint = cluster.checkpoint();
   const values = new Set<string>();

@@ -1,18 +1,22 @@
 /**
- * The decision: the moment at which the last other outcome of a slot became impossible. That can be long before anybody
- * knows, and even before a quorum has voted. What has become impossible stays so, whence it is found by searching from
- * a few moments.
+ * The decision: the first moment from which no other outcome of a slot is found. That can be long before anybody
+ * knows, and even before a quorum has voted; it is proven only from the deciding vote on. An impossible outcome stays
+ * impossible, so a bisection over a few moments finds it.
  */
 import { readEvents } from '../cluster/event-log.ts';
 import type { Place } from '../cluster/run.ts';
 import { applyEvent, createWorld } from '../cluster/world.ts';
 import { isClient } from '../protocol/protocol.ts';
 import { Refusal } from '../protocol/refusal.ts';
-import { protocolOf } from '../protocols/kits.ts';
+import { audited } from './assumptions.ts';
+import { witnessOf } from './can-change.ts';
+import { futureFinding } from './future-finding.ts';
 import type { BegunRun, DecisionRequest, Job, JobNews, JobResult } from './job.ts';
-import { futureFrom, playedOut, shortestWay, type Budget, type Way } from './outlook.ts';
+import { Moment } from './moment.ts';
+import { futureFrom, playedOut, shortestWay, type Budget } from './outlook.ts';
 import { valueAsked } from './search/outlook.ts';
-import { BEGINNING, startFrom } from './search/replay-path.ts';
+import { BEGINNING } from './search/replay-path.ts';
+import { trials, type Witness } from './trials.ts';
 
 /** So many moments before the deciding vote are looked at. */
 const PLACES_MAX = 256;
@@ -20,9 +24,13 @@ const PLACES_MAX = 256;
 /**
  * Tells the place as `seq` and `at`, and a future in which it goes otherwise, from the last moment at which one could.
  * Complete: it is the decision; otherwise there were too many futures, and it is the deciding vote.
+ * @throws Refusal when nothing is decided in the slot, or not for good
  */
 export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
-  const { value, places } = changesBefore(from, slot);
+  const { moment: present, breach } = audited(from);
+  if (breach !== null) throw new Refusal(`no decision is final: ${breach}`);
+  const { value, places } = changesBefore(present, slot);
+  const round = present.decided(slot)[0]?.entry?.round;
   const last = places.length - 1;
   const told = (at: number, complete: boolean): JobResult => {
     const counts = [
@@ -46,19 +54,36 @@ export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
   for (const anew of open < 0 ? [] : [false, true]) {
     const other = yield* somethingElse(places[open]!, anew, { left: statesMax, looked: 0 });
     if (other === null) continue;
-    yield { type: 'finding', finding: playedOut(other, startAt(places[open]!), slot, anew) };
+    yield {
+      type: 'finding',
+      finding: futureFinding(other.future.cluster, other.free ? 'free' : 'decided', slot, other.value),
+    };
     break;
   }
   return told(shut, true);
 
-  function somethingElse(end: Place, anew: boolean, budget: Budget): Generator<JobNews, Way | null> {
-    return shortestWay(
-      futureFrom(startAt(end)),
-      slot,
-      { besides: [value], anew },
-      budget,
-      () => told(last, false).progress,
-    );
+  /** A future with another outcome. Without one, an empty budget means that the search was inconclusive. */
+  function* somethingElse(end: Place, anew: boolean, budget: Budget): Generator<JobNews, Witness | null> {
+    const start = startAt(end);
+    const moment = Moment.at(start);
+    if (moment.decided(slot).length > 0) return null;
+    const { progress } = told(last, false);
+    for (const witness of trials(moment, slot, anew)) {
+      if (witness !== null && (witness.value !== value || (round !== undefined && witness.entry?.round !== round)))
+        return witness;
+      yield { type: 'progress', progress };
+    }
+    try {
+      const way = yield* shortestWay(futureFrom(start), slot, { besides: [value], anew }, budget, () => progress);
+      if (way === null) return null;
+      const finding = playedOut(way, start, slot, anew);
+      const witness = finding && witnessOf(moment, finding);
+      if (witness !== null) return witness;
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+    }
+    budget.left = 0;
+    return null;
   }
 
   function startAt(end: Place): BegunRun {
@@ -73,12 +98,14 @@ export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
  * Right after each step in which a server has saved something, from when the slot was first asked about to the deciding
  * vote.
  */
-function changesBefore(from: BegunRun, slot: number): { readonly value: string; readonly places: readonly Place[] } {
-  const { scheduler } = startFrom(from.header, from);
+function changesBefore(
+  { cluster: { scheduler } }: Moment,
+  slot: number,
+): { readonly value: string; readonly places: readonly Place[] } {
   const packed = scheduler.log.since(BEGINNING);
   if (packed === null) throw new Refusal('the run is so long that its first events are no longer in memory');
-  const protocol = protocolOf(from.header);
-  const world = createWorld(from.header);
+  const { protocol, header } = scheduler;
+  const world = createWorld(header);
   const places: Place[] = [];
   let isAsked = protocol.propose === null;
   for (const event of readEvents(packed)) {

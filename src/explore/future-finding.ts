@@ -1,9 +1,11 @@
 /** A future as a run that opens in the app. */
+import type { JournalEntry } from '../cluster/commands.ts';
+import type { Run } from '../cluster/run.ts';
 import type { InlineCluster } from '../host/inline.ts';
 import type { Finding } from './job.ts';
 
 /**
- * What a future comes to: a value is decided (empty: none is); whatever is asked for next can be; or the choice is
+ * What a future comes to: a value is decided; whatever is asked for next can be; or the choice is
  * still open. It stands in the place of a check.
  */
 type FutureEnd = 'decided' | 'free' | 'open';
@@ -21,4 +23,13 @@ export function futureFinding(cluster: InlineCluster, end: FutureEnd, slot: numb
     before: null,
     scenario: null,
   };
+}
+
+/** The number of deliveries, timeouts, requests and restarts that a future adds to a run. */
+export function stepsOf({ run }: Finding, from: Pick<Run, 'journal'>): number {
+  const isStep = ({ command, refused }: JournalEntry): boolean => {
+    if (refused === true || (command.type === 'packet' && command.action !== 'deliver')) return false;
+    return ['packet', 'fire', 'request', 'propose', 'restart'].includes(command.type);
+  };
+  return run.journal.slice(from.journal.length).filter(isStep).length;
 }

@@ -4,6 +4,7 @@
  */
 import type { Violation } from '../protocol/checker.ts';
 import type { Place, Run } from '../cluster/run.ts';
+import type { FutureAnswer } from './answer.ts';
 
 /** Most servers of a cluster that can be searched. */
 export const EXPLORE_NODES_MAX = 8;
@@ -53,7 +54,7 @@ export interface ExploreRequest {
   readonly slot?: number;
 }
 
-/** Every future of one slot, from a moment of a run: what can come to be decided in it. */
+/** Whether the outcome of a slot can still change, from a moment of a run. */
 export interface OutlookRequest {
   readonly type: 'outlook';
   readonly protocol: string;
@@ -72,20 +73,6 @@ export interface DecisionRequest {
   readonly slot: number;
   /** Each of the searches ends after so many distinct states. */
   readonly statesMax: number;
-}
-
-/** What can still come of a run: it is played on in many ways, each with latencies of its own. */
-export interface FuturesRequest {
-  readonly type: 'futures';
-  readonly protocol: string;
-  readonly from: BegunRun;
-  /** What is chosen there is the outcome. */
-  readonly slot: number;
-  /** How many, and the seed of the first; the others follow it. */
-  readonly futures: number;
-  readonly seed: number;
-  /** It also says which outcomes a single proposer can bring about. */
-  readonly first: boolean;
 }
 
 /** A run, and how far it has got; without an end, right after its last command. */
@@ -107,13 +94,7 @@ export interface AdversaryRequest {
   readonly steps: number;
 }
 
-export type JobRequest =
-  | FuzzRequest
-  | ExploreRequest
-  | OutlookRequest
-  | DecisionRequest
-  | FuturesRequest
-  | AdversaryRequest;
+export type JobRequest = FuzzRequest | ExploreRequest | OutlookRequest | DecisionRequest | AdversaryRequest;
 
 /** A violation, and a run that comes to it: it opens in the app. */
 export interface Finding {
@@ -153,6 +134,8 @@ export interface JobResult {
   readonly complete: boolean;
   /** One line each: *sometimes* properties and whether they were seen. */
   readonly sometimes: readonly { readonly name: string; readonly meaning: string; readonly seen: boolean }[];
+  /** Of an `OutlookRequest` that was not cancelled. */
+  readonly answer?: FutureAnswer;
 }
 
 /** What a job tells while it goes on. */

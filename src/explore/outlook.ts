@@ -1,7 +1,8 @@
 /**
  * What can still come to be decided in a slot: one outcome after the other is looked for, besides those that are known,
- * until there is no other. Each comes with a shortest way to it.
+ * until the bounded search finds no other. Each comes with a shortest way to it.
  */
+import { CommandError } from '../cluster/command-error.ts';
 import type { InlineCluster } from '../host/inline.ts';
 import { futureFinding } from './future-finding.ts';
 import type { BegunRun, Finding, Job, JobNews, JobResult, OutlookRequest } from './job.ts';
@@ -11,15 +12,11 @@ import { Locals } from './search/locals.ts';
 import { GroupSearch } from './search/outlook-groups.ts';
 import { OutlookSearch } from './search/outlook-search.ts';
 import { outlookFrom, startOf, type Beginning, type OutlookFrom } from './search/outlook.ts';
-import { PathReplay, settleConnections, startFrom } from './search/replay-path.ts';
+import { PathReplay, PathReplayError, settleConnections, startFrom } from './search/replay-path.ts';
 import type { Step } from './search/search.ts';
 
 /** States between two looks at whether it was cancelled: some tens of milliseconds. */
 const PIECE_STATES = 500;
-/** Where the answer is certain before every future has been looked at, so many more states are enough. */
-const ENOUGH_STATES = 50_000;
-/** Said of what is decided already, where the quorums rule out anything else. */
-export const ONLY = 'Nothing else can be decided.';
 
 /** States that may still be looked at, and that were. */
 export interface Budget {
@@ -35,12 +32,13 @@ export interface Way {
 }
 
 /**
- * Complete: the outcomes that were told are all there are. What is decided already is among what was seen.
+ * Complete: no state within the scope is left, which says nothing about futures with more elections or restarts. What
+ * is decided already is among what was seen.
  * @throws Refusal when the futures of the run cannot be searched
  */
-export function* outlookJob({ from, slot, statesMax }: OutlookRequest): Job {
+export function* searchOutcomes({ from, slot, statesMax }: OutlookRequest): Job {
   const cluster = futureFrom(from);
-  const { decided, isSettled, fresh } = outlookFrom(cluster, slot);
+  const { decided, fresh } = outlookFrom(cluster, slot);
   const budget: Budget = { left: statesMax, looked: 0 };
   const known = [...decided];
   const progress = (): JobResult['progress'] => ({
@@ -48,14 +46,14 @@ export function* outlookJob({ from, slot, statesMax }: OutlookRequest): Job {
     counts: [{ name: 'distinct states', value: budget.looked }],
   });
   for (let goesOn = true; goesOn;) {
-    if (isSettled || known.length > 1) budget.left = Math.min(budget.left, ENOUGH_STATES);
     const way = yield* shortestWay(cluster, slot, { besides: known }, budget, progress);
     goesOn = way !== null;
     if (way === null) continue;
     known.push(way.value);
-    yield { type: 'finding', finding: playedOut(way, from, slot, way.value === fresh) };
+    const finding = playedOut(way, from, slot, way.value === fresh);
+    if (finding !== null) yield { type: 'finding', finding };
   }
-  const already = decided.map((name) => ({ name, meaning: isSettled ? ONLY : '', seen: true }));
+  const already = decided.map((name) => ({ name, meaning: '', seen: true }));
   return { progress: progress(), complete: budget.left > 0, sometimes: already };
 }
 
@@ -122,9 +120,18 @@ export function futureFrom(from: BegunRun): InlineCluster {
   return cluster;
 }
 
-/** A way through the states, done on the real engine. @param isFree the value stands for whatever is asked for next */
-export function playedOut({ value, locals, steps }: Way, from: BegunRun, slot: number, isFree = false): Finding {
+/**
+ * A way through the states, done on the real engine.
+ * @param isFree the value stands for whatever is asked for next
+ * @returns `null` when the run's faults or its scenario get in the way: the search knows neither
+ */
+export function playedOut({ value, locals, steps }: Way, from: BegunRun, slot: number, isFree = false): Finding | null {
   const replay = new PathReplay(locals.model, locals, from.header, from);
-  replay.take(steps);
+  try {
+    replay.take(steps);
+  } catch (error) {
+    if (error instanceof PathReplayError || error instanceof CommandError) return null;
+    throw error;
+  }
   return futureFinding(replay.cluster, isFree ? 'free' : 'decided', slot, value);
 }

@@ -1,12 +1,11 @@
 /** The plan of each kind of job, and what carries out its pieces. */
 import { exploreJob } from './search/explore-job.ts';
 import { adversaryJob } from './adversary.ts';
+import { canChangeJob } from './can-change.ts';
 import { decisionJob } from './decision.ts';
-import { futuresJob } from './futures.ts';
 import { fuzzJob } from './fuzz/fuzz-job.ts';
 import { FuzzPlan } from './fuzz/fuzz-plan.ts';
 import type { Job, JobRequest } from './job.ts';
-import { outlookJob } from './outlook.ts';
 import { WholePlan, type Plan } from './whole-plan.ts';
 
 export function planOf(request: JobRequest): Plan {
@@ -21,11 +20,9 @@ export function jobOf(request: JobRequest): Job {
     case 'explore':
       return exploreJob(request);
     case 'outlook':
-      return outlookJob(request);
+      return canChangeJob(request);
     case 'decision':
       return decisionJob(request);
-    case 'futures':
-      return futuresJob(request);
     case 'adversary':
       return adversaryJob(request);
   }

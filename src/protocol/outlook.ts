@@ -1,5 +1,5 @@
 /**
- * How every future of one slot is searched, from a moment of a run: by the steps of the protocol itself, without those
+ * How the futures of one slot are searched, from a moment of a run: by the steps of the protocol itself, without those
  * that only spread the news of what was decided. explore/search/outlook.ts does it.
  */
 import type { Ask, Model } from './model.ts';
@@ -13,7 +13,7 @@ interface OutlookScope {
   readonly states: readonly unknown[];
   /** The highest round of a rank: one more than has been used. */
   readonly rounds: number;
-  /** Who alone begins another round; `null`: everybody does. What comes of several, comes of one of them as well. */
+  /** Who alone begins another round; `null`: everybody does. */
   readonly candidate: NodeId | null;
   /** What can be asked for: in the slot, in the one before it, and so on. */
   readonly asks: readonly Ask[];
@@ -24,6 +24,11 @@ interface OutlookScope {
 export interface Outlook {
   /** The highest round that a server has used. */
   round(state: unknown): number;
+  /**
+   * The timers that let a group of servers decide the slot (explore/trials.ts), in the order in which they are fired:
+   * at every server of the group, then at the one that is to win.
+   */
+  timeouts(slot: number): { readonly group: readonly string[]; readonly favourite: readonly string[] };
   model(scope: OutlookScope): Pick<Model, 'words' | 'asks' | 'within' | 'fires' | 'inert' | 'agreement'>;
   /** What a record says to be decided in the slot; `null`: nothing. @default votes are counted */
   decided?(record: Saved, slot: number): string | null;

@@ -25,7 +25,7 @@ export interface Proven {
   readonly disaster: string;
   /** Whether a search can start from any moment of a run. */
   readonly explorableHere: boolean;
-  /** Whether every future of a slot can be searched. */
+  /** Whether the futures of a slot can be searched. */
   readonly foreseeable: boolean;
 }
 
@@ -83,7 +83,7 @@ export interface Proofs {
    * @default `Agreement`
    */
   readonly disaster?: string;
-  /** How every future of a slot is searched. @default it cannot be */
+  /** How the futures of a slot are searched. @default they cannot be */
   readonly outlook?: Outlook;
   readonly search: Searchable | Missing;
   readonly fuzz: AnyFuzzPlan | Missing;

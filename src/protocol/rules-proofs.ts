@@ -50,6 +50,7 @@ export function outlookOf<Slot, Message extends RulesMessage>(
 ): Outlook {
   return {
     round: () => 0,
+    timeouts: (slot) => ({ group: [], favourite: [String(slot)] }),
     model: ({ slot }) => ({
       words: {
         nodes: new Set(),

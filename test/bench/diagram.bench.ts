@@ -11,6 +11,7 @@ import { createHeader, type RunHeader } from '../../src/cluster/run.ts';
 import { loneBranch } from '../../src/cluster/run-file/branches.ts';
 import { applyEvent, createWorld } from '../../src/cluster/world.ts';
 import { logRow } from '../../src/contract/log.ts';
+import { OUTLOOK_STATES_MAX } from '../../src/explore/can-change.ts';
 import type { BegunRun } from '../../src/explore/job.ts';
 import { jobOf } from '../../src/explore/plan.ts';
 import { History } from '../../src/host/history/history.ts';
@@ -160,12 +161,8 @@ function measureFutures(): void {
   for (const nodes of [3, 5]) {
     const cluster = duel(nodes);
     const from: BegunRun = { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
-    const search = ended(jobOf({ type: 'outlook', protocol: 'paxos', from, slot: 1, statesMax: 400_000 }));
+    const search = ended(jobOf({ type: 'outlook', protocol: 'paxos', from, slot: 1, statesMax: OUTLOOK_STATES_MAX }));
     add(`what can still be chosen, ${nodes} nodes`, search, 'ms');
-    const sample = ended(
-      jobOf({ type: 'futures', protocol: 'paxos', from, slot: 1, futures: 120, seed: 1, first: false }),
-    );
-    add(`futures played, ${nodes} nodes`, 120 / (sample / 1000), 'a second and core');
   }
 }
 

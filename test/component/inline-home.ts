@@ -50,10 +50,11 @@ export class InlineHome {
   /** What stands on the clipboard. */
   copied: WindowArgument<'copy'> | null = null;
   answer: FutureAnswer = {
-    basis: 'all',
-    why: '',
-    looked: 12,
-    outcomes: [{ value: 'red', free: false, steps: 4, share: 0 }],
+    canChange: false,
+    outcomes: [{ id: null, value: 'red', entry: null, free: false, steps: 0, restarted: [], elected: null }],
+    proof: { quorum: [1, 2, 3], rank: { round: 1, node: 1 } },
+    breach: null,
+    bounds: null,
   };
   decision: Omit<Decision, 'slot'> = { seq: 40, at: 900_000, exact: true, otherwise: 'blue', free: false };
 

@@ -82,12 +82,21 @@ describe('the decision', () => {
     useWhy().ask({ type: 'slot', slot: 1 });
     await on.run.setTransport({ playing: false });
     const mark = await eventually(() => one<HTMLButtonElement>('.decision'));
-    expect(mark.title).toContain(`nothing but ${chosen().value} can be chosen`);
+    expect(mark.title).toContain(`no other outcome than ${chosen().value} was found`);
     expect(text('section[aria-label="Why"]')).toContain('Yes, until');
     expect(text('section[aria-label="Why"]')).toContain('Until then, blue could have been chosen, too.');
     mark.click();
     await settled();
     expect(on.run.past!.seq).toBe(on.bridge.home.decision.seq);
+  });
+
+  it('rules out other outcomes only from the deciding vote on', async () => {
+    on.bridge.home.decision = { seq: chosen().seq + 1, at: chosen().at, exact: true, otherwise: 'blue', free: false };
+    show(DecisionMarks, { total: on.history.total, width: 500 });
+    useWhy().ask({ type: 'slot', slot: 1 });
+    await on.run.setTransport({ playing: false });
+    const mark = await eventually(() => one<HTMLButtonElement>('.decision'));
+    expect(mark.title).toContain(`nothing but ${chosen().value} can be chosen`);
   });
 
   it('is no mark of its own where there are too many futures', async () => {

@@ -18,7 +18,7 @@ import { capital } from '../../moment-text.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isFrozen } from '../freeze.ts';
 import { leaderOf } from '../leader.ts';
-import { slotOf } from '../slots.ts';
+import { slotOf, urgentSlot } from '../slots.ts';
 import { slotWord } from '../words.ts';
 import { namesOf, reasonOf, type Explanation, type Reason, type Remedy } from './reason.ts';
 
@@ -73,10 +73,12 @@ export function whyWaiting(known: Known, slot: number): Explanation {
     remedies.push(...remediesFor(world, states));
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
-  const summary =
+  const rule = urgentSlot(world) === slot ? face.now(cluster, slot) : null;
+  const pending =
     reasons.length > 0
       ? `Nothing is ${face.words.chosen} in it yet.`
       : `Nobody is trying to have anything ${face.words.chosen} in it.`;
+  const summary = rule === null ? pending : `${rule.text} ${rule.why}`;
   if (reasons.length === 0) reasons.push(...clientsWait(known, remedies));
   const down = serversDown(world);
   return { title, summary: `${summary}${down.text}`, reasons, remedies: unique([...remedies, ...down.remedies]) };

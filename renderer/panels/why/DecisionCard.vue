@@ -20,17 +20,17 @@ const decisions = useDecisions();
 const decision = computed(() => decisions.of(props.chosen.slot));
 const text = computed(() => {
   if (decision.value === null) return '';
-  const { at, seq, exact, otherwise, free } = decision.value;
+  const { at, exact, otherwise, free } = decision.value;
   const { words } = run.face;
   if (!exact)
     return `There are too many futures to tell. At the latest, it was decided with the last vote, at ${preciseTime(at)}.`;
-  const isVote = seq === props.chosen.seq + 1;
-  const other = free ? 'anything else that somebody had asked for' : readable(run.face, otherwise);
-  const instead = otherwise === '' ? '' : ` Until then, ${other} could have been ${words.chosen}, too.`;
-  const before = isVote
-    ? 'with the deciding vote'
-    : `before ${props.chosen.quorum.length === 0 ? 'anybody knew' : 'enough had voted'}`;
-  return `Yes, until ${preciseTime(at)}: it was decided ${before}.${instead}`;
+  const final = `It became final at ${preciseTime(props.chosen.at)}.`;
+  if (otherwise === '') return `No other outcome was found. ${final}`;
+  const name = `${otherwise === props.chosen.value ? 'another ' : ''}${readable(run.face, otherwise)}`;
+  const instead = `Until then, ${free ? 'anything else that somebody had asked for' : name} could have been ${words.chosen}, too.`;
+  return at < props.chosen.at
+    ? `Yes, until ${preciseTime(at)}. ${instead} After that, no other outcome was found. ${final}`
+    : `Yes, until ${preciseTime(at)}, when it became final. ${instead}`;
 });
 </script>
 
@@ -46,7 +46,7 @@ const text = computed(() => {
         v-if="decision.otherwise !== ''"
         type="button"
         class="button ghost"
-        @click="why.play(' otherwise', decision.seq)"
+        @click="why.play(` otherwise ${decision.slot}`, decision.seq)"
       >
         <Play aria-hidden="true" />Play it the other way
       </button>

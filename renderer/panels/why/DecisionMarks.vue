@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The decisions on the timeline: from there on nothing else could be chosen. */
+/** The decisions on the timeline: from there on no other outcome was found. */
 import { computed } from 'vue';
 import { preciseTime } from '../../moment-text.ts';
 import { readable } from '../../model/words.ts';
@@ -15,10 +15,15 @@ const history = useHistory();
 const decisions = useDecisions();
 const marks = computed(() =>
   [...decisions.known.values()].flatMap((decision) => {
-    const value = decision === null ? undefined : run.world?.chosen.get(decision.slot)?.value;
-    if (decision === null || !decision.exact || value === undefined || decision.seq > props.total) return [];
-    const { chosen } = run.face.words;
-    const text = `The decision, at ${preciseTime(decision.at)}: from here on, nothing but ${readable(run.face, value)} can be ${chosen}`;
+    const chosen = decision === null ? undefined : run.world?.chosen.get(decision.slot);
+    if (decision === null || !decision.exact || chosen?.conflict !== null || decision.seq > props.total) return [];
+    const value = readable(run.face, chosen.value);
+    // Before the deciding vote, the mark rests on a bounded search.
+    const claim =
+      decision.at < chosen.at
+        ? `no other outcome than ${value} was found`
+        : `nothing but ${value} can be ${run.face.words.chosen}`;
+    const text = `The decision, at ${preciseTime(decision.at)}: from here on, ${claim}`;
     return [{ seq: decision.seq, x: placeOf(decision.seq, props.total, props.width), text }];
   }),
 );

@@ -9,7 +9,7 @@ import { useActions } from '../../actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import UiTip from '../../components/UiTip.vue';
-import { latestSlot } from '../../model/slots.ts';
+import { slotInFocus } from '../../model/slots.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
@@ -31,7 +31,7 @@ const told = computed(() => why.explanation);
 const slot = computed(() => {
   if (why.question?.type === 'slot') return why.question.slot;
   if (why.question?.type === 'waits') return 0;
-  return run.world === null ? 0 : latestSlot(run.world);
+  return run.world === null ? 0 : slotInFocus(run.world, null);
 });
 const chosen = computed(() => run.world?.chosen.get(slot.value));
 const isMissing = computed(() => told.value !== null && told.value.reasons.length === 0 && chosen.value !== undefined);
@@ -86,7 +86,7 @@ async function copy(): Promise<void> {
           <template v-if="node !== null" #default>{{ actions.bind(action, node).title }} {{ nameOf(node) }}</template>
         </ActionButton>
       </div>
-      <DecisionCard v-if="chosen !== undefined" :chosen="chosen" />
+      <DecisionCard v-if="chosen?.conflict === null" :chosen="chosen" />
       <template v-if="slot > 0">
         <h3>Can it still change?</h3>
         <FutureCard
@@ -96,7 +96,7 @@ async function copy(): Promise<void> {
           @keep="why.keepOpen(slot)"
         />
         <button v-else type="button" class="button" @click="why.lookAhead(slot)">
-          <GitFork aria-hidden="true" />Look at every future
+          <GitFork aria-hidden="true" />Search the futures
         </button>
       </template>
     </div>

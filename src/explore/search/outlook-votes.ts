@@ -3,7 +3,7 @@ import type { Rank } from '../../protocol/rank.ts';
 import type { Properties } from '../../protocol/model.ts';
 import type { Outlook } from '../../protocol/outlook.ts';
 import type { AnyProtocol, NodeId, Saved, VoteReader } from '../../protocol/protocol.ts';
-import { isQuorum, isSafe } from '../../protocol/quorum.ts';
+import { isQuorum } from '../../protocol/quorum.ts';
 
 /** What of a node matters: its votes, `3.1 red`, and what it knows to be decided. */
 interface Telling {
@@ -31,11 +31,6 @@ export class SlotVotes {
     this.#config = config;
     this.#voters = this.#reader?.voters(config, nodes) ?? nodes;
     this.#slot = slot;
-  }
-
-  /** Whether all that can decide has something in common. */
-  get isSafe(): boolean {
-    return this.#reader === null || isSafe(this.#reader.quorums(this.#config), this.#voters);
   }
 
   /** Whether a record has to do with the slot. */

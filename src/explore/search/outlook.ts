@@ -28,8 +28,6 @@ export interface Beginning {
   readonly moving: readonly Message[];
   /** Of what is decided already. */
   readonly decided: readonly string[];
-  /** Nothing else can be: every later quorum has a node in it that voted for that. */
-  readonly isSettled: boolean;
   /** What stands for whatever somebody asks for next; `null`: nobody can. */
   readonly fresh: string | null;
 }
@@ -109,13 +107,11 @@ export function outlookFrom(
     };
   });
   const moving = movingIn(cluster, protocol).filter(({ message, to }) => nodes.includes(to) && !model.inert(message));
-  const isSettled = decided.length === 1 && header.mutant === undefined && votes.isSafe;
   return {
     model,
     cores,
     moving,
     decided,
-    isSettled,
     fresh: protocol.propose === null ? (asks[0]?.value ?? null) : null,
   };
 }

@@ -5,7 +5,6 @@
  */
 import type { Command } from '../../cluster/commands.ts';
 import type { LogMark } from '../../cluster/event-log.ts';
-import { stepsTo } from '../../cluster/replay.ts';
 import type { RunHeader } from '../../cluster/run.ts';
 import { areConnected } from '../../network/connection.ts';
 import type { Packet } from '../../network/packet.ts';
@@ -14,7 +13,7 @@ import type { NodeId } from '../../protocol/protocol.ts';
 import { Refusal } from '../../protocol/refusal.ts';
 import { encoded } from './steps.ts';
 import { InlineCluster } from '../../host/inline.ts';
-import { finish, replayTo } from '../../host/replay.ts';
+import { replayTo } from '../../host/replay.ts';
 import type { BegunRun } from '../job.ts';
 import type { Label, Labelled } from './labels.ts';
 import type { Ask, Model, Saying } from '../../protocol/model.ts';
@@ -33,7 +32,7 @@ export const BEGINNING: LogMark = { chunk: 0, offset: 0, seq: 0, at: 0 };
 type Message = Extract<Saying, { type: 'message' }>;
 
 /** The engine did not do what the search did. */
-class PathReplayError extends Error {
+export class PathReplayError extends Error {
   constructor(message: string) {
     super(message);
     this.name = 'PathReplayError';
@@ -228,16 +227,30 @@ export function arrivingIn({ scheduler }: InlineCluster): readonly Packet[] {
   return [...moving, ...held].filter(({ lot }) => lot?.cause !== 'cut').sort((a, b) => a.packet - b.packet);
 }
 
-/** A cluster at its beginning, or at the end of a run. @throws Refusal when that does not replay. */
-export function startFrom(header: RunHeader, from: BegunRun | null): InlineCluster {
+/**
+ * A cluster at its beginning, or at the end of a run.
+ * @param watch called often enough to read every event from the log, and at the end
+ * @throws Refusal when the run does not replay.
+ */
+export function startFrom(
+  header: RunHeader,
+  from: BegunRun | null,
+  watch?: (cluster: InlineCluster) => void,
+): InlineCluster {
   const cluster = new InlineCluster(header);
-  const end = from?.end ?? null;
-  const divergence = from && finish(replayTo(cluster, from.journal, from.settled === true ? null : end));
-  if (divergence !== null) throw new Refusal(divergence);
-  if (from?.settled !== true || end === null) return cluster;
-  for (const window of stepsTo(cluster.scheduler, end.at + 1, end.seq)) cluster.executeCommand(window);
-  cluster.runUntil(Math.max(cluster.now, end.at) + 1);
+  if (from === null) return cluster;
+  const replaying = replayOf(cluster, from);
+  while (replaying.next().done !== true) watch?.(cluster);
+  watch?.(cluster);
   return cluster;
+}
+
+function* replayOf(cluster: InlineCluster, { journal, end, settled = false }: BegunRun): Generator<void> {
+  const divergence = yield* replayTo(cluster, journal, settled ? null : (end ?? null));
+  if (divergence !== null) throw new Refusal(divergence);
+  if (!settled || end === undefined) return;
+  const limit = Math.max(cluster.now, end.at) + 1;
+  while (cluster.window(limit)) yield;
 }
 
 function isCopy(packet: Packet, message: Message): boolean {

@@ -165,6 +165,10 @@ export const twophaseFace: Face = {
   wish,
   outcome,
   whyDecided,
+  whyFinal: (decided) =>
+    decided.startsWith('commit')
+      ? 'The coordinator has saved the commit, and a participant that said yes never aborts by itself.'
+      : 'A commit needs the consent of every server, and one of them has saved the abort.',
   now,
   island,
   stuck: 'nothing can be committed',

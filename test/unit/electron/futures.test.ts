@@ -6,6 +6,7 @@ import type { StartJob } from '../../../electron/main/lab.ts';
 import { usualRun } from '../../../electron/main/runs.ts';
 import type { FutureAnswer } from '../../../src/contract/futures.ts';
 import { planOf, jobOf } from '../../../src/explore/plan.ts';
+import { libraryRun } from '../../support/scenarios.ts';
 import { testService } from './cluster.ts';
 
 const SECOND = 1_000_000;
@@ -33,7 +34,7 @@ beforeEach(async () => {
   service = new ClusterService(world.options);
   await service.begin(usualRun({ nodes: 3, seed: 3 }));
   pass = (us) => world.clusters.at(-1)!.pass(us);
-  futures = new Futures({ service, startJob, cores: 3 });
+  futures = new Futures({ service, startJob });
   pass(100_000);
   await service.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
   await service.command({ type: 'propose', node: 3, value: 'blue', slot: 1 });
@@ -43,7 +44,7 @@ const values = ({ outcomes }: FutureAnswer): readonly string[] => outcomes.map((
 
 test('both can be chosen while nobody has voted; each future opens', async () => {
   const answer = await futures.ask({ place: null, slot: 1 });
-  expect(answer.basis).toBe('all');
+  expect(answer.canChange).toBe(true);
   expect(values(answer)).toEqual(['blue', 'red']);
   for (const { steps } of answer.outcomes) expect(steps).toBe(3);
   expect(await futures.open('blue')).toMatchObject({
@@ -77,15 +78,32 @@ test('the decision is told with a future in which it goes otherwise', async () =
   const { end } = await service.snapshot();
   expect(decision.at).toBeLessThan(end.at);
   expect(['red', 'blue']).toContain(decision.otherwise);
-  expect(await futures.open(' otherwise')).toMatchObject({
+  expect(await futures.open(' otherwise 1')).toMatchObject({
     title: `A future in which ${decision.otherwise} is chosen`,
   });
 });
 
-test('where the futures cannot be searched, some are played, and it is said why', async () => {
+test('the other way of a decision plays after later questions and decisions', async () => {
+  await service.command({ type: 'propose', node: 2, value: 'gold', slot: 2 });
+  pass(12 * SECOND);
+  const { otherwise } = await futures.decision({ slot: 1 });
+  await futures.decision({ slot: 2 });
+  await futures.ask({ place: null, slot: 1 });
+  expect(await futures.open(' otherwise 1')).toMatchObject({ title: `A future in which ${otherwise} is chosen` });
+});
+
+test('a removed transaction is played the other way after the futures were searched', async () => {
+  await service.begin({ ...usualRun({}), header: libraryRun('zab-truncated').header });
+  pass(25 * SECOND);
+  await futures.decision({ slot: 1 });
+  await futures.ask({ place: null, slot: 1 });
+  expect(await futures.open(' otherwise 1')).toMatchObject({ title: 'A future in which c1: put x = red is committed' });
+});
+
+test('the argument needs no search, however many servers there are', async () => {
   await service.begin(usualRun({ protocol: 'zab', nodes: 9, seed: 3 }));
   pass(20 * SECOND);
   const answer = await futures.ask({ place: null, slot: 1 });
-  expect(answer).toMatchObject({ basis: 'sample', why: 'a search has at most 8 servers', looked: 120 });
-  expect(answer.outcomes[0]).toMatchObject({ share: 1 });
+  expect(answer).toMatchObject({ canChange: false, bounds: null });
+  expect(answer.proof!.quorum).toHaveLength(5);
 });

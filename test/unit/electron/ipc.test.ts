@@ -35,7 +35,7 @@ beforeEach(async () => {
     report: world.options.engine.report,
   });
   const recent = new Recent({ service, folder: '/nowhere', onList: () => {}, report: world.options.engine.report });
-  const futures = new Futures({ service, startJob: () => Promise.reject(new Error('no threads here')), cores: 2 });
+  const futures = new Futures({ service, startJob: () => Promise.reject(new Error('no threads here')) });
   const noThread = (): never => {
     throw new Error('no threads here');
   };

@@ -1,10 +1,11 @@
-/** What can still happen: searched, sampled, and kept open. */
+/** What can still happen: found, and kept open. */
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/cluster/commands.ts';
 import type { BegunRun } from '../../../src/explore/job.ts';
 import { jobOf } from '../../../src/explore/plan.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
 import { finish, replayTo } from '../../../src/host/replay.ts';
+import { answerAt } from '../../support/futures.ts';
 import { count, done } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
 
@@ -25,22 +26,12 @@ function begun(until: number, nodes = 3): BegunRun {
   return { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
 }
 
-describe('a sample of futures', () => {
-  it('ends in either value, each with a run that comes to it, and is the same every time', () => {
-    const request = {
-      type: 'futures',
-      protocol: 'paxos',
-      from: begun(300_000, 5),
-      slot: 1,
-      futures: 40,
-      seed: 1,
-      first: true,
-    } as const;
-    const { result, findings } = done(jobOf(request));
-    expect(result.progress.counts.reduce((sum, { value }) => sum + value, 0)).toBe(40);
-    expect(result.progress.counts.map(({ name }) => name).sort()).toEqual(['blue', 'red']);
-    expect(findings.map(({ violation }) => violation.text).sort()).toEqual(['blue', 'red']);
-    expect(done(jobOf(request)).result).toEqual(result);
+describe('the futures of a duel', () => {
+  it('end in either value, each with a run that comes to it, and are the same every time', () => {
+    const answer = answerAt(begun(300_000, 5), 1);
+    expect(answer.outcomes.map(({ value }) => value).sort()).toEqual(['blue', 'red']);
+    expect(answer.futures.map(({ violation }) => violation.text).sort()).toEqual(['blue', 'red']);
+    expect(answerAt(begun(300_000, 5), 1)).toEqual(answer);
   });
 });
 

@@ -5,10 +5,13 @@ import { describe, expect, it, test } from 'vitest';
 import { readEvents } from '../../../src/cluster/event-log.ts';
 import type { Command } from '../../../src/cluster/commands.ts';
 import type { BegunRun, Finding } from '../../../src/explore/job.ts';
+import { searchOutcomes } from '../../../src/explore/outlook.ts';
 import { jobOf } from '../../../src/explore/plan.ts';
 import { BEGINNING, startFrom } from '../../../src/explore/search/replay-path.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
 import { finish, replayTo } from '../../../src/host/replay.ts';
+import { createRandom } from '../../../src/protocol/random.ts';
+import { randomFuture } from '../../support/futures.ts';
 import { count, done, type Done } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
 
@@ -34,7 +37,7 @@ function begun(until: number, given: Given = [], { seed = 3, nodes = 3 } = {}): 
 }
 
 const outlook = (from: BegunRun, slot: number): Done =>
-  done(jobOf({ type: 'outlook', protocol: 'zab', from, slot, statesMax: 100_000 }));
+  done(searchOutcomes({ type: 'outlook', protocol: 'zab', from, slot, statesMax: 100_000 }));
 const endsOf = ({ findings }: Done): readonly string[] =>
   findings.map(({ violation: { check, text } }) => (check === 'free' ? check : text)).sort();
 
@@ -58,7 +61,7 @@ const ASKED: Given = [
   [4 * SECOND + 1, put('blue')],
 ];
 
-describe('every future of a transaction', () => {
+describe('the future of a transaction', () => {
   const alone = loggedAt(1, ASKED, { seed: 4 }) + 1000;
 
   it('that only the leader has: it is committed, or whatever the next leader is asked for', () => {
@@ -102,8 +105,12 @@ test.each([
     const from = begun(until, ASKED, { nodes, seed });
     const { result, findings } = outlook(from, 1);
     const possible = [...findings.map(({ violation }) => violation.text), ...result.sometimes.map(({ name }) => name)];
-    const played = done(jobOf({ type: 'futures', protocol: 'zab', from, slot: 1, futures: 8, seed: 1, first: false }));
-    for (const { name } of played.result.progress.counts) expect(possible).toContain(name);
+    const isFree = findings.some(({ violation }) => violation.check === 'free');
+    const [cluster, random] = [startFrom(from.header, from), createRandom(seed)];
+    const played = Array.from({ length: 8 }, () => randomFuture(cluster, 1, random)).flat();
+    expect(played).not.toEqual([]);
+    // A free outcome stands for any request that no server has logged yet.
+    for (const value of played) if (value === RED || !isFree) expect(possible).toContain(value);
   }
 });
 

@@ -2,6 +2,7 @@
 import { describe, expect, it, test } from 'vitest';
 import type { Command } from '../../../src/cluster/commands.ts';
 import type { BegunRun, Finding } from '../../../src/explore/job.ts';
+import { searchOutcomes } from '../../../src/explore/outlook.ts';
 import { jobOf } from '../../../src/explore/plan.ts';
 import { Locals } from '../../../src/explore/search/locals.ts';
 import { outlookFrom, startOf } from '../../../src/explore/search/outlook.ts';
@@ -39,7 +40,7 @@ function begun(until: number, { nodes = 3, seed = 3, commands = DUEL, ...more }:
 }
 
 const outlook = (from: BegunRun, slot = 1): Done =>
-  done(jobOf({ type: 'outlook', protocol: from.header.protocol, from, slot, statesMax: STATES_MAX }));
+  done(searchOutcomes({ type: 'outlook', protocol: from.header.protocol, from, slot, statesMax: STATES_MAX }));
 const valuesOf = ({ findings, result }: Done): readonly string[] =>
   [
     ...new Set([...findings.map(({ violation }) => violation.text), ...result.sometimes.map(({ name }) => name)]),
@@ -52,7 +53,7 @@ function decidedIn({ run, end, violation }: Finding): string | undefined {
   return replayed(run.header, cluster).world.chosen.get(violation.slot)?.value;
 }
 
-describe('every future', () => {
+describe('the state search', () => {
   it.each([3, 5])('finds a way to both values while nobody has voted, among %i, and each way is a run', (nodes) => {
     const { result, findings } = outlook(begun(300_000, { nodes }));
     expect(valuesOf({ result, findings })).toEqual(['blue', 'red']);

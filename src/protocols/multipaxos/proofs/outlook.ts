@@ -6,7 +6,7 @@ import type { Outlook } from '../../../protocol/outlook.ts';
 import { textOf } from '../../../service/command.ts';
 import type { MultiPaxosMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
-import { ELECTION, GRANT } from '../machine/timers.ts';
+import { ELECTION, GRANT, LEARN, RETRY } from '../machine/timers.ts';
 import { words } from './model.ts';
 
 const MATTERS: readonly MultiPaxosMessage['type'][] = [
@@ -20,6 +20,7 @@ const MATTERS: readonly MultiPaxosMessage['type'][] = [
 
 export const multipaxosOutlook: Outlook = {
   round: (state) => (state as ServerState).round,
+  timeouts: () => ({ group: [GRANT], favourite: [LEARN, RETRY, ELECTION] }),
   model({ slot, states, rounds, candidate, asks, besides }) {
     const servers = states as readonly ServerState[];
     // What is proposed in later slots says nothing of this one.

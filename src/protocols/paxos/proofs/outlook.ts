@@ -13,6 +13,7 @@ const MATTERS: readonly PaxosMessage['type'][] = ['prepare', 'promise', 'accept'
 
 export const paxosOutlook: Outlook = {
   round: (state) => (state as PaxosState).proposer.round,
+  timeouts: (slot) => ({ group: [], favourite: [RETRY + slot] }),
   model({ slot, states, rounds, candidate, asks, besides }) {
     const used = new Map((states as readonly PaxosState[]).map(({ node, proposer }) => [node, proposer.round]));
     return {

@@ -7,7 +7,7 @@ import { textOf } from '../../../service/command.ts';
 import { termAt } from '../machine/log.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
-import { CONTACT, ELECTION } from '../machine/timers.ts';
+import { CONTACT, ELECTION, RETRY } from '../machine/timers.ts';
 import { words } from './model.ts';
 
 const MATTERS: readonly RaftMessage['type'][] = [
@@ -23,6 +23,7 @@ const MATTERS: readonly RaftMessage['type'][] = [
 
 export const raftOutlook: Outlook = {
   round: (state) => (state as ServerState).term,
+  timeouts: () => ({ group: [CONTACT], favourite: [RETRY, ELECTION] }),
   model({ slot, states, rounds, candidate, asks, besides }) {
     const servers = states as readonly ServerState[];
     const last = Math.max(slot - 1, ...servers.map((server) => server.last));

@@ -4,6 +4,7 @@
  */
 import type { Outlook } from '../../../protocol/outlook.ts';
 import type { ServerState } from '../machine/state.ts';
+import { SETTLE, VOTE } from '../machine/timers.ts';
 import { agreement, INERT, words } from './model.ts';
 
 /** Elections and epochs beyond those that were: one of a leader that nobody follows to the end, and one after it. */
@@ -11,6 +12,7 @@ const MORE = 2;
 
 export const zabOutlook: Outlook = {
   round: (state) => Math.max((state as ServerState).accepted, (state as ServerState).round),
+  timeouts: () => ({ group: [VOTE, SETTLE], favourite: [] }),
   model: ({ slot, rounds, asks }) => ({
     // A leader that nobody answers gives up in the end.
     words: { ...words, ignored: new Set([...words.ignored].filter((field) => field !== 'quiet')) },

@@ -1,0 +1,101 @@
+/** The answer to *Can it still change?*, as data and in sentences. The window and `synod why` share both. */
+import { rankPhrase, type Face } from '../protocol/face.ts';
+import { nodeList } from '../protocol/listing.ts';
+import { nameOf, type NodeId } from '../protocol/protocol.ts';
+import type { Rank } from '../protocol/rank.ts';
+
+/** An outcome that is decided already, or that a future was played to. */
+export interface FutureOutcome {
+  /** Names its future within the answer; `null`: it is decided already. */
+  readonly id: string | null;
+  readonly value: string;
+  /** The rank of a log entry that a server holds now; `null`: any other outcome. */
+  readonly entry: Rank | null;
+  /** The value stands for whatever is requested next. */
+  readonly free: boolean;
+  /** Deliveries, timeouts, requests and restarts on the way. */
+  readonly steps: number;
+  readonly restarted: readonly NodeId[];
+  /** The last leader that is elected on the way. */
+  readonly elected: Rank | null;
+}
+
+/** How far the futures were searched. */
+export interface FutureBounds {
+  /** Directed schedules, and the most steps of one. */
+  readonly schedules: number;
+  readonly stepsMax: number;
+  /** Distinct states of the search over message orders. */
+  readonly states: number;
+}
+
+export interface FutureAnswer {
+  /** `false` needs a proof and `true` played futures; `null`: no second outcome was found within the bounds. */
+  readonly canChange: boolean | null;
+  readonly outcomes: readonly FutureOutcome[];
+  /** The votes that make it final; none in a protocol without quorums. `null`: there is no proof. */
+  readonly proof: { readonly quorum: readonly NodeId[]; readonly rank: Rank | null } | null;
+  /** Why the protocol's safety argument does not apply to this run, as a clause; `null`: it applies. */
+  readonly breach: string | null;
+  /** `null`: no search was needed. */
+  readonly bounds: FutureBounds | null;
+}
+
+/** The answer in one sentence. */
+export function verdictText(face: Face, answer: FutureAnswer): string {
+  const { canChange, outcomes } = answer;
+  const { chosen } = face.words;
+  const names = outcomes.map((one) => (one.free ? 'whatever is asked for next' : outcomeName(face, answer, one)));
+  const decided = outcomes.filter(({ id }) => id === null).length;
+  if (canChange === false) return `No. In every future, ${names[0]} is ${chosen}.`;
+  if (canChange === null)
+    return names.length === 0
+      ? `No future was found in which anything is ${chosen}.`
+      : `No other outcome than ${names[0]} was found.`;
+  if (decided > 1) return `Yes, it has changed: ${names.join(' and ')} are both ${chosen}.`;
+  if (decided === 1) return `Yes: ${names[0]} is ${chosen}, but ${names.slice(1).join(' or ')} can be ${chosen} too.`;
+  return `Yes: ${names.join(' or ')} can be ${chosen}.`;
+}
+
+/** What the answer rests on: the protocol's argument, or the bounds of the search. */
+export function basisText(face: Face, { canChange, outcomes, proof, breach, bounds }: FutureAnswer): string {
+  if (proof !== null) return `${argumentOf(face, proof, outcomes[0]!.value)} This assumes that disks keep their data.`;
+  const unsafe = breach === null ? '' : ` The safety argument does not apply: ${breach}.`;
+  if (bounds === null) return unsafe.trim();
+  if (canChange === true)
+    return `In these futures the network heals, and any packet may be delayed. There may be other outcomes.${unsafe}`;
+  const { schedules, stepsMax, states } = bounds;
+  const orders = states === 0 ? '' : `, and ${states.toLocaleString('en')} states with other message orders`;
+  return `This is not a proof. The search covered ${schedules} schedules of up to ${stepsMax} steps${orders}.${unsafe}`;
+}
+
+/** `red chosen: 3 steps from here`. */
+export function outcomeText(face: Face, answer: FutureAnswer, outcome: FutureOutcome): string {
+  const { free, steps } = outcome;
+  const what = `${free ? 'Something else' : outcomeName(face, answer, outcome)} ${face.words.chosen}`;
+  return steps === 0 ? what : `${what}: ${steps} ${steps === 1 ? 'step' : 'steps'} from here`;
+}
+
+/** `n5 is elected in term 4.`; empty: the way has neither restarts nor a new leader. */
+export function wayText(face: Face, { restarted, elected }: FutureOutcome): string {
+  return [
+    ...(restarted.length === 0 ? [] : [`${nodeList(restarted)} ${restarted.length === 1 ? 'restarts' : 'restart'}.`]),
+    ...(elected === null ? [] : [`${nameOf(elected.node)} is elected ${rankPhrase(face.rank(elected), 'with')}.`]),
+  ].join(' ');
+}
+
+/** Entries with equal texts are told apart by their ranks. */
+function outcomeName(face: Face, { outcomes }: FutureAnswer, { value, entry }: FutureOutcome): string {
+  const name = face.readableValue?.(value) ?? value;
+  if (outcomes.filter((other) => other.value === value).length < 2) return name;
+  return `${name} of ${entry === null ? `a new ${face.words.rank}` : `${face.words.rank} ${face.rank(entry).text}`}`;
+}
+
+function argumentOf(face: Face, { quorum, rank }: NonNullable<FutureAnswer['proof']>, value: string): string {
+  if (rank === null) return face.whyFinal!(value);
+  const { entries, words } = face;
+  const votes = `${nodeList(quorum)} acknowledged it in ${words.rank} ${face.rank(rank).text}.`;
+  return entries === undefined
+    ? `${votes} Quorums intersect, so a later ${words.proposer} learns of this value and must propose it again.`
+    : `${votes} Quorums intersect, so a later ${words.proposer} needs the vote of a ${words.voter} that ${entries.kept ?? 'has it'}.`;
+}

@@ -1,0 +1,131 @@
+/**
+ * *Can it still change?* A search is bounded, so it can only show that an outcome is possible. *No* comes from the
+ * protocol's safety argument alone.
+ */
+import { slotWord } from '../protocol/face.ts';
+import { TEXT_LENGTH_MAX } from '../protocol/protocol.ts';
+import { sameRank } from '../protocol/rank.ts';
+import { Refusal } from '../protocol/refusal.ts';
+import { faceOf } from '../protocols/kits.ts';
+import type { FutureAnswer, FutureOutcome } from './answer.ts';
+import { audited } from './assumptions.ts';
+import { futureFinding, stepsOf } from './future-finding.ts';
+import type { Finding, Job, JobNews, JobResult, OutlookRequest } from './job.ts';
+import type { Moment } from './moment.ts';
+import { searchOutcomes } from './outlook.ts';
+import { TRIAL_STEPS_MAX, trials, type Witness } from './trials.ts';
+
+/** The bound of the state search, in the window and on the command line. */
+export const OUTLOOK_STATES_MAX = 50_000;
+/** Once the answer is yes, the state search only looks for shorter ways and further outcomes. */
+const ENOUGH_STATES = 5_000;
+
+const WORKING: JobNews = { type: 'progress', progress: { done: null, counts: [] } };
+
+/**
+ * The result has the answer. The findings are the futures of its outcomes that have an `id`, in their order.
+ * @throws Refusal when the run does not replay, or the slot is too old
+ */
+export function* canChangeJob(request: OutlookRequest): Job {
+  const { from, slot, statesMax } = request;
+  const { moment, breach } = audited(from);
+  const { protocol } = moment.cluster.scheduler;
+  const chosen = moment.world.chosen.get(slot);
+  if (chosen === undefined && slot <= moment.world.chosenLetGo)
+    throw new Refusal(
+      `the votes of ${slotWord(faceOf(protocol), protocol)} ${slot} are no longer kept; ask at an earlier moment`,
+    );
+  const decided = moment
+    .decided(slot)
+    .map((one): FutureOutcome => ({ id: null, ...one, free: false, steps: 0, restarted: [], elected: null }));
+  if (decided.length > 1) return resultOf({ canChange: true, outcomes: decided, proof: null, breach, bounds: null });
+  if (decided.length === 1 && breach === null) {
+    const proof = { quorum: chosen!.quorum, rank: chosen!.rank };
+    return resultOf({ canChange: false, outcomes: decided, proof, breach, bounds: null });
+  }
+
+  const ways = new Ways(moment, slot);
+  const isOpen = (): boolean => decided.length + ways.all.length > 1 || ways.all.some(({ outcome }) => outcome.free);
+  const bounds = { schedules: 0, stepsMax: TRIAL_STEPS_MAX, states: 0 };
+  // Values that were requested already make the better example, but an empty slot of a log needs a request.
+  const { votes } = moment.world;
+  const isEmpty = protocol.propose === null && (votes?.log ?? votes)?.slots.has(slot) === false;
+  for (const requests of isEmpty ? [true] : [false, true]) {
+    if (isOpen()) break;
+    for (const witness of trials(moment, slot, requests)) {
+      bounds.schedules++;
+      if (witness !== null) ways.add(witness);
+      if (requests && isOpen()) break;
+      yield WORKING;
+    }
+  }
+  try {
+    for (const news of searchOutcomes({
+      ...request,
+      statesMax: isOpen() ? Math.min(statesMax, ENOUGH_STATES) : statesMax,
+    })) {
+      if (news.type === 'finding') ways.verify(news.finding);
+      else {
+        bounds.states = news.progress.counts[0]!.value;
+        yield news;
+      }
+    }
+  } catch (error) {
+    // The state search cannot start from every moment. The bounds then name the trials alone.
+    if (!(error instanceof Refusal)) throw error;
+  }
+  for (const { finding } of ways.all) yield { type: 'finding', finding };
+  const outcomes = [...decided, ...ways.all.map(({ outcome }) => outcome)];
+  return resultOf({ canChange: isOpen() ? true : null, outcomes, proof: null, breach, bounds });
+}
+
+function resultOf(answer: FutureAnswer): JobResult {
+  return { progress: { done: 1, counts: [] }, complete: true, sometimes: [], answer };
+}
+
+/** The shortest known way to each outcome. */
+class Ways {
+  readonly all: { readonly key: string; readonly outcome: FutureOutcome; readonly finding: Finding }[] = [];
+  readonly #moment: Moment;
+  readonly #slot: number;
+
+  constructor(moment: Moment, slot: number) {
+    this.#moment = moment;
+    this.#slot = slot;
+  }
+
+  /** Adds a way of the state search, if it ends on the real engine as the search said. */
+  verify(finding: Finding): void {
+    const witness = witnessOf(this.#moment, finding);
+    if (witness !== null) this.add(witness);
+  }
+
+  add({ future, value, entry: rank, free }: Witness): void {
+    const { world, cluster } = this.#moment;
+    const finding = futureFinding(future.cluster, free ? 'free' : 'decided', this.#slot, value);
+    // Entries that are yet to be appended count as one outcome per text: every election would add another.
+    const exists = rank !== null && world.votes?.log?.slots.get(this.#slot)?.some((one) => sameRank(one.rank, rank));
+    const entry = exists ? rank : null;
+    const key = free ? '' : JSON.stringify([value, entry?.round]);
+    const steps = stepsOf(finding, cluster.scheduler);
+    const known = this.all.findIndex((one) => one.key === key);
+    if (known >= 0 && this.all[known]!.outcome.steps <= steps) return;
+    const at = known < 0 ? this.all.length : known;
+    const isTaken = this.all.some(({ outcome }, i) => i !== at && outcome.id === value);
+    // No value begins with a space.
+    const id = isTaken || value.length > TEXT_LENGTH_MAX ? ` ${at}` : value;
+    const restarted = [...future.world.nodes.values()]
+      .filter(({ node, incarnation }) => incarnation > (world.nodes.get(node)?.incarnation || 1))
+      .map(({ node }) => node);
+    const elected = future.world.terms.findLast(({ seq }) => seq >= world.seq)?.rank ?? null;
+    this.all[at] = { key, finding, outcome: { id, value, entry, free, steps, restarted, elected } };
+  }
+}
+
+/** Replays a way of the state search; `null`: it does not decide the value that it names. */
+export function witnessOf(moment: Moment, finding: Finding): Witness | null {
+  const { slot, text, check } = finding.violation;
+  const future = moment.after(finding);
+  const found = future?.decided(slot)[moment.decided(slot).length];
+  return future !== null && found?.value === text ? { ...found, future, free: check === 'free' } : null;
+}

@@ -1,0 +1,76 @@
+/** A moment of a run on the real engine, with its world view. Futures are forks of it. */
+import { readEvents, type LogMark } from '../cluster/event-log.ts';
+import type { RunEvent } from '../cluster/events.ts';
+import { applyEvent, createWorld, forkWorld, type World } from '../cluster/world.ts';
+import { InlineCluster } from '../host/inline.ts';
+import { finish, replayTo } from '../host/replay.ts';
+import type { Rank } from '../protocol/rank.ts';
+import type { BegunRun, Finding } from './job.ts';
+import { BEGINNING, startFrom } from './search/replay-path.ts';
+
+/** The outcome of a slot. */
+export interface Decided {
+  readonly value: string;
+  /** The rank with which a log entry was appended: equal texts can be different entries. `null`: not an entry. */
+  readonly entry: Rank | null;
+}
+
+export class Moment {
+  readonly cluster: InlineCluster;
+  readonly #world: World;
+  #mark: LogMark;
+
+  private constructor(cluster: InlineCluster, world: World) {
+    this.cluster = cluster;
+    this.#world = world;
+    this.#mark = cluster.scheduler.log.mark();
+  }
+
+  /**
+   * Replays a run to its end.
+   * @param watch sees each event before the world does
+   * @throws Refusal when the run does not replay
+   */
+  static at(from: BegunRun, watch?: (event: RunEvent, world: World) => void): Moment {
+    const world = createWorld(from.header);
+    let mark = BEGINNING;
+    // Events are folded during the replay, since the log of a long run drops its first ones.
+    const cluster = startFrom(from.header, from, ({ scheduler: { log } }) => {
+      for (const event of readEvents(log.since(mark)!)) {
+        watch?.(event, world);
+        applyEvent(world, event);
+      }
+      mark = log.mark();
+    });
+    return new Moment(cluster, world);
+  }
+
+  /** Up to date with the cluster, without the views of running nodes. */
+  get world(): World {
+    const { log } = this.cluster.scheduler;
+    if (log.seq === this.#mark.seq) return this.#world;
+    for (const event of readEvents(log.since(this.#mark)!)) applyEvent(this.#world, event);
+    this.#mark = log.mark();
+    return this.#world;
+  }
+
+  /** An independent copy. Checks stay on: violations are events, and a future without them would not replay. */
+  fork(): Moment {
+    return new Moment(InlineCluster.resume(this.cluster.run(), this.cluster.checkpoint()), forkWorld(this.world));
+  }
+
+  /** The end of a run that continues this moment; `null`: it does not replay. */
+  after({ run, end }: Finding): Moment | null {
+    const future = this.fork();
+    return finish(replayTo(future.cluster, run.journal, end)) === null ? future : null;
+  }
+
+  /** The outcomes of a slot, oldest first: two if agreement is broken. A learner's mere belief is none. */
+  decided(slot: number): readonly Decided[] {
+    const { chosen, votes } = this.world;
+    const known = chosen.get(slot);
+    if (known === undefined || (known.rank !== null && known.quorum.length === 0)) return [];
+    if (known.conflict !== null) return [known, known.conflict].map(({ value }) => ({ value, entry: null }));
+    return [{ value: known.value, entry: votes?.log?.slots.get(slot)?.find(({ decided }) => decided)?.rank ?? null }];
+  }
+}

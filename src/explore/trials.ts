@@ -1,0 +1,195 @@
+/**
+ * Directed futures on the real engine. Each trial favours one server: it hears only the quorum with the oldest votes,
+ * which is least likely to overrule it, and times out until the slot is decided. Unlike the state search, trials take
+ * several elections, restarts, changed members and any number of servers.
+ */
+import type { Command } from '../cluster/commands.ts';
+import { readerOf } from '../cluster/votes.ts';
+import { defaultsOf } from '../network/faults/fault.ts';
+import { nodeFaults } from '../network/faults/registry.ts';
+import { isClient, type NodeId } from '../protocol/protocol.ts';
+import { isQuorum } from '../protocol/quorum.ts';
+import { compareRanks } from '../protocol/rank.ts';
+import { outlookOf } from '../protocols/proofs.ts';
+import type { Decided, Moment } from './moment.ts';
+import { arrivingIn, settleConnections, takeOver } from './search/replay-path.ts';
+
+/** Rounds of timeouts before one more server joins the group. */
+const ROUNDS = 5;
+/** Deliveries, timeouts and requests in one trial. */
+export const TRIAL_STEPS_MAX = 600;
+/** Virtual time between two steps, µs: too short for timers, or the timed commands of a scenario, to interfere. */
+const APART_US = 4;
+/** Stands for any value that is requested later. */
+const FRESH = 'something else';
+
+/** A future that ends with a new outcome of the slot. */
+export interface Witness extends Decided {
+  readonly future: Moment;
+  /** The value stands for whatever is requested next. */
+  readonly free: boolean;
+}
+
+interface Schedule {
+  readonly favourite: NodeId;
+  /** The group restarts first, which drops its leader, its leases and the packets in flight. */
+  readonly restarts: boolean;
+  /** A new value may be requested. */
+  readonly requests: boolean;
+}
+
+/**
+ * Yields the result of each trial; `null`: it decided nothing new.
+ * @param requests whether new values may be requested
+ * @throws Refusal when the protocol does not say how its futures are searched
+ */
+export function* trials(moment: Moment, slot: number, requests: boolean): Generator<Witness | null> {
+  const servers = oldestVotesFirst(moment, slot);
+  for (const restarts of [false, true]) {
+    for (const favourite of servers) yield new Trial(moment, slot, { favourite, restarts, requests }).play(servers);
+  }
+}
+
+/** The servers by their vote in the slot or, in a log, by their last entry. */
+function oldestVotesFirst({ cluster, world }: Moment, slot: number): readonly NodeId[] {
+  const reader = readerOf(world.protocol);
+  const { servers } = cluster.scheduler;
+  if (reader === null) return servers;
+  const latest = servers.map((node) => {
+    let last = { node, slot: 0, rank: { round: 0, node: 0 } };
+    for (const record of cluster.stored(node)) {
+      const at = reader.slotOf(record);
+      const vote = (reader.log === undefined ? at === slot : at > last.slot) ? reader.voteOf(record) : null;
+      if (vote !== null) last = { node, slot: at, rank: vote.rank };
+    }
+    return last;
+  });
+  return latest.sort((a, b) => compareRanks(a.rank, b.rank) || a.slot - b.slot).map(({ node }) => node);
+}
+
+class Trial {
+  readonly #future: Moment;
+  readonly #slot: number;
+  readonly #schedule: Schedule;
+  /** Number of outcomes that the slot had before. */
+  readonly #before: number;
+  readonly #group: NodeId[] = [];
+  /** Packets that are not to be delivered, or not again. */
+  readonly #spent = new Set<number>();
+  #steps = 0;
+  #requested = false;
+
+  constructor(moment: Moment, slot: number, schedule: Schedule) {
+    this.#future = moment.fork();
+    this.#slot = slot;
+    this.#schedule = schedule;
+    this.#before = moment.decided(slot).length;
+  }
+
+  /** @param servers in the order in which they join the group */
+  play(servers: readonly NodeId[]): Witness | null {
+    const future = this.#future;
+    const { favourite, restarts } = this.#schedule;
+    settleConnections(future.cluster);
+    if (restarts) for (const { packet } of arrivingIn(future.cluster)) this.#spent.add(packet);
+    for (const node of new Set([favourite, ...servers])) {
+      if (this.#isOver) break;
+      this.#admit(node);
+      if (this.#group.length < servers.length && !this.#hasQuorum) continue;
+      for (let round = 0; round < ROUNDS && !this.#isOver; round++) this.#round();
+    }
+    const found = future.decided(this.#slot)[this.#before];
+    return found === undefined ? null : { ...found, future, free: this.#requested && found.value.includes(FRESH) };
+  }
+
+  get #isOver(): boolean {
+    return this.#steps >= TRIAL_STEPS_MAX || this.#future.decided(this.#slot).length > this.#before;
+  }
+
+  get #hasQuorum(): boolean {
+    const { votes } = this.#future.world;
+    return votes !== null && votes.electorates.some(({ nodes }) => isQuorum(votes.quorums, 1, nodes, this.#group));
+  }
+
+  /** Adds a server to the group, with a sound clock and disk. */
+  #admit(node: NodeId): void {
+    const { cluster } = this.#future;
+    this.#group.push(node);
+    if (!cluster.scheduler.servers.includes(node)) return;
+    const state = cluster.scheduler.stateOf(node);
+    if (state.up && this.#schedule.restarts) cluster.command({ type: 'crash', node, point: 'now' });
+    for (const fault of nodeFaults) {
+      if (fault.freeze !== undefined || !state.faults.has(fault.name)) continue;
+      const settings = defaultsOf(fault, cluster.scheduler.header.engine);
+      cluster.command({ type: 'fault', node, fault: fault.name, settings });
+    }
+    cluster.runUntil(Math.max(cluster.now, state.up ? state.blockedUntil : 0) + APART_US);
+  }
+
+  #round(): void {
+    const future = this.#future;
+    const { favourite, requests } = this.#schedule;
+    // A scenario's conditional commands still strike in a future: undo their partitions and crashes.
+    takeOver(future.cluster);
+    for (const node of this.#group) {
+      if (future.world.nodes.get(node)?.up === false) this.#step({ type: 'restart', node, disk: 'kept' });
+    }
+    this.#deliver();
+    if (requests) this.#request();
+    const timeouts = outlookOf(future.world.protocol).timeouts(this.#slot);
+    for (const timer of timeouts.group) this.#fire(this.#group, timer);
+    for (const timer of timeouts.favourite) this.#fire([favourite], timer);
+  }
+
+  #fire(nodes: readonly NodeId[], timer: string): void {
+    for (const node of nodes) {
+      if (this.#future.world.nodes.get(node)?.timers.has(timer)) this.#step({ type: 'fire', node, timer });
+    }
+    this.#deliver();
+  }
+
+  /** Delivers the packets within the group and from clients, oldest first, until none is left. */
+  #deliver(): void {
+    const group = this.#group;
+    while (!this.#isOver) {
+      const due = arrivingIn(this.#future.cluster).filter(
+        ({ packet, from, to }) =>
+          !this.#spent.has(packet) && group.includes(to) && (isClient(from) || group.includes(from)),
+      );
+      if (due.length === 0) return;
+      for (const { packet } of due) {
+        this.#spent.add(packet);
+        // An earlier delivery may have broken its connection.
+        if (this.#future.world.packets.has(packet)) this.#step({ type: 'packet', packet, action: 'deliver', by: 1 });
+      }
+    }
+  }
+
+  /** Requests a new value: from the favourite or, through a client, from the leader of the group. */
+  #request(): void {
+    const { cluster, world } = this.#future;
+    const { protocol, config, servers, actors } = cluster.scheduler;
+    const { favourite } = this.#schedule;
+    const isUp = (node: NodeId): boolean => world.nodes.get(node)?.up === true;
+    if (protocol.propose === null) {
+      const server = world.terms.findLast(({ node, until }) => until === null && this.#group.includes(node))?.node;
+      const client = actors.find((node) => isClient(node) && isUp(node));
+      if (server === undefined || client === undefined) return;
+      const operation = { type: 'put', key: 'x', value: FRESH };
+      this.#step({ type: 'request', node: client, request: { type: 'operate', operation, server } });
+    } else {
+      if (this.#requested || !isUp(favourite) || !protocol.proposers(config, servers).includes(favourite)) return;
+      this.#step({ type: 'propose', node: favourite, value: FRESH, slot: this.#slot });
+    }
+    this.#requested = true;
+    this.#deliver();
+  }
+
+  #step(command: Command): void {
+    if (this.#isOver) return;
+    const { cluster } = this.#future;
+    this.#steps++;
+    cluster.command(command);
+    cluster.runUntil(cluster.now + APART_US);
+  }
+}

@@ -1,0 +1,39 @@
+import { fileURLToPath } from 'node:url';
+import { afterEach, expect, it, vi } from 'vitest';
+import { readWhyArguments } from '../../../src/cli/why-arguments.ts';
+import { why } from '../../../src/cli/why.ts';
+
+const FIGURE_8 = fileURLToPath(new URL('../../released/engine-4/figure-8.synod', import.meta.url));
+
+afterEach(() => void vi.restoreAllMocks());
+
+async function printed(args: string): Promise<string> {
+  let text = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => ((text += String(chunk)), true));
+  expect(await why(readWhyArguments([FIGURE_8, ...args.split(' ')]))).toBe(0);
+  return text;
+}
+
+it.each([
+  ['--at 13 --slot 2', true],
+  ['--at 13 --slot 1', false],
+  ['--slot 2', false],
+  ['--slot 1000', null],
+])('synod why %s says that canChange is %s', async (args, canChange) => {
+  expect(JSON.parse(await printed(`${args} --json`))).toMatchObject({ type: 'why', canChange });
+});
+
+it('synod why prints the way', async () => {
+  expect(await printed('--at 13 --slot 2')).toMatch(
+    /^Yes: [^]*no-op committed: \d+ steps from here\. n5 is elected in term 4\./,
+  );
+});
+
+it.each([
+  ['--at 1', '--slot is missing'],
+  ['--slot 0', '--slot must be'],
+  ['--slot 1 --at soon', '--at must be a number of seconds, not "soon"'],
+  ['--slot 1 --at 26', 'figure-8.synod ends at 25 s, before 26 s'],
+])('synod why refuses %s', async (args, message) => {
+  await expect(printed(args)).rejects.toThrow(message);
+});

@@ -1,0 +1,84 @@
+/** *Can it still change?* at the moments for which the stories were written. */
+import { describe, expect, it } from 'vitest';
+import { basisText, verdictText, wayText } from '../../../src/explore/answer.ts';
+import { faceOf, protocols } from '../../../src/protocols/kits.ts';
+import { answerAt, momentOf, opened } from '../../support/futures.ts';
+import { libraryRun, runOf } from '../../support/scenarios.ts';
+import { replayed } from '../../support/traced.ts';
+
+const RED = 'c1.1500#1 put x = red';
+
+function asked(name: string, seconds: number, slot: number) {
+  const { header } = libraryRun(name);
+  const face = faceOf({ name: header.protocol });
+  const answer = answerAt(momentOf(header, seconds * 1_000_000), slot);
+  const values = answer.outcomes.map(({ value }) => value);
+  return { ...answer, header, face, values, verdict: verdictText(face, answer), basis: basisText(face, answer) };
+}
+
+describe('figure 8', () => {
+  it('can change while three of five have red: n5 is elected', () => {
+    const { canChange, values, outcomes, futures, face, header } = asked('figure-8', 13, 2);
+    expect([canChange, values.toSorted()]).toEqual([true, [RED, 'no-op']]);
+    const other = values.indexOf('no-op');
+    expect(wayText(face, outcomes[other]!)).toBe('n5 is elected in term 4.');
+    const { world } = replayed(header, opened(futures[other]!));
+    expect([world.chosen.get(2)!.value, world.terms.at(-1)!.node]).toEqual(['no-op', 5]);
+  });
+
+  it('has an answer while a command of the story waits for the next leader', () => {
+    expect(asked('figure-8', 8, 2)).toMatchObject({ canChange: true, values: expect.arrayContaining([RED, 'no-op']) });
+  });
+
+  it('tells the no-ops of two terms apart', () => {
+    const { canChange, verdict } = asked('figure-8', 13, 3);
+    expect(canChange).toBe(true);
+    expect(verdict).toContain('no-op of term 3');
+    expect(verdict).toContain('no-op of a new term');
+  });
+
+  it('is final in the end, by the argument and without a search', () => {
+    const { canChange, bounds, basis } = asked('figure-8', 25, 2);
+    expect([canChange, bounds]).toEqual([false, null]);
+    expect(basis).toMatch(/^n2, n3 and n5 acknowledged it in term 4\. .* votes for nobody whose log lacks it\./);
+  });
+});
+
+describe('a coordinator that is gone', () => {
+  it('can restart and commit while the votes are in flight', () => {
+    const { canChange, values, outcomes } = asked('coordinator-gone', 1.2, 1);
+    expect([canChange, values.toSorted()]).toEqual([true, ['abort red', 'commit red']]);
+    expect(outcomes[values.indexOf('commit red')]!.restarted).toEqual([1]);
+  });
+
+  it('leaves one outcome to be found later, which is no proof', () => {
+    const { canChange, verdict, basis } = asked('coordinator-gone', 10, 1);
+    expect([canChange, verdict]).toEqual([null, 'No other outcome than abort red was found.']);
+    expect(basis).toMatch(/^This is not a proof\. The search covered 12 schedules of up to 600 steps/);
+  });
+
+  it('has decided for good once it is back', () => {
+    expect(asked('coordinator-gone', 30, 1)).toMatchObject({
+      canChange: false,
+      basis: expect.stringContaining('has saved the abort'),
+    });
+  });
+});
+
+it.each([
+  ['amnesia', 6.5, 'the disk of n2 has lost data'],
+  ['lying-disk', 4, 'the disk of n2 has lied about syncs'],
+  ['quorums-that-miss', 4, 'the quorums do not intersect'],
+])('a chosen value can change in %s', (name, seconds, breach) => {
+  const answer = asked(name, seconds, 1);
+  expect(answer).toMatchObject({ canChange: true, breach });
+  expect(answer.outcomes[0]!.id).toBeNull();
+});
+
+it.each(protocols.map(({ name }) => name))(
+  'an empty slot of %s is open among more servers than the state search takes',
+  (protocol) => {
+    const { header } = runOf(`synod: 1\ntitle: Nine\nprotocol: ${protocol}\nnodes: 9\nuntil: 1 s`);
+    expect(answerAt(momentOf(header, 1000), 2)).toMatchObject({ canChange: true, bounds: { states: 0 } });
+  },
+);
