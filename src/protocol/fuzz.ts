@@ -30,6 +30,11 @@ export interface FuzzPlan<Config, Shape> {
    * others. `null`: nothing ever happens for sure, however long one waits.
    */
   links(config: Config): 'all' | 'one' | 'all, and no others' | null;
+  /**
+   * Whether a proposer that hears no quorum can preempt the others for ever. Progress is then not promised in a slot
+   * in which a server outside the core keeps proposing to the core. @default false
+   */
+  readonly preemptible?: boolean;
   /** How long all that was asked for may take with a sound network, µs. */
   patience(config: Config, actors: number): number;
 }

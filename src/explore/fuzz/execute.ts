@@ -1,6 +1,7 @@
 /** Executes one run of the fuzzer, and reports what is wrong with it. */
 import type { Violation } from '../../protocol/checker.ts';
 import type { CheckFilter } from '../../protocol/model.ts';
+import { nameOf, type NodeId } from '../../protocol/protocol.ts';
 import { describeOperation } from '../../service/operation.ts';
 import { readEvents, type LogMark } from '../../cluster/event-log.ts';
 import type { RunEvent } from '../../cluster/events.ts';
@@ -106,9 +107,9 @@ class Execution {
     return this.cluster.scheduler.log.seq > this.eventsMax;
   }
 
-  owes({ core }: LivenessPhase): Unfinished | null {
-    this.cluster.show(new Set(core));
-    return unfinishedIn(faceOf(this.cluster.scheduler.protocol), this.cluster.views, core);
+  owes({ core }: LivenessPhase, rivals: readonly NodeId[] = []): Unfinished | null {
+    this.cluster.show(new Set([...core, ...rivals]));
+    return unfinishedIn(faceOf(this.cluster.scheduler.protocol), this.cluster.views, core, rivals);
   }
 
   /** A check has failed on the way. */
@@ -124,12 +125,20 @@ class Execution {
     );
   }
 
-  /** What was promised did not happen. */
+  /** The deadline has passed with work left. */
   unfinished(liveness: LivenessPhase): Executed {
+    const rivals = liveness.rivals.filter((node) => this.cluster.scheduler.stateOf(node).up);
+    const owed = this.owes(liveness, rivals);
+    if (owed === null) return this.judged(null);
     if (!this.counts(LIVENESS)) return this.judged(false);
-    const { slot, text } = this.owes(liveness)!;
+    const { slot, text } = owed;
     const last = this.end.seq - 1;
-    const violation = { check: LIVENESS, slot, text: `long after the network was healed, ${text}`, events: [last] };
+    const violation = {
+      check: LIVENESS,
+      slot,
+      text: `long after ${healedText(liveness, this.cluster.scheduler.header)}, ${text}`,
+      events: [last],
+    };
     return this.over(this.end, { violation, live: false, history: 'none' });
   }
 
@@ -159,6 +168,13 @@ class Execution {
     if (packed === null) throw new Error('the event log let events of a short run go');
     return readEvents(packed);
   }
+}
+
+/** Says how far the network was healed. */
+function healedText({ core, cuts }: LivenessPhase, { nodes }: RunHeader): string {
+  const among = nodes.every((node) => core.includes(node)) ? '' : ` for ${core.map(nameOf).join(', ')}`;
+  const links = cuts.map(({ from, to }) => `${nameOf(from)} → ${nameOf(to)}`).join(', ');
+  return `the network was healed${among}${links === '' ? '' : ` (still cut: ${links})`}`;
 }
 
 function contradictionIn({ calls }: History, { longest, calls: concerned }: Failure): Violation {

@@ -12,7 +12,7 @@ import { nextFloat, nextInteger, nextItem, type Random } from '../../protocol/ra
 import { drawCore } from './core.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
 import type { Members } from './kinds.ts';
-import { apart, joinedTo, partial, type Reach } from './reach.ts';
+import { apart, heardBy, joinedTo, partial, type Reach } from './reach.ts';
 
 /** Nothing is lost, and a round trip takes much less than any timer is set to. */
 export const HEALTHY_NETWORK = completeNetwork({ latency: { distribution: 'uniform', min: 5_000, max: 20_000 } });
@@ -46,6 +46,8 @@ export function drawHealing(
   const liveness = {
     at,
     core: bound,
+    cuts: reach.cuts,
+    rivals: plan.preemptible === true ? heardBy(bound, reach) : [],
     quietAt,
     deadline: quietAt + STRAGGLERS_US + plan.patience(config, actorsOf(header).length),
   };

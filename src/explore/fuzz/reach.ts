@@ -38,3 +38,11 @@ export function joinedTo(server: NodeId, { up, cuts }: Reach): readonly NodeId[]
   const cut = new Set(cuts.map(({ from, to }) => directionKey(from, to)));
   return up.filter((node) => !cut.has(directionKey(server, node)) && !cut.has(directionKey(node, server)));
 }
+
+/** The actors outside the core whose messages reach one of its members. */
+export function heardBy(core: readonly NodeId[], { groups, cuts }: Reach): readonly NodeId[] {
+  const isOpen = (from: NodeId, to: NodeId): boolean => !cuts.some((cut) => cut.from === from && cut.to === to);
+  return groups.flatMap((group) =>
+    group.filter((from) => !core.includes(from) && core.some((to) => group.includes(to) && isOpen(from, to))),
+  );
+}

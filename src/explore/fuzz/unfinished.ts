@@ -13,12 +13,22 @@ export interface Unfinished {
  * What the core has not done yet; `null` when all is done.
  * @param face of the protocol that runs
  * @param views of nodes that are up; of one that is not there, nothing is known
+ * @param rivals running servers outside the core; no decision is owed in slots in which they still propose
  */
-export function unfinishedIn(face: Face, views: ReadonlyMap<NodeId, View>, core: readonly NodeId[]): Unfinished | null {
+export function unfinishedIn(
+  face: Face,
+  views: ReadonlyMap<NodeId, View>,
+  core: readonly NodeId[],
+  rivals: readonly NodeId[] = [],
+): Unfinished | null {
+  const contested = rivals
+    .flatMap((node) => views.get(node)?.slots ?? [])
+    .filter((slot) => face.trying(slot) !== null)
+    .map(({ slot }) => slot);
   for (const node of core) {
     const view = views.get(node);
     if (view === undefined) return { slot: 0, text: `${nameOf(node)} is not up` };
-    const own = unfinishedAt(face, node, view);
+    const own = unfinishedAt(face, node, view, contested);
     if (own !== null) return own;
   }
   return unappliedIn(face, views, core) ?? unlearnedIn(face, views, core);
@@ -27,11 +37,11 @@ export function unfinishedIn(face: Face, views: ReadonlyMap<NodeId, View>, core:
 const slotIn = (face: Face): string => slotWord(face, { slotName: 'slot' });
 
 /** What a node itself is about. */
-function unfinishedAt(face: Face, node: NodeId, view: View): Unfinished | null {
+function unfinishedAt(face: Face, node: NodeId, view: View, contested: readonly number[]): Unfinished | null {
   // A question to one server alone has no answer when that one does not lead, or is gone.
   const waiting = view.client?.waiting.find(({ pinned }) => !pinned);
   if (waiting !== undefined) return { slot: 0, text: `${nameOf(node)} has no answer to ${waiting.text}` };
-  const open = view.slots.find((slot) => face.trying(slot) !== null);
+  const open = view.slots.find((slot) => face.trying(slot) !== null && !contested.includes(slot.slot));
   return open === undefined
     ? null
     : { slot: open.slot, text: `${nameOf(node)} still ${face.trying(open)} in ${slotIn(face)} ${open.slot}` };

@@ -51,6 +51,8 @@ export const paxosFuzz: FuzzPlan<PaxosConfig, Shape> = {
   },
   // Two proposers that never back off can overtake each other for ever (*Paxos Made Simple*, section 2.4).
   links: ({ backoff }) => (backoff ? 'all' : null),
+  // Backoff does not stop a rival that never hears that it has lost.
+  preemptible: true,
   // A phase may take twice as long after a failure, and up to half as much again by chance; retryAfter may have
   // changed.
   patience: ({ backoffMax, learnEvery }) => ATTEMPTS * (backoffMax + 3 * RETRY_MAX_US) + QUESTIONS * 1.25 * learnEvery,
