@@ -11,7 +11,7 @@ import { logRow, sentence, type LogGroup } from '../contract/log.ts';
 import { nodeList } from '../protocol/listing.ts';
 import { formatRank, type Rank } from '../protocol/rank.ts';
 import { ENGINE_VOTES } from '../protocol/engine.ts';
-import { faceOf, protocolOf } from '../protocols/kits.ts';
+import { correctionOf, faceOf, protocolOf } from '../protocols/kits.ts';
 import { lossCauses, type LossCause } from '../network/packet.ts';
 import { isClient, type AnyProtocol, type NodeId } from '../protocol/protocol.ts';
 import { ExpectationJudge, type Expected } from '../scenario/expect.ts';
@@ -154,11 +154,13 @@ export class Report {
 
   #objectSummary({ at, ...ending }: Ending): void {
     const { counters, violations, votes } = this.#world;
+    const corrections = this.#corrections();
     this.#object({
       type: 'summary',
       at,
       violation: violations[0] ?? null,
       violationCount: violations.length,
+      ...(corrections.length > 0 && { corrections }),
       events: this.#world.seq,
       chosenCount: this.#world.chosenCount,
       chosen: this.#chosen().map(({ slot, value, rank, quorum, knownTo, conflict }) => {
@@ -206,6 +208,7 @@ export class Report {
       if (conflict !== null) this.#line(`           AGREEMENT IS BROKEN: ${conflictText(conflict, word)}`);
     }
     for (const { check, seq, text } of this.#world.violations) this.#line(`  VIOLATED ${check}, event ${seq}: ${text}`);
+    for (const text of this.#corrections()) this.#line(`  note     ${text}`);
     const lost = lossCauses
       .filter((cause) => counters.lost[cause] > 0 || cause === 'loss' || cause === 'cut' || cause === 'dead')
       .map((cause) => `${counters.lost[cause]} ${lossTexts[cause]}`);
@@ -228,6 +231,11 @@ export class Report {
     const { votes } = this.#world;
     if (quorum.length === 0) return votes === null ? '' : `, which no quorum has ${held}`;
     return `, ${held} by ${nodeList(votes === null ? ascending(quorum) : acceptedBy(votes, slot, value))}`;
+  }
+
+  #corrections(): string[] {
+    const checks = new Set(this.#world.violations.map(({ check }) => check));
+    return [...checks].flatMap((check) => correctionOf(this.#header, check) ?? []);
   }
 
   #chosen() {

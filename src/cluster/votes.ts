@@ -58,7 +58,8 @@ export function createVotes({
   protocol,
   nodes,
   config,
-}: Pick<RunHeader, 'protocol' | 'nodes' | 'config'>): Votes | null {
+  engine,
+}: Pick<RunHeader, 'engine' | 'protocol' | 'nodes' | 'config'>): Votes | null {
   const reader = readerOf(protocol);
   if (reader === null) return null;
   return {
@@ -68,7 +69,7 @@ export function createVotes({
     electorates: [{ from: 0, nodes: reader.voters(config, nodes) }],
     slots: new Map(),
     forgotten: 0,
-    log: reader.log === undefined ? null : createLogVotes(reader.voters(config, nodes)),
+    log: reader.log === undefined ? null : createLogVotes(reader.voters(config, nodes), engine),
   };
 }
 

@@ -80,7 +80,7 @@ export type {
 } from '../protocol/protocol.ts';
 export type { Choice, Flag, NumberRange, Setting, SettingGroup } from '../protocol/settings.ts';
 export type { LoadConfig } from '../service/client-config.ts';
-export { faceOf, mutantsOf, protocolNamed, protocols } from '../protocols/kits.ts';
+export { correctionOf, faceOf, mutantsOf, protocolNamed, protocols } from '../protocols/kits.ts';
 export { learns, rankPhrase, slotWord } from '../protocol/face.ts';
 export { pluralOf } from '../protocol/plural.ts';
 export { commandText } from './command-text.ts';

@@ -34,6 +34,15 @@ export interface Check {
   readonly meaning: string;
 }
 
+/** A corrected false alarm. Violations are digested events, so runs of earlier engines still raise it. */
+export interface Correction {
+  /** The first engine without the fault. */
+  readonly since: number;
+  readonly checks: readonly string[];
+  /** What the checks did wrong, in the past tense and without a subject. */
+  readonly fault: string;
+}
+
 export interface Checker<Facts, Message, Config, Request> {
   readonly checks: readonly Check[];
   /** The kinds of message, by their names, of which it is told when they are sent. @default all */

@@ -22,6 +22,12 @@ export const ENGINE_VOTES = 4;
  */
 export const ENGINE_WHOLE_CHARACTERS = 4;
 
+/**
+ * The engine that corrected rules and checks of the replicated logs: leases, timers, joining, and lost disks. Each
+ * protocol keeps its earlier rules in machine/legacy.ts.
+ */
+export const ENGINE_LOG_RULES = 5;
+
 /** A setting of a protocol that came later. Runs made before it do not have it, and stay without it. */
 interface YoungSetting {
   /** What its absence means: how every run behaved before there was the setting. */

@@ -1,4 +1,5 @@
 /** What a protocol brings along where it is run and shown. protocols/kits.ts has those of all protocols. */
+import type { Correction } from './checker.ts';
 import type { Face } from './face.ts';
 import type { Mutant } from './mutant.ts';
 import type { AnyProtocol } from './protocol.ts';
@@ -23,4 +24,6 @@ export interface Kit {
   readonly stories?: { readonly [name: string]: string };
   /** What the atlas compares, if it has leaders and clients. @default itself, without settings */
   readonly variants?: readonly Variant[];
+  /** False alarms that runs of earlier engines can contain. @default none */
+  readonly corrections?: readonly Correction[];
 }

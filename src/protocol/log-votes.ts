@@ -4,9 +4,10 @@
  * quorum takes over, all of that is. Who votes is said by the log itself. (cluster/votes.ts says what a vote is, and
  * how long it counts.)
  */
+import { ENGINE_LOG_RULES, ENGINE_VERSION } from './engine.ts';
 import type { Rank } from './rank.ts';
 import { sameJson } from './json.ts';
-import type { Json, NodeId, Saved, VoteReader } from './protocol.ts';
+import type { Json, NodeId, Saved, Voter, VoteReader } from './protocol.ts';
 import { isQuorumMask, type QuorumSystem } from './quorum.ts';
 
 /** Votes have made a quorum. */
@@ -28,9 +29,10 @@ const SLOTS_MAX = 600;
 interface Entry {
   readonly rank: Rank;
   readonly command: Json;
-  /** Who has it in its log, and who took it from its leader, now or before: a bit for each, 1 << node. */
+  /** Who has it in its log: a bit for each, 1 << node. */
   readonly holders: number;
-  readonly voters: number;
+  /** Who took it from its leader, now or before. */
+  readonly voters: readonly Voter[];
   readonly decided: boolean;
 }
 
@@ -38,13 +40,13 @@ interface Entry {
 interface Electorate {
   readonly slot: number;
   readonly rank: Rank | null;
-  readonly groups: readonly (readonly NodeId[])[];
+  readonly groups: readonly (readonly Voter[])[];
 }
 
 /** Who has taken over the log with which a leader began. */
 interface Takeover {
   readonly rank: Rank;
-  readonly voters: number;
+  readonly voters: readonly Voter[];
 }
 
 /** Takeovers that are remembered, the latest. */
@@ -56,14 +58,18 @@ export interface LogVotes {
   /** Ascending; the first is settled. */
   electorates: readonly Electorate[];
   takeovers: readonly Takeover[];
+  /** By node, the epoch of a disk that is not its first. `null` in runs of engines that did not tell disks apart. */
+  disks: { readonly [node: NodeId]: number } | null;
 }
 
-export function createLogVotes(founders: readonly NodeId[]): LogVotes {
-  return { slots: new Map(), electorates: [{ slot: 0, rank: null, groups: [founders] }], takeovers: [] };
+export function createLogVotes(founders: readonly NodeId[], engine = ENGINE_VERSION): LogVotes {
+  const groups = [founders.map((node) => ({ node, epoch: 1 }))];
+  const disks = engine < ENGINE_LOG_RULES ? null : {};
+  return { slots: new Map(), electorates: [{ slot: 0, rank: null, groups }], takeovers: [], disks };
 }
 
-export function forkLogVotes({ slots, electorates, takeovers }: LogVotes): LogVotes {
-  return { slots: new Map(slots), electorates, takeovers };
+export function forkLogVotes({ slots, electorates, takeovers, disks }: LogVotes): LogVotes {
+  return { slots: new Map(slots), electorates, takeovers, disks };
 }
 
 /** Counts the votes in what a node has saved. @returns what they decide, ascending by slot */
@@ -75,6 +81,8 @@ export function countLogVotes(
   records: readonly Saved[],
 ): Decision[] {
   const bit = 1 << node;
+  for (const record of records) noteDisk(log, node, reader.log!.diskOf(record));
+  const voter = { node, epoch: log.disks?.[node] ?? 1 };
   const voted: number[] = [];
   for (const record of records) {
     const slot = reader.slotOf(record);
@@ -89,9 +97,13 @@ export function countLogVotes(
     }
     const { rank, command, counts = true } = vote;
     const at = others.findIndex((entry) => isSame(entry.rank, rank) && sameJson(entry.command, command));
-    const known = at < 0 ? { rank, command, holders: 0, voters: 0, decided: false } : others.splice(at, 1)[0]!;
-    log.slots.set(slot, [...others, heldBy(known, known.holders | bit, known.voters | (counts ? bit : 0))]);
-    if (counts && (known.voters & bit) === 0) voted.push(slot);
+    const known = at < 0 ? { rank, command, holders: 0, voters: [], decided: false } : others.splice(at, 1)[0]!;
+    const isNewVote = counts && !includes(log, known.voters, voter);
+    log.slots.set(slot, [
+      ...others,
+      heldBy(known, known.holders | bit, isNewVote ? [...known.voters, voter] : known.voters),
+    ]);
+    if (isNewVote) voted.push(slot);
     if (at < 0) elect(log, reader, slot, rank, command);
   }
   forget(log);
@@ -101,7 +113,7 @@ export function countLogVotes(
   for (const record of reader.log!.historyOf === undefined ? [] : records) {
     const history = reader.log!.historyOf!(record);
     if (history !== null)
-      decisions.push(...decide(log, reader, quorums, history.slot, bit, takeOver(log, history.rank, bit)));
+      decisions.push(...decide(log, reader, quorums, history.slot, bit, takeOver(log, history.rank, voter)));
   }
   decisions.reverse();
   // Where those who vote are others once a change is decided, that can decide what comes after it.
@@ -111,7 +123,27 @@ export function countLogVotes(
   return decisions;
 }
 
-function heldBy({ rank, command, decided }: Entry, holders: number, voters: number): Entry {
+/** A new disk holds nothing. Votes cast with the old disk still count, but only for the server's former self. */
+function noteDisk(log: LogVotes, node: NodeId, epoch: number): void {
+  if (log.disks === null || epoch <= (log.disks[node] ?? 1)) return;
+  log.disks = { ...log.disks, [node]: epoch };
+  const erased = (entry: Entry): Entry => heldBy(entry, entry.holders & ~(1 << node), entry.voters);
+  for (const [slot, entries] of log.slots) log.slots.set(slot, entries.map(erased));
+}
+
+function includes({ disks }: LogVotes, voters: readonly Voter[], { node, epoch }: Voter): boolean {
+  return voters.some((voter) => voter.node === node && (disks === null || voter.epoch === epoch));
+}
+
+function nodesOf(voters: readonly Voter[]): NodeId[] {
+  return voters.map(({ node }) => node);
+}
+
+function maskOf(voters: readonly Voter[]): number {
+  return voters.reduce((mask, { node }) => mask | (1 << node), 0);
+}
+
+function heldBy({ rank, command, decided }: Entry, holders: number, voters: readonly Voter[]): Entry {
   return { rank, command, holders, voters, decided };
 }
 
@@ -128,9 +160,10 @@ function decideAfter(log: LogVotes, reader: VoteReader<unknown>, quorums: Quorum
 }
 
 /** A node has the log with which a leader began. */
-function takeOver(log: LogVotes, rank: Rank, bit: number): Takeover {
+function takeOver(log: LogVotes, rank: Rank, voter: Voter): Takeover {
   const before = log.takeovers.find((one) => isSame(one.rank, rank));
-  const takeover = { rank, voters: (before?.voters ?? 0) | bit };
+  const voters = before?.voters ?? [];
+  const takeover = { rank, voters: includes(log, voters, voter) ? voters : [...voters, voter] };
   log.takeovers = [...log.takeovers.filter((one) => one !== before), takeover].slice(-TAKEOVERS_MAX);
   return takeover;
 }
@@ -173,10 +206,11 @@ function decide(
   if (own === undefined || own.decided) return [];
   const { groups } = electorateAt(log, slot, bit);
   const { rank, voters } = by ?? own;
-  if (!groups.every((group) => isQuorumMask(quorums, 2, group, voters))) return [];
-  const quorum = (groups.length === 1 ? groups[0]! : [...new Set(groups.flat())])
-    .filter((node) => (voters & (1 << node)) !== 0)
-    .sort((a, b) => a - b);
+  const present = groups.map((group) => group.filter((member) => includes(log, voters, member)));
+  if (!groups.every((group, i) => isQuorumMask(quorums, 2, nodesOf(group), maskOf(present[i]!)))) return [];
+  const quorum = (groups.length === 1 ? nodesOf(present[0]!) : [...new Set(present.flatMap(nodesOf))]).sort(
+    (a, b) => a - b,
+  );
   const decisions: Decision[] = [];
   for (let at = slot; ; at--) {
     const entries = log.slots.get(at);
@@ -203,8 +237,11 @@ function forget({ slots }: LogVotes): void {
 
 /** Everybody who has accepted the value in the slot, as bits. */
 export function acceptedInLog({ slots }: LogVotes, reader: VoteReader<unknown>, slot: number, value: string): number {
-  let nodes = 0;
-  for (const { command, holders, voters } of slots.get(slot) ?? [])
-    if (reader.valueOf(command) === value) nodes |= holders | voters;
-  return nodes;
+  const entries = (slots.get(slot) ?? []).filter(({ command }) => reader.valueOf(command) === value);
+  // The same text in another rank is another entry: every leader's no-op reads alike.
+  const decided = entries.filter((entry) => entry.decided);
+  return (decided.length > 0 ? decided : entries).reduce(
+    (nodes, { holders, voters }) => nodes | holders | maskOf(voters),
+    0,
+  );
 }

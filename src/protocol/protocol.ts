@@ -193,6 +193,13 @@ export interface Inspection {
   readonly disk: Json;
 }
 
+/** A server with one of its disks. After losing the disk, it is another voter. */
+export interface Voter {
+  readonly node: NodeId;
+  /** The incarnation in which the disk was new. */
+  readonly epoch: number;
+}
+
 /** A vote as it stands on a disk. */
 export interface StoredVote {
   readonly rank: Rank;
@@ -221,10 +228,12 @@ export interface VoteReader<Config> {
    * itself, and who votes there is said by the effect `members`.
    */
   readonly log?: {
+    /** The incarnation in which the server's disk was new, if this record says so; otherwise 0. */
+    diskOf(record: Saved): number;
     /** Who votes from the slot of this command on: a quorum of each group. `null`: as before. */
-    votersFrom(command: Json): readonly (readonly NodeId[])[] | null;
+    votersFrom(command: Json): readonly (readonly Voter[])[] | null;
     /** The same, once this command is decided: fewer may have to agree from then on. @default as before it */
-    votersAfter?(command: Json): readonly (readonly NodeId[])[] | null;
+    votersAfter?(command: Json): readonly (readonly Voter[])[] | null;
     /**
      * Of a record by which a server takes over the log with which a leader began, up to a slot: that is a vote for all
      * of it. `null`: it is another record. @default there is none

@@ -45,6 +45,16 @@ export function faceOf({ name }: { readonly name: string }): Face {
   return kitNamed(name).face;
 }
 
+/** The notice for a violation of a check that was corrected after the run's engine; otherwise `null`. */
+export function correctionOf(
+  { protocol, engine }: { readonly protocol: string; readonly engine: number },
+  check: string,
+): string | null {
+  const found = kitNamed(protocol).corrections?.find(({ since, checks }) => engine < since && checks.includes(check));
+  if (found === undefined) return null;
+  return `This may be a false alarm: ${check} has been corrected since this run was made. In engine ${engine} it ${found.fault}.`;
+}
+
 /**
  * Protocols broken on purpose, to see that the checks notice: for tests, lessons and the fuzzer, and never for a run
  * that is meant to be right. A mutant changes a protocol from outside, by what a step is given and what it does; the

@@ -15,6 +15,8 @@ export interface ClientRequest {
   readonly reads: ReadMode | null;
   /** How often it was passed on. */
   readonly hops: number;
+  /** The highest `applied` that the client has received; absent if none. */
+  readonly lastSeen?: number;
 }
 
 /** A server answers a client. */
@@ -23,6 +25,8 @@ export interface Response {
   readonly session: number;
   readonly sequence: number;
   readonly result: OperationResult;
+  /** The server's last applied index, in protocols whose local reads never go back in time. */
+  readonly applied?: number;
 }
 
 /** A server does not take a client's request: ask another. */

@@ -52,6 +52,8 @@ export interface ClientState extends LoadState {
   waiting: readonly number[];
   /** How many operations were answered. */
   done: number;
+  /** The highest applied index that a response has reported, in any session. */
+  lastSeen: number;
 }
 
 export type Out = Effect<ClientMessage>[];
@@ -74,6 +76,7 @@ export function initClient(setup: NodeSetup<ClientConfig>): ClientState {
     sessions: new Map(),
     waiting: [],
     done: 0,
+    lastSeen: 0,
   };
 }
 

@@ -154,7 +154,7 @@ function ask(state: ClientState, n: number, server: NodeId, redirects: number, o
   const { sequence, pending, plan } = sessionOf(state, n);
   if (!pending) return;
   const { operation, reads } = pending;
-  const { node: client } = state;
+  const { node: client, lastSeen } = state;
   state.sessions.set(n, { sequence, plan, pending: { ...pending, server, redirects, attempts: pending.attempts + 1 } });
   const message = {
     type: 'request',
@@ -165,7 +165,7 @@ function ask(state: ClientState, n: number, server: NodeId, redirects: number, o
     reads,
     hops: 0,
   } as const;
-  out.push({ type: 'send', to: server, message });
+  out.push({ type: 'send', to: server, message: lastSeen === 0 ? message : { ...message, lastSeen } });
   out.push({ type: 'setTimer', name: RETRY + n, after: state.config.clientTimeout });
 }
 
@@ -208,6 +208,7 @@ function onResponse(state: ClientState, from: NodeId, message: Response, out: Ou
   // A server that was asked by name need not lead.
   if (from !== pending.named) state.leader = from;
   state.done++;
+  state.lastSeen = Math.max(state.lastSeen, message.applied ?? 0);
   state.waiting = state.waiting.filter((other) => other !== n);
   state.sessions.set(n, { sequence, pending: null, plan });
   out.push({ type: 'cancelTimer', name: RETRY + n });

@@ -25,11 +25,13 @@ export function encodeAsking(message: Asking, writer: Writer): void {
       writer.byte(message.reads === null ? 0 : readModes.indexOf(message.reads) + 1);
       writer.uint(message.hops);
       writeOperation(writer, message.operation);
+      if (message.lastSeen !== undefined) writer.uint(message.lastSeen);
       return;
     case 'response':
       writer.uint(message.session);
       writer.uint(message.sequence);
       writeResult(writer, message.result);
+      if (message.applied !== undefined) writer.uint(message.applied);
       return;
     case 'redirect':
       writer.uint(message.session);
@@ -64,8 +66,10 @@ export function decodeAsking(type: Asking['type'], reader: Reader): Asking {
   switch (type) {
     case 'request':
       return readRequest(reader);
-    case 'response':
-      return { type: 'response', session: reader.uint(), sequence: reader.uint(), result: readResult(reader) };
+    case 'response': {
+      const response = { type, session: reader.uint(), sequence: reader.uint(), result: readResult(reader) };
+      return reader.done ? response : { ...response, applied: reader.uint() };
+    }
     case 'redirect': {
       const [session, sequence] = [reader.uint(), reader.uint()];
       return { type: 'redirect', session, sequence, leader: reader.uint(), why: reader.text() };
@@ -94,7 +98,16 @@ function readRequest(reader: Reader): ClientRequest {
   const reads = mode === 0 ? null : readModes[mode - 1];
   if (reads === undefined) throw new CodecError(`a request: there is no way to read of number ${mode}`);
   const hops = reader.uint();
-  return { type: 'request', client, session, sequence, reads, hops, operation: readOperation(reader) };
+  const request = {
+    type: 'request',
+    client,
+    session,
+    sequence,
+    reads,
+    hops,
+    operation: readOperation(reader),
+  } as const;
+  return reader.done ? request : { ...request, lastSeen: reader.uint() };
 }
 
 export function writeCommand(writer: Writer, command: LogCommand): void {

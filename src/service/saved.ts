@@ -3,7 +3,7 @@
  * give equal data.
  */
 import { getPaged, pagedEntries, setPaged } from '../protocol/paged.ts';
-import { ProtocolError } from '../protocol/protocol.ts';
+import { NODES_MAX, ProtocolError } from '../protocol/protocol.ts';
 import type { Json } from '../protocol/protocol.ts';
 import { checkResult } from './check.ts';
 import { KEYS_MAX, entriesInOrder, entryOf, writeEntry } from './register.ts';
@@ -15,7 +15,7 @@ import { OPEN_MAX, WRITES_MAX } from './transactions.ts';
 type Row = readonly Json[];
 
 /** All that a database holds, as plain JSON. */
-export function saveDatabase({ transactions, register, sessions }: Database): Json {
+export function saveDatabase({ transactions, register, sessions, admitted }: Database): Json {
   return {
     next: transactions.next,
     committed: transactions.committed,
@@ -32,6 +32,7 @@ export function saveDatabase({ transactions, register, sessions }: Database): Js
       // Results are plain data; the compiler asks for an index signature that an interface of fields has not.
       { ...result },
     ]),
+    ...(admitted.length > 0 && { admitted: admitted.map(({ node, epoch }) => [node, epoch]) }),
   };
 }
 
@@ -49,6 +50,10 @@ export function loadDatabase(json: Json): Database {
   loadOpen(db, rows('open', saved.open, 3, OPEN_MAX));
   loadEntries(db, rows('entries', saved.entries, 3, KEYS_MAX));
   loadSessions(db, rows('sessions', saved.sessions, 4, SESSIONS_MAX));
+  db.admitted = rows('admitted', saved.admitted ?? [], 2, NODES_MAX).map(([node, epoch]) => ({
+    node: count('admitted', node, 1),
+    epoch: count('admitted', epoch, 1),
+  }));
   return db;
 }
 

@@ -1,5 +1,6 @@
 /** What is checked, as the window shows it: live, in the past, and when a check fails. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import ViolationDetails from '../../renderer/panels/checks/ViolationDetails.vue';
 import SidePanel from '../../renderer/panels/side/SidePanel.vue';
 import LogPanel from '../../renderer/panels/log/LogPanel.vue';
 import MutantChip from '../../renderer/panels/bar/MutantChip.vue';
@@ -54,6 +55,16 @@ describe('panel of checks', () => {
     expect(one('h2').textContent).toBe(`All ${checks.length} checks hold`);
     expect(document.querySelector('.badge')).toBeNull();
     expect(card()).toBeNull();
+  });
+
+  it('says in an old run that a violated check has been corrected since', async () => {
+    const on = await scene({ protocol: 'raft' });
+    show(ViolationDetails, { violations: [{ check: 'EntriesDurable', seq: 0, at: 0, slot: 1, text: '', events: [] }] });
+    expect(document.querySelector('.correction')).toBeNull();
+    const session = on.run.session!;
+    on.run.session = { ...session, header: { ...session.header, engine: 4 } };
+    await settled();
+    expect(one('.correction').textContent).toContain('EntriesDurable has been corrected since');
   });
 
   it('has those of a replicated log', async () => {

@@ -15,6 +15,7 @@ import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
+import CorrectionNote from './CorrectionNote.vue';
 import EventsBehind from './EventsBehind.vue';
 import { factsText, usePlaceText } from './violation-text.ts';
 
@@ -72,6 +73,7 @@ function goOn(): void {
       </p>
       <p class="text selectable">{{ factsText(violation) }}</p>
       <p class="place">{{ placeText(violation) }}<template v-if="more > 0"> · and {{ more }} more</template></p>
+      <CorrectionNote :check="violation.check" />
       <div class="buttons">
         <button type="button" class="button primary" @click="history.seek(violation.seq + 1)">Show the moment</button>
         <UiTip v-if="(disaster?.steps ?? 0) > 0" text="Opens a run in which it comes to that."

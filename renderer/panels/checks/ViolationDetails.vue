@@ -6,6 +6,7 @@ import type { ViolationWorld } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useChecks } from '../../stores/checks.ts';
 import { useHistory } from '../../stores/history.ts';
+import CorrectionNote from './CorrectionNote.vue';
 import EventsBehind from './EventsBehind.vue';
 import { factsText, usePlaceText } from './violation-text.ts';
 
@@ -62,6 +63,7 @@ onUnmounted(() => (checks.marked = []));
     </div>
     <p class="text selectable">{{ factsText(violation) }}</p>
     <p class="place">{{ placeText(violation) }}</p>
+    <CorrectionNote :check="violation.check" />
     <div class="buttons">
       <UiTip text="Shows the moment at which the check failed.">
         <button type="button" class="button" @click="history.seek(violation.seq + 1)">Show the moment</button>

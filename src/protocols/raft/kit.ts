@@ -1,6 +1,7 @@
 /** Raft. */
 import type { Kit } from '../../protocol/kit.ts';
 import { raftFace } from './face.ts';
+import { corrections } from './machine/legacy.ts';
 import { raft } from './machine/raft.ts';
 import { raftMutants } from './mutants/mutants.ts';
 import { raftStories } from './stories/stories.ts';
@@ -10,6 +11,7 @@ export const raftKit: Kit = {
   face: raftFace,
   mutants: raftMutants,
   stories: raftStories,
+  corrections,
   variants: [
     { name: 'raft-basic', title: 'Raft, basic', config: { preVote: false, checkQuorum: false }, checksQuorum: false },
     {

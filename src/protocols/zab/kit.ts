@@ -1,8 +1,9 @@
 /** ZAB. */
 import type { Kit } from '../../protocol/kit.ts';
 import { zabFace } from './face.ts';
+import { corrections } from './machine/legacy.ts';
 import { zab } from './machine/zab.ts';
 import { zabMutants } from './mutants/mutants.ts';
 import { zabStories } from './stories/stories.ts';
 
-export const zabKit: Kit = { machine: zab, face: zabFace, mutants: zabMutants, stories: zabStories };
+export const zabKit: Kit = { machine: zab, face: zabFace, mutants: zabMutants, stories: zabStories, corrections };

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { conclude } from '../../../src/cli/command.ts';
 import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION } from '../../../src/cli/exit-codes.ts';
@@ -198,4 +199,16 @@ test('a run in which nobody proposed says so', () => {
   expect(
     summary('protocol: paxos\nuntil: 1 s\ncommands: [{ at: 900 ms, type: propose, node: n1, value: red }]\n'),
   ).toContain('  chosen   nothing\n');
+});
+
+test.each([false, true])('an old run with a false alarm says that the check was corrected (JSON: %s)', async (json) => {
+  const text = readFileSync(new URL('../protocol/cases/snapshot-drops-conflict.yaml', import.meta.url), 'utf8');
+  const header = { ...scenarioRun(parseScenario(text, 'old.yaml'), 0).header, engine: 4 };
+  let output = '';
+  const report = new Report(header, { title: '', json, only: [], expected: null, write: (line) => (output += line) });
+  const listener = { events: report.events.bind(report), problem: report.problem.bind(report) };
+  const { signal } = new AbortController();
+  const { end, digest } = await driveInline({ header, until: 20_000_000, speed: 'max', signal, listener });
+  report.end({ at: end.at, digest });
+  expect(output).toContain('EntriesDurable has been corrected since this run was made');
 });

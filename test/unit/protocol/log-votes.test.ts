@@ -1,8 +1,14 @@
 /** What is chosen in a log whose leaders begin with a history that others take over. */
 import { expect, it } from 'vitest';
-import { countLogVotes, createLogVotes, forkLogVotes, type LogVotes } from '../../../src/protocol/log-votes.ts';
+import {
+  acceptedInLog,
+  countLogVotes,
+  createLogVotes,
+  forkLogVotes,
+  type LogVotes,
+} from '../../../src/protocol/log-votes.ts';
 import type { NodeId, Saved, VoteReader } from '../../../src/protocol/protocol.ts';
-import { currentRecord, entryRecord } from '../../../src/protocols/zab/machine/records.ts';
+import { bornRecord, currentRecord, entryRecord } from '../../../src/protocols/zab/machine/records.ts';
 import { votes } from '../../../src/protocols/zab/machine/votes.ts';
 import { NO_OP, type Member } from '../../../src/service/command.ts';
 
@@ -58,4 +64,20 @@ it('a server without a vote has copies only', () => {
   expect(count(facts, 1, log(1, 1, 1))).toEqual([]);
   expect(count(facts, 2, log(1, 1, 0), currentRecord(1, 1, 1, false))).toEqual([]);
   expect(count(facts, 3, log(1, 1, 1))).toEqual(['1 in 1 by 1,3']);
+});
+
+it('a server with a new disk does not vote for its former self, whose earlier votes still count', () => {
+  const facts = createLogVotes([1, 2, 3]);
+  count(facts, 1, log(1, 1, 1));
+  count(facts, 1, bornRecord(2, false));
+  expect(count(facts, 2, log(1, 1, 1), log(2, 1, 1))).toEqual(['1 in 1 by 1,2']);
+  expect(count(facts, 1, log(1, 1, 1), log(2, 1, 1))).toEqual([]);
+  expect(count(facts, 3, log(1, 1, 1), log(2, 1, 1))).toEqual(['2 in 1 by 2,3']);
+});
+
+it('the same text in another epoch is not the committed entry', () => {
+  const facts = createLogVotes([1, 2, 3]);
+  count(facts, 1, log(1, 1, 1));
+  for (const node of [2, 3]) count(facts, node, log(1, 2, 2));
+  expect(acceptedInLog(facts, votes as VoteReader<unknown>, 1, 'no-op')).toBe((1 << 2) | (1 << 3));
 });

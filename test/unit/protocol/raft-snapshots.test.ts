@@ -80,7 +80,10 @@ describe('a follower that gets one', () => {
     const n3 = new Server(3, 3).takes(1, 1, 1, 1);
     n3.receives(1, heartbeat(1, 1, 3));
     const effects = n3.receives(1, snapshot());
-    expect(effects.filter(({ type }) => type !== 'send')).toEqual([]);
+    expect(effects.filter(({ type }) => type !== 'send')).toMatchObject([
+      { type: 'setTimer', name: 'election' },
+      { type: 'setTimer', name: 'contact' },
+    ]);
     expect(sent(effects, 'appended')).toHaveLength(1);
     expect(n3.terms).toEqual([1, 1, 1]);
   });

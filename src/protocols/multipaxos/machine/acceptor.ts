@@ -10,6 +10,7 @@ import type { NodeId } from '../../../protocol/protocol.ts';
 import { tellChosen } from './catchup.ts';
 import { hearLeader, overtake, rearmElection } from './election.ts';
 import { absorb } from './learner.ts';
+import { legacy } from './legacy.ts';
 import { isAcceptor, isPastMember, mayVote } from './members.ts';
 import { ITEMS_MAX } from './messages.ts';
 import type { Accept, Heartbeat, Prepare, SlotItem } from './messages.ts';
@@ -78,14 +79,20 @@ export function onAccept(state: ServerState, from: NodeId, message: Accept, out:
   } else {
     if (order > 0) overtake(state, ballot, out);
     hearLeader(state, ballot, out);
+    if (state.config.preVote && !legacy(state)?.ignoresAccepts) rearmElection(state, out);
     // What was let go of is chosen: its leader needs no vote but the news.
-    if (slot <= state.edge) tellChosen(state, from, slot, out);
+    if (slot <= state.edge || mayPredateDisk(state, slot)) tellChosen(state, from, slot, out);
     else {
       vote(state, message, order > 0, out);
       send(from, { type: 'accepted', ballot, slot, epoch: state.epoch }, out);
     }
   }
   absorb(state, from, ballot, upTo, out);
+}
+
+/** Whether the slot's acceptor may be this server's former self, whose promises were lost with its disk. */
+function mayPredateDisk(state: ServerState, slot: number): boolean {
+  return legacy(state)?.mayPredateDisk ?? (state.epoch > 1 && slot <= state.applied);
 }
 
 function vote(state: ServerState, { ballot, slot, command }: Accept, higher: boolean, out: Out): void {

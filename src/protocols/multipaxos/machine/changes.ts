@@ -5,6 +5,7 @@
 import { nameOf } from '../../../protocol/protocol.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { describeQuorums, holdsFor } from '../../../protocol/quorum.ts';
+import { wasAdmitted } from '../../../service/admissions.ts';
 import { textOf } from '../../../service/command.ts';
 import type { Member } from '../../../service/command.ts';
 import { latestConfig, nodesOf } from './members.ts';
@@ -40,7 +41,9 @@ function considerChange(state: ServerState, term: Term, change: Change, out: Out
   const { from, members: before } = latestConfig(state);
   const kept = before.filter(({ node }) => !change.remove.includes(node));
   const added = change.add.filter((node) => !kept.some((member) => member.node === node));
-  const members = [...kept, ...added.map((node): Member => ({ node, epoch: 1 }))].sort((a, b) => a.node - b.node);
+  const withDisk = (node: NodeId): Member =>
+    state.database.admitted.find((member) => member.node === node) ?? { node, epoch: 1 };
+  const members = [...kept, ...added.map(withDisk)].sort((a, b) => a.node - b.node);
   const why = whyNot(state, term, members);
   if (why !== null) tell(state, change, why, out);
   else if (sameMembers(before, members)) {
@@ -57,6 +60,8 @@ export function considerJoin(state: ServerState, { node, epoch }: Join, out: Out
   const { members: before } = latestConfig(state);
   const old = before.find((member) => member.node === node);
   if (term === null || (old !== undefined && old.epoch >= epoch)) return;
+  // The server was removed. Only the operator can add it again.
+  if (wasAdmitted(state.database, { node, epoch })) return;
   const members = [...before.filter((member) => member.node !== node), { node, epoch }].sort((a, b) => a.node - b.node);
   // It will ask again.
   if (whyNot(state, term, members) === null) start(state, term, members, null, out);

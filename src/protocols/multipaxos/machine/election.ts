@@ -182,7 +182,7 @@ export function stepDown(state: ServerState, out: Out, missing = false): void {
 
 /** Somebody leads with a ballot that this server may go along with. */
 export function hearLeader(state: ServerState, ballot: Ballot, out: Out): void {
-  // With preVote, heartbeats keep a follower patient, and nothing else does: they come whatever else there is to say.
+  // With preVote, heartbeats and accepts reset the timer instead, so that all followers miss the leader together.
   if (!state.config.preVote || state.missing) state.heard = true;
   if (state.leader !== null && compareBallots(ballot, state.leader) <= 0) return;
   if (state.term !== null && compareBallots(ballot, state.term.ballot) <= 0) return;

@@ -7,6 +7,7 @@
  * at a higher ballot, or it would not lead; a vote at another ballot says nothing, and it has to ask.
  */
 import { assert } from '../../../protocol/assert.ts';
+import { admit } from '../../../service/admissions.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { applyOperation } from '../../../service/database.ts';
@@ -16,6 +17,7 @@ import { ask, behind } from './catchup.ts';
 import { onChangeApplied } from './changes.ts';
 import { textOf } from '../../../service/command.ts';
 import { onMembersChanged, overtake } from './election.ts';
+import { legacy } from './legacy.ts';
 import { isAcceptor, nodesOf } from './members.ts';
 import type { Learned, SlotItem } from './messages.ts';
 import { answerPending } from './queue.ts';
@@ -73,6 +75,7 @@ function apply(state: ServerState, slot: number, out: Out): void {
     const result = applyOperation(state.database, client, session, sequence, operation);
     answerPending(state, client, session, sequence, result, out);
   } else if (command.type === 'members') {
+    if (!legacy(state)?.forgetsAdmissions) admit(state.database, command.members);
     const from = slot + state.config.window;
     state.configs.push({ from, members: command.members });
     out.push({ type: 'members', slot: from, members: nodesOf(command.members) });

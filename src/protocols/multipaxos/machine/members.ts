@@ -7,6 +7,7 @@
 import type { NodeId, Standing } from '../../../protocol/protocol.ts';
 import { isQuorum } from '../../../protocol/quorum.ts';
 import type { Phase } from '../../../protocol/quorum.ts';
+import { wasAdmitted } from '../../../service/admissions.ts';
 import type { Member } from '../../../service/command.ts';
 import type { MemberConfig } from './messages.ts';
 import type { ServerState } from './state.ts';
@@ -81,6 +82,6 @@ export function mayVote(state: ServerState, slot: number): boolean {
 export function standingOf(state: ServerState): Standing {
   if (mayLead(state)) return 'member';
   if (isAcceptor(state)) return state.founders.includes(state.node) ? 'rebuilding' : 'joining';
-  if (state.wasMember) return 'removed';
+  if (state.wasMember || wasAdmitted(state.database, state)) return 'removed';
   return state.founders.includes(state.node) ? 'rebuilding' : 'joining';
 }

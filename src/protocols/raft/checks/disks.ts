@@ -6,6 +6,7 @@ import { nameOf, type NodeId, type Saved } from '../../../protocol/protocol.ts';
 import { NO_EVENT, firstOf, violationOf } from '../../../protocol/violation.ts';
 import { checkSnapshot } from '../../../service/client-checks.ts';
 import type { LogCommand } from '../../../service/command.ts';
+import { legacy } from '../machine/legacy.ts';
 import type { Appended, Entry } from '../machine/messages.ts';
 import { commitVotes } from './commits.ts';
 import { voteText } from './elections.ts';
@@ -77,7 +78,7 @@ function lostEntry(
 /** A save: of the term, of entries, of a snapshot; or of their end. */
 export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   const server = serverOf(facts, node);
-  const lastBefore = server.last;
+  let affectsVotes = server.last > 0;
   let violation: Violation | null = null;
   const fresh: number[] = [];
   const gone: number[] = [];
@@ -88,15 +89,19 @@ export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: rea
     } else if (fact.type === 'term') {
       violation ??= checkTerm(server, node, fact.term, voteText(fact.vote), seq);
       [server.term, server.vote, server.termSeq] = [fact.term, voteText(fact.vote), seq];
-    } else if (fact.type === 'born') server.epoch = fact.epoch;
-    else if (fact.type === 'snapshot') {
-      const { upTo } = fact.snapshot;
+    } else if (fact.type === 'born') {
+      server.epoch = fact.epoch;
+      affectsVotes ||= !legacy(facts)?.ignoresNewDisks;
+    } else if (fact.type === 'snapshot') {
+      const { upTo, term } = fact.snapshot;
+      releaseOnConflict(facts, server, upTo, term);
       server.edge = Math.max(server.edge, upTo);
       violation ??= checkSnapshot(facts, seq, node, fact.snapshot);
     } else {
       const { entry } = fact;
       const own = { term: entry.term, text, seq };
       violation ??= checkOverwrite(server, node, index, own);
+      releaseOnConflict(facts, server, index, entry.term);
       setPaged(server.log, index, own);
       server.last = Math.max(server.last, index);
       fresh.push(index);
@@ -114,7 +119,19 @@ export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: rea
   if (gone.length > 0)
     while (server.last > server.edge && getPaged(server.log, server.last) === undefined) server.last--;
   server.last = Math.max(server.last, server.edge);
-  return firstOf(violation, lastBefore > 0 || fresh.length > 0 ? commitVotes(facts, seq, node, records) : null);
+  return firstOf(violation, affectsVotes || fresh.length > 0 ? commitVotes(facts, seq, node, records) : null);
+}
+
+/**
+ * An entry or a snapshot with another term at `index` replaces the log from there on (figure 2, step 3; figure 13,
+ * step 7), so the server need not keep the entries that it acknowledged there.
+ */
+function releaseOnConflict(facts: RaftFacts, server: ServerFacts, index: number, term: number): void {
+  const { log, acknowledged } = server;
+  if (index > acknowledged.upTo || legacy(facts)?.expectsReplacedEntries) return;
+  const before = getPaged(log, index);
+  if (before !== undefined && before.term !== term)
+    server.acknowledged = { ...acknowledged, upTo: index - 1, entry: getPaged(log, index - 1)?.term ?? 0 };
 }
 
 function checkTerm(

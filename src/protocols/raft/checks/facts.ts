@@ -63,6 +63,8 @@ export interface CommittedFact {
 }
 
 export interface RaftFacts extends ClientFacts {
+  /** Of the run. */
+  readonly engine: number;
   readonly servers: Map<NodeId, ServerFacts>;
   /** By index. */
   readonly entries: Paged<readonly KnownEntry[]>;
@@ -81,15 +83,16 @@ export interface RaftFacts extends ClientFacts {
 }
 
 /** No facts yet. @param nodes the founding servers */
-export function noFacts(nodes: readonly NodeId[]): RaftFacts {
+export function noFacts(nodes: readonly NodeId[], _config: unknown, engine: number): RaftFacts {
   const service = noClientFacts();
   return {
+    engine,
     servers: new Map(),
     entries: createPaged(),
     committed: createPaged(),
     early: createPaged(),
     settled: createBounded(),
-    votes: createLogVotes(nodes),
+    votes: createLogVotes(nodes, engine),
     leaders: createBounded(),
     given: createBounded(),
     ...service,
@@ -100,6 +103,7 @@ export function noFacts(nodes: readonly NodeId[]): RaftFacts {
 export function forkFacts(facts: RaftFacts): RaftFacts {
   const service = forkClientFacts(facts);
   return {
+    engine: facts.engine,
     servers: new Map([...facts.servers].map(([node, server]) => [node, { ...server, log: forkPaged(server.log) }])),
     entries: forkPaged(facts.entries),
     committed: forkPaged(facts.committed),

@@ -8,13 +8,17 @@
  * forgotten its vote: it asks to join as the new server that it is, and its old self is taken out first.
  */
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
+import { wasAdmitted } from '../../../service/admissions.ts';
 import { later, tell } from '../../../service/askers.ts';
+import { keepsUp } from '../../../service/catch-up.ts';
 import { textOf, type Member } from '../../../service/command.ts';
 import type { Change, Join } from '../../../service/member-messages.ts';
 import { HOPS_MAX } from './answers.ts';
+import { legacy } from './legacy.ts';
 import { appendOwn } from './log.ts';
-import { everybody, hasMember, latestConfig, nodesOf, standingOf } from './members.ts';
+import { everybody, hasMember, latestConfig, nodesOf } from './members.ts';
 import type { Config } from './messages.ts';
+import { needsElectionTimer } from './patience.ts';
 import { hasProgress, newProgress, teach } from './progress.ts';
 import { note, send, type Out, type Reign, type ServerState, type WantedChange } from './state.ts';
 import { stepDown } from './terms.ts';
@@ -70,8 +74,12 @@ export function onJoin(state: ServerState, message: Join, out: Out): void {
   const { node, epoch } = message;
   const { members } = latestConfig(state);
   if (members.some((member) => member.node === node && member.epoch >= epoch)) return;
+  // The server was removed, and learns that from the log.
+  if (wasAdmitted(state.database, message)) return remind(state, node, epoch);
   if (!hasProgress(reign, message)) teach(state, reign, message);
   if (reign.change !== null || !hasCaughtUp(state, reign, message)) return;
+  // A new leader may not have applied the server's admission yet.
+  if (state.commit < reign.first && !legacy(state)?.forgetsAdmissions) return;
   // Its old self will never answer again. It asks once more when that is gone.
   const others = members.filter((member) => member.node !== node);
   const isOld = others.length < members.length;
@@ -80,11 +88,13 @@ export function onJoin(state: ServerState, message: Join, out: Out): void {
   if (wanted.length > 0) begin(state, reign, { members: wanted, asker: null, patience: PATIENCE }, out);
 }
 
-/** Whether a server that is to join has all that was committed when it was last heard of. */
-function hasCaughtUp({ commit, node, epoch }: ServerState, { followers }: Reign, member: Member): boolean {
+/** Whether a server that is to join has every committed entry, or lags by less than an election timeout. */
+function hasCaughtUp(state: ServerState, { followers }: Reign, member: Member): boolean {
+  const { commit, node, epoch, config } = state;
   if (member.node === node) return member.epoch === epoch;
   const progress = followers.get(member.node);
-  return progress !== undefined && progress.epoch === member.epoch && progress.match >= commit;
+  if (progress?.epoch !== member.epoch) return false;
+  return progress.match >= commit || (legacy(state)?.keepsUp ?? keepsUp(progress.catchUp, config.electionMin));
 }
 
 /** Takes the next step of a change, if there is one and its time has come. */
@@ -146,7 +156,7 @@ export function onConfigCommitted(state: ServerState, config: Config, out: Out):
   const { reign, term } = state;
   if (config.old !== null || hasMember(config, state.node, state.epoch)) return;
   if (reign === null) {
-    out.push({ type: 'cancelTimer', name: ELECTION });
+    if (!needsElectionTimer(state)) out.push({ type: 'cancelTimer', name: ELECTION });
     return;
   }
   if (reign.change !== null && isSame(config.members, reign.change.members)) endChange(state, reign, config, out);
@@ -207,12 +217,13 @@ export function remind(state: ServerState, node: NodeId, epoch: number): void {
   reign.followers.set(node, newProgress(epoch, last - 1));
 }
 
-/** Asks every server to be made a member; again and again until it is one. */
+/** Asks to be made a member until that is committed: an uncommitted entry can still be overwritten. */
 export function onJoinTimer(state: ServerState, out: Out): void {
-  const standing = standingOf(state);
-  if (standing !== 'joining' && standing !== 'rebuilding') return;
+  if (!(legacy(state)?.asksToJoin(state) ?? !state.wasMember)) return;
   out.push({ type: 'setTimer', name: JOIN, after: state.config.retryAfter });
-  const { node, epoch, leader } = state;
+  const { node, epoch } = state;
+  // A silent leader may be gone, and its successor does not know this server.
+  const leader = (legacy(state)?.hearsLeader ?? state.hears) ? state.leader : null;
   const known = new Set([...state.peers, ...nodesOf(everybody(latestConfig(state)))]);
   const others = [...known].filter((peer) => peer !== node).sort((a, b) => a - b);
   for (const peer of leader === null ? others : [leader]) send(peer, { type: 'join', node, epoch, hops: 0 }, out);

@@ -4,11 +4,13 @@
  */
 import type { Rank } from '../../../protocol/rank.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
+import { admit } from '../../../service/admissions.ts';
 import { textOf } from '../../../service/command.ts';
 import { applyOperation } from '../../../service/database.ts';
 import { sessionKey } from '../../../service/sessions.ts';
 import { answer } from './answers.ts';
 import { onConfigCommitted } from './changes.ts';
+import { legacy } from './legacy.ts';
 import { entryAt } from './log.ts';
 import { everybody, nodesOf } from './members.ts';
 import { takeSnapshot } from './snapshots.ts';
@@ -42,6 +44,7 @@ function apply(state: ServerState, index: number, out: Out): void {
     state.pending.delete(key);
     answer(client, session, sequence, result, out);
   } else if (command.type === 'members') {
+    if (!legacy(state)?.forgetsAdmissions) admit(state.database, command.members);
     const at = state.configs.findIndex((config) => config.index === index);
     // Those before it decide nothing any more.
     state.configs = state.configs.slice(at);

@@ -8,13 +8,14 @@ import { appendOwn, save, termAt } from './log.ts';
 import { everybody, isMajority, latestConfig, mayCampaign } from './members.ts';
 import type { PreVote, PreVoted, RequestVote, Voted } from './messages.ts';
 import { NO_OP } from '../../../service/command.ts';
-import { onContactOver, rearmElection } from './patience.ts';
+import { isBoundByLease, onContactOver, rearmElection } from './patience.ts';
 import { newProgress } from './progress.ts';
 import { send, type Out, type ServerState } from './state.ts';
 import { ELECTION, HEARTBEAT, RETRY } from './timers.ts';
 
 export function onElectionTimer(state: ServerState, out: Out): void {
   if (state.mode === 'leader' || !mayCampaign(state)) return;
+  if (isBoundByLease(state)) return rearmElection(state, out);
   // Whoever looks for votes has no leader, and may not refuse others for the sake of one.
   state.leader = null;
   onContactOver(state);

@@ -4,6 +4,7 @@
  */
 import type { NodeId, Saved } from '../../../protocol/protocol.ts';
 import { commitTo } from './commit.ts';
+import { legacy } from './legacy.ts';
 import { append, cut, save, termAt } from './log.ts';
 import type { Append, Heartbeat } from './messages.ts';
 import { send, type Out, type ServerState } from './state.ts';
@@ -59,5 +60,8 @@ export function onHeartbeat(
   save(state, out);
   send(from, { type: 'alive', term, epoch: state.epoch, round }, out);
   // A disk that lied can have lost some of them.
-  commitTo(state, Math.min(commit, state.last), { round: term, node: from }, [], out);
+  const upTo = Math.min(commit, state.last);
+  // The leader may know this server by a disk that was erased since. An entry of its term proves that the logs match.
+  if (legacy(state)?.matchesLeader ?? (state.epoch === 1 || termAt(state, upTo) === term))
+    commitTo(state, upTo, { round: term, node: from }, [], out);
 }

@@ -3,9 +3,11 @@
  * rules for leaders.) One message to each follower is under way at a time, with all that has come since the last.
  */
 import type { NodeId } from '../../../protocol/protocol.ts';
+import { afterAck, afterHeartbeat } from '../../../service/catch-up.ts';
 import { finishChange, goOnWithChange, letGo, loseTouch } from './changes.ts';
 import { commitTo } from './commit.ts';
 import { countVotes } from './election.ts';
+import { legacy } from './legacy.ts';
 import { entryAt, save, termAt } from './log.ts';
 import { configAt, everybody, isMajority, latestConfig } from './members.ts';
 import { ENTRIES_MAX, type Appended, type Entry, type Mismatch } from './messages.ts';
@@ -57,6 +59,7 @@ function sendEntries(state: ServerState, to: NodeId, progress: Progress, out: Ou
   if (prevTerm === null && snapshot !== null) {
     const { upTo: index, term: entryTerm, config, database } = snapshot;
     progress.sent = index;
+    progress.sentUpTo = index;
     send(to, { type: 'install-snapshot', term, index, entryTerm, config, database: JSON.stringify(database) }, out);
     return;
   }
@@ -64,6 +67,7 @@ function sendEntries(state: ServerState, to: NodeId, progress: Progress, out: Ou
   for (let index = progress.next; index <= state.last && entries.length < ENTRIES_MAX; index++)
     entries.push(entryAt(state, index)!);
   progress.sent = prevIndex;
+  progress.sentUpTo = prevIndex + entries.length;
   send(to, { type: 'append-entries', term, prevIndex, prevTerm: prevTerm ?? 0, entries, commit }, out);
 }
 
@@ -72,7 +76,9 @@ export function onAppended(state: ServerState, from: NodeId, { epoch, upTo }: Ap
   if (progress === null) return;
   progress.match = Math.max(progress.match, upTo);
   progress.next = Math.max(progress.next, progress.match + 1);
-  progress.waits = false;
+  progress.catchUp = afterAck(progress.catchUp, progress.match, state.last);
+  // A duplicate or late acknowledgement must not put a second message in flight: each would keep its own stream going.
+  if (legacy(state)?.answersLatestAppend ?? upTo >= progress.sentUpTo) progress.waits = false;
 }
 
 /** The follower has something else, or nothing, before what was sent: goes back. */
@@ -114,7 +120,10 @@ function commit(state: ServerState, { followers }: Reign, out: Out): void {
 export function onHeartbeatTimer(state: ServerState, out: Out): void {
   const { reign } = state;
   if (reign === null) return;
-  for (const progress of reign.followers.values()) progress.quiet++;
+  for (const progress of reign.followers.values()) {
+    progress.quiet++;
+    progress.catchUp = afterHeartbeat(progress.catchUp, state.config.heartbeat);
+  }
   if (state.config.checkQuorum && !hasQuorum(state, reign)) {
     note('stepped down: no majority answered within the election timeout', out);
     stepDown(state, out);

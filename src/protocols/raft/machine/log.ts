@@ -2,9 +2,10 @@
 import { assert } from '../../../protocol/assert.ts';
 import { deletePaged, getPaged, setPaged } from '../../../protocol/paged.ts';
 import type { Saved } from '../../../protocol/protocol.ts';
+import { wasAdmitted } from '../../../service/admissions.ts';
 import type { LogCommand } from '../../../service/command.ts';
+import { legacy } from './legacy.ts';
 import type { Entry } from './messages.ts';
-import { hasMember, latestConfig } from './members.ts';
 import { bornRecord, entryRecord, termRecord } from './records.ts';
 import type { Out, ServerState } from './state.ts';
 
@@ -61,7 +62,7 @@ export function save(state: ServerState, out: Out, others: readonly Saved[] = []
   state.unsaved = false;
   for (let at = state.saved + 1; at <= state.last; at++)
     records.push(entryRecord(at, getPaged(state.log, at)!, state.term));
-  if (state.saved < state.last && !state.wasMember && hasMember(latestConfig(state), state.node, state.epoch)) {
+  if (!state.wasMember && (legacy(state)?.hasJoined(state) ?? wasAdmitted(state.database, state))) {
     state.wasMember = true;
     records.push(bornRecord(state.epoch, true));
   }

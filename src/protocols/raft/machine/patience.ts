@@ -3,7 +3,9 @@
  * (thesis, sections 4.2.3 and 6.4.1).
  */
 import { nextInteger } from '../../../protocol/random.ts';
+import { legacy } from './legacy.ts';
 import { mayCampaign } from './members.ts';
+import type { RequestVote } from './messages.ts';
 import type { Out, ServerState } from './state.ts';
 import { CONTACT, ELECTION } from './timers.ts';
 
@@ -25,6 +27,8 @@ export function hearLeader(state: ServerState, lease: number, out: Out): void {
   const { checkQuorum, preVote, electionMin } = state.config;
   rearmElection(state, out);
   if (!checkQuorum && !preVote && lease === 0) return;
+  // Contact without a lease neither ends nor extends a running one.
+  if (lease === 0 && isBoundByLease(state)) return;
   state.hears = true;
   state.leased = lease > 0;
   out.push({ type: 'setTimer', name: CONTACT, after: Math.max(lease, electionMin) });
@@ -38,4 +42,20 @@ export function onContactOver(state: ServerState): void {
 /** Whether it ignores candidates, for the sake of the leader that it hears or is. */
 export function isLoyal({ config, hears, leased, mode }: ServerState): boolean {
   return (hears && (config.checkQuorum || leased)) || (mode === 'leader' && config.checkQuorum);
+}
+
+/** Whether a lease that this server granted is running. Until it ends, the server votes for nobody, itself included. */
+export function isBoundByLease(state: ServerState): boolean {
+  return legacy(state)?.isBoundByLease ?? state.leased;
+}
+
+/** Whether a candidate is refused for the leader's sake. A lease holds even if the server has entered the term. */
+export function staysWithLeader(state: ServerState, { term, transfer }: RequestVote): boolean {
+  if (transfer || term < state.term) return false;
+  return isBoundByLease(state) || (term > state.term && isLoyal(state));
+}
+
+/** Whether the election timer must run after the configuration has changed: the leader may fail at any moment. */
+export function needsElectionTimer(state: ServerState): boolean {
+  return legacy(state)?.needsElectionTimer ?? mayCampaign(state);
 }

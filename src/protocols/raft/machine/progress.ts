@@ -1,5 +1,6 @@
 /** What a leader knows of the others, each with the disk that it has. */
 import type { NodeId } from '../../../protocol/protocol.ts';
+import { firstRound } from '../../../service/catch-up.ts';
 import type { Member } from '../../../service/command.ts';
 import type { Progress, Reign, ServerState } from './state.ts';
 
@@ -12,6 +13,8 @@ export function newProgress(epoch: number, last: number): Progress {
     waits: false,
     recent: false,
     sent: 0,
+    sentUpTo: 0,
+    catchUp: firstRound(last + 1),
     round: 0,
     silent: 0,
     quiet: 0,

@@ -13,6 +13,7 @@ import type { NodeId } from '../../../protocol/protocol.ts';
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import { readKey } from '../../../service/database.ts';
 import { answer } from './answers.ts';
+import { legacy } from './legacy.ts';
 import { isMajority, latestConfig } from './members.ts';
 import type { Alive } from './messages.ts';
 import { progressOf } from './progress.ts';
@@ -63,17 +64,18 @@ export function onAlive(state: ServerState, from: NodeId, { epoch, round }: Aliv
 /** An answer to a later round is one to all before it. */
 function confirm(state: ServerState, reign: Reign): void {
   const { followers, round } = reign;
-  const config = latestConfig(state);
   const answered = new Set([round, ...[...followers.values()].map((progress) => progress.round)]);
   for (const candidate of answered) {
-    if (candidate <= reign.confirmed) continue;
-    const isThere = isMajority(config, ({ node, epoch }) => {
-      if (node === state.node) return epoch === state.epoch;
-      const progress = followers.get(node);
-      return progress !== undefined && progress.epoch === epoch && progress.round >= candidate;
-    });
-    if (isThere) reign.confirmed = candidate;
+    if (candidate > reign.confirmed && isAnswered(state, reign, candidate)) reign.confirmed = candidate;
   }
+}
+
+/** Whether a majority has answered this round of heartbeats, or a later one. */
+function isAnswered(state: ServerState, reign: Reign, round: number): boolean {
+  return isMajority(latestConfig(state), ({ node, epoch }) => {
+    const known = node === state.node ? { epoch: state.epoch, round: reign.round } : reign.followers.get(node);
+    return known?.epoch === epoch && known.round >= round;
+  });
 }
 
 /** Answers the reads that came before the last confirmed round; for those that came later, another round begins. */
@@ -87,9 +89,10 @@ export function serveReads(state: ServerState, reign: Reign, out: Out): void {
   }
 }
 
-/** Whether a round that was confirmed is a lease that goes on. */
-function hasLease({ config }: ServerState, { confirmed, leaseOver, offered }: Reign): boolean {
-  return config.reads === 'lease' && confirmed > leaseOver && !offered;
+/** Whether a majority of the current members has answered a round whose lease is still running. */
+function hasLease(state: ServerState, reign: Reign): boolean {
+  if (state.config.reads !== 'lease' || reign.offered) return false;
+  return legacy(state)?.holdsLease(reign) ?? isAnswered(state, reign, reign.leaseOver + 1);
 }
 
 /** The lease of a round is over, and so are those of the rounds before. */

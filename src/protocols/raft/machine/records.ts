@@ -110,3 +110,8 @@ function readConfig(key: string, json: Json | undefined): Config {
 export function indexOf({ key }: Saved): number {
   return key.startsWith(LOG) ? Number(key.slice(LOG.length)) || 0 : 0;
 }
+
+/** The incarnation in which the disk was new, if this record says so; otherwise 0. */
+export function diskIn({ key, value }: Saved): number {
+  return key === BORN && value !== null ? (value as { readonly epoch: number }).epoch : 0;
+}

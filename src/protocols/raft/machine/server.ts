@@ -7,10 +7,11 @@ import type { RaftConfig, RaftRequest } from './config.ts';
 import { onElectionTimer, onPreVote, onPreVoted, onRequestVote, onVote } from './election.ts';
 import { onAppend, onHeartbeat } from './follower.ts';
 import { onAppended, onHeartbeatTimer, onMismatch, onRetryTimer, settle } from './leader.ts';
+import { legacy } from './legacy.ts';
 import { append, save } from './log.ts';
 import { everybody, mayCampaign, nodesOf } from './members.ts';
 import type { RaftMessage } from './messages.ts';
-import { firstElection, isLoyal, onContactOver, rearmElection } from './patience.ts';
+import { firstElection, needsElectionTimer, onContactOver, rearmElection, staysWithLeader } from './patience.ts';
 import { onAlive, onLeaseOver } from './reads.ts';
 import { bornRecord, entryRecord, indexOf, readRecord } from './records.ts';
 import { onClientRequest } from './requests.ts';
@@ -56,7 +57,7 @@ function onMessage(state: ServerState, from: NodeId, message: RaftMessage, out: 
       return onPreVote(state, from, message, out);
     case 'request-vote':
       remind(state, from, message.epoch);
-      if (!message.transfer && message.term > state.term && isLoyal(state)) {
+      if (staysWithLeader(state, message)) {
         // Not even its term counts: else a server that comes back could end the reign of a leader that all hear.
         send(from, { type: 'refuse', term: state.term, why: 'leader' }, out);
         return;
@@ -64,7 +65,9 @@ function onMessage(state: ServerState, from: NodeId, message: RaftMessage, out: 
   }
   const term = message.type === 'pre-voted' ? message.own : message.term;
   if (term > state.term) enterTerm(state, term, out);
+  const couldCampaign = mayCampaign(state);
   onServerMessage(state, from, message, out);
+  if (!couldCampaign && needsElectionTimer(state)) rearmElection(state, out);
 }
 
 type ServerMessage = Exclude<
@@ -202,8 +205,8 @@ function onStart(state: ServerState, stored: readonly Saved[], out: Out): void {
     state.leased = true;
     out.push({ type: 'setTimer', name: CONTACT, after: state.config.electionMin });
   }
-  if (!mayCampaign(state)) onJoinTimer(state, out);
-  else if (isNew) firstElection(state, out);
+  if (legacy(state)?.startsJoinTimer(state) ?? !state.wasMember) onJoinTimer(state, out);
+  if (isNew && mayCampaign(state)) firstElection(state, out);
   else rearmElection(state, out);
 }
 

@@ -6,6 +6,7 @@ import type { Effect, Json, NodeId, NodeSetup } from '../../../protocol/protocol
 import { createPaged, forkPaged, type Paged } from '../../../protocol/paged.ts';
 import { createRandom, type Random } from '../../../protocol/random.ts';
 import type { Asker } from '../../../service/askers.ts';
+import type { CatchUp } from '../../../service/catch-up.ts';
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import type { Member } from '../../../service/command.ts';
 import { createDatabase, forkDatabase, type Database } from '../../../service/database.ts';
@@ -25,6 +26,9 @@ export interface Progress {
   waits: boolean;
   recent: boolean;
   sent: number;
+  /** The last index that this message covers. */
+  sentUpTo: number;
+  catchUp: CatchUp;
   /** The last heartbeat that it has answered. */
   round: number;
   /** How often the retry timer has fired without a word of it, and how often the heartbeat timer. */
@@ -93,7 +97,7 @@ export interface ServerState {
   readonly incarnation: number;
   config: RaftConfig;
   readonly random: Random;
-  /** The incarnation in which its disk was new, and whether it was a member since. Durable. */
+  /** The incarnation in which its disk was new, and whether a committed configuration has named it since. Durable. */
   epoch: number;
   wasMember: boolean;
 

@@ -4,6 +4,7 @@ import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { replyWith, type Outcome } from '../../../protocol/reply.ts';
 import { tell } from '../../../service/askers.ts';
 import { passOn } from './answers.ts';
+import { legacy } from './legacy.ts';
 import { hearLeader, rearmElection } from './patience.ts';
 import { note, type Out, type Reign, type ServerState } from './state.ts';
 import { HEARTBEAT, RETRY, TRANSFER } from './timers.ts';
@@ -41,8 +42,8 @@ export function stepDown(state: ServerState, out: Out): void {
 }
 
 /**
- * There is a leader in this term.
- * @param lease of its heartbeat: with it, and when it is heard of first, the election timer begins anew
+ * Accepts the sender as the leader of this term, and resets the election timer. (Figure 2: rules for followers.)
+ * @param lease requested by a heartbeat, µs; `null` for other messages
  */
 export function follow(state: ServerState, leader: NodeId, out: Out, lease: number | null = null): void {
   const isNew = state.leader !== leader;
@@ -50,7 +51,7 @@ export function follow(state: ServerState, leader: NodeId, out: Out, lease: numb
     stepDown(state, out);
     state.leader = leader;
   }
-  if (isNew || lease !== null) hearLeader(state, lease ?? 0, out);
+  if (!legacy(state)?.ignoresContact(isNew, lease)) hearLeader(state, lease ?? 0, out);
 }
 
 /** The leader that was asked leads no more. */

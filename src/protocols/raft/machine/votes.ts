@@ -1,9 +1,9 @@
 /** Which saved records commit something: entries that a server took from the leader who made them. */
 import type { Json, Saved, StoredVote, VoteReader } from '../../../protocol/protocol.ts';
-import { textOf, type LogCommand } from '../../../service/command.ts';
+import { textOf, type LogCommand, type Member } from '../../../service/command.ts';
 import { readCommand, readMembers } from '../../../service/command-json.ts';
 import type { RaftConfig } from './config.ts';
-import { indexOf } from './records.ts';
+import { diskIn, indexOf } from './records.ts';
 
 export const votes: VoteReader<RaftConfig> = {
   slotOf: indexOf,
@@ -11,7 +11,7 @@ export const votes: VoteReader<RaftConfig> = {
   valueOf,
   voters: (_, nodes) => nodes,
   quorums: () => ({ type: 'majority' }),
-  log: { votersFrom },
+  log: { diskOf: diskIn, votersFrom },
 };
 
 /**
@@ -35,10 +35,8 @@ function valueOf(command: Json): string {
   );
 }
 
-function votersFrom(command: Json): readonly (readonly number[])[] | null {
+function votersFrom(command: Json): readonly (readonly Member[])[] | null {
   if (command === null || 'operation' in (command as object)) return null;
   const { members = command, old } = command as { readonly members?: Json; readonly old?: Json };
-  return [members, ...(old === undefined ? [] : [old])].map((group) =>
-    readMembers('log', group).map(({ node }) => node),
-  );
+  return [members, ...(old === undefined ? [] : [old])].map((group) => readMembers('log', group));
 }

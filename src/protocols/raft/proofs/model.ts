@@ -57,6 +57,7 @@ export const words: Vocabulary = {
     'pending',
     'changes',
     'recent',
+    'catchUp',
     'confirmed',
     'leaseOver',
     'reads',

@@ -8,7 +8,7 @@ about: >
 protocol: raft
 nodes: 3
 clients: 1
-seed: 102
+seed: 5
 network:
   latency: { distribution: constant, min: 500 ms }
 config:

@@ -6,6 +6,7 @@ import { nameOf, type NodeId, type Saved } from '../../../protocol/protocol.ts';
 import { firstOf, violationOf } from '../../../protocol/violation.ts';
 import { checkSnapshot } from '../../../service/client-checks.ts';
 import { sortOf } from '../../../service/command.ts';
+import { legacy } from '../machine/legacy.ts';
 import type { Ack, Zxid } from '../machine/messages.ts';
 import type { StoredFact } from '../machine/records.ts';
 import { compare, zxidText } from '../machine/zxid.ts';
@@ -120,9 +121,16 @@ export function onSave(facts: ZabFacts, seq: number, node: NodeId, records: read
   server.last = Math.max(server.edge, server.last);
   while (getPaged(server.log, server.last + 1) !== undefined) server.last++;
   const { acknowledged } = server;
-  if (takesOver && acknowledged.upTo > server.last) server.acknowledged = { ...acknowledged, upTo: 0, entry: null };
+  if (takesOver && isReplaced(facts, server)) server.acknowledged = { ...acknowledged, upTo: 0, entry: null };
   for (const { fact } of read) if (fact?.type === 'current') violation ??= onCurrent(facts, server, node, fact, seq);
   return firstOf(violation, commitVotes(facts, seq, node, records));
+}
+
+/** Whether the last acknowledged transaction is gone from the history, or another stands in its place. */
+function isReplaced(facts: ZabFacts, { log, last, acknowledged: { upTo, entry } }: ServerFacts): boolean {
+  if (upTo > last) return true;
+  const found = getPaged(log, upTo);
+  return entry !== null && found !== undefined && !isSameZxid(found, entry) && !legacy(facts)?.expectsReplacedEntries;
 }
 
 /**

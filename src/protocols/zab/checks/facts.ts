@@ -68,6 +68,8 @@ interface EpochFact {
 }
 
 export interface ZabFacts extends ClientFacts {
+  /** Of the run. */
+  readonly engine: number;
   readonly servers: Map<NodeId, ServerFacts>;
   /** By index. */
   readonly entries: Paged<readonly KnownEntry[]>;
@@ -79,13 +81,14 @@ export interface ZabFacts extends ClientFacts {
 }
 
 /** No facts yet. @param nodes the servers */
-export function noFacts(nodes: readonly NodeId[]): ZabFacts {
+export function noFacts(nodes: readonly NodeId[], _config: unknown, engine: number): ZabFacts {
   const service = noClientFacts();
   return {
+    engine,
     servers: new Map(),
     entries: createPaged(),
     committed: createPaged(),
-    votes: createLogVotes(nodes),
+    votes: createLogVotes(nodes, engine),
     epochs: createBounded(),
     ...service,
     reference: { applied: 0, appliedSeq: NO_EVENT, ...service.reference },
@@ -95,6 +98,7 @@ export function noFacts(nodes: readonly NodeId[]): ZabFacts {
 export function forkFacts(facts: ZabFacts): ZabFacts {
   const service = forkClientFacts(facts);
   return {
+    engine: facts.engine,
     servers: new Map([...facts.servers].map(([node, server]) => [node, { ...server, log: forkPaged(server.log) }])),
     entries: forkPaged(facts.entries),
     committed: forkPaged(facts.committed),

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../protocol/protocol.ts';
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import type { OperationResult } from '../../../service/operation.ts';
+import { legacy } from './legacy.ts';
 import { send, type Out, type ServerState } from './state.ts';
 
 /** So often anything is passed on to the leader at most; then whoever asks is to ask somebody else. */
@@ -17,10 +18,19 @@ export function passOn(state: ServerState, request: ClientRequest, out: Out): vo
   else send(leader, { ...request, hops: request.hops + 1 }, out);
 }
 
-export function answer(client: NodeId, session: number, sequence: number, result: OperationResult, out: Out): void {
-  send(client, { type: 'response', session, sequence, result }, out);
+/** Sends a result, with the index of the state that the client has now seen. */
+export function answer(
+  state: ServerState,
+  client: NodeId,
+  session: number,
+  sequence: number,
+  result: OperationResult,
+  out: Out,
+): void {
+  const response = { type: 'response', session, sequence, result } as const;
+  send(client, legacy(state)?.readsAnywhere ? response : { ...response, applied: state.commit }, out);
 }
 
-function redirect({ client, session, sequence }: ClientRequest, leader: NodeId, why: string, out: Out): void {
+export function redirect({ client, session, sequence }: ClientRequest, leader: NodeId, why: string, out: Out): void {
   send(client, { type: 'redirect', session, sequence, leader, why }, out);
 }

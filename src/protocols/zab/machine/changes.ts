@@ -7,11 +7,14 @@
  * the other.
  */
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
+import { wasAdmitted } from '../../../service/admissions.ts';
 import { later, tell } from '../../../service/askers.ts';
+import { keepsUp } from '../../../service/catch-up.ts';
 import { textOf, type Member } from '../../../service/command.ts';
 import type { Change } from '../../../service/member-messages.ts';
 import { HOPS_MAX } from './answers.ts';
 import { appendOwn } from './history.ts';
+import { legacy } from './legacy.ts';
 import { followerOf, isHere, isMajority, latestConfig, nodesOf } from './members.ts';
 import { note, send, type Out, type Reign, type ServerState } from './state.ts';
 
@@ -74,7 +77,9 @@ export function goOnWithChange(state: ServerState, reign: Reign, out: Out): bool
 function joinerOf(state: ServerState, reign: Reign, members: readonly Member[]): readonly Member[] | null {
   for (const [node, { joins, disk }] of reign.followers) {
     const joiner = { node, epoch: disk };
-    if (!joins || members.some((member) => isEqual(member, joiner)) || !hasCaughtUp(state, reign, joiner)) continue;
+    // The request lasts as long as the connection, even after the server has joined and been removed.
+    if (!joins || wasAdmitted(state.database, joiner)) continue;
+    if (members.some((member) => isEqual(member, joiner)) || !hasCaughtUp(state, reign, joiner)) continue;
     const others = members.filter((member) => member.node !== node);
     if (others.length === 0) continue;
     return others.length < members.length ? others : inOrder([...members, joiner]);
@@ -82,10 +87,14 @@ function joinerOf(state: ServerState, reign: Reign, members: readonly Member[]):
   return null;
 }
 
+/** Whether a server has every committed transaction, or lags by less than the sync limit. */
 function hasCaughtUp(state: ServerState, reign: Reign, member: Member): boolean {
   if (isHere(state, member)) return true;
   const follower = followerOf(reign, member);
-  return follower?.stage === 'synced' && follower.match >= state.commit;
+  if (follower?.stage !== 'synced') return false;
+  return (
+    follower.match >= state.commit || (legacy(state)?.keepsUp ?? keepsUp(follower.catchUp, state.config.syncLimit))
+  );
 }
 
 /** The members are those that were wanted, and whoever asked for that is told. */

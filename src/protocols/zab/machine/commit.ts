@@ -1,11 +1,13 @@
 /** What is committed is delivered to the state machine, in order, at every server. */
 import type { Rank } from '../../../protocol/rank.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
+import { admit } from '../../../service/admissions.ts';
 import { textOf } from '../../../service/command.ts';
 import { applyOperation } from '../../../service/database.ts';
 import { sessionKey } from '../../../service/sessions.ts';
 import { answer } from './answers.ts';
 import { entryAt } from './history.ts';
+import { legacy } from './legacy.ts';
 import { activate } from './members.ts';
 import { takeSnapshot } from './snapshots.ts';
 import type { Out, ServerState } from './state.ts';
@@ -30,12 +32,15 @@ export function commitTo(state: ServerState, upTo: number, by: Rank, quorum: rea
 function deliver(state: ServerState, index: number, out: Out): void {
   const { command } = entryAt(state, index)!;
   state.commit = index;
-  if (command.type === 'members') activate(state, index, out);
+  if (command.type === 'members') {
+    if (!legacy(state)?.forgetsAdmissions) admit(state.database, command.members);
+    activate(state, index, out);
+  }
   if (command.type !== 'operation') return;
   const { client, session, sequence, operation } = command;
   const result = applyOperation(state.database, client, session, sequence, operation);
   const key = sessionKey(client, session);
   if (state.pending.get(key)?.sequence !== sequence) return;
   state.pending.delete(key);
-  answer(client, session, sequence, result, out);
+  answer(state, client, session, sequence, result, out);
 }

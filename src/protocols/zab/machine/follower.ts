@@ -3,7 +3,8 @@ import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { commitTo } from './commit.ts';
 import { look } from './election.ts';
 import { append, cut, placeAt, save } from './history.ts';
-import { isVoter, standingOf } from './members.ts';
+import { legacy } from './legacy.ts';
+import { isVoter } from './members.ts';
 import type { NewEpoch, NewLeader, Propose, ZabMessage } from './messages.ts';
 import { acceptedRecord, currentRecord } from './records.ts';
 import { answerAll, install, tellInstalled } from './snapshots.ts';
@@ -13,12 +14,9 @@ import { arm, PATIENCE } from './timers.ts';
 /** Calls on the server that was elected. */
 export function follow(state: ServerState, out: Out): void {
   const { leader, round, accepted, disk } = state;
-  const standing = standingOf(state);
-  send(
-    leader!,
-    { type: 'follower-info', round, accepted, disk, joins: standing === 'joining' || standing === 'rebuilding' },
-    out,
-  );
+  // An uncommitted change that names this server may be truncated.
+  const joins = legacy(state)?.asksToJoin(state) ?? !state.wasMember;
+  send(leader!, { type: 'follower-info', round, accepted, disk, joins }, out);
 }
 
 /**
@@ -92,6 +90,9 @@ function takeHistory(state: ServerState, from: NodeId, { epoch, base }: NewLeade
 /** Phase 3. */
 function onBroadcast(state: ServerState, from: NodeId, message: ZabMessage, out: Out): void {
   const { current: round, last } = state;
+  // Any message shows that the leader is alive.
+  if (state.phase === 'broadcast' && !legacy(state)?.ignoresContact(message))
+    arm(PATIENCE, state.config.syncLimit, out);
   switch (message.type) {
     case 'propose':
       return onPropose(state, from, message, out);
@@ -102,7 +103,6 @@ function onBroadcast(state: ServerState, from: NodeId, message: ZabMessage, out:
     case 'commit':
       return commitTo(state, Math.min(message.upTo, last), { round, node: from }, [], out);
     case 'ping':
-      if (state.phase === 'broadcast') arm(PATIENCE, state.config.syncLimit, out);
       send(from, { ...message, type: 'pong' }, out);
   }
 }

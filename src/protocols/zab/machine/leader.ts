@@ -6,6 +6,7 @@
 import type { Rank } from '../../../protocol/rank.ts';
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { majorityOf } from '../../../protocol/quorum.ts';
+import { afterAck, afterHeartbeat, firstRound } from '../../../service/catch-up.ts';
 import type { Member } from '../../../service/command.ts';
 import { goOnWithChange, isWanted, loseTouch } from './changes.ts';
 import { commitTo } from './commit.ts';
@@ -46,7 +47,19 @@ export function lead(state: ServerState): void {
 }
 
 function newFollower({ round, accepted, disk, joins }: FollowerInfo): Follower {
-  return { round, accepted, disk, joins, last: null, stage: 'called', match: 0, told: null, answered: 0, quiet: 0 };
+  return {
+    round,
+    accepted,
+    disk,
+    joins,
+    last: null,
+    stage: 'called',
+    match: 0,
+    told: null,
+    catchUp: firstRound(0),
+    answered: 0,
+    quiet: 0,
+  };
 }
 
 /** Phase 1: a server calls this one its leader. */
@@ -165,11 +178,12 @@ function propose(state: ServerState, reign: Reign, out: Out): void {
   reign.proposed = state.last;
 }
 
-export function onAck({ reign }: ServerState, from: NodeId, { epoch, upTo }: Ack): void {
+export function onAck({ reign, last }: ServerState, from: NodeId, { epoch, upTo }: Ack): void {
   const follower = reign?.followers.get(from);
   if (follower === undefined || epoch !== reign!.epoch) return;
   follower.stage = 'synced';
   follower.match = Math.max(follower.match, upTo);
+  follower.catchUp = afterAck(follower.catchUp, follower.match, last);
   follower.quiet = 0;
 }
 
@@ -239,7 +253,10 @@ export function onPong(state: ServerState, from: NodeId, { epoch, round }: Ping)
 export function onPingTimer(state: ServerState, out: Out): void {
   const { reign, config } = state;
   if (reign === null) return;
-  for (const follower of reign.followers.values()) follower.quiet++;
+  for (const follower of reign.followers.values()) {
+    follower.quiet++;
+    follower.catchUp = afterHeartbeat(follower.catchUp, config.heartbeat);
+  }
   if (!hasQuorum(state, reign)) {
     look(state, 'no quorum has answered it for too long', out, PING);
     return;

@@ -8,6 +8,7 @@
  */
 import type { NodeId, Saved, Standing } from '../../../protocol/protocol.ts';
 import { majorityOf } from '../../../protocol/quorum.ts';
+import { wasAdmitted } from '../../../service/admissions.ts';
 import type { Member } from '../../../service/command.ts';
 import type { Config } from './messages.ts';
 import { bornRecord, membersRecord } from './records.ts';
@@ -78,7 +79,9 @@ export function standingOf(state: ServerState): Standing {
 
 /** The record that it has become a member, if it has just found out. */
 export function membership(state: ServerState): readonly Saved[] {
-  if (state.wasMember || !hasMember(activeConfig(state), state.node, state.disk)) return [];
+  const { wasMember, node, disk, database } = state;
+  if (wasMember || !(hasMember(activeConfig(state), node, disk) || wasAdmitted(database, { node, epoch: disk })))
+    return [];
   state.wasMember = true;
   return [bornRecord(state.disk, true)];
 }

@@ -6,9 +6,23 @@
  */
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import { readKey } from '../../../service/database.ts';
-import { answer } from './answers.ts';
+import { answer, redirect } from './answers.ts';
+import { legacy } from './legacy.ts';
 import { followerOf, isHere, isQuorum } from './members.ts';
 import { send, type Out, type Reign, type ServerState } from './state.ts';
+
+/**
+ * A get from the server's own state, as in ZooKeeper. The value can be stale, but never older than a state that the
+ * client has seen. Committed transactions have the same order by index as by zxid.
+ */
+export function readLocally(state: ServerState, request: ClientRequest, out: Out): void {
+  const { phase, commit, leader, node } = state;
+  if (legacy(state)?.readsAnywhere) return respond(state, request, out);
+  if (phase !== 'broadcast') redirect(request, 0, 'this server has no established leader', out);
+  else if (commit < (request.lastSeen ?? 0))
+    redirect(request, leader === node ? 0 : leader!, 'the client has seen a later transaction', out);
+  else respond(state, request, out);
+}
 
 /** A get at the leader: answered with the next round of pings that a quorum answers. */
 export function readAtLeader(state: ServerState, reign: Reign, request: ClientRequest, out: Out): void {
@@ -54,5 +68,5 @@ export function serveReads(state: ServerState, reign: Reign, out: Out): void {
 
 function respond(state: ServerState, { client, session, sequence, operation }: ClientRequest, out: Out): void {
   if (operation.type !== 'get') return;
-  answer(client, session, sequence, { type: 'value', value: readKey(state.database, operation.key) }, out);
+  answer(state, client, session, sequence, { type: 'value', value: readKey(state.database, operation.key) }, out);
 }

@@ -139,3 +139,8 @@ export function historyIn({
   };
   return history.counts ? history : null;
 }
+
+/** The incarnation in which the disk was new, if this record says so; otherwise 0. */
+export function diskIn({ key, value }: Saved): number {
+  return key === BORN && value !== null ? (value as { readonly disk: number }).disk : 0;
+}

@@ -4,24 +4,20 @@
  * it that an operation takes effect once.
  */
 import type { ClientRequest } from '../../../service/client-messages.ts';
-import { readKey, resultOf } from '../../../service/database.ts';
+import { resultOf } from '../../../service/database.ts';
 import { sessionKey } from '../../../service/sessions.ts';
 import { answer, passOn } from './answers.ts';
 import { appendOwn } from './history.ts';
-import { readAtLeader } from './reads.ts';
+import { readAtLeader, readLocally } from './reads.ts';
 import type { Out, ServerState } from './state.ts';
 
 export function onClientRequest(state: ServerState, request: ClientRequest, out: Out): void {
   const { client, session, sequence, operation } = request;
   const reads = request.reads ?? state.config.reads;
-  if (operation.type === 'get' && reads === 'local') {
-    // From its own table, however old: this is what the other ways of reading are there to avoid.
-    answer(client, session, sequence, { type: 'value', value: readKey(state.database, operation.key) }, out);
-    return;
-  }
+  if (operation.type === 'get' && reads === 'local') return readLocally(state, request, out);
   const done = resultOf(state.database, client, session, sequence);
   const { reign, phase } = state;
-  if (done !== null) answer(client, session, sequence, done, out);
+  if (done !== null) answer(state, client, session, sequence, done, out);
   else if (reign === null || phase !== 'broadcast') passOn(state, request, out);
   else if (operation.type === 'get' && reads !== 'log') readAtLeader(state, reign, request, out);
   else {

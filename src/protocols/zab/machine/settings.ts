@@ -42,7 +42,7 @@ export const settings: readonly SettingGroup[] = [
             value: 'local',
             label: 'Local',
             meaning: 'The server that gets the request answers from its own state, as ZooKeeper does.',
-            unsafe: 'The answer can be stale: a server that is cut off does not know what was committed since.',
+            unsafe: 'The answer can be stale: a follower that lags does not know what was committed since.',
           },
         ],
         meaning: 'How servers answer a read, unless the client asks for another way.',

@@ -64,5 +64,5 @@ export function tellInstalled({ upTo, config }: SavedSnapshot, from: number, out
 /** Answers whoever waits here for what has taken effect in the new state machine. */
 export function answerAll(state: ServerState, out: Out): void {
   for (const { client, session, sequence, result } of takeSettled(state.database.sessions, state.pending))
-    answer(client, session, sequence, result, out);
+    answer(state, client, session, sequence, result, out);
 }

@@ -2,6 +2,7 @@
 import type { Effect, Json, NodeId, NodeSetup } from '../../../protocol/protocol.ts';
 import { createPaged, forkPaged, type Paged } from '../../../protocol/paged.ts';
 import { createRandom, type Random } from '../../../protocol/random.ts';
+import type { CatchUp } from '../../../service/catch-up.ts';
 import type { ClientRequest } from '../../../service/client-messages.ts';
 import type { Asker } from '../../../service/askers.ts';
 import type { Member } from '../../../service/command.ts';
@@ -29,6 +30,7 @@ export interface Follower {
    */
   match: number;
   told: number | null;
+  catchUp: CatchUp;
   /** The last ping that it has answered, and how many it was sent since it was last heard. */
   answered: number;
   quiet: number;

@@ -1,9 +1,9 @@
 /** Which saved records commit something: transactions from the leader who proposed them, and whole histories. */
 import type { Json, Saved, StoredVote, VoteReader } from '../../../protocol/protocol.ts';
-import { textOf, type LogCommand } from '../../../service/command.ts';
+import { textOf, type LogCommand, type Member } from '../../../service/command.ts';
 import { readCommand, readMembers } from '../../../service/command-json.ts';
 import type { ZabConfig } from './config.ts';
-import { historyIn, indexOf } from './records.ts';
+import { diskIn, historyIn, indexOf } from './records.ts';
 
 export const votes: VoteReader<ZabConfig> = {
   slotOf: indexOf,
@@ -11,7 +11,7 @@ export const votes: VoteReader<ZabConfig> = {
   valueOf,
   voters: (_, nodes) => nodes,
   quorums: () => ({ type: 'majority' }),
-  log: { votersFrom, votersAfter: (command) => votersFrom(command)?.slice(0, 1) ?? null, historyOf },
+  log: { diskOf: diskIn, votersFrom, votersAfter: (command) => votersFrom(command)?.slice(0, 1) ?? null, historyOf },
 };
 
 /** A transaction of an earlier epoch came with a history, and counts with that alone. */
@@ -39,8 +39,8 @@ function historyOf(record: Saved): ReturnType<NonNullable<NonNullable<VoteReader
 }
 
 /** Until a change of members is committed, those before it decide as well. */
-function votersFrom(command: Json): readonly (readonly number[])[] | null {
+function votersFrom(command: Json): readonly (readonly Member[])[] | null {
   if (command === null || 'operation' in (command as object)) return null;
   const { members, old } = command as { readonly members: Json; readonly old: Json };
-  return [members, old].map((group) => readMembers('log', group).map(({ node }) => node));
+  return [members, old].map((group) => readMembers('log', group));
 }

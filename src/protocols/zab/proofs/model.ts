@@ -41,6 +41,7 @@ export const words: Vocabulary = {
     'answered',
     'confirmed',
     'quiet',
+    'catchUp',
     'reads',
     // Of paged.ts: who may write to a page, and how many records it has.
     'owner',

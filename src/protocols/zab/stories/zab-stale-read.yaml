@@ -2,8 +2,8 @@
 synod: 1
 title: A stale read in ZAB
 about: >
-  n1 is cut off while x changes from red to blue. It looks for a leader, and still answers c2 from its own table: red.
-  With reads through the log or a quorum, c2 would have to wait.
+  The link from the leader to n1 slows down while x changes from red to blue. n1 still follows, and answers c2 from its
+  own table: red. It would refuse c1, which has seen blue. Reads through the log or a quorum are never stale.
 protocol: zab
 nodes: 3
 clients: 2
@@ -15,9 +15,9 @@ config:
   load: { sessions: 0 }
 commands:
   - { at: 5 s, type: request, node: c1, request: { type: operate, operation: put x = red, server: n3 } }
-  - { at: 9 s, type: partition, groups: [[n2, n3, c1], [n1, c2]] }
+  - { at: 9 s, type: link, from: n3, to: n1, settings: { latency: 3 s } }
   - { at: 10 s, type: request, node: c1, request: { type: operate, operation: put x = blue, server: n3 } }
-  - { at: 14 s, type: request, node: c2, request: { type: operate, operation: get x, server: n1 } }
+  - { at: 13 s, type: request, node: c2, request: { type: operate, operation: get x, server: n1 } }
 until: 18 s
 expect:
   - c2 answered red

@@ -1,0 +1,22 @@
+<script setup lang="ts">
+/** Says that a violated check has been corrected since the run was made, if it has. */
+import { computed } from 'vue';
+import { correctionOf } from '../../../src/contract/index.ts';
+import { useRun } from '../../stores/run.ts';
+
+const props = defineProps<{ check: string }>();
+
+const run = useRun();
+const text = computed(() => run.session && correctionOf(run.session.header, props.check));
+</script>
+
+<template>
+  <p v-if="text !== null" class="correction selectable">{{ text }}</p>
+</template>
+
+<style scoped>
+.correction {
+  margin-top: var(--space-2);
+  font-size: var(--size-s);
+}
+</style>

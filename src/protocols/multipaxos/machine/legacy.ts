@@ -1,0 +1,19 @@
+/**
+ * The faulty rules of engines 3 and 4, kept so that their runs replay exactly. They are not part of Multi-Paxos: when you
+ * read the other files, take `legacy(…)` to be null.
+ */
+import { ENGINE_LOG_RULES } from '../../../protocol/engine.ts';
+
+const RULES = {
+  /** With PreVote, only heartbeats reset the election timer. */
+  ignoresAccepts: true,
+  /** A server with a new disk voted in applied slots, whose acceptor may have been its former self. */
+  mayPredateDisk: false,
+  /** Nothing recorded past members, so a removed server could join again. */
+  forgetsAdmissions: true,
+} as const;
+
+/** The rules that an old run follows instead of the current ones; `null` in new runs. */
+export function legacy({ engine }: { readonly engine: number }): typeof RULES | null {
+  return engine < ENGINE_LOG_RULES ? RULES : null;
+}

@@ -1,0 +1,55 @@
+/**
+ * The faulty rules of engines 3 and 4, kept so that their runs replay exactly. They are not part of Raft: when you
+ * read the other files, take `legacy(…)` to be null.
+ */
+import { ENGINE_LOG_RULES } from '../../../protocol/engine.ts';
+import type { Correction } from '../../../protocol/checker.ts';
+import { isVoter, mayCampaign } from './members.ts';
+import type { Reign, ServerState } from './state.ts';
+
+const RULES = {
+  /** A lease held off only candidates of later terms, and any contact or election timeout ended it. */
+  isBoundByLease: false,
+  /** A lease outlasted the members that had granted it. */
+  holdsLease: ({ confirmed, leaseOver }: Reign): boolean => confirmed > leaseOver,
+  /** Entries from a known leader did not reset the election timer. */
+  ignoresContact: (isNewLeader: boolean, lease: number | null): boolean => !isNewLeader && lease === null,
+  /** A server that had just become a voter had no election timer until the next heartbeat. */
+  needsElectionTimer: false,
+  /** Any acknowledgement released the next append-entries, so each duplicate started another stream. */
+  answersLatestAppend: true,
+  /** A heartbeat committed whatever the follower had at that index. */
+  matchesLeader: true,
+  /** A new server had to reach the commit index, which moves on under load. */
+  keepsUp: false,
+  /** An uncommitted entry was enough to count as having joined; a snapshot was not. */
+  hasJoined: (state: ServerState): boolean => state.saved < state.last && isVoter(state),
+  asksToJoin: (state: ServerState): boolean => !state.wasMember && !isVoter(state),
+  startsJoinTimer: (state: ServerState): boolean => !mayCampaign(state),
+  /** A joining server asked only the last leader that it knew, even a dead one. */
+  hearsLeader: true,
+  /** Nothing recorded past members, so a removed server could join again. */
+  forgetsAdmissions: true,
+  /** EntriesDurable still expected acknowledged entries that a later leader had replaced. */
+  expectsReplacedEntries: true,
+  /** The checks counted a server with a new disk as its former self. */
+  ignoresNewDisks: true,
+} as const;
+
+/** The rules that an old run follows instead of the current ones; `null` in new runs. */
+export function legacy({ engine }: { readonly engine: number }): typeof RULES | null {
+  return engine < ENGINE_LOG_RULES ? RULES : null;
+}
+
+export const corrections: readonly Correction[] = [
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['StateMachineSafety', 'LeaderCompleteness'],
+    fault: 'counted a server with an erased disk as its former self',
+  },
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['EntriesDurable'],
+    fault: 'reported entries as lost that a later leader had replaced',
+  },
+];

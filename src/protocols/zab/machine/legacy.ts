@@ -1,0 +1,42 @@
+/**
+ * The faulty rules of engines 3 and 4, kept so that their runs replay exactly. They are not part of ZAB: when you
+ * read the other files, take `legacy(…)` to be null.
+ */
+import { ENGINE_LOG_RULES } from '../../../protocol/engine.ts';
+import type { Correction } from '../../../protocol/checker.ts';
+import { isVoter } from './members.ts';
+import type { ZabMessage } from './messages.ts';
+import type { ServerState } from './state.ts';
+
+const RULES = {
+  /** Proposals and commits did not reset the follower's timer. */
+  ignoresContact: ({ type }: ZabMessage): boolean => type !== 'ping',
+  /** A new server had to reach the commit index, which moves on under load. */
+  keepsUp: false,
+  /** A server stopped asking once an uncommitted change named it. */
+  asksToJoin: (state: ServerState): boolean => !state.wasMember && !isVoter(state),
+  /** Nothing recorded past members, so a removed server could join again. */
+  forgetsAdmissions: true,
+  /** Any server answered local reads, and responses did not report how much it had applied. */
+  readsAnywhere: true,
+  /** HistoryDurable still expected acknowledged transactions that a later leader had replaced. */
+  expectsReplacedEntries: true,
+} as const;
+
+/** The rules that an old run follows instead of the current ones; `null` in new runs. */
+export function legacy({ engine }: { readonly engine: number }): typeof RULES | null {
+  return engine < ENGINE_LOG_RULES ? RULES : null;
+}
+
+export const corrections: readonly Correction[] = [
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['CommittedHistory'],
+    fault: 'counted a server with an erased disk as its former self',
+  },
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['HistoryDurable'],
+    fault: 'reported transactions as lost that a later leader had replaced',
+  },
+];

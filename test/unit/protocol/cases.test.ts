@@ -1,0 +1,35 @@
+/** Schedules that exposed a fault in a protocol or a false alarm in a check, or that guard against a known bug. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { executing } from '../../../src/explore/fuzz/execute.ts';
+import { drawFuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
+import { finish } from '../../../src/host/replay.ts';
+import { outcome, played, runOf } from '../../support/scenarios.ts';
+import released from './cases-engine-4.json';
+
+const folder = new URL('cases/', import.meta.url);
+const caseRun = (name: string) => runOf(readFileSync(new URL(name, folder), 'utf8'), name);
+
+it.each(readdirSync(folder))('%s', (name) => {
+  const run = caseRun(name);
+  const cluster = played(run);
+  expect(cluster.scheduler.violations).toEqual([]);
+  expect(outcome(run, cluster).filter(({ state }) => state !== 'met')).toEqual([]);
+});
+
+// The digests come from the released program, and never change.
+it.each(Object.entries(released))('%s keeps its course in engine 4', (name, digest) => {
+  const run = caseRun(name);
+  expect(played({ ...run, header: { ...run.header, engine: 4 } }).digest).toBe(digest);
+});
+
+it.each([3377001640, 3377001284])('the checks of Raft raise no false alarm for seed %i', (seed) => {
+  expect(finish(executing(drawFuzzRun({ protocol: 'raft', mutant: null }, seed))).violation).toBeNull();
+});
+
+it('Paxos owes no decision while a rival that hears no quorum keeps preempting it', () => {
+  const run = drawFuzzRun({ protocol: 'paxos', mutant: null }, 262396086);
+  expect(finish(executing(run))).toMatchObject({ violation: null, live: null });
+  const { violation } = finish(executing({ ...run, liveness: { ...run.liveness!, rivals: [] } }));
+  expect(violation!.text).toMatch(/healed for n1.* \(still cut: (n\d → n\d(, )?){6}\), n1 still proposes/);
+});
