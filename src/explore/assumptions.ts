@@ -3,6 +3,7 @@ import type { RunEvent } from '../cluster/events.ts';
 import { readerOf } from '../cluster/votes.ts';
 import type { World } from '../cluster/world.ts';
 import { conditionsOf } from '../network/faults/conditions.ts';
+import { ENGINE_LOG_RULES } from '../protocol/engine.ts';
 import { isClient, nameOf } from '../protocol/protocol.ts';
 import { isSafe } from '../protocol/quorum.ts';
 import { faceOf, protocolNamed } from '../protocols/kits.ts';
@@ -33,7 +34,9 @@ function breachBy(event: RunEvent, world: World): string | null {
       return `the check ${event.check} has failed`;
     case 'start': {
       // Where members can change, a server with an erased disk has no vote until it has joined again.
-      const rejoins = event.disk === 'erased' && protocolNamed(world.protocol).membership;
+      // Earlier engines counted it as its former self.
+      const rejoins =
+        event.disk === 'erased' && protocolNamed(world.protocol).membership && world.engine >= ENGINE_LOG_RULES;
       const isSound = isClient(event.node) || event.disk === 'new' || event.disk === 'kept' || rejoins;
       return isSound ? null : `the disk of ${nameOf(event.node)} has lost data`;
     }

@@ -136,9 +136,15 @@ class Trial {
     }
     this.#deliver();
     if (requests) this.#request();
-    const timeouts = outlookOf(future.world.protocol).timeouts(this.#slot);
+    const outlook = outlookOf(future.world.protocol);
+    const timeouts = outlook.timeouts(this.#slot);
     for (const timer of timeouts.group) this.#fire(this.#group, timer);
     for (const timer of timeouts.favourite) this.#fire([favourite], timer);
+    const { nodes, terms } = future.world;
+    const leads = terms.some(({ node, until }) => node === favourite && until === null);
+    if (outlook.campaign === undefined || leads || nodes.get(favourite)?.up !== true) return;
+    this.#step({ type: 'request', node: favourite, request: outlook.campaign });
+    this.#deliver();
   }
 
   #fire(nodes: readonly NodeId[], timer: string): void {

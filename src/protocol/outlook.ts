@@ -29,6 +29,8 @@ export interface Outlook {
    * at every server of the group, then at the one that is to win.
    */
   timeouts(slot: number): { readonly group: readonly string[]; readonly favourite: readonly string[] };
+  /** A request that starts an election, where one server's timeouts do not get past the pre-vote. @default none */
+  readonly campaign?: { readonly type: string };
   model(scope: OutlookScope): Pick<Model, 'words' | 'asks' | 'within' | 'fires' | 'inert' | 'agreement'>;
   /** What a record says to be decided in the slot; `null`: nothing. @default votes are counted */
   decided?(record: Saved, slot: number): string | null;

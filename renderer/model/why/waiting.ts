@@ -49,7 +49,10 @@ export function whyWaiting(known: Known, slot: number): Explanation {
   const cluster = clusterOf(world);
   const reasons: Reason[] = [];
   const remedies: Remedy[] = [];
+  const rule = urgentSlot(world) === slot ? face.now(cluster, slot) : null;
   for (const shown of world.nodes.values()) {
+    // The rule is about the leader's entry. A deposed leader's tally counts another one.
+    if (rule !== null && shown.node !== leaderOf(world)?.node) continue;
     const view = shown.up ? slotOf(shown, slot) : null;
     if (view === null || face.trying(view) === null) continue;
     const attempt = face.attempt(cluster, view)!;
@@ -73,7 +76,6 @@ export function whyWaiting(known: Known, slot: number): Explanation {
     remedies.push(...remediesFor(world, states));
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
-  const rule = urgentSlot(world) === slot ? face.now(cluster, slot) : null;
   const pending =
     reasons.length > 0
       ? `Nothing is ${face.words.chosen} in it yet.`

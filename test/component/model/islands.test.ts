@@ -276,11 +276,11 @@ describe('an island of Raft', () => {
       views.forEach((view, i) => (world.nodes.get(i + 1)!.view = view));
       return islandStatus(world, [1, 2, 3]).verdict;
     };
-    expect(said(shown(2, []), shown(2, []), shown(1, []))).toBe('can commit');
+    expect(said(shown(2, []), shown(2, []), shown(1, []))).toBe('can elect a leader');
     expect(said(shown(3, []), shown(2, []), shown(1, []))).toBe('no leader in 3 terms');
-    expect(said(shown(6, [1, 4]), shown(5, [1]), shown(5, []))).toBe('can commit');
+    expect(said(shown(6, [1, 4]), shown(5, [1]), shown(5, []))).toBe('can elect a leader');
     expect(said(shown(7, [1, 4]), shown(5, [1]), shown(5, []))).toBe('no leader in 3 terms');
-    expect(said(shown(7, [], 9), shown(7, [], 9), shown(7, [], 9))).toBe('can commit');
+    expect(said(shown(7, [], 9), shown(7, [], 9), shown(7, [], 9))).toBe('can elect a leader');
   });
 });
 

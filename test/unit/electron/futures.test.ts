@@ -77,7 +77,8 @@ test('the decision is told with a future in which it goes otherwise', async () =
   expect(decision.exact).toBe(true);
   const { end } = await service.snapshot();
   expect(decision.at).toBeLessThan(end.at);
-  expect(['red', 'blue']).toContain(decision.otherwise);
+  // The built-in client has proposed a third value in this slot.
+  expect(decision).toMatchObject({ otherwise: 'dune', free: false });
   expect(await futures.open(' otherwise 1')).toMatchObject({
     title: `A future in which ${decision.otherwise} is chosen`,
   });

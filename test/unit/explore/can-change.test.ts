@@ -82,3 +82,11 @@ it.each(protocols.map(({ name }) => name))(
     expect(answerAt(momentOf(header, 1000), 2)).toMatchObject({ canChange: true, bounds: { states: 0 } });
   },
 );
+
+it.each([
+  ['gap-and-no-op', 3.6, 1],
+  ['client-retry', 4, 2],
+])('a new leader of Multi-Paxos gets past the pre-vote in %s', (name, seconds, slot) => {
+  // With a single state, only the directed schedules can find the way.
+  expect(answerAt(momentOf(libraryRun(name).header, seconds * 1_000_000), slot, 1).canChange).toBe(true);
+});

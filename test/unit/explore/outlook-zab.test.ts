@@ -11,6 +11,7 @@ import { BEGINNING, startFrom } from '../../../src/explore/search/replay-path.ts
 import { InlineCluster } from '../../../src/host/inline.ts';
 import { finish, replayTo } from '../../../src/host/replay.ts';
 import { createRandom } from '../../../src/protocol/random.ts';
+import { votes } from '../../../src/protocols/zab/machine/votes.ts';
 import { randomFuture } from '../../support/futures.ts';
 import { count, done, type Done } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
@@ -109,8 +110,12 @@ test.each([
     const [cluster, random] = [startFrom(from.header, from), createRandom(seed)];
     const played = Array.from({ length: 8 }, () => randomFuture(cluster, 1, random)).flat();
     expect(played).not.toEqual([]);
+    const logged = cluster.scheduler.servers
+      .flatMap((node) => cluster.stored(node))
+      .filter(({ key }) => key === 'log.1')
+      .map((record) => votes.valueOf(votes.voteOf(record)!.command));
     // A free outcome stands for any request that no server has logged yet.
-    for (const value of played) if (value === RED || !isFree) expect(possible).toContain(value);
+    for (const value of played) if (logged.includes(value) || !isFree) expect(possible).toContain(value);
   }
 });
 

@@ -20,7 +20,8 @@ const MATTERS: readonly MultiPaxosMessage['type'][] = [
 
 export const multipaxosOutlook: Outlook = {
   round: (state) => (state as ServerState).round,
-  timeouts: () => ({ group: [GRANT], favourite: [LEARN, RETRY, ELECTION] }),
+  timeouts: () => ({ group: [GRANT], favourite: [LEARN, RETRY] }),
+  campaign: { type: 'campaign' },
   model({ slot, states, rounds, candidate, asks, besides }) {
     const servers = states as readonly ServerState[];
     // What is proposed in later slots says nothing of this one.
