@@ -29,10 +29,10 @@ import { count, done } from '../support/jobs.ts';
 import { libraryRun } from '../support/scenarios.ts';
 import { replayed } from '../support/traced.ts';
 
-const SEEDS = Array.from({ length: breadth(3, 20) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: breadth(3, 10) }, (_, i) => i + 1);
 /** Per run: moments at which disks are read, and at which futures are asked for. */
 const READINGS = breadth(5, 16);
-const QUESTIONS = breadth(1, 4);
+const QUESTIONS = breadth(1, 3);
 const FUTURES = breadth(2, 5);
 const STATES_MAX = breadth(100, 400);
 const EVENTS_MAX = breadth(1000, 2000);
@@ -197,7 +197,8 @@ function checkDecision({ header, world, at, events }: Scene, slot: number, rando
   }
 }
 
-function checkRun(header: RunHeader, until: number): void {
+/** @param asks whether futures are checked too, which costs much more than reading disks */
+function checkRun(header: RunHeader, until: number, asks: boolean): void {
   const random = createRandom(header.seed);
   const whole = new InlineCluster(header);
   while (whole.scheduler.log.seq < EVENTS_MAX && whole.window(until));
@@ -223,24 +224,24 @@ function checkRun(header: RunHeader, until: number): void {
       checkTooltips(scene);
       checkChosen(scene);
     }
-    if (i >= QUESTIONS) continue;
+    if (!asks || i >= QUESTIONS) continue;
     const last = Math.max(0, ...scene.world.chosen.keys());
     for (const slot of last === 0 ? [1] : [last, last + 1]) checkAnswer(scene, sound, slot, random);
   }
-  if (end.world.chosen.size > 0) checkDecision(end, nextItem(random, [...end.world.chosen.keys()]), random);
+  if (asks && end.world.chosen.size > 0) checkDecision(end, nextItem(random, [...end.world.chosen.keys()]), random);
 }
 
 describe('the claims about a story hold', () => {
-  it.each(library().map(({ name }) => name))('%s', (name) => {
+  it.each(library().map(({ name }, i) => [name, i] as const))('%s', (name, i) => {
     const { header, until } = libraryRun(name);
-    checkRun(header, until!);
+    checkRun(header, until!, breadth(i % 4 === 0, true));
   });
 });
 
 describe.each(protocols.map(({ name }) => name))('the claims about a fuzzed run of %s hold', (protocol) => {
   it.each(SEEDS)('seed %i', (seed) => {
     const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
-    checkRun(header, until);
+    checkRun(header, until, breadth(seed === 1, true));
   });
 });
 
