@@ -1,6 +1,6 @@
 /** `synod why`: the window's *Can it still change?* for a saved run. */
 import { basename } from 'node:path';
-import { basisText, outcomeText, verdictText, wayText } from '../explore/answer.ts';
+import { basisText, outcomeText, futureVerdict, wayText } from '../explore/answer.ts';
 import { canChangeJob, OUTLOOK_STATES_MAX } from '../explore/can-change.ts';
 import { finish } from '../host/replay.ts';
 import { readRunText } from '../host/run-file.ts';
@@ -33,7 +33,7 @@ export async function why({ file, branch, at: given, slot, json }: WhyOptions): 
   const from = { header, journal: run.journal.filter((entry) => entry.at <= at), end: { at, seq: 0 }, settled: true };
   const answer = finish(canChangeJob({ type: 'outlook', protocol, from, slot, statesMax: OUTLOOK_STATES_MAX })).answer!;
   const face = faceOf({ name: protocol });
-  const [verdict, basis] = [verdictText(face, answer), basisText(face, answer)];
+  const [verdict, basis] = [futureVerdict(face, answer), basisText(face, answer)];
   if (json) {
     const outcomes = answer.outcomes.map(({ id, ...outcome }) => ({ ...outcome, decided: id === null }));
     write(`${JSON.stringify({ type: 'why', protocol, at, slot, ...answer, outcomes, verdict, basis })}\n`);

@@ -5,7 +5,7 @@ import { TEXT_LENGTH_MAX } from '../protocol/protocol.ts';
 export {
   basisText,
   outcomeText,
-  verdictText,
+  futureVerdict,
   wayText,
   type FutureAnswer,
   type FutureOutcome,

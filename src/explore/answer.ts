@@ -42,7 +42,7 @@ export interface FutureAnswer {
 }
 
 /** The answer in one sentence. */
-export function verdictText(face: Face, answer: FutureAnswer): string {
+export function futureVerdict(face: Face, answer: FutureAnswer): string {
   const { canChange, outcomes } = answer;
   const { chosen } = face.words;
   const names = outcomes.map((one) => (one.free ? 'whatever is asked for next' : outcomeName(face, answer, one)));

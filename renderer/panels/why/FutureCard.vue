@@ -2,7 +2,7 @@
 /** What can still happen: which outcomes are possible, how near they are, and what the answer rests on. */
 import { Infinity as Endless, Play } from '@lucide/vue';
 import { computed } from 'vue';
-import { basisText, outcomeText, verdictText, wayText, type FutureAnswer } from '../../../src/contract/index.ts';
+import { basisText, outcomeText, futureVerdict, wayText, type FutureAnswer } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
 
@@ -35,7 +35,7 @@ const canBeKeptOpen = computed(() => {
     <p v-if="future.failure !== ''" class="failure">This cannot be answered here: {{ future.failure }}.</p>
     <p v-else-if="future.answer === null" class="looking">Looking at what can still happen…</p>
     <template v-else>
-      <p class="verdict">{{ verdictText(run.face, future.answer) }}</p>
+      <p class="verdict">{{ futureVerdict(run.face, future.answer) }}</p>
       <ul>
         <li v-for="({ id, text, way }, i) in outcomes" :key="i">
           <span class="text">{{ text }}<span v-if="way !== ''" class="way">{{ way }}</span></span>

@@ -1,6 +1,6 @@
 /** *Can it still change?* at the moments for which the stories were written. */
 import { describe, expect, it } from 'vitest';
-import { basisText, verdictText, wayText } from '../../../src/explore/answer.ts';
+import { basisText, futureVerdict, wayText } from '../../../src/explore/answer.ts';
 import { faceOf, protocols } from '../../../src/protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { libraryRun, runOf } from '../../support/scenarios.ts';
@@ -13,7 +13,7 @@ function asked(name: string, seconds: number, slot: number) {
   const face = faceOf({ name: header.protocol });
   const answer = answerAt(momentOf(header, seconds * 1_000_000), slot);
   const values = answer.outcomes.map(({ value }) => value);
-  return { ...answer, header, face, values, verdict: verdictText(face, answer), basis: basisText(face, answer) };
+  return { ...answer, header, face, values, verdict: futureVerdict(face, answer), basis: basisText(face, answer) };
 }
 
 describe('figure 8', () => {
