@@ -29,10 +29,11 @@ const SLOTS_MAX = 600;
 interface Entry {
   readonly rank: Rank;
   readonly command: Json;
-  /** Who has it in its log: a bit for each, 1 << node. */
+  /** Who has it in its log, and who took it from its leader, now or before: a bit for each, 1 << node. */
   readonly holders: number;
-  /** Who took it from its leader, now or before. */
-  readonly voters: readonly Voter[];
+  readonly voters: number;
+  /** The voters, each with the disk that it had then. */
+  readonly votes: readonly Voter[];
   readonly decided: boolean;
 }
 
@@ -89,7 +90,7 @@ export function countLogVotes(
     if (slot === 0) continue;
     const vote = record.value === null ? null : reader.voteOf(record);
     const others = (log.slots.get(slot) ?? []).map((entry) =>
-      (entry.holders & bit) === 0 ? entry : heldBy(entry, entry.holders & ~bit, entry.voters),
+      (entry.holders & bit) === 0 ? entry : heldBy(entry, entry.holders & ~bit, entry.votes),
     );
     if (vote === null) {
       if (others.length > 0) log.slots.set(slot, others);
@@ -97,11 +98,12 @@ export function countLogVotes(
     }
     const { rank, command, counts = true } = vote;
     const at = others.findIndex((entry) => isSame(entry.rank, rank) && sameJson(entry.command, command));
-    const known = at < 0 ? { rank, command, holders: 0, voters: [], decided: false } : others.splice(at, 1)[0]!;
-    const isNewVote = counts && !includes(log, known.voters, voter);
+    const known =
+      at < 0 ? { rank, command, holders: 0, voters: 0, votes: [], decided: false } : others.splice(at, 1)[0]!;
+    const isNewVote = counts && !includes(log, known.votes, voter);
     log.slots.set(slot, [
       ...others,
-      heldBy(known, known.holders | bit, isNewVote ? [...known.voters, voter] : known.voters),
+      heldBy(known, known.holders | bit, isNewVote ? [...known.votes, voter] : known.votes),
     ]);
     if (isNewVote) voted.push(slot);
     if (at < 0) elect(log, reader, slot, rank, command);
@@ -127,7 +129,7 @@ export function countLogVotes(
 function noteDisk(log: LogVotes, node: NodeId, epoch: number): void {
   if (log.disks === null || epoch <= (log.disks[node] ?? 1)) return;
   log.disks = { ...log.disks, [node]: epoch };
-  const erased = (entry: Entry): Entry => heldBy(entry, entry.holders & ~(1 << node), entry.voters);
+  const erased = (entry: Entry): Entry => heldBy(entry, entry.holders & ~(1 << node), entry.votes);
   for (const [slot, entries] of log.slots) log.slots.set(slot, entries.map(erased));
 }
 
@@ -143,8 +145,8 @@ function maskOf(voters: readonly Voter[]): number {
   return voters.reduce((mask, { node }) => mask | (1 << node), 0);
 }
 
-function heldBy({ rank, command, decided }: Entry, holders: number, voters: readonly Voter[]): Entry {
-  return { rank, command, holders, voters, decided };
+function heldBy({ rank, command, decided }: Entry, holders: number, votes: readonly Voter[]): Entry {
+  return { rank, command, holders, voters: maskOf(votes), votes, decided };
 }
 
 /** What the votes that were given decide after a slot. Ascending. */
@@ -205,7 +207,7 @@ function decide(
   const own = log.slots.get(slot)?.find(({ holders }) => (holders & bit) !== 0);
   if (own === undefined || own.decided) return [];
   const { groups } = electorateAt(log, slot, bit);
-  const { rank, voters } = by ?? own;
+  const { rank, voters } = by ?? { rank: own.rank, voters: own.votes };
   const present = groups.map((group) => group.filter((member) => includes(log, voters, member)));
   if (!groups.every((group, i) => isQuorumMask(quorums, 2, nodesOf(group), maskOf(present[i]!)))) return [];
   const quorum = (groups.length === 1 ? nodesOf(present[0]!) : [...new Set(present.flatMap(nodesOf))]).sort(
@@ -240,8 +242,5 @@ export function acceptedInLog({ slots }: LogVotes, reader: VoteReader<unknown>, 
   const entries = (slots.get(slot) ?? []).filter(({ command }) => reader.valueOf(command) === value);
   // The same text in another rank is another entry: every leader's no-op reads alike.
   const decided = entries.filter((entry) => entry.decided);
-  return (decided.length > 0 ? decided : entries).reduce(
-    (nodes, { holders, voters }) => nodes | holders | maskOf(voters),
-    0,
-  );
+  return (decided.length > 0 ? decided : entries).reduce((nodes, { holders, voters }) => nodes | holders | voters, 0);
 }

@@ -153,15 +153,15 @@ describe('entries', () => {
 
   it('that are committed together are not said to have votes of their own', async () => {
     const on = await cluster(10 * SECOND);
-    let carried = null as ReturnType<typeof find>;
     const find = (world: World) => [...world.chosen.values()].find((one) => carrierOf(world, one) !== null) ?? null;
-    for (let i = 0; i < 12 && carried === null; i++) {
-      await depose(on);
-      carried = find(on.run.world!);
-      await on.run.command({ type: 'partition', groups: [[...ALL, 16, 17]] });
-      await play(on, 7 * SECOND + i * 130_000);
-    }
-    const { slot } = carried!;
+    // Entries reach one follower only. It then has the longest log of a bare majority, so it leads next.
+    const old = leaderOf(on.run.world!)!.node;
+    const [heir, absent, ...others] = ALL.filter((node) => node !== old);
+    await on.run.command({ type: 'partition', groups: [[old, heir!, 16, 17], [absent!], others] });
+    await play(on, 3 * SECOND);
+    await on.run.command({ type: 'partition', groups: [[old, 16, 17], [absent!], [heir!, ...others]] });
+    await until(on, 'an entry is committed with a later one', (world) => find(world) !== null, SECOND / 2);
+    const { slot } = find(on.run.world!)!;
     const world = on.run.world!;
     const later = carrierOf(world, world.chosen.get(slot)!)!;
     expect(chosenEntry(world, slot)!.round).toBeLessThan(chosenEntry(world, later)!.round);

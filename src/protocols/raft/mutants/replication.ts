@@ -3,7 +3,7 @@ import { savingLast, sending, type Mutant } from '../../../protocol/mutant.ts';
 import { commitTo } from '../machine/commit.ts';
 import { entryAt, termAt } from '../machine/log.ts';
 import { isMajority, latestConfig } from '../machine/members.ts';
-import type { Append, RaftMessage } from '../machine/messages.ts';
+import type { Append } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
 import {
   compacting,
@@ -33,7 +33,7 @@ export function commitByCounting(state: ServerState, effects: RaftEffects, isEno
  * correctly.
  */
 const countsOlderTerms: BrokenStep = (state, input, step) => {
-  const effects = sending(step(input), oneEntry);
+  const effects = oneEntry(state, input, step);
   commitByCounting(state, effects, (index) => {
     if (entryAt(state, index)!.term === state.term) return false;
     return isMajority(
@@ -44,9 +44,12 @@ const countsOlderTerms: BrokenStep = (state, input, step) => {
   return effects;
 };
 
-function oneEntry(message: RaftMessage): RaftMessage {
-  return message.type === 'append-entries' ? { ...message, entries: message.entries.slice(0, 1) } : message;
-}
+/** Sends only the first entry of each append-entries, and expects an acknowledgement of no more. */
+const oneEntry = saying('append-entries', (message, to, { reign }) => {
+  const progress = reign?.followers.get(to);
+  if (progress !== undefined) progress.sentUpTo = message.prevIndex + 1;
+  return { ...message, entries: message.entries.slice(0, 1) };
+});
 
 /** The entries that a follower takes into its log, or has there. */
 function accepted(state: ServerState, input: RaftInput): Append | null {
@@ -149,10 +152,5 @@ export const replicationMutants: readonly Mutant[] = [
     'A follower appends entries again that its snapshot already contains.',
     compacting(appendsAgain),
   ),
-  raftMutant(
-    'one-entry-at-a-time',
-    'A leader sends each entry in a separate message: harmless.',
-    saying('append-entries', oneEntry),
-    true,
-  ),
+  raftMutant('one-entry-at-a-time', 'A leader sends each entry in a separate message: harmless.', oneEntry, true),
 ];
