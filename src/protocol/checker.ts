@@ -25,6 +25,8 @@ export interface Violation {
    * run.
    */
   readonly ofEngine3?: string;
+  /** From a checker only: the sentence of runs of engine 4, if it has changed since. */
+  readonly ofEngine4?: string;
 }
 
 /** What is checked. */
@@ -32,6 +34,15 @@ export interface Check {
   readonly name: string;
   /** One sentence. */
   readonly meaning: string;
+}
+
+/** A corrected false alarm. Violations are digested events, so runs of earlier engines still raise it. */
+export interface Correction {
+  /** The first engine without the fault. */
+  readonly since: number;
+  readonly checks: readonly string[];
+  /** What the checks did wrong, in the past tense and without a subject. */
+  readonly fault: string;
 }
 
 export interface Checker<Facts, Message, Config, Request> {

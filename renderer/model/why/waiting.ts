@@ -18,7 +18,7 @@ import { capital } from '../../moment-text.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isFrozen } from '../freeze.ts';
 import { leaderOf } from '../leader.ts';
-import { slotOf } from '../slots.ts';
+import { slotOf, urgentSlot } from '../slots.ts';
 import { slotWord } from '../words.ts';
 import { namesOf, reasonOf, type Explanation, type Reason, type Remedy } from './reason.ts';
 
@@ -49,7 +49,10 @@ export function whyWaiting(known: Known, slot: number): Explanation {
   const cluster = clusterOf(world);
   const reasons: Reason[] = [];
   const remedies: Remedy[] = [];
+  const rule = urgentSlot(world) === slot ? face.now(cluster, slot) : null;
   for (const shown of world.nodes.values()) {
+    // The rule is about the leader's entry. A deposed leader's tally counts another one.
+    if (rule !== null && shown.node !== leaderOf(world)?.node) continue;
     const view = shown.up ? slotOf(shown, slot) : null;
     if (view === null || face.trying(view) === null) continue;
     const attempt = face.attempt(cluster, view)!;
@@ -73,10 +76,11 @@ export function whyWaiting(known: Known, slot: number): Explanation {
     remedies.push(...remediesFor(world, states));
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
-  const summary =
+  const pending =
     reasons.length > 0
       ? `Nothing is ${face.words.chosen} in it yet.`
       : `Nobody is trying to have anything ${face.words.chosen} in it.`;
+  const summary = rule === null ? pending : `${rule.text} ${rule.why}`;
   if (reasons.length === 0) reasons.push(...clientsWait(known, remedies));
   const down = serversDown(world);
   return { title, summary: `${summary}${down.text}`, reasons, remedies: unique([...remedies, ...down.remedies]) };
