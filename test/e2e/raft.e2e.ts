@@ -64,7 +64,7 @@ test('the leader is dragged away, another is elected, and what the old one wrote
   await expect(app.node(next)).toHaveAccessibleName(/committed 2\b/);
   expect(await entry(person, old, 2)).toMatch(
     new RegExp(
-      `^Entry 2, n${old}: appended, another entry: c1: put x = red in term 1\\. no-op, appended in term \\d+, committed in term`,
+      `^Entry 2, n${old}: appended, committed instead: no-op in term \\d+\\. c1: put x = red, appended in term 1`,
     ),
   );
 
