@@ -348,7 +348,8 @@ class RunMonitor implements Monitor {
     const name = `${violation.check} ${violation.slot}`;
     if (this.reported.has(name) || this.reported.size >= VIOLATIONS_MAX) return;
     this.reported.add(name);
-    const { ofEngine3, ...told } = violation;
-    this.news.push(this.engine < 4 ? { ...told, text: ofEngine3 ?? told.text } : told);
+    const { ofEngine3, ofEngine4, ...told } = violation;
+    const released = this.engine < 4 ? ofEngine3 : this.engine === 4 ? ofEngine4 : undefined;
+    this.news.push({ ...told, text: released ?? told.text });
   }
 }

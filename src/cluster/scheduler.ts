@@ -210,8 +210,7 @@ export class Scheduler implements Cluster {
   stepDone(): void {
     if (this.monitor === null) return;
     const { log } = this;
-    for (const { ofEngine4, ...found } of this.monitor.found()) {
-      const violation = this.header.engine === 4 ? { ...found, text: ofEngine4 ?? found.text } : found;
+    for (const violation of this.monitor.found()) {
       this.violations.push({ seq: log.seq, at: log.at, ...violation });
       log.write(log.at, { type: 'violation', ...violation });
     }
