@@ -1,7 +1,8 @@
 /**
  * ZAB broken on purpose, and harmless variants. `ZK-n`: a bug of ZooKeeper, issues.apache.org/jira/browse/ZOOKEEPER-n.
  */
-import { savingLast, type Mutant } from '../../../protocol/mutant.ts';
+import { savingLast, sending, type Mutant } from '../../../protocol/mutant.ts';
+import { readKey } from '../../../service/database.ts';
 import { createSessions } from '../../../service/sessions.ts';
 import { sessionKey } from '../../../service/sessions.ts';
 import { commitTo } from '../machine/commit.ts';
@@ -95,6 +96,19 @@ const answersEarly: BrokenStep = (state, input, step) => {
   ];
 };
 
+const readsLocally = hearing('request', (message) => ({ ...message, reads: 'local' }));
+
+/** Answers even where a local read is refused: without a leader, and behind what the client has seen. */
+const readsAnywhere: BrokenStep = (state, input, step) => {
+  const request = messageOf(input, 'request');
+  if (request?.operation.type !== 'get') return step(input);
+  const { session, sequence } = request;
+  const result = { type: 'value', value: readKey(state.database, request.operation.key) } as const;
+  return sending(readsLocally(state, input, step), (message) =>
+    message.type === 'redirect' ? { type: 'response', session, sequence, result } : message,
+  );
+};
+
 const newMembersAlone: BrokenStep = (state, input, step) => {
   const effects = step(input);
   state.configs = state.configs.slice(-1);
@@ -186,7 +200,7 @@ export const zabMutants: readonly Mutant[] = [
   zabMutant(
     'read-without-asking',
     'Every server answers reads from its own state, though they are to be linearizable. Only the check of that notices.',
-    hearing('request', (message) => (message.operation.type === 'get' ? { ...message, reads: 'local' } : message)),
+    readsAnywhere,
   ),
   zabMutant('reply-before-commit', 'A leader confirms a put as soon as it is in its own history.', answersEarly),
   zabMutant(
