@@ -118,5 +118,8 @@ function changesBefore(
     if (chosen !== undefined && chosen.seq <= event.seq)
       return { value: chosen.value, places: places.slice(-PLACES_MAX) };
   }
-  throw new Refusal('nothing is decided there');
+  const chosen = world.chosen.get(slot);
+  if (chosen === undefined) throw new Refusal('nothing is decided there');
+  // No save followed the outcome: a presumed abort needs none.
+  return { value: chosen.value, places: [...places, { at: chosen.at, seq: chosen.seq + 1 }].slice(-PLACES_MAX) };
 }

@@ -10,12 +10,14 @@ import { serverRows } from '../../renderer/model/server-rows.ts';
 import { readable } from '../../renderer/model/words.ts';
 import { factsOf } from '../../renderer/panels/slots/slot-facts.ts';
 import type { RunEvent } from '../../src/cluster/events.ts';
-import type { RunHeader } from '../../src/cluster/run.ts';
+import { createHeader, type RunHeader } from '../../src/cluster/run.ts';
 import { readerOf } from '../../src/cluster/votes.ts';
 import type { World } from '../../src/cluster/world.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { jobOf } from '../../src/explore/plan.ts';
+import { arrivingIn } from '../../src/explore/search/replay-path.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
+import { completeNetwork } from '../../src/network/settings.ts';
 import type { NodeId, Saved } from '../../src/protocol/protocol.ts';
 import { isQuorum } from '../../src/protocol/quorum.ts';
 import { createRandom, nextItem, type Random } from '../../src/protocol/random.ts';
@@ -243,6 +245,15 @@ describe.each(protocols.map(({ name }) => name))('the claims about a fuzzed run 
     const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
     checkRun(header, until, breadth(seed === 1, true));
   });
+});
+
+it('a corrupted packet in flight is part of no future', () => {
+  const network = completeNetwork({ corruption: { share: 1 } });
+  const { cluster } = sceneAt(createHeader(protocols[0], { nodes: 3, seed: 1, network }), 1000);
+  cluster.command({ type: 'propose', node: 1, value: 'red' });
+  cluster.runUntil(2000);
+  expect(cluster.scheduler.router.save().traffic.moving).not.toEqual([]);
+  expect(arrivingIn(cluster)).toEqual([]);
 });
 
 it.each([

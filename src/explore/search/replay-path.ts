@@ -6,7 +6,7 @@
 import type { Command } from '../../cluster/commands.ts';
 import type { LogMark } from '../../cluster/event-log.ts';
 import type { RunHeader } from '../../cluster/run.ts';
-import { areConnected } from '../../network/connection.ts';
+import { areConnected, isNews } from '../../network/connection.ts';
 import type { Packet } from '../../network/packet.ts';
 import { defaultNetwork, everyFault, LATENCY_MIN_US } from '../../network/settings.ts';
 import type { NodeId } from '../../protocol/protocol.ts';
@@ -18,6 +18,7 @@ import type { BegunRun } from '../job.ts';
 import type { Label, Labelled } from './labels.ts';
 import type { Ask, Model, Saying } from '../../protocol/model.ts';
 import type { Step } from './search.ts';
+import { checksumOf } from '../../cluster/checksum.ts';
 
 /** Between two steps, µs: of a run of its own; of one that goes on where another was, whose timers run meanwhile. */
 const APART_US = 500_000;
@@ -221,10 +222,17 @@ export function settleConnections(cluster: InlineCluster): void {
   }
 }
 
+/** A corrupted packet is dropped by its receiver; decoded, it would be a message that nobody sent. */
+function isIntact(packet: Packet): boolean {
+  return isNews(packet) || checksumOf(packet.bytes, packet.start, packet.end) === packet.checksum;
+}
+
 /** The packets that can still arrive, in whatever order. One that was sent across a cut ends there. */
 export function arrivingIn({ scheduler }: InlineCluster): readonly Packet[] {
   const { moving, held } = scheduler.router.save().traffic;
-  return [...moving, ...held].filter(({ lot }) => lot?.cause !== 'cut').sort((a, b) => a.packet - b.packet);
+  return [...moving, ...held]
+    .filter((packet) => packet.lot?.cause !== 'cut' && isIntact(packet))
+    .sort((a, b) => a.packet - b.packet);
 }
 
 /**
