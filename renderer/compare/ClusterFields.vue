@@ -2,7 +2,7 @@
 /** One cluster of a comparison that is about to begin: its protocol, how it is broken, and its settings. */
 import { SlidersHorizontal, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { mutantsOf, protocolNamed, protocols, type SettingGroup } from '../../src/contract/index.ts';
+import { mutantsOf, protocolNamed, protocols, youngNow, type SettingGroup } from '../../src/contract/index.ts';
 import UiSelect from '../components/UiSelect.vue';
 import UiSwitch from '../components/UiSwitch.vue';
 import UiTip from '../components/UiTip.vue';
@@ -19,7 +19,12 @@ const emit = defineEmits<{ remove: [] }>();
 const HEALTHY = 'none';
 const isOpen = ref(false);
 const protocol = computed(() => protocolNamed(choice.value.protocol));
-const defaults = computed(() => protocol.value.config({}, props.voters) as { readonly [field: string]: unknown });
+const defaults = computed(
+  () =>
+    protocol.value.config(youngNow(protocol.value.youngSettings), props.voters) as {
+      readonly [field: string]: unknown;
+    },
+);
 const config = computed(() => ({ ...defaults.value, ...choice.value.config }));
 const groups = computed(() => protocol.value.settings ?? []);
 const variants = computed(() => [

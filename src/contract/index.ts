@@ -169,3 +169,4 @@ export { STRETCH_EVENTS, type Overview } from '../cluster/overview.ts';
 export { clientDefaults, type ClientSettings } from '../cluster/client-settings.ts';
 export type { Command, PacketAction } from '../cluster/commands.ts';
 export { actorsOf, type NodeInspection, type RunHeader } from '../cluster/run.ts';
+export { youngNow } from '../protocol/engine.ts';

@@ -11,11 +11,12 @@ test('a comparison starts with a changed setting, says what a save omits, and as
   const { page } = synod;
   await person.menu('compare-protocols');
   const dialog = page.getByRole('dialog', { name: 'Compare protocols' });
+  await dialog.getByRole('textbox', { name: 'Seed' }).fill('11');
   await dialog.getByRole('button', { name: 'Settings 1' }).click();
   await page.getByRole('switch').first().click();
   await dialog.getByRole('button', { name: 'Start' }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
-  await expect(comparison.getByRole('region', { name: /^Multi-Paxos, .* (on|off)$/ })).toBeVisible();
+  await expect(comparison.getByRole('region', { name: /^Multi-Paxos, Check quorum off$/ })).toBeVisible();
   await synod.advance(1, 'compare');
 
   await synod.chooseFile(join(folder, 'one.yaml'));

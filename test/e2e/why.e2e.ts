@@ -138,3 +138,15 @@ test('the diagram shows a time that was typed, also one of which the window keep
     await expect(page.getByRole('button', { name: 'Follow the latest' })).toHaveAttribute('aria-pressed', 'false');
   }
 });
+
+test('figure 8 at 0:13 can still change, and the election of n5 plays', async ({ person }) => {
+  const { app, page } = person;
+  await app.openStory('figure-8');
+  await app.advance(13);
+  await page.keyboard.press('Shift+Y');
+  const answer = page.getByRole('region', { name: 'Why' }).getByRole('status');
+  await expect(answer).toContainText(/^Yes.*n5 is elected/);
+  await answer.getByRole('listitem').filter({ hasText: 'n5 is elected' }).getByRole('button').click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('A future in which');
+  await expect(app.node(5)).toHaveAccessibleName(/leading in term 4/);
+});
