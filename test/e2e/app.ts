@@ -227,6 +227,8 @@ export class SynodApp {
       { width, height },
     );
     await expect.poll(() => this.page.evaluate(() => [window.innerWidth, window.innerHeight])).toEqual([width, height]);
+    // The page has its new size at once, but hears of it only with its next frame.
+    await this.drawn();
   }
 
   /** What the program has written to standard error. */

@@ -141,6 +141,7 @@ test('twelve servers with faults can be read between panels at 200 %, and in a p
   await app.resize(1920, 1080);
   await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(2));
   await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(960);
+  await app.drawn();
   await page.keyboard.press('b');
   await expect(page.getByRole('tab', { name: 'Story', exact: true })).toBeVisible();
   await expectReadable(person, 'between panels');

@@ -211,6 +211,7 @@ for (const story of sample(['broken-memory', 'figure-8'], 1)) {
         zoom,
       );
       await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(width / zoom);
+      await app.drawn();
       for (const button of await page.getByRole('banner').getByRole('button').all())
         await expect(button).toBeInViewport({ ratio: 1 });
       for (const tab of await page.getByRole('banner').getByRole('tab').all()) {
@@ -244,6 +245,7 @@ for (const [protocol, nodes] of sample(
     await app.resize(1024, 600);
     await app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.setZoomFactor(2));
     await expect.poll(() => page.evaluate(() => window.innerWidth)).toBe(512);
+    await app.drawn();
     await page.keyboard.press('w');
     await expect(page.getByRole('tab', { name: 'Story', exact: true })).toBeAttached();
     // The pointer has been over the stage before that moves.
