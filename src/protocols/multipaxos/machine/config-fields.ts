@@ -9,7 +9,8 @@ export const configFields: {
   window:
     'Slots that may be in flight at once, 1 to 1,024. A membership change takes effect this many slots later. Fixed for a run.',
   heartbeat: 'Time between two heartbeats of a leader with nothing else to send, µs.',
-  electionMin: 'A server that hears from no leader campaigns after a random time: the shortest, µs.',
+  electionMin:
+    'A server that hears from no leader campaigns after a random time: the shortest, µs. A new cluster skips this time before its first election.',
   electionMax: 'The longest, µs.',
   checkQuorum: 'Whether a leader steps down when no quorum has answered it for `electionMin`.',
   preVote: 'Whether a server campaigns only if a quorum misses the leader too.',

@@ -48,7 +48,7 @@ export const settings: readonly SettingGroup[] = [
       heartbeat: time('Heartbeat', 'Time between two heartbeats of a leader that has nothing else to send.'),
       electionMin: time(
         'Shortest election timeout',
-        'A server that hears from no leader campaigns after a random time: at least this long.',
+        'A server that hears from no leader campaigns after a random time: at least this long. The first election can come sooner: a new cluster has no leader to wait for, so it skips this time.',
       ),
       electionMax: time(
         'Longest election timeout',

@@ -4,7 +4,8 @@ import type { RaftConfig } from './config.ts';
 
 export const configFields: { readonly [field in Exclude<keyof RaftConfig, 'load'>]: string } & typeof loadFields = {
   heartbeat: 'Time between two heartbeats of a leader, µs.',
-  electionMin: 'A follower that hears from no leader starts an election after a random time: the shortest, µs.',
+  electionMin:
+    'A follower that hears from no leader starts an election after a random time: the shortest, µs. A new cluster skips this time before its first election.',
   electionMax: 'The longest, µs.',
   preVote: 'Whether a server asks who would vote for it before it starts an election.',
   checkQuorum:

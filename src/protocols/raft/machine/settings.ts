@@ -21,7 +21,7 @@ export const settings: readonly SettingGroup[] = [
       heartbeat: time('Heartbeat', 'Time between two heartbeats of the leader.'),
       electionMin: time(
         'Shortest election timeout',
-        'A follower that hears from no leader starts an election after a random time: at least this long.',
+        'A follower that hears from no leader starts an election after a random time: at least this long. The first election can come sooner: a new cluster has no leader to wait for, so it skips this time.',
       ),
       electionMax: time(
         'Longest election timeout',
