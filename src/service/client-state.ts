@@ -39,6 +39,7 @@ export interface Session {
 }
 
 export interface ClientState extends LoadState {
+  readonly engine: number;
   readonly node: NodeId;
   readonly incarnation: number;
   config: ClientConfig;
@@ -60,10 +61,11 @@ export type Out = Effect<ClientMessage>[];
 
 /** A fresh state, before `start`. */
 export function initClient(setup: NodeSetup<ClientConfig>): ClientState {
-  const { node, incarnation, config, peers } = setup;
+  const { engine, node, incarnation, config, peers } = setup;
   const random = createRandom(setup.seed);
   const name = incarnation === 1 ? nameOf(node) : `${nameOf(node)}.${incarnation}`;
   return {
+    engine,
     node,
     incarnation,
     config,

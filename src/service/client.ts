@@ -8,10 +8,12 @@ import { describeOperation, describeResult, isPersons } from './operation.ts';
 import type { Operation, OperationResult, ReadMode } from './operation.ts';
 import { nameOf } from '../protocol/protocol.ts';
 import type { Input, NodeId, Reply } from '../protocol/protocol.ts';
+import { nextItem } from '../protocol/random.ts';
 import { replyWith } from '../protocol/reply.ts';
 import { freeSession, numberOf, ownSession, sessionOf } from './client-state.ts';
 import type { ClientState, Out, Pending } from './client-state.ts';
 import type { ClientConfig } from './client-config.ts';
+import { legacy } from './legacy.ts';
 import { drawOperation, drawPause, drawPlan, nextOfPlan } from './load.ts';
 import type { ClientMessage, Redirect, Response } from './client-messages.ts';
 
@@ -174,7 +176,7 @@ function onRetry(state: ClientState, n: number, out: Out): void {
   const { sequence, pending } = sessionOf(state, n);
   if (!pending) return;
   const { server } = pending;
-  if (!pending.pinned && state.leader === server) state.leader = after(state, server);
+  if (!pending.pinned && state.leader === server) state.leader = nextServer(state, pending);
   const next = pending.pinned ? server : state.leader;
   const what = `operation ${sequence} of session ${numberOf(state, n)}`;
   out.push({ type: 'note', text: `asks ${nameOf(next)} for ${what}: no answer by way of ${nameOf(server)}` });
@@ -266,6 +268,16 @@ function configure(state: ClientState, config: ClientConfig, out: Out): void {
 /** Takes note of a server that was not there from the beginning. */
 function meet(state: ClientState, server: NodeId): void {
   if (!state.servers.includes(server)) state.servers = [...state.servers, server].sort((a, b) => a - b);
+}
+
+/**
+ * The server to ask after a timeout: the next in turn. A stale redirect can send the client back for ever, so once it
+ * could have asked every server, it picks one at random (Ongaro's thesis, section 6.2).
+ */
+function nextServer(state: ClientState, { server, redirects, attempts }: Pending): NodeId {
+  const others = state.servers.filter((other) => other !== server);
+  const mayBeLooping = legacy(state)?.mayBeLooping ?? (redirects > 0 && attempts > state.servers.length);
+  return mayBeLooping && others.length > 0 ? nextItem(state.random, others) : after(state, server);
 }
 
 /** The server after that one, in a circle. */

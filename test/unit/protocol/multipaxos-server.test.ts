@@ -192,3 +192,17 @@ describe('a leader', () => {
     });
   });
 });
+
+describe('a server that has joined again with an erased disk', () => {
+  it('votes in new slots, but not in those of its former self', () => {
+    const n3 = new Server(3, 3, { window: 1 });
+    n3.restarts(true);
+    const members = [1, 2, 3].map((node) => ({ node, epoch: node === 3 ? 2 : 1 }));
+    const items = [{ slot: 1, ballot: b(2, 1), command: { type: 'members', members } }] as const;
+    n3.receives(1, { type: 'learned', items, more: false });
+    const effects = n3.receives(2, accept(b(1, 2), 1, put('x', 'stale')));
+    expect(sent(effects, 'accepted')).toEqual([]);
+    expect(sent(effects, 'learned')).toMatchObject([{ to: 2, message: { items } }]);
+    expect(sent(n3.receives(1, accept(b(2, 1), 2, NO_OP)), 'accepted')).toHaveLength(1);
+  });
+});

@@ -219,3 +219,40 @@ describe('a transfer of leadership', () => {
     expect(replies(n1.receives(2, requestVote(2, 1, 1, true)))).toMatchObject([{ ok: true }]);
   });
 });
+
+describe('the election timer of a new voter', () => {
+  const timerChanges = (effects: Effects) =>
+    effects.filter((effect) => 'name' in effect && effect.name === 'election').map(({ type }) => type);
+  const log = [entry(1, members(1, 2)), entry(1, members(1, 2, 4))];
+
+  it('starts with the entry that adds the server, without a heartbeat', () => {
+    const n4 = new Server(4, 3);
+    expect(timerChanges(n4.receives(1, append(1, 0, 0, log.slice(0, 1))))).toEqual([]);
+    expect(timerChanges(n4.receives(1, append(1, 1, 1, log.slice(1))))).toEqual(['setTimer']);
+  });
+
+  it('keeps running when an earlier configuration is committed', () => {
+    const n4 = new Server(4, 3);
+    n4.receives(1, append(1, 0, 0, log));
+    expect(timerChanges(n4.receives(1, heartbeat(1, 1, 1)))).toEqual(['setTimer']);
+  });
+});
+
+describe('a change that a new leader inherits, and is asked for again', () => {
+  it('is done only when it is committed', () => {
+    const n2 = new Server(2, 3, BASIC);
+    n2.receives(1, append(1, 0, 0, [entry(1), entry(1, members(1, 2))], 1));
+    n2.leads(1);
+    expect(replies(n2.asked(change([], [3])))).toEqual([]);
+    expect(replies(n2.receives(1, appended(2, 3)))).toMatchObject([{ outcome: 'done' }]);
+  });
+
+  it('is not done while the configuration is joint', () => {
+    const n2 = new Server(2, 3, { ...BASIC, changes: 'joint' });
+    const old = [1, 2, 3].map((node) => ({ node, epoch: 1 }));
+    n2.receives(1, append(1, 0, 0, [entry(1), entry(1, { type: 'members', members: old.slice(0, 2), old })], 1));
+    n2.leads(1);
+    expect(replies([...n2.asked(change([], [3])), ...n2.receives(1, appended(2, 3))])).toEqual([]);
+    expect(replies(n2.receives(1, appended(2, 4)))).toMatchObject([{ outcome: 'done' }]);
+  });
+});

@@ -125,6 +125,16 @@ describe('a lease', () => {
     expect(answered(n1.clientAsks(get, 2))).toBe(1);
   });
 
+  it('counts only while those who granted it are a majority of the members', () => {
+    const n1 = leader(config);
+    n1.fires('heartbeat');
+    n1.receives(2, alive(1, 1));
+    expect(answered(n1.clientAsks(get))).toBe(1);
+    n1.asked({ type: 'change-members', add: [], remove: [2] });
+    expect(answered(n1.clientAsks(get, 2))).toBe(0);
+    expect(answered(n1.receives(3, alive(1, 2)))).toBe(1);
+  });
+
   it('is of no use before an entry of the term is committed', () => {
     const n1 = new Server(1, 3, config);
     n1.receives(3, append(1, 0, 0, [entry(1)]));

@@ -50,10 +50,16 @@ function considerChange(state: ServerState, reign: Reign, change: Change, out: O
     tell(state, change, later('another membership change is in progress; try again later'), out);
   else if (members.length === 0)
     tell(state, change, { outcome: 'refused', text: 'at least one member must remain' }, out);
-  else if (isSame(before, members)) {
+  else if (isSame(before, members) && isChangeComplete(state)) {
     const text = `the members are already ${nodesOf(members).map(nameOf).join(', ')}`;
     tell(state, change, { outcome: 'done', text, holds: { slot: index, members: nodesOf(members) } }, out);
   } else begin(state, reign, { members, asker, patience: PATIENCE }, out);
+}
+
+/** Whether the latest configuration is final and committed. A new leader can inherit one that is not (4.1, 4.3). */
+function isChangeComplete(state: ServerState): boolean {
+  const { index, old } = latestConfig(state);
+  return legacy(state)?.isChangeComplete ?? (old === null && index <= state.commit);
 }
 
 function begin(state: ServerState, reign: Reign, change: WantedChange, out: Out): void {
@@ -159,6 +165,8 @@ export function onConfigCommitted(state: ServerState, config: Config, out: Out):
     if (!needsElectionTimer(state)) out.push({ type: 'cancelTimer', name: ELECTION });
     return;
   }
+  // After a restart the leader applies its log again, including configurations from before it joined.
+  if (legacy(state)?.isSuperseded ?? config.index < latestConfig(state).index) return;
   if (reign.change !== null && isSame(config.members, reign.change.members)) endChange(state, reign, config, out);
   note('is no longer a member, and stops leading', out);
   const voters = [...reign.followers].filter(([node, { epoch }]) => hasMember(config, node, epoch));

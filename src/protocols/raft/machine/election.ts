@@ -5,10 +5,10 @@
  */
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { appendOwn, save, termAt } from './log.ts';
-import { everybody, isMajority, latestConfig, mayCampaign } from './members.ts';
+import { everybody, isMajority, latestConfig } from './members.ts';
 import type { PreVote, PreVoted, RequestVote, Voted } from './messages.ts';
 import { NO_OP } from '../../../service/command.ts';
-import { isBoundByLease, onContactOver, rearmElection } from './patience.ts';
+import { isBoundByLease, mayCampaign, onContactOver, rearmElection } from './patience.ts';
 import { newProgress } from './progress.ts';
 import { send, type Out, type ServerState } from './state.ts';
 import { ELECTION, HEARTBEAT, RETRY } from './timers.ts';

@@ -4,8 +4,12 @@
  */
 import { ENGINE_LOG_RULES } from '../../../protocol/engine.ts';
 import type { Correction } from '../../../protocol/checker.ts';
-import { isVoter, mayCampaign } from './members.ts';
+import { hasMember, isVoter, latestConfig } from './members.ts';
 import type { Reign, ServerState } from './state.ts';
+
+function isLeaving(state: ServerState): boolean {
+  return latestConfig(state).index > state.commit && hasMember(state.configs[0]!, state.node, state.epoch);
+}
 
 const RULES = {
   /** A lease held off only candidates of later terms, and any contact or election timeout ended it. */
@@ -25,11 +29,17 @@ const RULES = {
   /** An uncommitted entry was enough to count as having joined; a snapshot was not. */
   hasJoined: (state: ServerState): boolean => state.saved < state.last && isVoter(state),
   asksToJoin: (state: ServerState): boolean => !state.wasMember && !isVoter(state),
-  startsJoinTimer: (state: ServerState): boolean => !mayCampaign(state),
+  startsJoinTimer: (state: ServerState): boolean => !isVoter(state) && !isLeaving(state),
   /** A joining server asked only the last leader that it knew, even a dead one. */
   hearsLeader: true,
   /** Nothing recorded past members, so a removed server could join again. */
   forgetsAdmissions: true,
+  /** A server whose removal was uncommitted campaigned only if the last applied configuration named it. */
+  isLeaving,
+  /** A leader stepped down on applying a configuration from before it had joined. */
+  isSuperseded: false,
+  /** A new leader reported an inherited change as done before it was committed. */
+  isChangeComplete: true,
   /** EntriesDurable still expected acknowledged entries that a later leader had replaced. */
   expectsReplacedEntries: true,
   /** The checks counted a server with a new disk as its former self. */

@@ -63,17 +63,6 @@ export function isVoter(state: ServerState): boolean {
   return hasMember(latestConfig(state), state.node, state.epoch);
 }
 
-/**
- * Whether it may begin an election. One that is taken out must go on to do so until that is committed: the others may
- * need it to get there (thesis, section 4.2.2).
- */
-export function mayCampaign(state: ServerState): boolean {
-  return (
-    isVoter(state) ||
-    (latestConfig(state).index > state.commit && hasMember(state.configs[0]!, state.node, state.epoch))
-  );
-}
-
 /** How this server stands to the cluster, by what it knows. */
 export function standingOf(state: ServerState): Standing {
   if (isVoter(state)) return 'member';

@@ -4,10 +4,21 @@
  */
 import { nextInteger } from '../../../protocol/random.ts';
 import { legacy } from './legacy.ts';
-import { mayCampaign } from './members.ts';
+import { hasMember, isVoter, latestConfig } from './members.ts';
 import type { RequestVote } from './messages.ts';
 import type { Out, ServerState } from './state.ts';
 import { CONTACT, ELECTION } from './timers.ts';
+
+/**
+ * Whether it may begin an election. One that is taken out must go on to do so until that is committed: the others may
+ * need it to get there (thesis, section 4.2.2).
+ */
+export function mayCampaign(state: ServerState): boolean {
+  const { configs, commit, node, epoch } = state;
+  // A restart resets the commit index, so the applied configuration can be older than the previous one.
+  const isLeaving = latestConfig(state).index > commit && hasMember(configs.at(-2) ?? configs[0]!, node, epoch);
+  return isVoter(state) || (legacy(state)?.isLeaving(state) ?? isLeaving);
+}
 
 /** Sets the election timer anew: a random time, so that two servers rarely begin at once. */
 export function rearmElection(state: ServerState, out: Out): void {

@@ -9,9 +9,16 @@ import { onAppend, onHeartbeat } from './follower.ts';
 import { onAppended, onHeartbeatTimer, onMismatch, onRetryTimer, settle } from './leader.ts';
 import { legacy } from './legacy.ts';
 import { append, save } from './log.ts';
-import { everybody, mayCampaign, nodesOf } from './members.ts';
+import { everybody, nodesOf } from './members.ts';
 import type { RaftMessage } from './messages.ts';
-import { firstElection, needsElectionTimer, onContactOver, rearmElection, staysWithLeader } from './patience.ts';
+import {
+  firstElection,
+  mayCampaign,
+  needsElectionTimer,
+  onContactOver,
+  rearmElection,
+  staysWithLeader,
+} from './patience.ts';
 import { onAlive, onLeaseOver } from './reads.ts';
 import { bornRecord, entryRecord, indexOf, readRecord } from './records.ts';
 import { onClientRequest } from './requests.ts';

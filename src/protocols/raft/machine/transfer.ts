@@ -5,7 +5,8 @@
 import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
 import { replyWith, type Outcome } from '../../../protocol/reply.ts';
 import { campaign } from './election.ts';
-import { hasMember, latestConfig, mayCampaign } from './members.ts';
+import { hasMember, latestConfig } from './members.ts';
+import { mayCampaign } from './patience.ts';
 import { send, type Out, type Reign, type ServerState } from './state.ts';
 import { endTransfer } from './terms.ts';
 import { TRANSFER } from './timers.ts';

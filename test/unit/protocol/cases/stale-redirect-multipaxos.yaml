@@ -1,0 +1,19 @@
+synod: 1
+title: stale-redirect-multipaxos
+about: >
+  n2 is removed, and never hears that n1 has crashed. A client that asks n2 still finds the leader.
+protocol: multipaxos
+nodes: 5
+clients: 1
+seed: 1
+network: { latency: 100 ms }
+config: { clientTimeout: 2 s, load: { sessions: 0 } }
+commands:
+  - { at: 1 ms, type: request, node: n2, request: { type: campaign } }
+  - { at: 5 s, type: request, node: n2, request: { type: change-members, add: [], remove: [2] } }
+  - { at: 5100 ms, type: crash, node: n1 }
+  - { at: 25 s, type: request, node: c1, request: { type: operate, operation: put x = a, server: n2 } }
+until: 70 s
+expect:
+  - n2 leaves
+  - c1 answered done
