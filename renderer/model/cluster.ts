@@ -35,9 +35,16 @@ export function clusterOf(world: World): Cluster {
     servers: [...world.nodes.values()].filter(({ node }) => !isClient(node)).map((node) => serverOf(world, node)),
     voters: votersOf(world),
     isChosen: (slot) => world.chosen.has(slot),
-    chosenCount: world.chosenCount,
+    chosenCount: world.chosenCount - believedCount(world),
     reaches: (from, to, lossless = false) => isOpen(lossless ? { ...world, ...noLoss } : world, from, to),
   };
+}
+
+/** The slots that a learner takes to be decided without a quorum. Only a broken run has any. */
+function believedCount({ breach, chosen }: World): number {
+  return breach === null
+    ? 0
+    : [...chosen.values()].filter(({ rank, quorum }) => rank !== null && quorum.length === 0).length;
 }
 
 export function serverOf(world: World, shown: NodeWorld): Server {

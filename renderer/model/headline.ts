@@ -1,6 +1,5 @@
 /** What happens now, in one sentence, and why. Pure. */
 import {
-  isQuorum,
   nameOf,
   nodeList,
   protocolNamed,
@@ -11,19 +10,18 @@ import {
 } from '../../src/contract/index.ts';
 import { capital } from '../moment-text.ts';
 import { isDecided, knownTo } from './chosen.ts';
-import { clusterOf, faceIn, rankOf } from './cluster.ts';
-import { carrierOf } from './entries.ts';
+import { clusterOf, faceIn } from './cluster.ts';
+import { deedText, groundsOf, shareText, type Grounds } from './grounds.ts';
 import { islandStatus, lackText, leaderObstacle } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { isNews, tallyAt } from './slots.ts';
-import { quorumsOf, votersOf } from './voters.ts';
+import { votersOf } from './voters.ts';
 import {
   abridged,
   fateOf,
   isChange,
   isPlain,
   placeText,
-  rankPhrase,
   readable,
   shortened,
   slotWord,
@@ -153,11 +151,9 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: reado
       why: `No quorum has ${words.held} it, though a node took it to be.`,
     };
   }
-  const carrier = carrierOf(world, chosen);
-  const what = carrier === null ? 'it' : `${slotWord(protocolNamed(world.protocol))} ${carrier}`;
-  const others = carrier === null ? '' : `, and all before it is ${words.chosen} with it`;
-  const votes =
-    rank === null ? '' : `${listOf(quorum)} ${words.held} ${what} ${rankPhrase(rankOf(face, rank)!, 'at')}${others}`;
+  const grounds = rank === null ? null : groundsOf(world, chosen);
+  const others = grounds?.carrier == null ? '' : `, and all before it is ${words.chosen} with it`;
+  const votes = grounds === null ? '' : `${listOf(quorum)} ${deedText(world, grounds)}${others}`;
   // A list of members must not be cut short; and who had to agree to it is not who votes now.
   if (isChange(world, value))
     return {
@@ -167,9 +163,9 @@ function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: reado
       why: `${capital(readable(face, value))}: ${votes}.`,
     };
   const why =
-    rank === null
+    grounds === null
       ? (face.whyDecided?.(clusterOf(world), value, chosen.learnedFirst) ?? '')
-      : `${votes}: ${enoughText(world, chosen)}.`;
+      : `${votes}: ${enoughText(world, grounds, chosen.slot)}.`;
   const { value: subject, fate } = fateOf(face, readable(face, value));
   // What is written out as a command has quotation marks of its own.
   const name =
@@ -195,21 +191,18 @@ function forcedLine(
     if (wish?.instead !== value || wish.bound === null) continue;
     return {
       rest: `${nameOf(node)} must ask for it too.`,
-      why: `It wanted ${apartFrom(wish.value, value)}, and gives that up for the vote of ${nameOf(wish.bound.node)}.${world.violations.length > 0 ? '' : ` So what is ${face.words.chosen} stays.`}`,
+      why: `It wanted ${apartFrom(wish.value, value)}, and gives that up for the vote of ${nameOf(wish.bound.node)}.${world.breach !== null ? '' : ` So what is ${face.words.chosen} stays.`}`,
     };
   }
   return null;
 }
 
 /** `3 of 5 are enough`; and what a majority is for. */
-function enoughText(world: World, { quorum, slot }: ChosenWorld): string {
-  const [system, voters] = [quorumsOf(world), votersOf(world)];
-  if (quorum.some((node) => !voters.includes(node)) || !isQuorum(system, 2, voters, quorum))
-    return 'that was enough then';
-  const share = `${quorum.length} of ${voters.length} ${quorum.length === 1 ? 'is' : 'are'}`;
-  // Once a rule is broken, a majority keeps nothing out.
-  if (system.type !== 'majority' || quorum.length >= voters.length || world.violations.length > 0)
-    return `${share} enough`;
+function enoughText(world: World, grounds: Grounds, slot: number): string {
+  const { shares, isFinalByMajority } = grounds;
+  const { have, of } = shares[0]!;
+  const share = `${shareText(grounds)} ${have === 1 && shares.length === 1 ? 'is' : 'are'}`;
+  if (!isFinalByMajority || have === of) return `${share} enough`;
   const protocol = protocolNamed(world.protocol);
   // Without its place, the next value would seem to prove this wrong.
   const final = faceIn(world).entries === undefined ? 'gets no other value' : 'is never replaced';

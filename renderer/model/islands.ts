@@ -1,6 +1,7 @@
 /** What an island can do, in the words of its protocol, and what a drop would do to it. Pure. */
 import {
   cutLinks,
+  hasUnknownDisk,
   healedLinks,
   isClient,
   nameOf,
@@ -21,7 +22,10 @@ const BRIEF_MAX = 13;
 /** What the nodes of an island can do together. Only nodes that answer count: those that are up and not frozen. */
 export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
   const cluster = clusterOf(world);
-  const statusOf = (some: readonly NodeId[]): IslandStatus => faceIn(world).island(cluster, some);
+  const log = world.votes?.log;
+  // A member is a node with its disk.
+  const counts = (node: NodeId): boolean => log == null || !hasUnknownDisk(log, node);
+  const statusOf = (some: readonly NodeId[]): IslandStatus => faceIn(world).island(cluster, some.filter(counts));
   const status = statusOf(nodes);
   const leader = leaderOf(world)?.node;
   if (!status.able || leader === undefined || !nodes.includes(leader)) return status;

@@ -1,5 +1,5 @@
 /** What is printed about a run: lines as it goes on, and a summary at its end. */
-import { acceptedBy } from '../cluster/votes.ts';
+import { knownTo, votersFor } from '../cluster/credits.ts';
 import { applyEvent, createWorld, type ChosenWorld, type World } from '../cluster/world.ts';
 import type { RunEvent } from '../cluster/events.ts';
 import { readEvents } from '../cluster/event-log.ts';
@@ -163,14 +163,15 @@ export class Report {
       ...(corrections.length > 0 && { corrections }),
       events: this.#world.seq,
       chosenCount: this.#world.chosenCount,
-      chosen: this.#chosen().map(({ slot, value, rank, quorum, knownTo, conflict }) => {
+      chosen: this.#chosen().map((chosen) => {
+        const { slot, value, rank, quorum, conflict } = chosen;
         return {
           slot,
           value,
           [RANK_FIELD]: rank && formatRank(rank),
           quorum: ascending(quorum),
-          ...(votes && { acceptedBy: acceptedBy(votes, slot, value) }),
-          knownTo: ascending(knownTo.keys()),
+          ...(votes && { acceptedBy: votersFor(this.#world, chosen) }),
+          knownTo: knownTo(this.#world, chosen),
           conflict,
         };
       }),
@@ -199,8 +200,9 @@ export class Report {
     if (earlier > 0)
       this.#line(`${label} in ${count(earlier, `earlier ${this.#protocol.slotName}`)}, too many to list here`);
     for (const chosen of values) {
-      const { slot, value, rank, knownTo, learnedFirst, conflict } = chosen;
-      const known = servers.every((node) => knownTo.has(node)) ? 'all' : nodeList(ascending(knownTo.keys()));
+      const { slot, value, rank, learnedFirst, conflict } = chosen;
+      const knowers = knownTo(this.#world, chosen);
+      const known = servers.every((node) => knowers.includes(node)) ? 'all' : nodeList(knowers);
       const nobody = learnedFirst === null ? 'nobody yet' : 'no running node';
       this.#line(
         `${label} in ${slot}: "${value}"${rank === null ? '' : rankText(rank)}${this.#acceptedText(chosen, words.held)}; known to ${known || nobody}`,
@@ -227,10 +229,10 @@ export class Report {
     if (ending.file !== undefined) this.#line(`  saved    ${ending.file}`);
   }
 
-  #acceptedText({ slot, value, quorum }: ChosenWorld, held: string): string {
+  #acceptedText(chosen: ChosenWorld, held: string): string {
     const { votes } = this.#world;
-    if (quorum.length === 0) return votes === null ? '' : `, which no quorum has ${held}`;
-    return `, ${held} by ${nodeList(votes === null ? ascending(quorum) : acceptedBy(votes, slot, value))}`;
+    if (chosen.quorum.length === 0) return votes === null ? '' : `, which no quorum has ${held}`;
+    return `, ${held} by ${nodeList(votersFor(this.#world, chosen))}`;
   }
 
   #corrections(): string[] {

@@ -143,7 +143,8 @@ function countVote(
   votes.slots.set(slot, { rank, command: tally?.command ?? command, voters, decided, next });
   if (first === null && votes.slots.size > SLOTS_MAX) forgetOne(votes);
   if (!decided || wasDecided) return null;
-  return { slot, rank, value: reader.valueOf(command), quorum: eligible.filter((one) => (voters & (1 << one)) !== 0) };
+  const quorum = eligible.filter((one) => (voters & (1 << one)) !== 0);
+  return { slot, rank, value: reader.valueOf(command), quorum, basis: { groups: [eligible], isTakeover: false } };
 }
 
 /** A broken leader may propose two commands in one rank. */

@@ -97,7 +97,7 @@ function keepLatest<T>(kept: Map<number, T>, slot: number, one: T, max: number):
 /** Votes have made a quorum. @returns what is chosen, or contradicted, by that; `null`: it was chosen before */
 export function decide(
   world: World,
-  { slot, value, rank, quorum }: Decision,
+  { slot, value, rank, quorum, basis }: Decision,
   { at, seq }: EventPlace,
 ): ChosenWorld | null {
   const known = world.chosen.get(slot);
@@ -109,6 +109,7 @@ export function decide(
       sort,
       rank,
       quorum,
+      basis,
       at,
       seq,
       learnedFirst: null,
@@ -118,7 +119,7 @@ export function decide(
   }
   if (known.value === value) {
     // A learner took it to be chosen before it was.
-    if (known.quorum.length === 0) world.chosen.set(slot, { ...known, rank, quorum, at, seq });
+    if (known.quorum.length === 0) world.chosen.set(slot, { ...known, rank, quorum, basis, at, seq });
     return null;
   }
   if (known.conflict?.value === value) return null;
@@ -151,8 +152,11 @@ export function learn(world: World, event: Learned): void {
     });
     return;
   }
+  const others = known.mistaken?.filter((one) => one !== node);
+  const mistaken = known.value === value ? others : [...(others ?? []), node];
   world.chosen.set(slot, {
     ...known,
+    ...(mistaken && { mistaken }),
     conflict: known.value === value && known.conflict === null ? null : conflictWith(known, value, node),
     quorum: known.quorum.length === 0 ? quorum : known.quorum,
     learnedFirst: known.learnedFirst ?? node,

@@ -1,6 +1,7 @@
 /** What the world view holds (world.ts). Plain data. */
 import type { Rank } from '../protocol/rank.ts';
 import type { Violation } from '../protocol/checker.ts';
+import type { Basis } from '../protocol/log-votes.ts';
 import type { NodeId, ValueSort, View } from '../protocol/protocol.ts';
 import type { FaultSettings } from '../network/faults/fault.ts';
 import type { Groups } from '../network/topology.ts';
@@ -68,6 +69,8 @@ export interface ChosenWorld {
   readonly rank: Rank | null;
   /** The quorum whose votes decided it, ascending; empty: there is none, and with a rank a learner is wrong. */
   readonly quorum: readonly NodeId[];
+  /** Absent unless saved votes decided it. */
+  readonly basis?: Basis;
   /** When the last of these votes was saved (µs), and by which event. */
   readonly at: number;
   readonly seq: number;
@@ -75,6 +78,8 @@ export interface ChosenWorld {
   readonly learnedFirst: NodeId | null;
   /** Learners that know at this moment, with the time each learned it (µs); a crash forgets. */
   readonly knownTo: ReadonlyMap<NodeId, number>;
+  /** Those of them that have learned another value. */
+  readonly mistaken?: readonly NodeId[];
   /** A different value that is chosen, too, or that these learners take to be: Agreement is broken. */
   readonly conflict: { readonly value: string; readonly nodes: readonly NodeId[] } | null;
 }
@@ -197,6 +202,8 @@ export interface World {
   readonly counters: Counters;
   /** Checks that have failed, in their order. Never changed in place. */
   violations: readonly ViolationWorld[];
+  /** The first assumption of the protocol's safety argument that has failed, as a clause; `null`: none. */
+  breach: string | null;
 }
 
 /** Names an operation among all of its run. */

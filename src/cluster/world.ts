@@ -5,7 +5,9 @@
 import { nameOf, type NodeId, type View } from '../protocol/protocol.ts';
 import { lossCauses, progressAt as packetProgress } from '../network/packet.ts';
 import { conditionsOf } from '../network/faults/conditions.ts';
+import { freeze } from '../network/faults/freeze.ts';
 import { directionKey, directionOf, whole } from '../network/topology.ts';
+import { breachAtStart, breachBy } from './assumptions.ts';
 import type { RunEvent } from './events.ts';
 import { actorsOf, type RunHeader } from './run.ts';
 import { createNodeDisk, forkNodeDisk, recordsOn, startWith, writeTo } from './node-disk.ts';
@@ -73,6 +75,7 @@ export function createWorld(header: RunHeader, counts: 'votes' | 'learners' = 'v
       returned: 0,
     },
     violations: [],
+    breach: breachAtStart(header),
   };
 }
 
@@ -102,6 +105,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
   if (event.seq !== world.seq) throw new Error(`event ${event.seq} came after ${world.seq - 1}: events are missing`);
   world.seq = event.seq + 1;
   world.at = event.at;
+  world.breach ??= breachBy(event, world);
   switch (event.type) {
     case 'start': {
       const node = nodeOf(world, event.node);
@@ -252,6 +256,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       break;
     case 'fault': {
       const node = nodeOf(world, event.node);
+      if (isOutlasted(node, event)) break;
       node.faults.set(event.fault, event.settings);
       node.faultsAt.set(event.fault, event.at);
       savedBy(world.saves, event);
@@ -287,6 +292,13 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
 }
 
 const NOTHING: readonly ChosenWorld[] = [];
+
+/** Whether this is a freeze within a longer one. The node stays frozen until the longer one ends. */
+function isOutlasted(node: NodeWorld, { fault, settings, at }: Extract<RunEvent, { type: 'fault' }>): boolean {
+  const from = node.faultsAt.get(fault);
+  if (fault !== freeze.name || from === undefined || from < node.startedAt) return false;
+  return from + freeze.freeze!(node.faults.get(fault)!) > at + freeze.freeze!(settings);
+}
 
 /** A node has saved something, or its slow disk has. */
 function save(world: World, event: Extract<RunEvent, { type: 'save' | 'synced' }>): readonly ChosenWorld[] {

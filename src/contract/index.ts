@@ -149,6 +149,8 @@ export type {
   NodeFault,
   NumberField,
 } from '../network/faults/fault.ts';
+export { knownTo, votersFor } from '../cluster/credits.ts';
+export { hasUnknownDisk } from '../protocol/log-votes.ts';
 export { acceptedBy } from '../cluster/votes.ts';
 export { createSaves, savedBy } from '../cluster/saves.ts';
 export * from '../cluster/world.ts';

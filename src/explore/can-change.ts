@@ -8,10 +8,9 @@ import { sameRank } from '../protocol/rank.ts';
 import { Refusal } from '../protocol/refusal.ts';
 import { faceOf } from '../protocols/kits.ts';
 import type { FutureAnswer, FutureOutcome } from './answer.ts';
-import { audited } from './assumptions.ts';
 import { futureFinding, stepsOf } from './future-finding.ts';
 import type { Finding, Job, JobNews, JobResult, OutlookRequest } from './job.ts';
-import type { Moment } from './moment.ts';
+import { Moment } from './moment.ts';
 import { searchOutcomes } from './outlook.ts';
 import { TRIAL_STEPS_MAX, trials, type Witness } from './trials.ts';
 
@@ -28,7 +27,8 @@ const WORKING: JobNews = { type: 'progress', progress: { done: null, counts: [] 
  */
 export function* canChangeJob(request: OutlookRequest): Job {
   const { from, slot, statesMax } = request;
-  const { moment, breach } = audited(from);
+  const moment = Moment.at(from);
+  const { breach } = moment;
   const { protocol } = moment.cluster.scheduler;
   const chosen = moment.world.chosen.get(slot);
   if (chosen === undefined && slot <= moment.world.chosenLetGo)

@@ -8,7 +8,6 @@ import type { Place } from '../cluster/run.ts';
 import { applyEvent, createWorld } from '../cluster/world.ts';
 import { isClient } from '../protocol/protocol.ts';
 import { Refusal } from '../protocol/refusal.ts';
-import { audited } from './assumptions.ts';
 import { witnessOf } from './can-change.ts';
 import { futureFinding } from './future-finding.ts';
 import type { BegunRun, DecisionRequest, Job, JobNews, JobResult } from './job.ts';
@@ -27,7 +26,8 @@ const PLACES_MAX = 256;
  * @throws Refusal when nothing is decided in the slot, or not for good
  */
 export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
-  const { moment: present, breach } = audited(from);
+  const present = Moment.at(from);
+  const { breach } = present;
   if (breach !== null) throw new Refusal(`no decision is final: ${breach}`);
   const { value, places } = changesBefore(present, slot);
   const round = present.decided(slot)[0]?.entry?.round;

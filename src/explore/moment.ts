@@ -1,10 +1,10 @@
 /** A moment of a run on the real engine, with its world view. Futures are forks of it. */
 import { readEvents, type LogMark } from '../cluster/event-log.ts';
-import type { RunEvent } from '../cluster/events.ts';
 import { applyEvent, createWorld, forkWorld, type World } from '../cluster/world.ts';
 import { InlineCluster } from '../host/inline.ts';
 import { finish, replayTo } from '../host/replay.ts';
 import type { Rank } from '../protocol/rank.ts';
+import { faceOf } from '../protocols/kits.ts';
 import type { BegunRun, Finding } from './job.ts';
 import { BEGINNING, startFrom } from './search/replay-path.ts';
 
@@ -28,18 +28,14 @@ export class Moment {
 
   /**
    * Replays a run to its end.
-   * @param watch sees each event before the world does
    * @throws Refusal when the run does not replay
    */
-  static at(from: BegunRun, watch?: (event: RunEvent, world: World) => void): Moment {
+  static at(from: BegunRun): Moment {
     const world = createWorld(from.header);
     let mark = BEGINNING;
     // Events are folded during the replay, since the log of a long run drops its first ones.
     const cluster = startFrom(from.header, from, ({ scheduler: { log } }) => {
-      for (const event of readEvents(log.since(mark)!)) {
-        watch?.(event, world);
-        applyEvent(world, event);
-      }
+      for (const event of readEvents(log.since(mark)!)) applyEvent(world, event);
       mark = log.mark();
     });
     return new Moment(cluster, world);
@@ -52,6 +48,13 @@ export class Moment {
     for (const event of readEvents(log.since(this.#mark)!)) applyEvent(this.#world, event);
     this.#mark = log.mark();
     return this.#world;
+  }
+
+  /** Why the protocol's safety argument does not apply, as a clause; `null`: it applies. */
+  get breach(): string | null {
+    const { breach, votes, protocol } = this.world;
+    const hasArgument = votes !== null || faceOf({ name: protocol }).whyFinal !== undefined;
+    return breach ?? (hasArgument ? null : 'the protocol gives none');
   }
 
   /** An independent copy. Checks stay on: violations are events, and a future without them would not replay. */

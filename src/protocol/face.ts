@@ -272,6 +272,11 @@ export interface Face {
    * @default as it is
    */
   retold?(note: string): string;
+  /**
+   * Whether a message asks for the answers that its sender needs in a slot.
+   * @default the first kind of message of each phase does, unless its field `slot` names another slot
+   */
+  asks?(message: unknown, slot: number): boolean;
   /** The rank of the earlier vote in a slot that a message reports; `null`: none. @default no message reports votes */
   reported?(message: unknown, slot: number): Rank | null;
   /** Whose rank a message between these two is about, and whose colour it has; `null`: nobody's. */

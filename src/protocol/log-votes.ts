@@ -10,6 +10,14 @@ import { sameJson } from './json.ts';
 import type { Json, NodeId, Saved, Voter, VoteReader } from './protocol.ts';
 import { isQuorumMask, type QuorumSystem } from './quorum.ts';
 
+/** How a quorum was counted. */
+export interface Basis {
+  /** Who voted in the slot. During a joint change of members: the new ones, then the old ones. */
+  readonly groups: readonly (readonly NodeId[])[];
+  /** The quorum took over a new leader's whole history. */
+  readonly isTakeover: boolean;
+}
+
 /** Votes have made a quorum. */
 export interface Decision {
   readonly slot: number;
@@ -20,6 +28,7 @@ export interface Decision {
   readonly value: string;
   /** Ascending. */
   readonly quorum: readonly NodeId[];
+  readonly basis: Basis;
 }
 
 /** Slots that are remembered; those first heard of are forgotten first. */
@@ -133,6 +142,12 @@ function noteDisk(log: LogVotes, node: NodeId, epoch: number): void {
   for (const [slot, entries] of log.slots) log.slots.set(slot, entries.map(erased));
 }
 
+/** Whether a server has lost its disk, and no entry has admitted the new one yet. */
+export function hasUnknownDisk(log: LogVotes, node: NodeId): boolean {
+  const epoch = log.disks?.[node];
+  return epoch !== undefined && !log.electorates.some(({ groups }) => includes(log, groups.flat(), { node, epoch }));
+}
+
 function includes({ disks }: LogVotes, voters: readonly Voter[], { node, epoch }: Voter): boolean {
   return voters.some((voter) => voter.node === node && (disks === null || voter.epoch === epoch));
 }
@@ -214,13 +229,14 @@ function decide(
     (a, b) => a - b,
   );
   const decisions: Decision[] = [];
+  const basis = { groups: groups.map(nodesOf), isTakeover: by !== undefined };
   for (let at = slot; ; at--) {
     const entries = log.slots.get(at);
     const index = entries?.findIndex(({ holders }) => (holders & bit) !== 0) ?? -1;
     const entry = entries?.[index];
     if (entry === undefined || entry.decided) break;
     log.slots.set(at, entries!.with(index, { ...entry, decided: true }));
-    decisions.push({ slot: at, rank, entry: entry.rank, value: reader.valueOf(entry.command), quorum });
+    decisions.push({ slot: at, rank, entry: entry.rank, value: reader.valueOf(entry.command), quorum, basis });
     // Those before it decide nothing any more.
     const settled = log.electorates.find((one) => one.slot === at && one.rank !== null && isSame(one.rank, entry.rank));
     if (settled === undefined) continue;

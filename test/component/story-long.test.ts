@@ -131,10 +131,10 @@ describe('the order of the story', () => {
 });
 
 describe('the sentence', () => {
-  it('promises no safety after a rule is broken', async () => {
+  it('promises no safety in a broken protocol, even before a check fails', async () => {
     const on = await opened('broken-heedless');
     await play(on, 5.9 * SECOND);
-    expect(sentenceOf(on)).toContain('gets no other value');
+    expect(sentenceOf(on)).toContain('2 of 3 are enough.');
     await play(on, 0.4 * SECOND);
     expect(sentenceOf(on)).toMatch(/^Red is chosen.* are enough\.$/);
   });

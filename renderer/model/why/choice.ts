@@ -18,8 +18,8 @@ import {
   type World,
 } from '../../../src/contract/index.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
-import { isDecided } from '../chosen.ts';
-import { votersOf } from '../voters.ts';
+import { isDecided, knownTo } from '../chosen.ts';
+import { groundsOf, shareText } from '../grounds.ts';
 import { fateOf, readable } from '../words.ts';
 import { whyEntry } from './entry.ts';
 import { namesOf, numberText, reasonOf, type Explanation, type Reason } from './reason.ts';
@@ -45,11 +45,9 @@ export function whyChosen(known: Known): Explanation {
     return {
       ...none,
       title: `Is ${value} ${words.chosen}?`,
-      summary: `No: no quorum has ${words.held} it. ${namesOf(chosen.knownTo.keys())} only took it to be.`,
+      summary: `No: no quorum has ${words.held} it. ${namesOf(knownTo(world, chosen)) || 'A node'} only took it to be.`,
     };
-  const decided = trace.signs.find(
-    (sign) => sign.seq === chosen.seq && (sign.type === 'voted' || sign.type === 'knows'),
-  );
+  const decided = trace.signs.find(({ seq }) => seq === chosen.seq);
   if (decided === undefined)
     return {
       ...none,
@@ -64,8 +62,7 @@ export function whyChosen(known: Known): Explanation {
       reasons: heard(known, decided),
     };
   if (face.entries !== undefined) return { ...none, ...whyEntry(known, value) };
-  const all = votersOf(world).length;
-  const summary = `Because ${numberText(chosen.quorum.length)} of ${numberText(all)} ${words.held} it at one ${words.rank}.`;
+  const summary = `Because ${shareText(groundsOf(world, chosen), numberText)} ${words.held} it at one ${words.rank}.`;
   return { ...none, summary, reasons: voted(known, decided, chosen.rank) };
 }
 
@@ -74,9 +71,12 @@ function voted(known: Known, last: Sign, rank: Rank): Reason[] {
   const { words, rank: shown, reported } = faceIn(world);
   const value = readable(faceIn(world), chosen.value);
   const votes = trace.signs.filter((sign) => sign.type === 'voted' && sign.slot === chosen.slot && sign.rank !== null);
-  const quorum = votes.filter((sign) => sameRank(sign.rank!, rank) && chosen.quorum.includes(sign.node));
-  const others = quorum.filter((sign) => sign !== last).map(({ node }) => node);
-  const asked = quorum.flatMap(({ step }) => step?.took ?? []);
+  const quorum = votes.filter(
+    (sign) => sameRank(sign.rank!, rank) && chosen.quorum.includes(sign.node) && sign.seq <= chosen.seq,
+  );
+  const others = chosen.quorum.filter((node) => node !== last.node);
+  // A leader votes in the step in which it asks, so the packet of that step is no request for a vote.
+  const asked = quorum.flatMap(({ step }) => (step?.took?.from === rank.node ? step.took : []));
   const after = others.length === 0 ? '' : `, after ${namesOf(others)}`;
   const decision = `${nameOf(last.node)} ${words.held} ${value} at ${shown(rank).text}${after}: that made ${numberText(chosen.quorum.length)}.`;
   const reasons = [
@@ -88,7 +88,8 @@ function voted(known: Known, last: Sign, rank: Rank): Reason[] {
     ),
   ];
 
-  const call = asked.find(({ sentBy }) => sentBy !== null)?.sentBy ?? null;
+  const atOnce = quorum.find(({ node, step }) => node === rank.node && step?.took?.from !== node)?.step;
+  const call = atOnce ?? asked.find(({ sentBy }) => sentBy !== null)?.sentBy ?? null;
   if (call === null) return reasons;
   const proposer = nameOf(rank.node);
   const wish = latest(

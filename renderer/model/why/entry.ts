@@ -16,9 +16,8 @@ import {
   type World,
 } from '../../../src/contract/index.ts';
 import { faceIn } from '../cluster.ts';
-import { carrierOf } from '../entries.ts';
-import { votersOf } from '../voters.ts';
-import { rankPhrase, slotWord } from '../words.ts';
+import { deedText, groundsOf, shareText } from '../grounds.ts';
+import { rankPhrase } from '../words.ts';
 import { namesOf, numberText, reasonOf, type Explanation, type Reason } from './reason.ts';
 
 interface Known {
@@ -33,15 +32,12 @@ export function whyEntry(
   { trace, world, protocol, chosen }: Known,
   value: string,
 ): Pick<Explanation, 'summary' | 'reasons'> {
-  const { words, rank: shown } = faceIn(world);
-  const rank = chosen.rank!;
-  const carrier = carrierOf(world, chosen);
+  const grounds = groundsOf(world, chosen);
+  const { rank, carrier, isTakeover } = grounds;
   const slot = carrier ?? chosen.slot;
-  const within = rankPhrase(shown(rank), 'at');
-  const what = carrier === null ? value : `${slotWord(protocol)} ${carrier}`;
-  const all = votersOf(world).length;
+  const within = rankPhrase(faceIn(world).rank(rank), 'at');
   const after = carrier === null ? '' : ', and this one stands before it in the same log';
-  const summary = `Because ${numberText(chosen.quorum.length)} of ${numberText(all)} ${words.held} ${carrier === null ? 'it' : what} ${within}${after}.`;
+  const summary = `Because ${shareText(grounds, numberText)} ${deedText(world, grounds)}${after}.`;
 
   const votes = trace.signs.filter(
     (sign) =>
@@ -51,11 +47,13 @@ export function whyEntry(
       chosen.quorum.includes(sign.node) &&
       sign.seq <= chosen.seq,
   );
-  const last = votes.at(-1);
+  const last = isTakeover ? trace.signs.find(({ seq }) => seq === chosen.seq) : votes.at(-1);
   if (last === undefined) return { summary, reasons: [] };
-  const others = votes.filter((sign) => sign !== last).map(({ node }) => node);
+  const others = chosen.quorum.filter((node) => node !== last.node);
   const sent = votes.flatMap(({ step }) => (step?.took?.from === rank.node ? step.took : []));
-  const text = `${nameOf(last.node)} ${words.held} ${what} ${within}${others.length === 0 ? '' : `, after ${namesOf(others)}`}: that made ${numberText(votes.length)}.`;
+  const text = `${nameOf(last.node)} ${deedText(world, grounds, value)}${others.length === 0 ? '' : `, after ${namesOf(others)}`}: that made ${numberText(chosen.quorum.length)}.`;
+  // A leader takes office only after the takeover.
+  if (isTakeover) return { summary, reasons: [reasonOf(last, text, [last.step])] };
   const reasons = [
     reasonOf(
       last,

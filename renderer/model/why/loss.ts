@@ -44,7 +44,11 @@ export function whyLost(
     };
   }
   if (cause === 'cut') {
-    const parting = trace.partings.findLast(({ at, groups }) => at <= until && !connected(groups, from, to));
+    // A partition that had healed before the packet was sent is not to blame.
+    const since = trace.partings.findLast(({ seq }) => seq < flight.sentSeq)?.seq ?? 0;
+    const parting = trace.partings.findLast(
+      ({ seq, groups }) => seq >= since && seq < endSeq! && !connected(groups, from, to),
+    );
     const text =
       parting === undefined
         ? `The link from ${nameOf(from)} to ${nameOf(to)} was cut.`

@@ -6,11 +6,11 @@ import {
   connected,
   isClient,
   nameOf,
+  Reader,
   type AnyProtocol,
   type Flight,
   type NodeId,
   type NodeWorld,
-  type Step,
   type Trace,
   type World,
 } from '../../../src/contract/index.ts';
@@ -56,13 +56,13 @@ export function whyWaiting(known: Known, slot: number): Explanation {
     const view = shown.up ? slotOf(shown, slot) : null;
     if (view === null || face.trying(view) === null) continue;
     const attempt = face.attempt(cluster, view)!;
-    const question = questionOf(known, shown.node);
+    const flights = questionOf(known, shown.node, slot);
+    const question = flights[0]?.sentBy ?? null;
     const since =
       question ??
       trace.signs.findLast((sign) => sign.type === 'asked' && sign.node === shown.node && sign.seq < world.seq);
-    const states = question === null ? new Map<NodeId, State>() : statesOf(world, protocol, question);
+    const states = statesOf(world, protocol, flights);
     const text = `${nameOf(shown.node)} ${attempt.text}${states.size === 0 ? '' : `. ${statesText(states)}`}.`;
-    const flights = question?.sent ?? [];
     reasons.push({
       text,
       seq: since?.seq ?? null,
@@ -128,24 +128,31 @@ export function fateOf(world: World, { fate, endSeq }: Flight): Flight['fate'] {
   return endSeq !== null && endSeq >= world.seq ? 'flying' : fate;
 }
 
-/** The last step in which a node put a question to the others. */
-function questionOf({ trace, world, protocol: { messages } }: Known, node: NodeId): Step | null {
-  // Of each phase, the first kind of message is the question.
+/** The packets with which a node last asked the others about a slot. */
+function questionOf({ trace, world, protocol }: Known, node: NodeId, slot: number): readonly Flight[] {
+  const { asks } = faceIn(world);
+  const { messages } = protocol;
   const questions = ['phase1', 'phase2'].map((phase) => messages.findIndex(({ family }) => family === phase));
-  const asks = trace.flights.findLast(
-    (flight) => flight.from === node && flight.to !== node && isSent(world, flight) && questions.includes(flight.kind),
+  const isQuestion = ({ kind, body }: Flight): boolean => {
+    if (!messages[kind]!.family.startsWith('phase')) return false;
+    const message = protocol.decode(kind, new Reader(body)) as { readonly slot?: number };
+    return asks?.(message, slot) ?? (questions.includes(kind) && (message.slot ?? slot) === slot);
+  };
+  const last = trace.flights.findLast(
+    (flight) =>
+      flight.from === node && flight.to !== node && !flight.isCopy && isSent(world, flight) && isQuestion(flight),
   );
-  return asks?.sentBy ?? null;
+  return last?.sentBy!.sent.filter((flight) => flight.kind === last.kind && isQuestion(flight)) ?? [];
 }
 
 function answersTo({ takenBy, from }: Flight, { messages }: AnyProtocol): readonly Flight[] {
   return takenBy?.sent.filter(({ to, kind }) => to === from && messages[kind]!.family !== 'other') ?? [];
 }
 
-function statesOf(world: World, protocol: AnyProtocol, question: Step): Map<NodeId, State> {
+function statesOf(world: World, protocol: AnyProtocol, question: readonly Flight[]): Map<NodeId, State> {
   const states = new Map<NodeId, State>();
-  for (const flight of question.sent) {
-    if (flight.kind === question.sent[0]!.kind && flight.to !== question.node && world.nodes.has(flight.to))
+  for (const flight of question) {
+    if (flight.to !== flight.from && world.nodes.has(flight.to))
       states.set(flight.to, stateOf(world, protocol, flight));
   }
   return states;

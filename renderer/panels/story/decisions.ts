@@ -9,6 +9,7 @@ import {
   type Face,
 } from '../../../src/contract/index.ts';
 import { isDecided } from '../../model/chosen.ts';
+import { takeoverText } from '../../model/grounds.ts';
 import { fateOf, isPlain, placeText, rankPhrase, readable, slotWord } from '../../model/words.ts';
 import { capital } from '../../moment-text.ts';
 import type { StoryGroup } from './groups.ts';
@@ -24,7 +25,7 @@ export function decisionOf(protocol: AnyProtocol, chosen: ChosenWorld, carrier: 
   const by =
     rank === null
       ? `In ${slotWord(protocol)} ${slot}`
-      : `${nodeList(quorum) || 'No quorum'} ${face.words.held} ${what} ${rankPhrase(face.rank(rank), 'at')}`;
+      : `${nodeList(quorum) || 'No quorum'} ${chosen.basis?.isTakeover ? takeoverText(rank) : `${face.words.held} ${what}`} ${rankPhrase(face.rank(rank), 'at')}`;
   const later = rank !== null && (knownTo.get(learnedFirst ?? 0) ?? at) > at ? 'Later, ' : '';
   const text = `${by}. ${learnedFirst === null ? 'Nobody knows it yet.' : `${later}${nameOf(learnedFirst)} was the first to know.`}`;
   const { name, fate } = subjectOf(face, value);

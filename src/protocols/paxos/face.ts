@@ -44,6 +44,10 @@ export const paxosFace: Face = {
   slotMeaning,
   rank: rankOf,
   deeds,
+  asks(given, slot) {
+    const message = given as PaxosMessage;
+    return (message.type === 'prepare' || message.type === 'accept') && message.instance === slot;
+  },
   reported(given, slot) {
     const message = given as PaxosMessage;
     const isReport = message.type === 'promise' && message.instance === slot && message.acceptedBallot.round > 0;

@@ -233,6 +233,10 @@ export const zabFace: Face = {
   election,
   promises,
   attempt,
+  asks(given, slot) {
+    const message = given as ZabMessage;
+    return message.type === 'propose' && message.index === slot;
+  },
   trying: (slot) => {
     const { copies, entry } = slot as ZabSlot;
     return copies === null ? null : `proposes ${JSON.stringify(entry?.value ?? '')}`;

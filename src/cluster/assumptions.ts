@@ -1,34 +1,24 @@
 /** Whether a run has kept to what the safety argument of its protocol assumes. */
-import type { RunEvent } from '../cluster/events.ts';
-import { readerOf } from '../cluster/votes.ts';
-import type { World } from '../cluster/world.ts';
 import { conditionsOf } from '../network/faults/conditions.ts';
 import { ENGINE_LOG_RULES } from '../protocol/engine.ts';
 import { isClient, nameOf } from '../protocol/protocol.ts';
 import { isSafe } from '../protocol/quorum.ts';
-import { faceOf, protocolNamed } from '../protocols/kits.ts';
-import type { BegunRun } from './job.ts';
-import { Moment } from './moment.ts';
+import { protocols } from '../protocols/kits.ts';
+import type { RunEvent } from './events.ts';
+import type { RunHeader } from './run.ts';
+import { readerOf } from './votes.ts';
+import type { World } from './world-types.ts';
 
-/**
- * Replays a run to its end.
- * @returns `breach`: the first assumption that failed, as a clause; `null`: the argument applies
- * @throws Refusal when the run does not replay
- */
-export function audited(from: BegunRun): { readonly moment: Moment; readonly breach: string | null } {
-  let breach = breachAtStart(from);
-  const moment = Moment.at(from, (event, world) => (breach ??= breachBy(event, world)));
-  return { moment, breach };
-}
-
-function breachAtStart({ header: { protocol, mutant, config, nodes } }: BegunRun): string | null {
+/** The assumption that a run breaks from its start, as a clause; `null`: none. */
+export function breachAtStart({ protocol, mutant, config, nodes }: RunHeader): string | null {
   if (mutant !== undefined) return 'the protocol is altered on purpose';
   const reader = readerOf(protocol);
-  if (reader === null) return faceOf({ name: protocol }).whyFinal === undefined ? 'the protocol gives none' : null;
+  if (reader === null) return null;
   return isSafe(reader.quorums(config), reader.voters(config, nodes)) ? null : 'the quorums do not intersect';
 }
 
-function breachBy(event: RunEvent, world: World): string | null {
+/** The assumption that an event breaks, as a clause; `null`: none. @param world before the event */
+export function breachBy(event: RunEvent, world: World): string | null {
   switch (event.type) {
     case 'violation':
       return `the check ${event.check} has failed`;
@@ -36,7 +26,9 @@ function breachBy(event: RunEvent, world: World): string | null {
       // Where members can change, a server with an erased disk has no vote until it has joined again.
       // Earlier engines counted it as its former self.
       const rejoins =
-        event.disk === 'erased' && protocolNamed(world.protocol).membership && world.engine >= ENGINE_LOG_RULES;
+        event.disk === 'erased' &&
+        protocols.some(({ name, membership }) => membership && name === world.protocol) &&
+        world.engine >= ENGINE_LOG_RULES;
       const isSound = isClient(event.node) || event.disk === 'new' || event.disk === 'kept' || rejoins;
       return isSound ? null : `the disk of ${nameOf(event.node)} has lost data`;
     }
