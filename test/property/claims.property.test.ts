@@ -1,28 +1,21 @@
 /**
  * An oracle for what the window asserts, at moments of every library story and of fuzzed runs. Claims about holders
- * and votes are held against the disks, claims of finality against real futures, and offered futures are replayed.
+ * and votes are held against a naive reference (claims/), claims of finality against real futures, and offered futures
+ * are replayed.
  */
 import { describe, expect, it } from 'vitest';
-import { votersFor } from '../../renderer/model/chosen.ts';
 import { chosenEntry } from '../../renderer/model/entries.ts';
-import { islandStatus } from '../../renderer/model/islands.ts';
-import { serverRows } from '../../renderer/model/server-rows.ts';
-import { readable } from '../../renderer/model/words.ts';
-import { factsOf } from '../../renderer/panels/slots/slot-facts.ts';
 import type { RunEvent } from '../../src/cluster/events.ts';
 import { createHeader, type RunHeader } from '../../src/cluster/run.ts';
-import { readerOf } from '../../src/cluster/votes.ts';
 import type { World } from '../../src/cluster/world.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { jobOf } from '../../src/explore/plan.ts';
 import { arrivingIn } from '../../src/explore/search/replay-path.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { completeNetwork } from '../../src/network/settings.ts';
-import type { NodeId, Saved } from '../../src/protocol/protocol.ts';
-import { isQuorum } from '../../src/protocol/quorum.ts';
 import { createRandom, nextItem, type Random } from '../../src/protocol/random.ts';
-import { formatRank, sameRank, type Rank } from '../../src/protocol/rank.ts';
-import { faceOf, protocols } from '../../src/protocols/kits.ts';
+import { formatRank } from '../../src/protocol/rank.ts';
+import { protocols } from '../../src/protocols/kits.ts';
 import { library } from '../../src/scenario/library.ts';
 import { breadth } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
@@ -30,10 +23,12 @@ import { answerAt, learnedIn, momentOf, opened, randomFuture } from '../support/
 import { count, done } from '../support/jobs.ts';
 import { libraryRun } from '../support/scenarios.ts';
 import { replayed } from '../support/traced.ts';
+import { audit, type Audit } from './claims/audit.ts';
+import { requiredKinds } from './claims/kinds.ts';
+import { auditedRuns, type AuditedRun } from './claims/runs.ts';
 
-const SEEDS = Array.from({ length: breadth(3, 10) }, (_, i) => i + 1);
-/** Per run: moments at which disks are read, and at which futures are asked for. */
-const READINGS = breadth(5, 16);
+const SEEDS = Array.from({ length: breadth(1, 10) }, (_, i) => i + 1);
+/** Per run: moments at which futures are asked for. */
 const QUESTIONS = breadth(1, 3);
 const FUTURES = breadth(2, 5);
 const STATES_MAX = breadth(100, 400);
@@ -47,104 +42,10 @@ interface Scene {
   readonly events: readonly RunEvent[];
 }
 
-interface Vote {
-  readonly node: NodeId;
-  readonly slot: number;
-  readonly rank: Rank;
-  readonly value: string;
-  /** False for an entry that a later leader passed on. */
-  readonly counts: boolean;
-}
-
 function sceneAt(header: RunHeader, at: number): Scene {
   const cluster = new InlineCluster(header, { observe: true });
   cluster.runUntil(at + 1);
   return { header, at, cluster, world: replayed(header, cluster).world, events: eventsOf(cluster.scheduler.log) };
-}
-
-/** Only the decoding of a record is the product's; nothing of its counting is used. */
-function votesIn({ protocol }: RunHeader, node: NodeId, records: readonly Saved[]): Vote[] {
-  const reader = readerOf(protocol)!;
-  return records.flatMap((record) => {
-    const slot = reader.slotOf(record);
-    const vote = slot === 0 || record.value === null ? null : reader.voteOf(record);
-    return vote === null
-      ? []
-      : { node, slot, rank: vote.rank, value: reader.valueOf(vote.command), counts: vote.counts ?? true };
-  });
-}
-
-function onDisks({ header, cluster }: Scene): Vote[] {
-  return cluster.scheduler.servers.flatMap((node) => votesIn(header, node, cluster.stored(node)));
-}
-
-const isSame = (a: Vote, b: Vote): boolean => a.slot === b.slot && a.value === b.value && sameRank(a.rank, b.rank);
-const nodesOf = (votes: readonly Vote[]): NodeId[] => votes.map(({ node }) => node);
-
-/** The tooltip of a cell names the vote on that server's disk, and its holders. */
-function checkTooltips(scene: Scene): void {
-  const { world, at } = scene;
-  const face = faceOf({ name: world.protocol });
-  const rows = serverRows(world);
-  const votes = onDisks(scene);
-  // A slow disk can be a save ahead of what its node shows.
-  const isSteady = (node: NodeId): boolean => !world.saves.waiting.has(node);
-  const shows = ({ node, slot }: Vote): boolean => rows.some((row) => row.node === node && row.slots.has(slot));
-  for (const own of votes.filter((vote) => isSteady(vote.node) && shows(vote))) {
-    const { node, slot, value } = own;
-    const row = rows.find((one) => one.node === node)!;
-    // The cell of a learner shows what it has learned, whatever it had voted for.
-    if (face.entries === undefined && (row.slots.get(slot)!.chosen?.value ?? value) !== value) continue;
-    const facts = factsOf(world, rows, slot, row);
-    const where = `tooltip of n${node}, slot ${slot}, at ${at}`;
-    expect(facts.value, where).toBe(face.entries === undefined ? value : readable(face, value));
-    if (face.entries !== undefined) expect(facts.own, where).toEqual(face.rank(own.rank));
-    const inAnyRank = facts.chosen && face.entries === undefined;
-    const holders = votes.filter((vote) =>
-      inAnyRank ? vote.slot === slot && vote.value === value : isSame(vote, own),
-    );
-    const compacted = facts.chosen ? rows.filter(({ snapshot }) => snapshot >= slot).map((one) => one.node) : [];
-    expect([...nodesOf(holders), ...compacted], where).toEqual(expect.arrayContaining(facts.voters.filter(isSteady)));
-    expect(facts.voters, where).toEqual(expect.arrayContaining(nodesOf(holders.filter(shows)).filter(isSteady)));
-  }
-}
-
-/** Every credited server has saved that very entry, and a quorum of equal votes on the disks is shown as chosen. */
-function checkChosen(scene: Scene): void {
-  const { header, world, events, at } = scene;
-  const reader = readerOf(header.protocol)!;
-  const saved = events.flatMap((event) => (event.type === 'save' ? votesIn(header, event.node, event.records) : []));
-  const isFixed =
-    events.every((event) =>
-      event.type === 'start' ? event.disk !== 'erased' : !['added', 'removed', 'configure'].includes(event.type),
-    ) && saved.every(({ value }) => !value.startsWith('members '));
-  const suffice = (nodes: readonly NodeId[]): boolean =>
-    isQuorum(reader.quorums(header.config), 2, reader.voters(header.config, header.nodes), nodes);
-  for (const chosen of world.chosen.values()) {
-    const { slot, value, quorum } = chosen;
-    const entry = chosenEntry(world, slot);
-    const votes = saved.filter(
-      (vote) => vote.slot === slot && vote.value === value && sameRank(vote.rank, entry ?? vote.rank),
-    );
-    const where = `voters of slot ${slot}, at ${at}`;
-    expect(nodesOf(votes), where).toEqual(expect.arrayContaining([...votersFor(world, chosen)]));
-    if (isFixed) expect(suffice(quorum), where).toBe(true);
-  }
-  const held = isFixed ? onDisks(scene).filter(({ counts }) => counts) : [];
-  for (const own of held.filter((one) => suffice(nodesOf(held.filter((vote) => isSame(vote, one)))))) {
-    const chosen = world.chosen.get(own.slot);
-    expect([chosen?.value, chosen?.conflict?.value], `slot ${own.slot}, at ${at}`).toContain(own.value);
-  }
-}
-
-/** An island of a log promises decisions only if one of its servers leads. */
-function checkIslands({ world, cluster, at }: Scene): void {
-  if (!cluster.scheduler.protocol.leaders) return;
-  for (const nodes of world.groups) {
-    if (nodes.some((node) => world.nodes.get(node)!.up && cluster.views.get(node)?.leading)) continue;
-    if (nodes.some((node) => world.saves.waiting.has(node))) continue;
-    expect(islandStatus(world, nodes).verdict, `island ${nodes.join()}, at ${at}`).not.toMatch(/^can (commit|choose)/);
-  }
 }
 
 /** No node ever learns another value: in the rest of the run, or in random futures. */
@@ -199,8 +100,7 @@ function checkDecision({ header, world, at, events }: Scene, slot: number, rando
   }
 }
 
-/** @param asks whether futures are checked too, which costs much more than reading disks */
-function checkRun(header: RunHeader, until: number, asks: boolean): void {
+function checkFutures(header: RunHeader, until: number): void {
   const random = createRandom(header.seed);
   const whole = new InlineCluster(header);
   while (whole.scheduler.log.seq < EVENTS_MAX && whole.window(until));
@@ -213,39 +113,51 @@ function checkRun(header: RunHeader, until: number, asks: boolean): void {
       : event.type === 'fault' && event.fault.startsWith('lying'),
   );
   const sound = damage < 0 ? events : events.slice(0, damage);
-  // Mutants and lying disks make memory differ from the disk on purpose.
-  const isReadable =
-    readerOf(header.protocol) !== null && header.mutant === undefined && events[damage]?.type !== 'fault';
   const times = [
     ...new Set(events.filter(({ type }) => ['save', 'start', 'crash'].includes(type)).map(({ at }) => at)),
   ];
-  for (let i = 0; i <= READINGS; i++) {
-    const scene = i === READINGS ? end : sceneAt(header, nextItem(random, times));
-    checkIslands(scene);
-    if (isReadable) {
-      checkTooltips(scene);
-      checkChosen(scene);
-    }
-    if (!asks || i >= QUESTIONS) continue;
+  for (let i = 0; i < QUESTIONS; i++) {
+    const scene = sceneAt(header, nextItem(random, times));
     const last = Math.max(0, ...scene.world.chosen.keys());
     for (const slot of last === 0 ? [1] : [last, last + 1]) checkAnswer(scene, sound, slot, random);
   }
-  if (asks && end.world.chosen.size > 0) checkDecision(end, nextItem(random, [...end.world.chosen.keys()]), random);
+  if (end.world.chosen.size > 0) checkDecision(end, nextItem(random, [...end.world.chosen.keys()]), random);
 }
 
-describe('the claims about a story hold', () => {
-  it.each(library().map(({ name }, i) => [name, i] as const))('%s', (name, i) => {
-    const { header, until } = libraryRun(name);
-    checkRun(header, until!, breadth(i % 4 === 0, true));
+describe.each(protocols.map(({ name }) => name))('the claims about the present and past of %s hold', (protocol) => {
+  const runs = auditedRuns.filter(({ header }) => header.protocol === protocol);
+  const audits = new Map<AuditedRun, Audit>();
+  const auditOf = (run: AuditedRun): Audit => audits.get(run) ?? audits.set(run, audit(run)).get(run)!;
+
+  it.each(runs.map((run) => [run.name, run] as const))('%s', (_, run) => {
+    expect(auditOf(run).refuted).toEqual([]);
+  });
+
+  it('every kind of claim was checked', () => {
+    const checked = new Set(runs.flatMap((run) => auditOf(run).checked));
+    expect(
+      requiredKinds[protocol]?.filter((kind) => !checked.has(kind)),
+      'see claims/kinds.ts',
+    ).toEqual([]);
   });
 });
 
-describe.each(protocols.map(({ name }) => name))('the claims about a fuzzed run of %s hold', (protocol) => {
-  it.each(SEEDS)('seed %i', (seed) => {
-    const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
-    checkRun(header, until, breadth(seed === 1, true));
+describe('the claims about the futures of a story hold', () => {
+  it.each(library().flatMap(({ name }, i) => (breadth(i % 4 === 0, true) ? name : [])))('%s', (name) => {
+    const { header, until } = libraryRun(name);
+    checkFutures(header, until!);
   });
 });
+
+describe.each(protocols.map(({ name }) => name))(
+  'the claims about the futures of a fuzzed run of %s hold',
+  (protocol) => {
+    it.each(SEEDS)('seed %i', (seed) => {
+      const { header, until } = drawFuzzRun({ protocol, mutant: null }, seed);
+      checkFutures(header, until);
+    });
+  },
+);
 
 it('a corrupted packet in flight is part of no future', () => {
   const network = completeNetwork({ corruption: { share: 1 } });

@@ -1,0 +1,45 @@
+/** Plays a run and holds its claims about the present and the past against the reference. */
+import { slotInFocus } from '../../../renderer/model/slots.ts';
+import { createRandom, nextInteger } from '../../../src/protocol/random.ts';
+import { checkHeadline } from './headline.ts';
+import { checkIslands } from './islands.ts';
+import { checkCells, checkChosen } from './panels.ts';
+import type { AuditedRun } from './runs.ts';
+import { Scene } from './scene.ts';
+import { checkSummary } from './summary.ts';
+import { checkTransaction } from './transactions.ts';
+import { checkViolations } from './violations.ts';
+import { checkLosses, checkWhy, checkWhyStuck } from './why.ts';
+
+export interface Audit {
+  /** The kinds of claims that the run made. */
+  readonly checked: readonly string[];
+  /** The first false claim of each kind. */
+  readonly refuted: readonly string[];
+}
+
+export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audit {
+  const scene = new Scene(header);
+  const { world, ledger } = scene;
+  const random = createRandom(header.seed);
+  for (let continues = true; continues && world.seq < eventsMax;) {
+    continues = scene.advance(nextInteger(random, 1, strideMax), until!);
+    const focus = slotInFocus(world, null);
+    const latest = ledger.decided.at(-1)?.entry.slot ?? 1;
+    const slots = [...new Set([focus || 1, latest, nextInteger(random, 1, focus + 1)])];
+    checkHeadline(scene, focus, false);
+    checkWhyStuck(scene);
+    if (header.mutant === undefined) checkIslands(scene);
+    if (header.mutant === undefined && !ledger.hasLyingDisk) checkCells(scene, slots);
+    for (const slot of slots) {
+      checkHeadline(scene, slot, true);
+      checkChosen(scene, slot);
+      checkWhy(scene, slot);
+      if (header.protocol === 'twophase') checkTransaction(scene, slot);
+    }
+  }
+  checkSummary(scene);
+  checkLosses(scene);
+  checkViolations(scene);
+  return { checked: [...scene.checked], refuted: [...scene.refuted.values()] };
+}

@@ -1,0 +1,258 @@
+/**
+ * The naive reference for claims: lists of everything that was saved, sent and learned, searched in full for each
+ * question. It shares only the decoding of records and the definition of a quorum with the product.
+ */
+import type { RunEvent } from '../../../src/cluster/events.ts';
+import type { RunHeader } from '../../../src/cluster/run.ts';
+import { readerOf } from '../../../src/cluster/votes.ts';
+import { conditionsOf } from '../../../src/network/faults/conditions.ts';
+import { isClient, type NodeId, type Saved } from '../../../src/protocol/protocol.ts';
+import { isQuorum, type Phase } from '../../../src/protocol/quorum.ts';
+import { sameRank, type Rank } from '../../../src/protocol/rank.ts';
+
+export type EventOf<Type> = Extract<RunEvent, { type: Type }>;
+
+/** A node, and the incarnation in which its disk was new. */
+export interface Holder {
+  readonly node: NodeId;
+  readonly disk: number;
+}
+
+export interface Vote {
+  readonly node: NodeId;
+  readonly slot: number;
+  readonly rank: Rank;
+  readonly value: string;
+  /** False for an entry that a later leader passed on. */
+  readonly counts: boolean;
+}
+
+/** A vote for a slot or, in a log, for all entries up to it. */
+interface Ballot extends Holder {
+  readonly slot: number;
+  readonly rank: Rank;
+  readonly subject: string;
+  readonly entries: readonly Vote[];
+}
+
+export interface Decided {
+  readonly entry: Vote;
+  readonly seq: number;
+  /** The slot and rank of the deciding votes. In a log, both can be later than the entry's own. */
+  readonly by: { readonly slot: number; readonly rank: Rank };
+  readonly quorum: readonly NodeId[];
+  readonly groups: readonly (readonly Holder[])[];
+}
+
+interface Server extends Holder {
+  up: boolean;
+  leads: Rank | null;
+  frozenUntil: number;
+  applied: number;
+  unsynced: readonly Saved[] | null;
+  readonly learned: Map<number, string>;
+  readonly log: Map<number, Vote>;
+}
+
+export const isSame = (a: Vote, b: Vote): boolean =>
+  a.slot === b.slot && a.value === b.value && sameRank(a.rank, b.rank);
+export const isChange = ({ value }: Vote): boolean => value.startsWith('members ');
+export const nodesOf = (some: readonly { readonly node: NodeId }[]): NodeId[] =>
+  [...new Set(some.map(({ node }) => node))].sort((a, b) => a - b);
+
+/** The servers that a text names: `n2`, or `n2@3` with a later disk. */
+export function holdersIn(text: string): Holder[] {
+  return [...text.matchAll(/\bn(\d+)(?:@(\d+))?/g)].map(([, node, disk]) => ({
+    node: Number(node),
+    disk: Number(disk ?? 1),
+  }));
+}
+
+export function votesIn({ protocol }: RunHeader, node: NodeId, records: readonly Saved[]): Vote[] {
+  const reader = readerOf(protocol);
+  if (reader === null) return [];
+  return records.flatMap((record) => {
+    const slot = reader.slotOf(record);
+    const vote = slot === 0 || record.value === null ? null : reader.voteOf(record);
+    return vote === null
+      ? []
+      : { node, slot, rank: vote.rank, value: reader.valueOf(vote.command), counts: vote.counts ?? true };
+  });
+}
+
+export class Ledger {
+  readonly events: RunEvent[] = [];
+  readonly servers = new Map<NodeId, Server>();
+  /** Everything that a disk has ever synced. */
+  readonly records: (Saved & Holder)[] = [];
+  readonly votes: (Vote & Holder & { readonly seq: number })[] = [];
+  readonly decided: Decided[] = [];
+  readonly packets = new Map<number, EventOf<'send'> & { arrived?: number }>();
+  /** False once a disk has lied, or has lost data without the protocol noticing. */
+  hasSoundDisks = true;
+  hasLyingDisk = false;
+  readonly #header: RunHeader;
+  readonly #rejoins: boolean;
+  readonly #slow = new Set<NodeId>();
+  #ballots: Ballot[] = [];
+  #cuts: EventOf<'cut'>['links'] = [];
+  #config: unknown;
+
+  /** @param rejoins whether a server with an erased disk is a new member */
+  constructor(header: RunHeader, rejoins: boolean) {
+    this.#header = header;
+    this.#rejoins = rejoins;
+    this.#config = header.config;
+  }
+
+  take(event: RunEvent): void {
+    this.events.push(event);
+    if (event.type === 'configure') this.#config = event.config;
+    if (event.type === 'send') this.packets.set(event.packet, { ...event });
+    if (event.type === 'duplicate') this.packets.set(event.packet, { ...this.packets.get(event.of)! });
+    if (event.type === 'deliver') this.packets.get(event.packet)!.arrived = event.seq;
+    if (event.type === 'cut') this.#cuts = [...this.#cuts, ...event.links];
+    if (event.type === 'mend')
+      this.#cuts = this.#cuts.filter((cut) => !event.links.some(({ from, to }) => from === cut.from && to === cut.to));
+    if (!('node' in event) || isClient(event.node)) return;
+    if (event.type === 'start') return this.#start(event);
+    if (event.type === 'fault') return this.#fault(event);
+    const server = this.servers.get(event.node);
+    if (server === undefined) return;
+    switch (event.type) {
+      case 'crash':
+        Object.assign(server, { up: false, leads: null, applied: 0, unsynced: null, learned: new Map() });
+        break;
+      case 'removed':
+        this.servers.delete(event.node);
+        this.#cuts = this.#cuts.filter(({ from, to }) => from !== event.node && to !== event.node);
+        this.#slow.delete(event.node);
+        break;
+      case 'lead':
+        server.leads = event.on ? event.rank : null;
+        break;
+      case 'apply':
+        server.applied = event.to;
+        break;
+      case 'chosen':
+      case 'decided':
+        server.learned.set(event.slot, event.value);
+        break;
+      case 'save':
+        server.unsynced = event.records;
+        if (!this.#slow.has(event.node)) this.#sync(server, event.seq);
+        break;
+      case 'synced':
+        this.#sync(server, event.seq);
+    }
+  }
+
+  isCut(from: NodeId, to: NodeId): boolean {
+    return this.#cuts.some((cut) => cut.from === from && cut.to === to);
+  }
+
+  /** The first decision of a slot. */
+  decision(slot: number): Decided | undefined {
+    return this.decided.find(({ entry }) => entry.slot === slot);
+  }
+
+  /** The running servers that have learned this value, or have the slot from a snapshot. */
+  knowers(slot: number, value: string): NodeId[] {
+    return nodesOf(
+      [...this.servers.values()].filter(({ learned, applied }) =>
+        learned.has(slot) ? learned.get(slot) === value : applied >= slot,
+      ),
+    );
+  }
+
+  /** The servers that are up and not frozen. */
+  answering(): Server[] {
+    return [...this.servers.values()].filter(({ up, frozenUntil }) => up && frozenUntil <= this.events.at(-1)!.at);
+  }
+
+  /** Who votes in a slot: a quorum of each group is needed. @param pending undecided entries of the voter's log */
+  groupsAt(slot: number, pending: readonly Vote[] = []): Holder[][] {
+    const { protocol, nodes } = this.#header;
+    const delay = protocol === 'multipaxos' ? (this.#config as { window: number }).window : 0;
+    const change = [...this.decided.map(({ entry }) => entry), ...pending]
+      .filter((entry) => this.#rejoins && isChange(entry) && entry.slot + delay <= slot)
+      .sort((a, b) => a.slot - b.slot)
+      .at(-1);
+    if (change === undefined)
+      return [(readerOf(protocol)?.voters(this.#config, nodes) ?? nodes).map((node) => ({ node, disk: 1 }))];
+    const groups = change.value.split(' and ').map(holdersIn);
+    // ZAB needs the old members only until the change is committed. Raft ends a joint phase with another entry.
+    return protocol === 'zab' && !pending.includes(change) ? groups.slice(0, 1) : groups;
+  }
+
+  /** The members of a group that are among these holders, with the very disk that was admitted. */
+  among(group: readonly Holder[], holders: readonly Holder[]): NodeId[] {
+    return nodesOf(
+      group.filter(({ node, disk }) =>
+        holders.some((one) => one.node === node && (!this.#rejoins || one.disk === disk)),
+      ),
+    );
+  }
+
+  suffice(groups: readonly (readonly Holder[])[], holders: readonly Holder[], phase: Phase = 2): boolean {
+    const system = readerOf(this.#header.protocol)!.quorums(this.#config);
+    return groups.every((group) => isQuorum(system, phase, nodesOf(group), this.among(group, holders)));
+  }
+
+  #start({ node, disk, incarnation }: EventOf<'start'>): void {
+    if (disk.startsWith('last') || (disk === 'erased' && !this.#rejoins)) this.hasSoundDisks = false;
+    const before = disk === 'new' || disk === 'erased' ? undefined : this.servers.get(node);
+    const memory = { up: true, leads: null, frozenUntil: 0, applied: 0, unsynced: null, learned: new Map() };
+    this.servers.set(node, { node, disk: before?.disk ?? incarnation, log: before?.log ?? new Map(), ...memory });
+  }
+
+  #fault({ node, fault, settings, at }: EventOf<'fault'>): void {
+    const { diskDelay, diskLies } = conditionsOf({ [fault]: settings });
+    const server = this.servers.get(node);
+    this.hasLyingDisk ||= diskLies;
+    this.hasSoundDisks &&= !diskLies;
+    if (diskDelay > 0) this.#slow.add(node);
+    else if (fault === 'slow-disk') this.#slow.delete(node);
+    if (fault === 'freeze' && server !== undefined)
+      server.frozenUntil = Math.max(server.frozenUntil, at + Number(settings.duration));
+  }
+
+  #sync(server: Server, seq: number): void {
+    const { node, disk, log } = server;
+    const records = server.unsynced ?? [];
+    server.unsynced = null;
+    this.records.push(...records.map((record) => ({ ...record, node, disk })));
+    const reader = readerOf(this.#header.protocol);
+    if (reader === null) return;
+    for (const record of records) {
+      log.delete(reader.slotOf(record));
+      for (const vote of votesIn(this.#header, node, [record])) log.set(vote.slot, vote);
+    }
+    const upTo = (slot: number): Vote[] => [...log.values()].filter((entry) => entry.slot <= slot);
+    for (const vote of votesIn(this.#header, node, records)) {
+      this.votes.push({ ...vote, disk, seq });
+      if (vote.counts)
+        this.#ballots.push({ ...vote, disk, subject: vote.value, entries: reader.log ? upTo(vote.slot) : [vote] });
+    }
+    for (const history of records.flatMap((record) => reader.log?.historyOf?.(record) ?? []))
+      this.#ballots.push({ ...history, node, disk, subject: 'history', entries: upTo(history.slot) });
+    while (this.#decideOne(seq));
+  }
+
+  #decideOne(seq: number): boolean {
+    const isOpen = (entry: Vote): boolean => !this.decided.some((one) => isSame(one.entry, entry));
+    this.#ballots = this.#ballots.filter(({ entries }) => entries.some(isOpen)).sort((a, b) => b.slot - a.slot);
+    for (const by of this.#ballots) {
+      const open = by.entries.filter(isOpen);
+      const groups = this.groupsAt(by.slot, open);
+      const alike = this.#ballots.filter(
+        ({ slot, rank, subject }) => slot === by.slot && subject === by.subject && sameRank(rank, by.rank),
+      );
+      if (!this.suffice(groups, alike)) continue;
+      const quorum = this.among(groups.flat(), alike);
+      this.decided.push(...open.map((entry) => ({ entry, seq, by, quorum, groups })));
+      return true;
+    }
+    return false;
+  }
+}

@@ -1,0 +1,91 @@
+/** Claims of the list of decisions, of the story, of the table of a slot and of the tooltips of the log. */
+import { chosenText, isDecided, votersFor } from '../../../renderer/model/chosen.ts';
+import { carrierOf, chosenEntry } from '../../../renderer/model/entries.ts';
+import { serverRows } from '../../../renderer/model/server-rows.ts';
+import { readable } from '../../../renderer/model/words.ts';
+import { factsOf } from '../../../renderer/panels/slots/slot-facts.ts';
+import { decisionOf } from '../../../renderer/panels/story/decisions.ts';
+import type { NodeId } from '../../../src/protocol/protocol.ts';
+import { isSame, nodesOf, type Vote } from './ledger.ts';
+import { commonPhrases } from './phrases.ts';
+import type { Scene } from './scene.ts';
+
+/** A slot is shown as decided exactly if the reference decides it, and by the same votes. */
+export function checkChosen(scene: Scene, slot: number): void {
+  const { world, ledger, face } = scene;
+  const chosen = world.chosen.get(slot);
+  if (chosen !== undefined) scene.read('panel', slot, chosenText(world, chosen), commonPhrases(scene, slot));
+  if (world.votes === null || chosen?.conflict) return;
+  const real = ledger.decision(slot);
+  scene.equal(
+    real?.groups.flat().some(({ disk }) => disk > 1) ? 'decision with a new disk' : 'decision',
+    chosen && isDecided(chosen) ? [chosen.value, chosen.seq, chosen.rank, chosen.quorum] : undefined,
+    real && [real.entry.value, real.seq, real.by.rank, real.quorum],
+    slot,
+  );
+  if (chosen === undefined || real === undefined) return;
+  const rank = chosenEntry(world, slot);
+  if (face.entries !== undefined)
+    scene.hold(
+      'panel: entry',
+      ledger.decided.some(({ entry }) => isSame(entry, { ...real.entry, rank: rank! })),
+      { slot, rank },
+    );
+  const [line] = decisionOf(scene.protocol, chosen, carrierOf(world, chosen)).lines;
+  scene.read('story', slot, line!.text, commonPhrases(scene, slot));
+  checkCredited(scene, 'panel', slot, votersFor(world, chosen));
+}
+
+/** Every credited server has saved that very entry, and no server that voted for it is left out. */
+export function checkCredited(scene: Scene, place: string, slot: number, credited: readonly NodeId[]): void {
+  const { entry, quorum } = scene.ledger.decision(slot)!;
+  // A broken protocol can commit the same text twice.
+  const decided = scene.ledger.decided.filter((one) => one.entry.slot === slot && one.entry.value === entry.value);
+  const saved = scene.ledger.votes.filter((vote) =>
+    scene.face.entries === undefined
+      ? vote.slot === slot && vote.value === entry.value
+      : decided.some((one) => isSame(vote, one.entry)),
+  );
+  const voters = [...quorum, ...nodesOf(saved.filter(({ counts }) => counts))];
+  const claim = { slot, credited, voters };
+  scene.hold(`${place}: voters`, includes(nodesOf(saved), credited) && includes(credited, voters), claim);
+}
+
+/** The cell of a server, and its tooltip, name the vote on that server's disk and its holders. */
+export function checkCells(scene: Scene, slots: readonly number[]): void {
+  const { world, face } = scene;
+  const rows = serverRows(world);
+  const votes = scene.onDisks().filter(({ slot }) => slots.includes(slot));
+  const isSteady = (node: NodeId): boolean => scene.isSteady(node);
+  const shows = ({ node, slot }: Vote): boolean => rows.some((row) => row.node === node && row.slots.has(slot));
+  const column = face.table.columns.find(({ title }) => title === 'Accepted') ?? face.table.columns[0]!;
+  for (const own of votes.filter((vote) => isSteady(vote.node) && shows(vote))) {
+    const { node, slot, value } = own;
+    const cell = column.cell(world.nodes.get(node)!, slot);
+    if (typeof cell !== 'string') {
+      const isValue = readable(face, cell.text).endsWith(readable(face, value));
+      scene.hold('panel: cell', isValue && cell.rank?.text === face.rank(own.rank).text, { own, cell });
+    }
+    const row = rows.find((one) => one.node === node)!;
+    // The cell of a learner shows what it has learned, whatever it had voted for.
+    if (face.entries === undefined && (row.slots.get(slot)!.chosen?.value ?? value) !== value) continue;
+    const facts = factsOf(world, rows, slot, row);
+    const entry = face.entries === undefined ? [value, null] : [readable(face, value), face.rank(own.rank)];
+    scene.equal('tooltip: vote', [facts.value, facts.own], entry, own);
+    const inAnyRank = facts.chosen && face.entries === undefined;
+    const holders = votes.filter((vote) =>
+      inAnyRank ? vote.slot === slot && vote.value === value : isSame(vote, own),
+    );
+    const compacted = facts.chosen ? rows.filter(({ snapshot }) => snapshot >= slot) : [];
+    scene.hold(
+      'tooltip: holders',
+      includes(nodesOf([...holders, ...compacted]), facts.voters.filter(isSteady)) &&
+        includes(facts.voters, nodesOf(holders.filter(shows)).filter(isSteady)),
+      { own, claimed: facts.voters, real: nodesOf(holders) },
+    );
+  }
+}
+
+function includes(all: readonly NodeId[], some: readonly NodeId[]): boolean {
+  return some.every((node) => all.includes(node));
+}

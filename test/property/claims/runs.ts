@@ -1,0 +1,92 @@
+/** The runs whose claims are checked: stories, fuzzed runs, broken protocols, and a few rare schedules. */
+import type { RunHeader } from '../../../src/cluster/run.ts';
+import { drawFuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
+import { mutantsOf, protocols } from '../../../src/protocols/kits.ts';
+import { library } from '../../../src/scenario/library.ts';
+import { breadth } from '../../support/breadth.ts';
+import { libraryRun, runOf } from '../../support/scenarios.ts';
+
+export interface AuditedRun {
+  readonly name: string;
+  readonly header: RunHeader;
+  readonly until: number | null;
+  readonly eventsMax: number;
+  /** The most events between two moments that are checked. */
+  readonly strideMax: number;
+}
+
+const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+const put = (value: string): string =>
+  `type: request, node: c1, request: { type: operate, operation: put x = ${value}, server: n3 }`;
+const scenario = (protocol: string, until: string, commands: readonly string[]) =>
+  runOf(`
+synod: 1
+title: Directed
+protocol: ${protocol}
+nodes: 3
+clients: 1
+seed: 1
+network: { latency: 100 ms }
+config: { load: { sessions: 0 }${protocol === 'multipaxos' ? ', window: 2' : ''} }
+commands: [${commands.map((command) => `{ ${command} }`).join(', ')}]
+until: ${until}`);
+
+/** n1 returns with a new disk on an island with n2, where it must not count. It joins once n3 is back. */
+const NEW_DISK = [
+  `at: 5 s, ${put('red')}`,
+  'at: 7 s, type: crash, node: n1',
+  'at: 7 s, type: partition, groups: [[n1, n2], [n3, c1]]',
+  'at: 8 s, type: restart, node: n1, disk: erased',
+  'at: 10 s, type: partition, groups: [[n1, n2, n3, c1]]',
+  `at: 25 s, ${put('blue')}`,
+];
+
+/** Only n3 has red. It is elected again, and red is committed with its history. */
+const TAKEOVER = [
+  'at: 5 s, type: partition, groups: [[n1], [n2], [n3, c1]]',
+  `at: 5 s, ${put('red')}`,
+  'at: 6 s, type: crash, node: n3',
+  'at: 7 s, type: restart, node: n3',
+  'at: 15 s, type: partition, groups: [[n1, n2, n3]]',
+];
+
+/** A short freeze does not end a longer one. */
+const TWO_FREEZES = [
+  'at: 1 s, type: fault, node: n1, fault: freeze, settings: { duration: 10 s }',
+  'at: 2 s, type: fault, node: n1, fault: freeze, settings: { duration: 1 s }',
+];
+
+/** Between them, these mutants cause each kind of sentence of a violation. The long suite takes all mutants. */
+const TELLING = [
+  'two-values-at-a-ballot',
+  'vote-not-saved',
+  'leader-replaces-its-last-entry',
+  'operation-nobody-asked-for',
+  'committed-by-the-leader-alone',
+];
+
+const close = { eventsMax: breadth(700, 2000), strideMax: breadth(50, 20) };
+const fuzzed = { eventsMax: breadth(1000, 3000), strideMax: 80 };
+const directed = { eventsMax: 2000, strideMax: 12 };
+
+export const auditedRuns: readonly AuditedRun[] = [
+  ...library().map(({ name }) => ({ ...libraryRun(name), name, ...close })),
+  { ...scenario('zab', '30 s', TAKEOVER), name: 'zab, takeover', ...directed },
+  { ...scenario('raft', '12 s', TWO_FREEZES), name: 'raft, two freezes', ...directed },
+  ...protocols.flatMap(({ name: protocol, membership }) => [
+    ...(membership ? [{ ...scenario(protocol, '30 s', NEW_DISK), name: `${protocol}, new disk`, ...directed }] : []),
+    ...seeds(breadth(4, 20)).map((seed) => ({
+      ...drawFuzzRun({ protocol, mutant: null }, seed),
+      name: `${protocol}, seed ${seed}`,
+      ...fuzzed,
+    })),
+    ...mutantsOf(protocol).flatMap(({ name: mutant }) =>
+      seeds(breadth(TELLING.includes(mutant) ? 3 : 0, 3)).map((seed) => ({
+        ...drawFuzzRun({ protocol, mutant }, seed),
+        name: `${protocol}, ${mutant}, seed ${seed}`,
+        eventsMax: 1200,
+        strideMax: 300,
+      })),
+    ),
+  ]),
+];

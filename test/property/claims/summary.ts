@@ -1,0 +1,47 @@
+/** Claims of the summary that the command line prints, as JSON and as text. */
+import { Report } from '../../../src/cli/report.ts';
+import { LOG_START } from '../../support/events.ts';
+import { checkCredited } from './panels.ts';
+import { commonPhrases } from './phrases.ts';
+import { NAMES, nodesIn, phrase, type Scene } from './scene.ts';
+
+interface Summary {
+  readonly chosen: { slot: number; value: string; quorum: number[]; acceptedBy: number[]; knownTo: number[] }[];
+  readonly packets: { sent: number; delivered: number; duplicated: number; lost: Record<string, number> };
+}
+
+function printed({ header, cluster }: Scene, json: boolean): string {
+  let text = '';
+  const report = new Report(header, { title: '', json, only: [], expected: null, write: (line) => (text += line) });
+  report.events(cluster.scheduler.log.since(LOG_START)!);
+  report.end({ at: cluster.now, digest: null });
+  return text;
+}
+
+export function checkSummary(scene: Scene): void {
+  const { ledger } = scene;
+  const { chosen, packets } = JSON.parse(printed(scene, true)) as Summary;
+  const lines = printed(scene, false).split('\n');
+  scene.equal(
+    'summary: packets',
+    [packets.sent, packets.delivered, packets.duplicated, Object.values(packets.lost).reduce((a, b) => a + b)],
+    ['send', 'deliver', 'duplicate', 'lost'].map((type) => ledger.events.filter((one) => one.type === type).length),
+    'counts',
+  );
+  for (const { entry } of ledger.decided)
+    scene.hold(
+      'summary: decision',
+      chosen.some(({ slot }) => slot === entry.slot),
+      entry,
+    );
+  for (const { slot, value, quorum, acceptedBy, knownTo } of chosen) {
+    const line = lines.find((one) => one.includes(` in ${slot}: "`))!;
+    scene.equal('summary: knowers', knownTo, ledger.knowers(slot, value), slot);
+    scene.read('summary', slot, line.slice(line.lastIndexOf(';')), commonPhrases(scene, slot));
+    if (quorum.length === 0) continue;
+    const real = ledger.decision(slot);
+    scene.equal('summary: decision', [value, quorum], [real?.entry.value, real?.quorum], slot);
+    scene.equal('summary: voters', nodesIn(phrase` by ${NAMES};`.exec(line)?.[1] ?? ''), acceptedBy, line);
+    if (real !== undefined) checkCredited(scene, 'summary', slot, acceptedBy);
+  }
+}
