@@ -93,9 +93,9 @@ function reached({ seq, rows }: Past, wanted: number): { readonly seq: number; r
   return { seq: Math.max(seq, eventsUpTo(rows, until) ?? seq), until };
 }
 
-/** The same moment a little later: packets are farther on their way, and no event is passed. */
+/** The same moment a little later: packets are farther on their way, and no event is passed. Whole µs, as main demands. */
 function movedTo(past: Past, at: number): Past {
   let next = past.rows.end;
   while (next > past.rows.start && past.rows.at(next - 1)!.event.seq >= past.seq) next--;
-  return { ...past, at: Math.max(past.at, Math.min(at, past.rows.at(next)?.event.at ?? at)) };
+  return { ...past, at: Math.max(past.at, Math.min(Math.floor(at), past.rows.at(next)?.event.at ?? at)) };
 }
