@@ -11,6 +11,7 @@ import { useActions } from './actions.ts';
 import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './frames.ts';
 import { useKeyboard } from './keyboard.ts';
+import { takenEntry } from './menu.ts';
 import { onDemand } from './on-demand.ts';
 import StageView from './stage/StageView.vue';
 import { useChecks } from './stores/checks.ts';
@@ -115,7 +116,10 @@ function toStage(): void {
 
 const unsubscribe = window.synod.on('menu', (message) => {
   const id = mainMessages.menu.safeParse(message);
-  if (id.success) actions.perform(id.data);
+  if (!id.success) return;
+  const taken = takenEntry(id.data);
+  if (taken === undefined) actions.perform(id.data);
+  else taken();
 });
 onUnmounted(() => {
   unsubscribe();

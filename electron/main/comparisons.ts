@@ -3,13 +3,14 @@
  * like any other from then on. No Electron in here, so that it can be tested by itself.
  */
 import { REPEAT_SEEDS, type ComparisonInfo, type ComparisonStory, type Repeated } from '../../src/contract/compare.ts';
-import type { MainChannel, MainMessage, Problem, WindowOutput } from '../../src/contract/contract.ts';
+import type { MainChannel, MainMessage, Problem, WindowOutput, WindowResults } from '../../src/contract/contract.ts';
 import type { SessionInfo, Transport } from '../../src/cluster/frames.ts';
 import { CommandError } from '../../src/cluster/command-error.ts';
+import type { Command } from '../../src/cluster/commands.ts';
 import { createHeader } from '../../src/cluster/run.ts';
 import { stories } from '../../src/atlas/stories.ts';
 import type { LiveData } from '../../src/cli/compare-worker.ts';
-import type { FrameNumber, LiveRun } from '../../src/compare/live.ts';
+import type { Followed, FrameNumber, LiveRun } from '../../src/compare/live.ts';
 import type { ComparedStart } from '../../src/compare/run/cluster.ts';
 import { startOf, type ComparisonStart } from '../../src/compare/run/start.ts';
 import { SweepPlan } from '../../src/compare/run/sweep.ts';
@@ -22,6 +23,7 @@ import { parseComparison, titlesOf } from '../../src/scenario/comparison.ts';
 import type { ClusterService } from './cluster-service.ts';
 import type { ComparisonThread, ThreadListener } from './comparison-thread.ts';
 import { verdictOn } from './runs.ts';
+import { GivenUpError } from './tasks.ts';
 
 /** How it begins. Title and text come from a file, or are empty. */
 export type ComparisonBegin = Pick<ComparisonStart, 'title' | 'about' | 'starts'>;
@@ -31,6 +33,8 @@ export interface ComparisonParts {
   start(data: LiveData, listener: ThreadListener): ComparisonThread;
   /** Plays all of it on threads of their own. */
   repeat(plan: SweepPlan, onNews: (news: SeedResult) => void, signal: AbortSignal): Promise<readonly SeedResult[]>;
+  /** Asks the person whether unsaved commands may be dropped. */
+  mayDiscard(): Promise<boolean>;
   /** Tells the window. */
   send<C extends MainChannel>(channel: C, message: MainMessage<C>): void;
   /** Told of errors that nobody waits for. */
@@ -40,6 +44,9 @@ export interface ComparisonParts {
 interface OpenComparison extends ComparisonBegin {
   readonly info: ComparisonInfo;
   readonly thread: ComparisonThread;
+  /** Number of commands, undos and redos so far, and at the last complete save. */
+  changes: number;
+  savedChanges: number;
 }
 
 const LOST: Problem = {
@@ -56,8 +63,12 @@ export class Comparisons {
     this.#parts = parts;
   }
 
-  /** The run of the window is paused meanwhile, and stays as it is. */
+  /**
+   * The run of the window is paused meanwhile, and stays as it is.
+   * @throws GivenUpError when the person keeps the comparison that is open.
+   */
   async begin({ title, about, starts }: ComparisonBegin, paused = false): Promise<ComparisonInfo> {
+    if (this.unsaved && !(await this.#parts.mayDiscard())) throw new GivenUpError();
     await this.#parts.service.setTransport({ playing: false }).catch(() => undefined);
     // Another may begin while this one waits: each closes the one before it.
     while (this.#open !== null) await this.close();
@@ -86,7 +97,7 @@ export class Comparisons {
         },
       },
     );
-    this.#open = { title, about, starts, info, thread };
+    this.#open = { title, about, starts, info, thread, changes: 0, savedChanges: 0 };
     send('comparison', info);
     return info;
   }
@@ -135,6 +146,36 @@ export class Comparisons {
   /** @throws CommandError when none is open. */
   get thread(): ComparisonThread {
     return this.#here.thread;
+  }
+
+  /** Whether closing would drop a command that no file has. */
+  get unsaved(): boolean {
+    return this.#open !== null && this.#open.changes !== this.#open.savedChanges;
+  }
+
+  async command(what: WindowOutput<'compare:command'>): Promise<Followed> {
+    const open = this.#here;
+    const followed = await open.thread.ask('command', what);
+    open.changes++;
+    return followed;
+  }
+
+  async undo(what: WindowOutput<'compare:undo'>): Promise<Command | null> {
+    const open = this.#here;
+    const command = await open.thread.ask('undo', what);
+    if (command !== null) open.changes++;
+    return command;
+  }
+
+  /** @param write saves the scenario, and returns the file's name; `null` when the person cancels */
+  async save(write: (title: string, text: string) => Promise<string | null>): Promise<WindowResults['compare:save']> {
+    const open = this.#here;
+    const { changes } = open;
+    const { text, partial } = await this.scenario();
+    const file = await write(open.title || 'comparison', text);
+    if (file === null) return null;
+    if (partial.length === 0) open.savedChanges = changes;
+    return { file, partial };
   }
 
   acknowledge(frames: readonly FrameNumber[]): null {

@@ -1,6 +1,7 @@
 /** The system's own dialogs. */
 import { basename, isAbsolute, join } from 'node:path';
 import { app, dialog, type BrowserWindow, type FileFilter, type MessageBoxOptions } from 'electron';
+import { isUnattended } from './failures.ts';
 import type { Dialogs } from './files.ts';
 
 /** @param window the one that they belong to, if it is there */
@@ -25,23 +26,34 @@ export function systemDialogs(window: () => BrowserWindow | null): Dialogs {
         : dialog.showSaveDialog(over, options));
       return filePath === '' ? null : filePath;
     },
-    replace: async (path) => {
-      const options: MessageBoxOptions = {
-        type: 'question',
-        message: `“${basename(path)}” already exists. Replace it?`,
-        detail: 'This deletes what the file holds now.',
-        buttons: ['Cancel', 'Replace'],
-        defaultId: 0,
-        cancelId: 0,
-        noLink: true,
-      };
-      const over = window();
-      const { response } = await (over === null
-        ? dialog.showMessageBox(options)
-        : dialog.showMessageBox(over, options));
-      return response === 1;
-    },
+    replace: (path) =>
+      confirm(
+        window(),
+        `“${basename(path)}” already exists. Replace it?`,
+        'This deletes what the file holds now.',
+        'Replace',
+      ),
   };
+}
+
+/** Asks whether a comparison with unsaved commands may be closed. */
+export async function mayDiscardComparison(over: BrowserWindow | null): Promise<boolean> {
+  const detail = 'Some of your commands are not saved. A comparison is not kept under Recent runs.';
+  return isUnattended() || confirm(over, 'Close the comparison?', detail, 'Close without saving');
+}
+
+async function confirm(over: BrowserWindow | null, message: string, detail: string, yes: string): Promise<boolean> {
+  const options: MessageBoxOptions = {
+    type: 'question',
+    message,
+    detail,
+    buttons: ['Cancel', yes],
+    defaultId: 0,
+    cancelId: 0,
+    noLink: true,
+  };
+  const { response } = await (over === null ? dialog.showMessageBox(options) : dialog.showMessageBox(over, options));
+  return response === 1;
 }
 
 function filtersOf(filters: Parameters<Dialogs['open']>[1]): FileFilter[] {

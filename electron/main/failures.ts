@@ -17,6 +17,11 @@ const DIALOGS_VARIABLE = 'SYNOD_DIALOGS';
 /** A logout ends Chromium's other processes together with this one: that is no crash. */
 let quitting = false;
 
+/** Whether nobody is there to answer a message box. */
+export function isUnattended(): boolean {
+  return process.env[DIALOGS_VARIABLE] === 'off';
+}
+
 /** Where errors are written down. */
 export function errorLog(): string {
   return join(app.getPath('userData'), 'logs', 'errors.log');
@@ -41,7 +46,7 @@ export function record(error: unknown): string {
  * start is killed by it. @returns when the box is closed.
  */
 async function showError(title: string, detail: string): Promise<void> {
-  if (process.env[DIALOGS_VARIABLE] === 'off') return;
+  if (isUnattended()) return;
   await app.whenReady();
   await dialog.showMessageBox({ type: 'error', title: 'Synod', message: title, detail, buttons: ['Close'] });
 }

@@ -11,7 +11,7 @@ import { Refusal } from '../../src/protocol/refusal.ts';
 import { ClusterService } from './cluster-service.ts';
 import { Comparisons } from './comparisons.ts';
 import { launchName, removeOlderRuns } from './data-folder.ts';
-import { systemDialogs } from './dialogs.ts';
+import { mayDiscardComparison, systemDialogs } from './dialogs.ts';
 import { comparisonEngine, jobStarter, realEngine } from './engine.ts';
 import { endWithError, errorLog, EXIT_FAILED, EXIT_USAGE, failureText, record } from './failures.ts';
 import { Files } from './files.ts';
@@ -213,6 +213,7 @@ function createComparisons(service: ClusterService): Comparisons {
   return new Comparisons({
     service,
     ...comparisonEngine(__dirname),
+    mayDiscard: () => mayDiscardComparison(window),
     send: (channel, message) => {
       if (window !== null && !window.isDestroyed()) window.webContents.send(channel, message);
     },
@@ -303,15 +304,35 @@ function takeSecondStart(service: ClusterService, files: Files, asked: AskedFile
   if (asked !== null) void openFile(service, files, resolve(asked.folder, asked.file), asked.seed);
 }
 
-/** Closing the window ends the app, and the app ends its threads first. */
+/** Closing the window ends the app, and the app ends its threads first. Unsaved commands need consent. */
 function endWith(service: ClusterService, lab: Lab, comparisons: Comparisons): void {
   let closing = false;
   let closed = false;
+  let mayDiscard = false;
+  let asking = false;
+  // Nobody answers a question during a logout.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+    process.prependListener(signal, () => (mayDiscard = true));
+  const mustAsk = (): boolean => comparisons.unsaved && !mayDiscard;
+  const ask = async (): Promise<void> => {
+    if (asking) return;
+    asking = true;
+    mayDiscard = await mayDiscardComparison(window);
+    asking = false;
+    // Electron ignores a quit from within the event that was just prevented.
+    if (mayDiscard) setImmediate(() => app.quit());
+  };
+  window?.on('close', (event) => {
+    if (!mustAsk()) return;
+    event.preventDefault();
+    void ask();
+  });
   app.on('window-all-closed', () => app.quit());
   app.on('before-quit', (event) => {
     if (closed) return;
     event.preventDefault();
     if (closing) return;
+    if (mustAsk()) return void ask();
     closing = true;
     window?.hide();
     const late = new Promise<void>((done) => setTimeout(done, CLOSE_WITHIN_MS));

@@ -112,7 +112,7 @@ export function requestHandlers({
     'compare:story': ({ name }) => comparisons.beginStory(name),
     'compare:state': () => comparisons.state,
     'compare:attach': (what) => comparisons.thread.ask('attach', what),
-    'compare:command': (what) => comparisons.thread.ask('command', what),
+    'compare:command': (what) => comparisons.command(what),
     'compare:transport': ({ playing, speed }) =>
       comparisons.thread.ask('transport', {
         ...(playing !== undefined && { playing }),
@@ -121,16 +121,12 @@ export function requestHandlers({
     'compare:step': (what) => comparisons.thread.ask('step', what),
     'compare:advance': (what) => comparisons.thread.ask('advance', what),
     'compare:seek': (what) => comparisons.thread.ask('seek', what),
-    'compare:undo': (what) => comparisons.thread.ask('undo', what),
+    'compare:undo': (what) => comparisons.undo(what),
     'compare:inspect': (what) => comparisons.thread.ask('inspect', what),
     'compare:acknowledge': ({ frames }) => comparisons.acknowledge(frames),
     'compare:alone': ({ cluster }) => comparisons.alone(cluster),
     'compare:repeat': () => comparisons.repeat(),
-    'compare:save': async () => {
-      const { text, partial } = await comparisons.scenario();
-      const file = await files.saveScenarioText(comparisons.state?.title || 'comparison', text);
-      return file === null ? null : { file, partial };
-    },
+    'compare:save': () => comparisons.save((title, text) => files.saveScenarioText(title, text)),
     'compare:export': ({ kind, text }) => files.saveTable(comparisons.state?.title || 'comparison', kind, text),
     'compare:close': () => comparisons.close(),
     'frame:acknowledge': ({ run, frame }) => service.acknowledge(run, frame),

@@ -4,6 +4,7 @@
  */
 import { CommandError } from '../../src/cluster/command-error.ts';
 import type { TaskNews } from '../../src/cluster/timeline.ts';
+import { CANCELLED } from '../../src/contract/contract.ts';
 
 /** What takes no longer than this, ms, is not worth mentioning. */
 export const TASK_SHOWN_AFTER_MS = 500;
@@ -13,7 +14,7 @@ const NEWS_EVERY_MS = 50;
 /** The person did not want it any more. */
 export class GivenUpError extends CommandError {
   constructor() {
-    super('cancelled');
+    super(CANCELLED);
     this.name = 'GivenUpError';
   }
 }

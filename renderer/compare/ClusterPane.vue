@@ -7,11 +7,11 @@ import { useBridge } from '../bridge.ts';
 import UiTip from '../components/UiTip.vue';
 import { leaderOf } from '../model/leader.ts';
 import { slotWord } from '../model/words.ts';
-import { capital } from '../moment-text.ts';
+import { capital, sentence } from '../moment-text.ts';
 import { useUi } from '../stores/ui.ts';
 import { throttled } from '../throttle.ts';
 import { latestVotes, type LatestVotes } from './latest-votes.ts';
-import { clusterBridge } from './cluster-bridge.ts';
+import { clusterBridge, ELSEWHERE } from './cluster-bridge.ts';
 import { createScope } from './scopes.ts';
 import { useComparison } from './store.ts';
 
@@ -75,7 +75,8 @@ watch(
   (toasts) => {
     for (const { id, ...toast } of toasts) {
       scope.ui.dismiss(id);
-      ui.toast({ ...toast, title: `${title.value}: ${toast.title}` });
+      if (toast.detail === sentence(ELSEWHERE)) pointElsewhere();
+      else ui.toast({ ...toast, title: `${title.value}: ${toast.title}` });
     }
   },
 );

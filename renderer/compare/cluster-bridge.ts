@@ -12,7 +12,8 @@ interface Host {
   onFrame(cluster: number, listener: (frame: Frame) => void): () => void;
 }
 
-const ELSEWHERE = 'open this cluster alone for that: the button with the arrows is above its stage';
+/** The answer to a request that only a run with the whole window can make. */
+export const ELSEWHERE = 'open this cluster alone for that: the button with the arrows is above its stage';
 
 export function clusterBridge(
   main: SynodBridge,

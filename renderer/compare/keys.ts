@@ -5,6 +5,8 @@
  */
 import { onUnmounted } from 'vue';
 import { belongsToFocus, isTakingKeys, matches, type Chord } from '../keys.ts';
+import { useMenuEntries } from '../menu.ts';
+import { useFiles } from '../stores/files.ts';
 import { useUi } from '../stores/ui.ts';
 import { useComparison } from './store.ts';
 
@@ -13,27 +15,44 @@ export function useCompareKeys(): void {
   const comparison = useComparison();
   const ui = useUi();
   let tabbed = false;
-  const keys: readonly (readonly [chord: Chord, perform: () => unknown])[] = [
-    ['Space', () => comparison.setTransport({ playing: comparison.news?.transport.playing !== true })],
-    ['.', () => comparison.step()],
-    [',', () => comparison.step('back')],
+  const files = useFiles();
+  const aboutOneRun = (what: string) => () =>
+    ui.toast({
+      tone: 'hint',
+      title: `“${what}” is about one run`,
+      detail: 'Open a cluster alone, with the arrows above its stage.',
+    });
+  const entries = {
+    'play-pause': () => comparison.setTransport({ playing: comparison.news?.transport.playing !== true }),
+    step: () => comparison.step(),
+    'step-back': () => comparison.step('back'),
     // What is shown may be past before the news of it are here.
-    ['End', () => comparison.seek(null)],
-    ['Mod+Z', () => comparison.undo()],
-    ['Mod+Shift+Z', () => comparison.undo(true)],
-    ['Mod+Y', () => comparison.undo(true)],
-    ['Mod+S', () => comparison.save()],
-    ['Mod+Shift+S', () => comparison.save()],
+    'go-live': () => comparison.seek(null),
+    undo: () => comparison.undo(),
+    redo: () => comparison.undo(true),
+    save: comparison.save,
+    'save-as': comparison.save,
+    'save-scenario': comparison.save,
+    'previous-mark': aboutOneRun('Previous mark'),
+    'next-mark': aboutOneRun('Next mark'),
+    fork: aboutOneRun('Fork here'),
+    'hold-mode': aboutOneRun('Hold'),
+    'explore-here': aboutOneRun('Explore from here'),
+  };
+  useMenuEntries(entries);
+  const keys: readonly (readonly [chord: Chord, perform: () => unknown])[] = [
+    ['Space', entries['play-pause']],
+    ['.', entries.step],
+    [',', entries['step-back']],
+    ['End', entries['go-live']],
+    ['Mod+Z', entries.undo],
+    ['Mod+Shift+Z', entries.redo],
+    ['Mod+Y', entries.redo],
+    ['Mod+S', entries.save],
+    ['Mod+Shift+S', entries.save],
+    ['Mod+O', files.open],
     ['F5', () => ui.present(!ui.presenting)],
-    [
-      'Mod+K',
-      () =>
-        ui.toast({
-          tone: 'hint',
-          title: '“Find or do” is about one run',
-          detail: 'Open a cluster alone, with the arrows above its stage.',
-        }),
-    ],
+    ['Mod+K', aboutOneRun('Find or do')],
   ];
 
   function point(): void {

@@ -68,6 +68,11 @@ export const useComparison = defineStore('comparison', () => {
       watchers.get(cluster)?.({ ...frame, views: JSON.parse(frame.views) as Frame['views'] });
   });
   watch(shown, (on) => (ui.covered = on), { flush: 'sync' });
+  // A run that is started or opened gets the window. The program's first run only waits behind its comparison.
+  watch(
+    () => run.session?.run,
+    (_next, before) => before !== undefined && stepBehind(),
+  );
 
   function take(next: ComparisonInfo | null): void {
     if (next?.comparison === info.value?.comparison) return;
@@ -172,6 +177,7 @@ export const useComparison = defineStore('comparison', () => {
     const what = redo ? 'Redo' : 'Undo';
     const answer = await run.answered(what, bridge.request('compare:undo', { redo }));
     if (!answer.ok) return;
+    unsaved.value ||= answer.value !== null;
     if (answer.value === null)
       ui.toast({ tone: 'hint', title: `There is nothing to ${what.toLowerCase()}.`, detail: '' });
     else
@@ -199,7 +205,12 @@ export const useComparison = defineStore('comparison', () => {
 
   /** Opens the run of a cluster by itself; the comparison waits. */
   async function openAlone(cluster: number): Promise<void> {
-    if (!(await run.enter('Open alone', bridge.request('compare:alone', { cluster })))) return;
+    if (await run.enter('Open alone', bridge.request('compare:alone', { cluster }))) stepBehind();
+  }
+
+  function stepBehind(): void {
+    if (!shown.value) return;
+    void bridge.request('compare:transport', { playing: false });
     shown.value = false;
     ui.toast({
       tone: 'done',

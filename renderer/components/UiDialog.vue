@@ -4,6 +4,11 @@ import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRo
 
 defineProps<{ title: string; description?: string; width?: string }>();
 const emit = defineEmits<{ close: [] }>();
+
+/** Closing the message about a failure must not close the dialog, with all that was typed. */
+function stayForMessages(event: Event): void {
+  if (event.target instanceof Element && event.target.closest('.toasts') !== null) event.preventDefault();
+}
 </script>
 
 <template>
@@ -15,6 +20,7 @@ const emit = defineEmits<{ close: [] }>();
         aria-modal="true"
         :style="{ '--dialog-width': width }"
         v-bind="description ? {} : { 'aria-describedby': undefined }"
+        @interact-outside="stayForMessages"
       >
         <div class="head">
           <DialogTitle as="h2">{{ title }}</DialogTitle>

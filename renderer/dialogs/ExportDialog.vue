@@ -56,14 +56,18 @@ const wrong = computed(() => {
   return first < 0 || first >= last ? 'It must end after it begins.' : '';
 });
 
+const writing = ref(false);
+
 async function write(format: ExportFormat): Promise<void> {
-  emit('close');
-  await files.exportRun({ format, ...stretch.value });
+  if (writing.value) return;
+  writing.value = true;
+  const written = await files.exportRun({ format, ...stretch.value });
+  writing.value = false;
+  if (written) emit('close');
 }
 
 async function copyCommand(): Promise<void> {
-  emit('close');
-  await files.copyCommand();
+  if (await files.copyCommand()) emit('close');
 }
 </script>
 
@@ -89,6 +93,7 @@ async function copyCommand(): Promise<void> {
         type="button"
         class="entry"
         :disabled="blocked !== null || wrong !== ''"
+        :aria-disabled="writing"
         @click="write(entry.format)"
       >
         <strong>{{ entry.title }}…</strong><span>{{ entry.meaning }}</span>

@@ -74,15 +74,18 @@ export const useFiles = defineStore('files', () => {
     return true;
   }
 
-  async function exportRun(wanted: WindowArgument<'run:export'>): Promise<void> {
+  async function exportRun(wanted: WindowArgument<'run:export'>): Promise<boolean> {
     const answer = await run.answered('Take home', bridge.request('run:export', wanted));
-    if (answer.ok && answer.value !== null) ui.toast({ tone: 'done', title: 'Saved', detail: answer.value });
+    if (!answer.ok || answer.value === null) return false;
+    ui.toast({ tone: 'done', title: 'Saved', detail: answer.value });
+    return true;
   }
 
   /** What to type to have the same run in a terminal. */
-  async function copyCommand(): Promise<void> {
+  async function copyCommand(): Promise<boolean> {
     const command = await run.answered('Copy as command', bridge.request('run:command', undefined));
     if (command.ok) await copy(command.value);
+    return command.ok;
   }
 
   async function copy(text: string): Promise<void> {

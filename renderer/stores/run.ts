@@ -7,6 +7,7 @@ import { defineStore } from 'pinia';
 import { computed, markRaw, shallowRef, triggerRef, watch } from 'vue';
 import {
   actorsOf,
+  CANCELLED,
   faceOf,
   isClient,
   isFast,
@@ -178,7 +179,8 @@ export const useRun = defineStore('run', () => {
   async function answered<T>(what: string, request: Promise<Answer<T>>): Promise<Answer<T>> {
     try {
       const answer = await request;
-      if (!answer.ok) ui.toast({ tone: 'refused', title: `${what} failed`, detail: sentence(answer.error) });
+      if (!answer.ok && answer.error !== CANCELLED)
+        ui.toast({ tone: 'refused', title: `${what} failed`, detail: sentence(answer.error) });
       return answer;
     } catch (error) {
       const detail =

@@ -24,6 +24,9 @@ import { labNewsShape, labRequests, type LabNews } from './lab.ts';
 /** Every answer says whether the thing was done; a refusal says why, and has changed nothing. */
 export type Answer<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
 
+/** The error of a request that the person cancelled. */
+export const CANCELLED = 'cancelled';
+
 /** Where a command took its place in the run. */
 export interface CommandPlace {
   readonly at: number;

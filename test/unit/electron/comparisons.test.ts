@@ -58,6 +58,7 @@ function setUp() {
       return plan.result();
     },
     send: (channel, message) => void sent.push({ channel, message }),
+    mayDiscard: async () => true,
     report: () => undefined,
   };
   const pass = (ms: number): void => {

@@ -43,6 +43,7 @@ beforeEach(async () => {
     service,
     start: noThread,
     repeat: noThread,
+    mayDiscard: async () => true,
     send: () => undefined,
     report: world.options.engine.report,
   });
