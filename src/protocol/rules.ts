@@ -120,7 +120,15 @@ export function protocolOf<Slot, Message extends RulesMessage>(
     clients: 0,
     membership: false,
     leaders: false,
-    settings: [{ title: '', fields: settings }],
+    // Settings are whole numbers, so the window must not offer fractions of one without a unit.
+    settings: [
+      {
+        title: '',
+        fields: Object.fromEntries(
+          Object.entries(settings).map(([field, range]) => [field, { ...range, unit: range.unit || 'count' }]),
+        ),
+      },
+    ],
     fields: Object.fromEntries(
       Object.entries(settings).map(([field, { meaning: what }]) => [
         field,

@@ -12,7 +12,14 @@ import {
   toText,
   withUnit,
 } from '../../renderer/panels/settings/fault-fields.ts';
-import { linkFaults, nodeFaults, presets, type ListField, type NumberField } from '../../src/contract/index.ts';
+import {
+  linkFaults,
+  nodeFaults,
+  presets,
+  protocols,
+  type ListField,
+  type NumberField,
+} from '../../src/contract/index.ts';
 import { clear, one, play, scene, settled, show, waited } from './mounting.ts';
 import { type } from './typing.ts';
 
@@ -21,6 +28,13 @@ const numberFields = [...linkFaults, ...nodeFaults]
   .filter((field): field is NumberField => field.type === 'number');
 
 afterEach(clear);
+
+it.each(protocols)('$name: sliders offer only whole numbers, as the protocol demands', ({ settings = [] }) => {
+  const stops = settings
+    .flatMap(({ fields }) => Object.values(fields))
+    .flatMap((field) => (field.type === 'number' ? stopsOf(field) : []));
+  expect(stops.filter((stop) => !Number.isInteger(stop))).toEqual([]);
+});
 
 describe('numbers of a fault', () => {
   it.each(numberFields)('$label: the slider reaches both ends, and only goes up', (field) => {
