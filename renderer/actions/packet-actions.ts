@@ -1,7 +1,14 @@
 /** What is done to single packets. */
 import { Copy, Hand, Play, Send, Trash2 } from '@lucide/vue';
 import type { Component } from 'vue';
-import type { CommandPlace, PacketAction, PacketWorld, World } from '../../src/contract/index.ts';
+import {
+  isClient,
+  type AnyProtocol,
+  type CommandPlace,
+  type PacketAction,
+  type PacketWorld,
+  type World,
+} from '../../src/contract/index.ts';
 import { useHold } from '../stores/hold.ts';
 import { useRun } from '../stores/run.ts';
 import type { Action } from './action.ts';
@@ -27,8 +34,10 @@ const hold: PacketChoice = { action: 'hold', title: 'Hold', icon: Hand };
 const release: PacketChoice = { action: 'release', title: 'Release', icon: Play };
 
 /** What can be done to the packet now, besides delaying it. */
-export function choicesFor(packet: PacketWorld): readonly PacketChoice[] {
-  return [deliver, packet.held ? release : hold, duplicate, drop];
+export function choicesFor({ channels }: AnyProtocol, packet: PacketWorld): readonly PacketChoice[] {
+  // A connection between two servers delivers each packet once.
+  const once = channels === 'ordered' && !isClient(packet.from) && !isClient(packet.to);
+  return [deliver, packet.held ? release : hold, ...(once ? [] : [duplicate]), drop];
 }
 
 /** How much later a packet can be made to arrive from its menu, µs. */

@@ -29,10 +29,10 @@ const numberFields = [...linkFaults, ...nodeFaults]
 
 afterEach(clear);
 
-it.each(protocols)('$name: sliders offer only whole numbers, as the protocol demands', ({ settings = [] }) => {
+it.each(protocols)('$name: sliders offer fractions only of a share', ({ settings = [] }) => {
   const stops = settings
     .flatMap(({ fields }) => Object.values(fields))
-    .flatMap((field) => (field.type === 'number' ? stopsOf(field) : []));
+    .flatMap((field) => (field.type === 'number' && field.unit !== 'share' ? stopsOf(field) : []));
   expect(stops.filter((stop) => !Number.isInteger(stop))).toEqual([]);
 });
 

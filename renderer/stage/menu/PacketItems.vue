@@ -28,7 +28,7 @@ const left = computed(() => (packet.value === null ? 0 : Math.max(0, packet.valu
     <ContextMenuSeparator class="menu-line" />
     <ContextMenuLabel v-if="run.notice !== null" class="menu-label why">{{ run.notice }}</ContextMenuLabel>
     <ContextMenuItem
-      v-for="choice in choicesFor(packet)"
+      v-for="choice in choicesFor(run.protocol, packet)"
       :key="choice.action"
       class="menu-item"
       :class="{ danger: choice.danger }"

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { choicesFor } from '../../renderer/actions/packet-actions.ts';
+import { protocolNamed, type PacketWorld } from '../../src/contract/index.ts';
+
+it.each([
+  { protocol: 'zab', to: 2, offered: false },
+  { protocol: 'zab', to: 16, offered: true },
+  { protocol: 'raft', to: 2, offered: true },
+])('only a packet outside a connection can be duplicated: $protocol, to $to', ({ protocol, to, offered }) => {
+  const choices = choicesFor(protocolNamed(protocol), { from: 1, to, held: false } as PacketWorld);
+  expect(choices.some(({ action }) => action === 'duplicate')).toBe(offered);
+});
