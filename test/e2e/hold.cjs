@@ -3,7 +3,7 @@
 // this, but not every Electron takes `-r`.
 const { readFileSync } = require('node:fs');
 const { join, resolve } = require('node:path');
-const { app } = require('electron');
+const { app, ipcMain } = require('electron');
 
 const root = resolve(__dirname, '../..');
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -26,6 +26,14 @@ globalThis.__playwright_run = async () => {
   emit('ready', ...readyArguments);
   release();
 };
+
+// A test that sets `aroundRequest` sees every request of the window, and its answer.
+const handle = ipcMain.handle.bind(ipcMain);
+ipcMain.handle = (channel, listener) =>
+  handle(channel, (event, ...args) => {
+    const answer = () => listener(event, ...args);
+    return globalThis.aroundRequest ? globalThis.aroundRequest(channel, args[0], answer) : answer();
+  });
 
 app.setVersion(manifest.version);
 app.setAppPath(root);

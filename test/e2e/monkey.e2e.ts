@@ -1,0 +1,44 @@
+/** A seeded random walk through the window, for each protocol. CONTRIBUTING.md says what it checks. */
+import { breadth, sample } from '../support/breadth.ts';
+import { TEST_MS } from '../support/patience.ts';
+import { expect, test } from './fixtures.ts';
+import { Driver } from './monkey/driver.ts';
+import { protocolFolders, registry } from './monkey/registry.ts';
+import { MODES, Walk } from './monkey/walk.ts';
+
+const seed = setting('SYNOD_MONKEY_SEED', breadth(1, 2));
+const moves = setting('SYNOD_MONKEY_MOVES', breadth(7, 15));
+
+function setting(name: string, usual: number): number {
+  const given = process.env[name] ?? String(usual);
+  if (!/^[1-9]\d*$/.test(given)) throw new Error(`${name} must be a positive whole number, not “${given}”`);
+  return Number(given);
+}
+
+for (const [index, name] of protocolFolders().entries()) {
+  // The short walk takes two modes a protocol, in turn.
+  const modes = sample(MODES, ...[index, index + 1].map((at) => at % MODES.length).sort());
+  const checks = [
+    'controls',
+    'text kept',
+    'run reopened',
+    ...(modes.includes('compare') ? ['comparison reopened', 'partial save announced'] : []),
+  ];
+
+  test(`the monkey walks through ${name}`, async ({ launch, folder }) => {
+    test.setTimeout(TEST_MS * Math.ceil(moves / 10));
+    expect(protocolFolders()).toEqual(registry().protocols.toSorted());
+    const driver = new Driver(await launch({ args: ['--seed', '1'] }));
+    try {
+      await driver.install(folder, seed);
+      await new Walk(driver, seed, name).through(modes, moves);
+      expect(driver.counts).toMatchObject(Object.fromEntries(modes.map((mode) => [mode, moves])));
+      for (const check of checks) expect(driver.counts[check] ?? 0, check).toBeGreaterThan(0);
+    } catch (error) {
+      const again = `SYNOD_MONKEY_SEED=${seed} SYNOD_MONKEY_MOVES=${moves} npm ${breadth('test', 'run test:long')} -- --only e2e --grep "monkey walks through ${name}"`;
+      throw new Error(`The steps of the monkey:\n${driver.log.join('\n')}\n\nTo repeat them: ${again}`, {
+        cause: error,
+      });
+    }
+  });
+}

@@ -1,0 +1,42 @@
+/** The monkey's choices. */
+import { createRandom, mix, nextFloat } from '../../../src/protocol/random.ts';
+
+export interface Choice {
+  readonly name: string;
+  readonly weight: number;
+}
+
+/**
+ * A draw depends on the seed, the turn and a name, not on earlier draws. So one more row in a list changes the walk only
+ * if that row is chosen (rendezvous hashing).
+ */
+export class Dice {
+  readonly #seed: number;
+  /** Names the step that the draws are for. */
+  turn = '';
+
+  constructor(seed: number) {
+    this.#seed = seed;
+  }
+
+  /** From 0 up to 1. */
+  share(name: string): number {
+    return nextFloat(createRandom(mix(this.#seed, ...Buffer.from(`${this.turn} ${name}`))));
+  }
+
+  item<T>(name: string, items: readonly T[]): T {
+    return items[Math.floor(this.share(name) * items.length)]!;
+  }
+
+  /** A random order, in which the chance to be first is proportional to the weight. */
+  order<T extends Choice>(choices: readonly T[]): T[] {
+    const seen = new Map<string, number>();
+    const drawn = choices.map((choice) => {
+      // Numbers in a name are often times and counts.
+      const key = choice.name.replace(/[\d.,:]+/g, '');
+      seen.set(key, (seen.get(key) ?? 0) + 1);
+      return { choice, draw: -Math.log(this.share(`${key} ${seen.get(key)}`)) / choice.weight };
+    });
+    return drawn.sort((a, b) => a.draw - b.draw).map(({ choice }) => choice);
+  }
+}

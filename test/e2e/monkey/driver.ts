@@ -1,0 +1,127 @@
+/** Makes one step at a time: logs it, waits until the app has dealt with it, and has the outcome judged. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { SPEED_MIN } from '../../../src/cluster/frames.ts';
+import { STATE_MS } from '../../support/patience.ts';
+import type { SynodApp } from '../app.ts';
+import { installEyes, type View } from './eyes.ts';
+import { failures, lostText, MARK, type Outcome } from './judge.ts';
+import { installTap, takeTraffic, type Request } from './tap.ts';
+
+/** Requests that go on while a run plays, or for long, and that no person waits for. */
+const UNAWAITED = /^(history:(overview|linearize)|(node|compare):inspect|future:(decision|disaster))$/;
+
+export class Driver {
+  readonly app: SynodApp;
+  readonly page: Page;
+  readonly log: string[] = [];
+  /** How often each mode was walked in, and each check was made. */
+  readonly counts: Record<string, number> = {};
+  /** The window after the last step. */
+  view!: View;
+  #errorLog = '';
+
+  constructor(app: SynodApp) {
+    this.app = app;
+    this.page = app.page;
+  }
+
+  async install(folder: string, seed: number): Promise<void> {
+    await this.app.reset();
+    await installTap(this.app, folder);
+    await this.page.evaluate(installEyes, seed);
+    this.#errorLog = join(await this.app.inMain(({ app }) => app.getPath('userData')), 'logs', 'errors.log');
+    this.view = await this.page.evaluate(() => window.eyes.look());
+  }
+
+  count(what: string): void {
+    this.counts[what] = (this.counts[what] ?? 0) + 1;
+  }
+
+  /** @param until the state that the step must lead to */
+  async step(
+    name: string,
+    work: () => Promise<unknown>,
+    { submits = false, until = () => true }: { submits?: boolean; until?: (view: View) => boolean } = {},
+  ): Promise<Outcome> {
+    this.log.push(name);
+    await work();
+    const outcome = await this.#settle(until);
+    const { before, after } = outcome;
+    this.view = after;
+    const faults = [
+      ...this.app.errors,
+      ...(existsSync(this.#errorLog) ? [`internal error: ${readFileSync(this.#errorLog, 'utf8')}`] : []),
+      ...failures(outcome),
+      ...lostText(outcome, submits).map((text) => `“${before.dialog}” closed and lost “${text}”`),
+    ];
+    if (faults.length > 0) throw new Error(faults.join('\n'));
+    expect(until(after), `the step leads to ${until}, not to ${JSON.stringify(after)}`).toBe(true);
+    if (submits && after.dialog === '' && before.fields.some((text) => text.includes(MARK))) this.count('text kept');
+    return outcome;
+  }
+
+  /** Presses a shortcut, which a field must not take for typing. */
+  async press(chord: string): Promise<void> {
+    await this.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+    await this.page.keyboard.press(
+      chord.replace('Mod', 'ControlOrMeta').replace(/^[A-Z]$/, (key) => key.toLowerCase()),
+    );
+  }
+
+  /** Plays so slowly that the machine's load hardly changes the run, or pauses. */
+  async setPlaying(playing: boolean): Promise<void> {
+    const channel = this.view.comparing ? 'compare:transport' : 'transport:set';
+    await this.step(playing ? 'play slowly' : 'pause', () => this.app.request(channel, { playing, speed: SPEED_MIN }), {
+      // A violation or a question may pause the run again at once.
+      until: (view) => view.speed === SPEED_MIN && (playing || !view.playing),
+    });
+  }
+
+  /** Pauses in the present, and runs up to a virtual time, µs, that `target` derives from the current one. */
+  async advance(target: (now: number) => number): Promise<void> {
+    const channel = this.view.comparing ? 'compare:advance' : 'transport:advance';
+    if (this.view.past && !this.view.comparing)
+      await this.step('go live', () => this.press('End'), { until: ({ past }) => !past });
+    let now = await this.app.request(channel, { by: 0 });
+    const end = target(now);
+    const work = async () => {
+      // Each violation stops it early.
+      while (now < end) now = await this.app.request(channel, { by: Math.min(end - now, 60e6) });
+    };
+    await this.step(`advance to ${end / 1e6} s`, work, {
+      until: (view) =>
+        view.comparing
+          ? !view.playing && !view.past && view.end === now
+          : view.past || (!view.playing && view.end >= now),
+    });
+  }
+
+  /** Waits for a frame during which the window asked nothing and waited for nothing. */
+  async #settle(until: (view: View) => boolean): Promise<Outcome> {
+    const [requests, paths, toasts]: [Request[], string[], string[]] = [[], [], []];
+    for (let patience = Date.now() + STATE_MS; ;) {
+      const after = await this.page.evaluate(async () => {
+        const view = await window.eyes.look();
+        // Requests arrive in order: main has all earlier ones once it has answered this one.
+        await window.synod.request('compare:acknowledge', { frames: [] });
+        return view;
+      });
+      const traffic = await takeTraffic(this.app);
+      requests.push(...traffic.requests);
+      paths.push(...traffic.paths);
+      toasts.push(...after.toasts);
+      const channels = [...traffic.pending, ...traffic.requests.map(({ channel }) => channel)];
+      // These would take every core for minutes.
+      if (channels.some((channel) => /^lab:(fuzz|explore)$/.test(channel))) await this.app.ask('lab:cancel');
+      if (channels.includes('compare:repeat')) for (const id of after.tasks) await this.app.ask('task:cancel', { id });
+      if (channels.some((channel) => !UNAWAITED.test(channel) && !(after.replaying && channel === 'history:seek'))) {
+        patience = Date.now() + STATE_MS;
+      } else if ((!after.busy && until(after)) || this.app.errors.length > 0 || Date.now() > patience) {
+        if (after.busy && this.app.errors.length === 0) throw new Error('the window stays busy');
+        return { before: this.view, after, requests, paths, toasts };
+      }
+    }
+  }
+}

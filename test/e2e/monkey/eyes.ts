@@ -1,0 +1,198 @@
+/** What the monkey sees. `installEyes` runs in the page, so it uses nothing else of this file. */
+import type { Point } from '../app.ts';
+
+export interface Control {
+  /** Position in the latest survey. */
+  readonly index: number;
+  readonly kind: 'button' | 'submit' | 'text' | 'number' | 'slider' | 'node' | 'surface';
+  readonly name: string;
+  /** Name of the panel that holds it. */
+  readonly region: string;
+  readonly value: string;
+  /** It was not in the previous survey. */
+  readonly isNew: boolean;
+}
+
+export interface View {
+  readonly protocols: readonly string[];
+  readonly comparing: boolean;
+  readonly presenting: boolean;
+  readonly playing: boolean;
+  readonly replaying: boolean;
+  readonly past: boolean;
+  /** In the past: virtual µs up to the next event. */
+  readonly gap: number;
+  readonly speed: number | 'max';
+  /** How far the run has got, virtual µs. */
+  readonly end: number;
+  /** Events of the run so far; 0 in a comparison. */
+  readonly events: number;
+  /** Title of the open dialog, or empty. */
+  readonly dialog: string;
+  /** What the dialog's fields hold. */
+  readonly fields: readonly string[];
+  /** A dialog, menu or list is open. */
+  readonly layered: boolean;
+  readonly busy: boolean;
+  readonly tasks: readonly number[];
+  /** Messages since the last look, as `tone: title. detail`. */
+  readonly toasts: readonly string[];
+}
+
+interface Eyes {
+  look(): Promise<View>;
+  /** The enabled controls of the topmost layer. */
+  survey(): Control[];
+  /** Scrolls to a control. Returns the point at these shares of its size; `null` when something covers that. */
+  reach(index: number, across: number, down: number): Point | null;
+  /** What a save has to keep. */
+  contents(): unknown;
+}
+
+declare global {
+  interface Window {
+    eyes: Eyes;
+  }
+}
+
+export function installEyes(seed: number): void {
+  const CONTROLS =
+    'button, input, textarea, summary, a[href], canvas, [tabindex="0"], [role^="menuitem"], [role="option"], [role="slider"]';
+  const LAYERS = '[role="dialog"], [role="menu"], [role="listbox"][data-state]';
+  const { $pinia } = Reflect.get(document.querySelector('#app')!, '__vue_app__').config.globalProperties;
+  const [run, ui, history, comparison, files, notes, branches] = [
+    'run',
+    'ui',
+    'history',
+    'comparison',
+    'files',
+    'notes',
+    'branches',
+  ].map((id) => Reflect.get($pinia, '_s').get(id));
+  const all = (selector: string, root: ParentNode = document) => [...root.querySelectorAll<HTMLInputElement>(selector)];
+  let controls: HTMLInputElement[] = [];
+
+  // Dialogs offer a random seed.
+  crypto.getRandomValues = (array) => (array as Uint32Array).fill(++seed) as typeof array;
+
+  // A message may be gone before the next look.
+  const toasts: string[] = [];
+  let lastToast = 0;
+  ui.$subscribe(
+    () => {
+      for (const { id, tone, title, detail } of ui.toasts) {
+        if (id > lastToast) toasts.push(`${tone}: ${title}. ${detail}`);
+        lastToast = Math.max(id, lastToast);
+      }
+    },
+    { flush: 'sync' },
+  );
+
+  function kindOf(element: HTMLInputElement): Control['kind'] {
+    if (element.matches('[data-node]')) return 'node';
+    if (element.matches('[role="slider"], [role="separator"]')) return 'slider';
+    if (element.matches('input[type="number"], input[inputmode]')) return 'number';
+    if (element.matches('textarea, input:not([type="checkbox"], [type="radio"])')) return 'text';
+    if (element.matches('[type="submit"]')) return 'submit';
+    return element.matches('canvas') ? 'surface' : 'button';
+  }
+
+  function nameOf(element: HTMLInputElement): string {
+    if (element.dataset.node !== undefined) return `node ${element.dataset.node}`;
+    const name = element.ariaLabel || element.labels?.[0]?.textContent || element.textContent || element.localName;
+    return name.replace(/\s+/g, ' ').trim().slice(0, 50) + (element.role === 'tab' ? ' tab' : '');
+  }
+
+  function gapAhead(): number {
+    if (run.past === null) return 0;
+    const { rows, seq, at } = run.past;
+    for (let row = rows.start; row < rows.end; row++)
+      if (rows.at(row).event.seq >= seq) return rows.at(row).event.at - at;
+    return 0;
+  }
+
+  window.eyes = {
+    async look() {
+      await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+      const { shown, news, info } = comparison;
+      const { playing, speed } = shown && news !== null ? news.transport : run;
+      const sessions: { session: { header: { protocol: string } } }[] = shown ? info.clusters : [run];
+      const dialog = all('.dialog').at(-1);
+      return {
+        protocols: sessions.map(({ session }) => session.header.protocol),
+        comparing: shown,
+        presenting: ui.presenting,
+        playing,
+        speed,
+        replaying: history.replaying,
+        past: (shown ? comparison : run).past !== null,
+        gap: gapAhead(),
+        end: shown ? (news?.end ?? 0) : run.frameNow,
+        events: shown ? 0 : run.liveSeq,
+        dialog: dialog?.querySelector('h2')?.textContent ?? '',
+        fields: dialog === undefined ? [] : all('input, textarea', dialog).map(({ value }) => value),
+        layered: all(LAYERS).length > 0,
+        busy:
+          all('.sr-only[aria-busy]').length > 0 ||
+          (shown
+            ? news?.at !== comparison.at || all('.compare .cluster').length < sessions.length
+            : run.frameRun !== run.session.run || history.aim !== null || run.branching !== null),
+        tasks: files.tasks.map(({ id }: { id: number }) => id),
+        toasts: toasts.splice(0),
+      };
+    },
+
+    survey() {
+      // Messages leave by the wall clock, and would cover other controls in every walk.
+      for (const { id } of ui.toasts) ui.dismiss(id);
+      const before = new Set(controls);
+      controls = all(CONTROLS, all(LAYERS).at(-1)).filter(
+        (element) =>
+          !element.matches(':disabled, [readonly], [aria-disabled="true"], [data-disabled], input[aria-hidden]') &&
+          element.closest('[inert], .toasts, [data-reka-focus-guard]') === null &&
+          element.checkVisibility({ visibilityProperty: true }),
+      );
+      return controls.map((element, index) => ({
+        index,
+        kind: kindOf(element),
+        name: nameOf(element),
+        region: element.parentElement!.closest(':is(aside, section, main, nav)[aria-label]')?.ariaLabel ?? '',
+        value: String(element.value ?? ''),
+        isNew: !before.has(element),
+      }));
+    },
+
+    reach(index, across, down) {
+      const control = controls[index]!;
+      const element = control.querySelector(':scope[data-node] .disc') ?? control;
+      for (const scrolls of [false, true]) {
+        if (scrolls) element.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+        const { left, top, width, height } = element.getBoundingClientRect();
+        const point = { x: left + width * across, y: top + height * down };
+        if (control.contains(document.elementFromPoint(point.x, point.y))) return point;
+      }
+      return null;
+    },
+
+    contents() {
+      if (comparison.shown) return { measured: comparison.news.measured };
+      const { seq, nodes, groups, network, config, chosenCount } = run.world;
+      return {
+        readOnly: run.session.readOnly,
+        world: {
+          seq,
+          groups,
+          network,
+          config,
+          chosenCount,
+          up: [...nodes.values()]
+            .filter(({ up }) => up)
+            .map(({ node }) => node)
+            .sort(),
+        },
+        notes: notes.list,
+        branches: branches.list.map(({ name }: { name: string }) => name),
+      };
+    },
+  };
+}

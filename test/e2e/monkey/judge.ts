@@ -1,0 +1,58 @@
+/** What must not come of a step. */
+import type { View } from './eyes.ts';
+import type { Traffic } from './tap.ts';
+
+export interface Outcome extends Traffic {
+  readonly before: View;
+  readonly after: View;
+  readonly toasts: readonly string[];
+}
+
+/** Every text that the monkey types into a text field holds this. */
+export const MARK = 'zq';
+
+/** Refusals that are no fault, as `channel: error`. */
+const RIGHTLY_REFUSED: readonly RegExp[] = [
+  /: cancelled$/,
+  // Only the cluster knows which links a pattern cuts.
+  /:command: these links are already cut$/,
+  // Nor can the window know that a packet will be lost, or that it arrives during the click.
+  /:command: packet \d+ .*(its connection|is cut|across a cut|not in flight)/,
+];
+
+/** The window asks these by itself, and drops the answer if it shows something else by then. */
+const BACKGROUND = /^(history:(seek|overview|inspect|linearize)|node:inspect|stage:places|future:(decision|disaster))$/;
+
+/** Returns the failures of actions, whether main refused them or the window reported them. */
+export function failures({ requests, toasts, paths }: Outcome): string[] {
+  const refused = requests.filter(({ error }) => error !== '');
+  const hadNoFolder = paths.some((path) => /[/\\]missing[/\\]/.test(path));
+  const excused = refused.filter(
+    ({ channel, error }) =>
+      !error.includes('internal error') &&
+      ((hadNoFolder && /folder/.test(error)) ||
+        RIGHTLY_REFUSED.some((pattern) => pattern.test(`${channel}: ${error}`))),
+  );
+  return [
+    ...refused
+      .filter(
+        (one) => !excused.includes(one) && (!BACKGROUND.test(one.channel) || /internal error|must be/.test(one.error)),
+      )
+      .map(({ channel, argument, error }) => `${channel} ${argument.slice(0, 300)} was refused: ${error}`),
+    ...toasts.filter(
+      (toast) => /^problem: | failed\. /.test(toast) && !excused.some(({ error }) => toast.includes(error.slice(1))),
+    ),
+  ];
+}
+
+/**
+ * Returns the input that left with a dialog although it was not used.
+ * @param submitted the step submitted the dialog's form
+ */
+export function lostText({ before, after, requests, paths }: Outcome, submitted: boolean): string[] {
+  if (after.dialog === before.dialog || before.dialog === 'Find or do') return [];
+  const failed = paths.includes('') || requests.some(({ channel, error }) => error !== '' && !BACKGROUND.test(channel));
+  if (failed) return before.fields.filter((text) => text !== '');
+  const isSent = (text: string) => requests.some(({ argument }) => argument.includes(JSON.stringify(text.trim())));
+  return submitted ? before.fields.filter((text) => text.includes(MARK) && !isSent(text)) : [];
+}

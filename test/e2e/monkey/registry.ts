@@ -1,0 +1,37 @@
+/** The product's own lists. Playwright's loader cannot import their modules, so another process reads them. */
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { Action } from '../../../renderer/actions.ts';
+import type { MenuAction } from '../../../src/contract/contract.ts';
+
+export type ListedAction = Pick<Action, 'id' | 'meaning' | 'chords' | 'perNode'>;
+
+interface Registry {
+  readonly actions: readonly ListedAction[];
+  readonly menuActions: readonly MenuAction[];
+  readonly protocols: readonly string[];
+}
+
+const root = resolve(import.meta.dirname, '../../..');
+const SCRIPT = `
+  await import('./test/support/native/register.mjs');
+  const { actions } = await import('./renderer/actions.ts');
+  const { menuActions, protocols } = await import('./src/contract/index.ts');
+  console.log(JSON.stringify({ actions, menuActions, protocols: protocols.map(({ name }) => name) }));
+`;
+let known: Registry | undefined;
+
+export function registry(): Registry {
+  return (known ??= JSON.parse(
+    execFileSync(process.execPath, ['--input-type=module'], { input: SCRIPT, cwd: root, encoding: 'utf8' }),
+  ) as Registry);
+}
+
+/** The protocols by their folders, so that listing the tests starts no process. */
+export function protocolFolders(): string[] {
+  const folder = join(root, 'src', 'protocols');
+  return readdirSync(folder)
+    .filter((name) => existsSync(join(folder, name, 'kit.ts')))
+    .sort();
+}

@@ -1,0 +1,81 @@
+/** The monkey's place in the main process: it records the window's requests, and answers the system's dialogs. */
+import type { Answer } from '../../../src/contract/contract.ts';
+import type { SynodApp } from '../app.ts';
+
+export interface Request {
+  readonly channel: string;
+  /** As JSON. */
+  readonly argument: string;
+  /** Empty when the request was carried out. */
+  readonly error: string;
+}
+
+/** How a dialog that asks where to save ends. */
+export type Saving = 'works' | 'is cancelled' | 'fails';
+
+export interface Traffic {
+  readonly requests: Request[];
+  /** Paths that save dialogs answered with; empty for a dialog that was cancelled. */
+  readonly paths: string[];
+}
+
+interface Tap extends Traffic {
+  readonly pending: Set<{ readonly channel: string }>;
+  saving: Saving;
+}
+
+declare const global: {
+  tap: Tap;
+  aroundRequest(channel: string, argument: unknown, answer: () => Promise<Answer<unknown>>): Promise<unknown>;
+};
+
+/** Every file is saved in `folder`, and *Open…* chooses the run or scenario that was saved last. */
+export function installTap(app: SynodApp, folder: string): Promise<void> {
+  return app.inMain(({ dialog, shell }, within) => {
+    const { join } = process.getBuiltinModule('node:path');
+    const tap: Tap = (global.tap = { requests: [], paths: [], pending: new Set(), saving: 'works' });
+    let files = 0;
+    let filePaths: string[] = [];
+    global.aroundRequest = async (channel, argument, answer) => {
+      if (channel.endsWith(':acknowledge')) return answer();
+      const request = { channel };
+      tap.pending.add(request);
+      const result = await answer();
+      tap.pending.delete(request);
+      const json = JSON.stringify(argument ?? null, (_key, value) => (ArrayBuffer.isView(value) ? 'bytes' : value));
+      tap.requests.push({ channel, argument: json, error: result.ok ? '' : result.error });
+      return result;
+    };
+    dialog.showSaveDialog = async (...given: unknown[]) => {
+      const extension = (given.at(-1) as Electron.SaveDialogOptions).filters![0]!.extensions[0];
+      const name = `${++files}.${extension}`;
+      const filePath = { works: join(within, name), fails: join(within, 'missing', name), 'is cancelled': '' }[
+        tap.saving
+      ];
+      tap.paths.push(filePath);
+      if (tap.saving === 'works' && /\.(synod|yaml)$/.test(name)) filePaths = [filePath];
+      return { canceled: filePath === '', filePath };
+    };
+    dialog.showOpenDialog = async () => ({ canceled: filePaths.length === 0, filePaths });
+    dialog.showMessageBox = async () => ({ response: 1, checkboxChecked: false });
+    shell.openExternal = async () => {};
+    shell.openPath = async () => '';
+    shell.showItemInFolder = () => {};
+  }, folder);
+}
+
+export async function setSaving(app: SynodApp, saving: Saving): Promise<void> {
+  await app.inMain((_electron, next) => (global.tap.saving = next), saving);
+}
+
+/** Returns the traffic since the last call, and the channels of the requests that are not answered yet. */
+export function takeTraffic(app: SynodApp): Promise<Traffic & { readonly pending: readonly string[] }> {
+  return app.inMain(() => {
+    const { requests, paths, pending } = global.tap;
+    return {
+      requests: requests.splice(0),
+      paths: paths.splice(0),
+      pending: [...pending].map(({ channel }) => channel),
+    };
+  });
+}

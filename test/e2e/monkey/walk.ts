@@ -1,0 +1,234 @@
+/** The walk: random moves in one mode after the other. A move may leave the mode; the next one begins in it again. */
+import { expect } from '@playwright/test';
+import { SPEED_MIN } from '../../../src/cluster/frames.ts';
+import { Person } from '../person.ts';
+import { Dice } from './dice.ts';
+import type { Driver } from './driver.ts';
+import type { Control, View } from './eyes.ts';
+import { MARK } from './judge.ts';
+import { actionMoves, controlMoves, makeOne, survey, type, weighing, type Move } from './moves.ts';
+import { registry } from './registry.ts';
+import { saveAndReopen } from './reopen.ts';
+import { setSaving } from './tap.ts';
+
+export const MODES = ['paused', 'past', 'present', 'live', 'compare'] as const;
+export type Mode = (typeof MODES)[number];
+
+/** Moves within dialogs and menus, after which the monkey leaves them. */
+const DEPTH_MAX = 8;
+/** Moves between two saves. */
+const SAVE_EVERY = 15;
+/** A run with more events is left: timers of a millisecond would use up the walk's time. */
+const EVENTS_MAX = 10_000;
+/** The slowest replay gets no further in one frame, virtual µs. */
+const FRAME_US = 2000;
+const ATTEMPTS_MAX = 10;
+
+function modeOf({ comparing, presenting, past, playing }: View): Mode {
+  return comparing ? 'compare' : presenting ? 'present' : past ? 'past' : playing ? 'live' : 'paused';
+}
+
+export class Walk {
+  readonly #driver: Driver;
+  readonly #dice: Dice;
+  readonly #protocol: string;
+  readonly #made = new Set<string | null>();
+
+  constructor(driver: Driver, seed: number, protocol: string) {
+    this.#driver = driver;
+    this.#dice = new Dice(seed);
+    this.#protocol = protocol;
+  }
+
+  /** @param length number of moves in each mode; what follows in a dialog or menu belongs to its move */
+  async through(modes: readonly Mode[], length: number): Promise<void> {
+    const [driver, dice] = [this.#driver, this.#dice];
+    dice.turn = this.#protocol;
+    await this.#beginRun();
+    for (const mode of modes) {
+      dice.turn = `${this.#protocol} ${mode}`;
+      if (mode === 'compare') await this.#compareByDialog();
+      for (let move = 1; move <= length; move++) {
+        dice.turn = `${this.#protocol} ${mode} ${move}`;
+        driver.log.push(`-- ${dice.turn}`);
+        await this.#enter(mode);
+        driver.count(mode);
+        if (move === 1 && mode !== 'compare') await this.#writeNote();
+        await this.#move();
+        const endsRun = move === length && (modes[modes.indexOf(mode) + 1] ?? 'compare') === 'compare';
+        if (move % SAVE_EVERY !== 0 && !endsRun) continue;
+        if (mode !== 'compare' && driver.view.comparing) await this.#enter(mode);
+        await saveAndReopen(driver);
+      }
+    }
+    if (modes.includes('compare')) await this.#saveWholeAndInPart();
+  }
+
+  /** Makes up for the kinds of save that the walk through a comparison did not come to. */
+  async #saveWholeAndInPart(): Promise<void> {
+    const driver = this.#driver;
+    const missing = [
+      { check: 'comparison reopened', scope: /^Act on all$/, node: '1' },
+      { check: 'partial save announced', scope: /^On one$/, node: '2' },
+    ].filter(({ check }) => driver.counts[check] === undefined);
+    if (missing.length > 0) await this.#beginComparison();
+    for (const { scope, node } of missing) {
+      await this.#click(scope);
+      await this.#touchStage();
+      for (const key of [node, this.#dice.item('fault', ['C', 'I'])])
+        await driver.step(`press ${key}`, () => driver.press(key));
+      await saveAndReopen(driver);
+    }
+  }
+
+  /** In a comparison, keys go to the stage that was touched last. */
+  #touchStage(): Promise<void> {
+    return this.#driver.page.locator('.compare button[data-node]').first().focus();
+  }
+
+  async #move(): Promise<void> {
+    const [driver, dice] = [this.#driver, this.#dice];
+    const saving = dice.item('saving', ['works', 'works', 'is cancelled', 'fails'] as const);
+    await setSaving(driver.app, saving);
+    if (saving !== 'works') driver.log.push(`(saving ${saving})`);
+    const controls = await survey(driver);
+    const nodes = controls.filter(({ kind }) => kind === 'node');
+    await this.#make(
+      dice.item('kind of move', [
+        actionMoves(driver, dice),
+        actionMoves(driver, dice),
+        controlMoves(driver, dice, controls),
+        controlMoves(driver, dice, controls),
+        controlMoves(driver, dice, controls),
+        controlMoves(driver, dice, nodes),
+      ]),
+    );
+    await this.#finishLayers();
+  }
+
+  /** Prefers moves that were not made yet. */
+  async #make(moves: readonly Move[]): Promise<void> {
+    const weighed = moves.map((move) => (this.#made.has(move.name) ? { ...move, weight: move.weight / 4 } : move));
+    this.#made.add(await makeOne(this.#dice, weighed));
+  }
+
+  /** Fills in whatever dialog or menu is open, more and more inclined to submit it. */
+  async #finishLayers(): Promise<void> {
+    const [driver, dice] = [this.#driver, this.#dice];
+    const { turn } = dice;
+    const of = (controls: Control[]) => controlMoves(driver, dice, controls);
+    for (let depth = 0; driver.view.layered && depth < DEPTH_MAX; depth++) {
+      dice.turn = `${turn}.${depth}`;
+      const controls = await survey(driver);
+      const submits = controls.filter(({ kind }) => kind === 'submit');
+      const others = controls.filter(({ kind }) => kind !== 'submit');
+      await this.#make([...weighing(20, of(others)), ...weighing(depth ** 3, of(submits))]);
+    }
+    for (let attempt = 0; driver.view.layered; attempt++) {
+      expect(attempt, 'Escape closes dialogs and menus').toBeLessThan(ATTEMPTS_MAX);
+      await driver.step('press Escape', () => driver.page.keyboard.press('Escape'));
+    }
+    if (driver.view.replaying) await driver.step('halt the replay', () => driver.press('Space'));
+  }
+
+  async #enter(mode: Mode): Promise<void> {
+    const [driver, dice] = [this.#driver, this.#dice];
+    if (mode !== 'compare' && driver.view.comparing)
+      await driver.step('close the comparison', () => driver.app.request('compare:close', undefined));
+    const hasProtocol = driver.view.protocols.includes(this.#protocol);
+    if (mode === 'compare' && !(driver.view.comparing && hasProtocol)) await this.#beginComparison();
+    else if (!hasProtocol || driver.view.events > EVENTS_MAX) await this.#beginRun();
+    // Time goes to a round number, whatever has passed by the wall clock.
+    if (mode === 'compare' || driver.view.playing || dice.share('advance') < 0.25) await this.#advance();
+    if (mode === 'compare' && dice.share('time') < 0.15) await driver.setPlaying(true);
+    if (mode === 'compare' && dice.share('time') > 0.85)
+      await driver.step('go back: press ,', () => driver.press(','), { until: ({ past }) => past });
+    if (mode === 'compare') await this.#click(dice.share('scope') < 0.4 ? /^On one$/ : /^Act on all$/);
+    if (mode !== 'compare' && driver.view.presenting !== (mode === 'present'))
+      await driver.step('press F5', () => driver.press('F5'));
+    if (dice.share('panel') < 0.2) await this.#click(/^Settings( of .*)?$/);
+    if (dice.share('panel') > 0.7) await this.#click(/ tab$/);
+    if (mode === 'compare') await this.#touchStage();
+    for (let attempt = 0; modeOf(driver.view) !== mode; attempt++) {
+      expect(attempt, `attempts to reach the mode “${mode}”`).toBeLessThan(ATTEMPTS_MAX);
+      if (attempt === ATTEMPTS_MAX / 2) await this.#beginRun();
+      else if (attempt > 0 || driver.view.past) await this.#advance();
+      if (mode === 'live') await driver.setPlaying(true);
+      if (mode === 'past') await this.#goBack();
+    }
+  }
+
+  #advance(): Promise<void> {
+    return this.#driver.advance((now) => (Math.floor(now / 2e6) + 1) * 2e6);
+  }
+
+  /** To an earlier event, and by a short replay to a moment between two events. */
+  async #goBack(): Promise<void> {
+    const driver = this.#driver;
+    if (driver.view.speed !== SPEED_MIN) await driver.setPlaying(false);
+    const keys = this.#dice.item('back', ['<', '<<', ',,']);
+    for (const key of keys) await driver.step(`go back: press ${key}`, () => driver.press(key));
+    for (let attempt = 0; driver.view.gap <= FRAME_US && attempt < ATTEMPTS_MAX; attempt++)
+      await driver.step('go back: press ,', () => driver.press(','));
+    if (driver.view.gap <= FRAME_US) return;
+    await driver.step('replay for one frame', () =>
+      driver.page.locator('[data-action="play-pause"]').evaluate(async (button: HTMLElement) => {
+        button.click();
+        await new Promise(requestAnimationFrame);
+        button.click();
+      }),
+    );
+  }
+
+  async #beginRun(): Promise<void> {
+    const choices = { protocol: this.#protocol, ...this.#cluster() };
+    await this.#driver.step(`new run ${JSON.stringify(choices)}`, () =>
+      this.#driver.app.request('session:new', choices),
+    );
+    await this.#driver.setPlaying(false);
+    await this.#driver.advance(() => 6e6);
+  }
+
+  async #beginComparison(): Promise<void> {
+    const clusters = [{ protocol: this.#protocol }, { protocol: this.#dice.item('rival', registry().protocols) }];
+    const choices = { clusters, ...this.#cluster() };
+    await this.#driver.step(`compare ${JSON.stringify(choices)}`, () =>
+      this.#driver.app.request('compare:new', choices),
+    );
+    await this.#driver.advance(() => 4e6);
+  }
+
+  #cluster() {
+    return {
+      nodes: this.#dice.item('nodes', [3, 4, 5]),
+      seed: Math.floor(this.#dice.share('seed') * 1000),
+      paused: true,
+    };
+  }
+
+  /** With one random setting changed. */
+  async #compareByDialog(): Promise<void> {
+    const driver = this.#driver;
+    await driver.step('menu bar: compare-protocols', () => new Person(driver.app).menu('compare-protocols'), {
+      until: ({ dialog, comparing }) => dialog !== '' || comparing,
+    });
+    await this.#click(/^Settings \d$/);
+    const settings = (await survey(driver)).filter(({ isNew, kind }) => isNew && kind === 'slider');
+    await this.#make(controlMoves(driver, this.#dice, settings));
+    await this.#click(/^Start$/);
+    await this.#finishLayers();
+  }
+
+  /** So that text is typed and saved in every mode, whatever the dice say. */
+  async #writeNote(): Promise<void> {
+    const driver = this.#driver;
+    await driver.step('note: press N', () => driver.press('N'), { until: ({ dialog }) => dialog !== '' });
+    await type(driver, `${MARK} ${this.#dice.turn}`);
+    await driver.step('submit', () => driver.page.locator('.dialog [type="submit"]').click(), { submits: true });
+  }
+
+  async #click(name: RegExp): Promise<void> {
+    const named = (await survey(this.#driver)).filter((control) => name.test(control.name));
+    await makeOne(this.#dice, controlMoves(this.#driver, this.#dice, named));
+  }
+}
