@@ -97,7 +97,10 @@ function mergeStep(cluster: Cluster, cursor: Cursor): void {
         cluster.delivered++;
         log.deliver(at, node, input.packet);
       } else if (input.type === 'request') log.request(at, node, input.request, input.client, input.body);
-      else log.start(at, node, state.incarnation, state.disk);
+      else {
+        log.start(at, node, state.incarnation, state.disk);
+        state.disk = 'kept';
+      }
       break;
     }
     case STEP_CORRUPT: {

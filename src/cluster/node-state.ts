@@ -39,6 +39,7 @@ export interface NodeState {
   present: boolean;
   up: boolean;
   incarnation: number;
+  /** What has happened to its disk that no `start` event has reported yet. */
   disk: DiskAtStart;
   /** When its host goes on without another input, µs. */
   nextDue: number;

@@ -8,6 +8,7 @@
  * It does no I/O and awaits nothing. A driver (host/inline.ts, host/thread/router-worker.ts) asks it for a window,
  * has the batches run, and gives the outputs back.
  */
+import { ENGINE_LOG_RULES } from '../protocol/engine.ts';
 import { mix } from '../protocol/random.ts';
 import { isClient, nameOf, type AnyProtocol, type NodeId } from '../protocol/protocol.ts';
 import { progressAt, type Packet } from '../network/packet.ts';
@@ -328,7 +329,9 @@ export class Scheduler implements Cluster {
     state.up = true;
     this.router.up(state.node, this.now);
     state.incarnation++;
-    state.disk = disk;
+    // If it crashed before it could start, the next start must still report what its disk has lost.
+    const isUnreported = state.disk === 'erased' || (state.disk !== 'new' && disk === 'kept');
+    if (!isUnreported || this.header.engine < ENGINE_LOG_RULES) state.disk = disk;
     if (state.faults.size > 0) setConditions(state, state.conditions, 0);
     const setup = nodeSetup(this.header, this.config, state.node, state.incarnation, this.servers);
     this.operations.push({ type: 'spawn', disk, setup });

@@ -4,6 +4,7 @@ import { multipaxosFace } from './face.ts';
 import { multipaxos } from './machine/multipaxos.ts';
 import { logAcceptorMutants } from './mutants/acceptor.ts';
 import { logMutants } from './mutants/log.ts';
+import { corrections } from './machine/legacy.ts';
 
 export const multipaxosKit: Kit = {
   machine: multipaxos,
@@ -23,4 +24,5 @@ export const multipaxosKit: Kit = {
       checksQuorum: true,
     },
   ],
+  corrections,
 };

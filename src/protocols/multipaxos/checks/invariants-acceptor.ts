@@ -19,6 +19,7 @@ import type { Accepted, Alive, Promised } from '../machine/messages.ts';
 import { readRecord, slotOfRecord } from '../machine/records.ts';
 import type { StoredFact } from '../machine/records.ts';
 import type { Vote as LogVote } from '../machine/state.ts';
+import { legacy } from '../machine/legacy.ts';
 
 /**
  * A server comes up. With the disk it had, that must hold what others were told; with a new one it is another acceptor,
@@ -135,6 +136,10 @@ export function onSave(facts: MultiPaxosFacts, seq: number, node: NodeId, record
         violation ??= fell(node, before, `promised ${formatBallot(fact.ballot)}`, [beforeSeq, seq]);
       }
       if (fact.ballot.node === node) promiseItself(server, seq, node, fact.ballot);
+    } else if (fact?.type === 'born' && !legacy(facts)?.countsOnlyStarts) {
+      // A server can crash before it starts, so its own count may be higher.
+      server.epoch = fact.epoch;
+      server.incarnation = Math.max(server.incarnation, fact.epoch);
     } else if (fact?.type === 'snapshot') {
       const found = checkSnapshot(facts, seq, node, fact.snapshot);
       violation ??= found;

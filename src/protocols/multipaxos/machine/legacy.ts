@@ -3,6 +3,7 @@
  * read the other files, take `legacy(…)` to be null.
  */
 import { ENGINE_LOG_RULES } from '../../../protocol/engine.ts';
+import type { Correction } from '../../../protocol/checker.ts';
 
 const RULES = {
   /** With PreVote, only heartbeats reset the election timer. */
@@ -11,9 +12,19 @@ const RULES = {
   mayPredateDisk: false,
   /** Nothing recorded past members, so a removed server could join again. */
   forgetsAdmissions: true,
+  /** The checks could take a new disk for the previous one, after a server had crashed before it started. */
+  countsOnlyStarts: true,
 } as const;
 
 /** The rules that an old run follows instead of the current ones; `null` in new runs. */
 export function legacy({ engine }: { readonly engine: number }): typeof RULES | null {
   return engine < ENGINE_LOG_RULES ? RULES : null;
 }
+
+export const corrections: readonly Correction[] = [
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['OnlyMembersVote'],
+    fault: 'mistook the disk of a server that had crashed before it started',
+  },
+];

@@ -40,6 +40,7 @@ export interface Server {
 }
 
 export interface RaftConformance {
+  readonly engine: number;
   readonly terms: Bounded<TermState>;
   /** The terms up to this one are forgotten. */
   forgotten: number;
@@ -47,8 +48,8 @@ export interface RaftConformance {
   readonly founders: readonly NodeId[];
 }
 
-export function noConformance(founders: readonly NodeId[]): RaftConformance {
-  return { terms: createBounded(), forgotten: 0, servers: new Map(), founders };
+export function noConformance(founders: readonly NodeId[], _config: unknown, engine: number): RaftConformance {
+  return { engine, terms: createBounded(), forgotten: 0, servers: new Map(), founders };
 }
 
 export function forkConformance(all: RaftConformance): RaftConformance {

@@ -25,6 +25,7 @@ import {
   type Server,
 } from './conformance-state.ts';
 import { readStored } from './stored.ts';
+import { legacy } from '../machine/legacy.ts';
 
 const rules = RAFTS_RULES;
 
@@ -171,6 +172,8 @@ function onSave(all: RaftConformance, seq: number, node: NodeId, records: readon
     else {
       const { entry, by } = fact;
       fresh.push({ index, term: entry.term, by, before: getPaged(server.log, index) ?? null });
+      if (index > server.edge && !legacy(all)?.keepsOverwrittenConfigs)
+        server.configs = server.configs.filter((one) => one.index !== index);
       if (entry.command.type !== 'members') continue;
       const config = { index, members: entry.command.members, old: entry.command.old ?? null };
       server.configs = [...server.configs.filter((one) => one.index < index), config];

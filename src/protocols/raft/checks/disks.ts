@@ -91,6 +91,8 @@ export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: rea
       [server.term, server.vote, server.termSeq] = [fact.term, voteText(fact.vote), seq];
     } else if (fact.type === 'born') {
       server.epoch = fact.epoch;
+      // A server can crash before it starts, so its own count may be higher.
+      if (!legacy(facts)?.ignoresNewDisks) server.incarnation = Math.max(server.incarnation, fact.epoch);
       affectsVotes ||= !legacy(facts)?.ignoresNewDisks;
     } else if (fact.type === 'snapshot') {
       const { upTo, term } = fact.snapshot;

@@ -148,8 +148,9 @@ function oneStep(
   return before.filter((member) => member !== gone);
 }
 
-/** A joint configuration is committed: whoever leads by now ends it. */
-export function finishChange(state: ServerState): void {
+/** A joint configuration is committed: whoever leads by now ends it, after committing an entry of its own term. */
+export function finishChange(state: ServerState, reign: Reign): void {
+  if (state.commit < reign.first && !legacy(state)?.endsJointAtOnce) return;
   const { index, members, old } = latestConfig(state);
   if (old !== null && index <= state.commit) appendOwn(state, { type: 'members', members });
 }

@@ -34,7 +34,7 @@ export function settle(state: ServerState, out: Out): void {
     const before = state.last;
     commit(state, reign, out);
     if (state.reign === null) continue;
-    finishChange(state);
+    finishChange(state, reign);
     goOnWithChange(state, reign, out);
     letGo(state, reign, out);
     offer(state, reign, out);

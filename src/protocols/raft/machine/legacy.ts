@@ -40,10 +40,14 @@ const RULES = {
   isSuperseded: false,
   /** A new leader reported an inherited change as done before it was committed. */
   isChangeComplete: true,
+  /** A new leader ended a joint configuration before it had committed an entry, which ChangeAfterOwnEntry forbids. */
+  endsJointAtOnce: true,
   /** EntriesDurable still expected acknowledged entries that a later leader had replaced. */
   expectsReplacedEntries: true,
   /** The checks counted a server with a new disk as its former self. */
   ignoresNewDisks: true,
+  /** The conformance check kept a configuration whose entry had been overwritten. */
+  keepsOverwrittenConfigs: true,
 } as const;
 
 /** The rules that an old run follows instead of the current ones; `null` in new runs. */
@@ -61,5 +65,10 @@ export const corrections: readonly Correction[] = [
     since: ENGINE_LOG_RULES,
     checks: ['EntriesDurable'],
     fault: 'reported entries as lost that a later leader had replaced',
+  },
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['BecomeLeader'],
+    fault: 'counted votes by a change of members that had been overwritten',
   },
 ];

@@ -10,6 +10,7 @@ import type { ZabMessage } from '../machine/messages.ts';
 import { votes } from '../machine/votes.ts';
 import { ENTRIES_KEPT, holds, nameEntry, serverOf, type CommittedFact, type ZabFacts } from './facts.ts';
 import { readStored } from './stored.ts';
+import { legacy } from '../machine/legacy.ts';
 
 type Of<Type extends Effect<ZabMessage>['type']> = Extract<Effect<ZabMessage>, { type: Type }>;
 
@@ -18,14 +19,17 @@ const reader = { ...votes, slotOf: (record) => readStored(record).index } as Vot
 /** CommittedHistory and Integrity, of what is committed by what a server has saved. */
 export function commitVotes(facts: ZabFacts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   let violation: Violation | null = null;
-  for (const { slot: index, rank, value: text, quorum } of countLogVotes(
+  for (const { slot: index, rank, entry: proposed = rank, value: text, quorum } of countLogVotes(
     facts.votes,
     reader,
     { type: 'majority' },
     node,
     records,
   )) {
-    const own = getPaged(serverOf(facts, node).log, index);
+    // The vote that completes a change of members can commit later transactions, which this server lacks.
+    const own = legacy(facts)?.readsZxidAtLastVoter
+      ? getPaged(serverOf(facts, node).log, index)
+      : getPaged(facts.entries, index)?.find((one) => one.epoch === proposed.round && one.text === text);
     const seqs = quorum.map((voter) => getPaged(serverOf(facts, voter).log, index)?.seq ?? NO_EVENT);
     const before = getPaged(facts.committed, index);
     const entry: CommittedFact = {

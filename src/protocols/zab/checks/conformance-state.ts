@@ -49,6 +49,7 @@ export interface Server {
 }
 
 export interface ZabConformance {
+  readonly engine: number;
   readonly epochs: Bounded<EpochState>;
   /** The epochs up to this one are forgotten. */
   forgotten: number;
@@ -56,8 +57,8 @@ export interface ZabConformance {
   readonly nodes: readonly NodeId[];
 }
 
-export function noConformance(nodes: readonly NodeId[]): ZabConformance {
-  return { epochs: createBounded(), forgotten: 0, servers: new Map(), nodes };
+export function noConformance(nodes: readonly NodeId[], _config: unknown, engine: number): ZabConformance {
+  return { engine, epochs: createBounded(), forgotten: 0, servers: new Map(), nodes };
 }
 
 export function forkConformance(all: ZabConformance): ZabConformance {

@@ -28,6 +28,7 @@ import {
   type ZabConformance,
 } from './conformance-state.ts';
 import { readStored } from './stored.ts';
+import { legacy } from '../machine/legacy.ts';
 
 export const zabConformance: Checker<ZabConformance, ZabMessage, ZabConfig, ZabRequest> = {
   checks: [
@@ -192,6 +193,9 @@ function onSave(all: ZabConformance, seq: number, node: NodeId, records: readonl
     if (fact === null) remove(server, index);
     else take(server, fact);
   }
+  // A change that a snapshot covers is in force, or was replaced.
+  if (!legacy(all)?.keepsReplacedConfigs)
+    server.configs = server.configs.filter(({ index }, at) => at === 0 || index > server.edge);
   settleEnd(server);
   server.seq = seq;
   if (server.accepted < accepted || (server.accepted === accepted && facts.some((fact) => fact?.type === 'accepted'))) {

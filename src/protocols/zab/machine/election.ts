@@ -4,7 +4,8 @@
  * moment, that server is elected. Safety does not rest on this: a leader that should not be one gets no further than
  * discovery.
  *
- * A server without a vote only asks who leads.
+ * A server without a vote never proposes itself, but backs the choice of others: a change of members that has not
+ * reached it may have given it a vote.
  */
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { nextInteger } from '../../../protocol/random.ts';
@@ -17,6 +18,7 @@ import type { Choice, Vote } from './messages.ts';
 import { NOBODY, note, send, type Out, type ServerState } from './state.ts';
 import { arm, cancel, PATIENCE, PING, SETTLE, VOTE } from './timers.ts';
 import { beats, isSame } from './zxid.ts';
+import { legacy } from './legacy.ts';
 
 /** Whatever this server was, it looks for a leader from now on. @param fired the timer by which that came about */
 export function look(state: ServerState, why: string, out: Out, fired = ''): void {
@@ -76,7 +78,8 @@ export function onVoteHeard(
   if (mode === 'looking') {
     // Whoever looks follows nobody.
     state.callers.delete(from);
-    if (isVoter(state) && !compareVotes(state, from, round, choice, out)) return;
+    const takesPart = isVoter(state) || !legacy(state)?.ignoresPendingChanges;
+    if (takesPart && !compareVotes(state, from, round, choice, out)) return;
   }
   state.heard.set(from, { round, mode, choice, disk });
 }
@@ -119,7 +122,7 @@ export function elected(state: ServerState, out: Out): NodeId | null {
   };
   if (!isVoter(state) || !isQuorum(state, agrees)) {
     settleAnew(state, out);
-    return null;
+    return isElectedByOthers(state) ? choice.leader : null;
   }
   const isUnanimous = state.configs.every(({ members }) => members.every(agrees));
   if (isUnanimous || state.settling === 'over') return choice.leader;
@@ -128,6 +131,17 @@ export function elected(state: ServerState, out: Out): NodeId | null {
     arm(SETTLE, state.config.electionWait, out);
   }
   return null;
+}
+
+/**
+ * During a change of members, servers disagree about what a quorum is. If its own choice has found one, this server
+ * follows: waiting for a quorum of its own could keep both waiting for ever.
+ */
+function isElectedByOthers(state: ServerState): boolean {
+  const { heard, choice, round, configs } = state;
+  if ((configs.length === 1 && isVoter(state)) || legacy(state)?.ignoresPendingChanges) return false;
+  const vote = heard.get(choice.leader);
+  return vote?.mode === 'leading' && vote.round === round;
 }
 
 /** Others have a leader already. */

@@ -21,6 +21,12 @@ const RULES = {
   readsAnywhere: true,
   /** HistoryDurable still expected acknowledged transactions that a later leader had replaced. */
   expectsReplacedEntries: true,
+  /** A server took part in elections only by the members that it knew, so a change could block them for ever. */
+  ignoresPendingChanges: true,
+  /** The conformance check kept a change of members that a snapshot had replaced. */
+  keepsReplacedConfigs: true,
+  /** The checks looked for a committed transaction at the server that had voted last. */
+  readsZxidAtLastVoter: true,
 } as const;
 
 /** The rules that an old run follows instead of the current ones; `null` in new runs. */
@@ -38,5 +44,15 @@ export const corrections: readonly Correction[] = [
     since: ENGINE_LOG_RULES,
     checks: ['HistoryDurable'],
     fault: 'reported transactions as lost that a later leader had replaced',
+  },
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['BeginEpoch'],
+    fault: 'counted by a change of members that a snapshot had replaced',
+  },
+  {
+    since: ENGINE_LOG_RULES,
+    checks: ['PrimaryIntegrity'],
+    fault: 'lost the zxid of a transaction that was committed with a change of members',
   },
 ];
