@@ -61,7 +61,7 @@ export class Lab {
     this.#mustBeFree();
     fuzzPlanOf(asked.protocol);
     checkMutant(asked);
-    const request = { type: 'fuzz', ...asked } as const;
+    const request = { type: 'fuzz', plan: 'deep', ...asked } as const;
     return this.#begin(request, request);
   }
 

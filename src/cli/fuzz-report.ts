@@ -1,7 +1,8 @@
 /** What `synod fuzz` prints, and how the summaries of shards are put together. */
 import * as z from 'zod';
 import { countIn, EVENTS, HISTORIES, LIVE, RUNS, UNKNOWN, VIOLATIONS } from '../explore/fuzz/tally.ts';
-import type { Finding, JobProgress, JobResult } from '../explore/job.ts';
+import { commandLineOf } from '../contract/fuzz-command.ts';
+import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '../explore/job.ts';
 import { UsageError } from './argument-values.ts';
 import type { FuzzOptions } from './fuzz-arguments.ts';
 
@@ -18,6 +19,8 @@ const findingSchema = z.object({
   /** Where it was saved, and where as a scenario. */
   file: z.string().nullable(),
   scenario: z.string().nullable(),
+  /** Finds it again. Summaries from before there were plans have none. */
+  command: z.string().optional(),
 });
 
 const summarySchema = z.object({
@@ -40,6 +43,8 @@ const summarySchema = z.object({
   perSecond: z.object({ runs: z.number(), events: z.number() }),
   protocol: z.string(),
   mutant: z.string().nullable(),
+  plan: z.enum(fuzzPlans).default('basic'),
+  only: z.array(z.string()).optional(),
   nodes: z.int().nullable(),
   /** Seed of the first run of all shards, and how many runs there are in all. */
   seed: z.int(),
@@ -51,7 +56,12 @@ const summarySchema = z.object({
 export type FuzzFinding = z.output<typeof findingSchema>;
 export type FuzzSummary = z.output<typeof summarySchema>;
 
-export function findingLine(finding: Finding, file: string | null, scenario: string | null): FuzzFinding {
+export function findingLine(
+  options: FuzzOptions,
+  finding: Finding,
+  file: string | null,
+  scenario: string | null,
+): FuzzFinding {
   const { violation, seed, size: now, before } = finding;
   return {
     check: violation.check,
@@ -62,6 +72,7 @@ export function findingLine(finding: Finding, file: string | null, scenario: str
     before,
     file,
     scenario,
+    command: commandLineOf(options, seed!),
   };
 }
 
@@ -73,7 +84,7 @@ export function summaryOf(
 ): FuzzSummary {
   const { progress, complete, sometimes } = result;
   const [runs, events] = [countIn(progress, RUNS), countIn(progress, EVENTS)];
-  const { protocol, mutant, nodes, seed, shrink, shard } = options;
+  const { protocol, mutant, plan, nodes, seed, shrink, shard } = options;
   return {
     runs,
     events,
@@ -86,7 +97,8 @@ export function summaryOf(
     complete,
     seconds: rounded(seconds),
     perSecond: { runs: rounded(runs / seconds), events: Math.round(events / seconds) },
-    ...{ protocol, mutant, nodes, seed, asked: options.runs, shrink, shard },
+    ...{ protocol, mutant, plan, nodes, seed, asked: options.runs, shrink, shard },
+    ...(options.only !== undefined && { only: [...options.only] }),
   };
 }
 
@@ -154,15 +166,15 @@ export function merged(parts: readonly { readonly name: string; readonly summary
   };
 }
 
-const common = ['protocol', 'mutant', 'nodes', 'seed', 'asked', 'shrink'] as const;
+const common = ['protocol', 'mutant', 'plan', 'only', 'nodes', 'seed', 'asked', 'shrink'] as const;
 
 function mustBelong(part: { readonly name: string; readonly summary: FuzzSummary }, first: typeof part): void {
   const { name, summary } = part;
   if (summary.shard === null) throw new UsageError(`--merge: ${name} is not a shard: it has all the runs`);
   for (const field of common) {
-    if (summary[field] === first.summary[field]) continue;
+    if (String(summary[field]) === String(first.summary[field])) continue;
     throw new UsageError(
-      `--merge: ${name} does not belong with ${first.name}: its ${field} is ${summary[field]}, not ${first.summary[field]}`,
+      `--merge: ${name} does not belong with ${first.name}: its ${field} is ${String(summary[field])}, not ${String(first.summary[field])}`,
     );
   }
   const [given, wanted] = [summary.shard.of, first.summary.shard!.of];
@@ -177,11 +189,20 @@ function firstOfEach(findings: readonly FuzzFinding[]): FuzzFinding[] {
 }
 
 /** `seed 17: Agreement: … (3 nodes, 5 commands, 31 packets; found with 5, 14, 220)`. */
-export function describeFinding({ seed, check, text, size: now, before, file, scenario }: FuzzFinding): string {
+export function describeFinding({
+  seed,
+  check,
+  text,
+  size: now,
+  before,
+  file,
+  scenario,
+  command,
+}: FuzzFinding): string {
   const parts = (given: typeof now): string =>
     `${given.nodes} nodes, ${given.commands} commands, ${given.packets} packets, ${given.events} events`;
   const sizes = before === null ? parts(now) : `${parts(now)}; before it was shrunk ${parts(before)}`;
-  const files = [file, scenario].filter((one) => one !== null);
+  const files = [file, scenario, command].filter((one) => one != null);
   return `seed ${seed}: ${check}: ${text} (${sizes})${files.length === 0 ? '' : `\n  ${files.join('\n  ')}`}\n`;
 }
 
@@ -199,6 +220,7 @@ export function describeSummary(summary: FuzzSummary): string {
   const lines = [
     `${count(runs)} runs${complete ? '' : `, of ${count(summary.asked)} asked for`}, ${count(events)} events, ` +
       `in ${seconds.toFixed(1)} s: ${count(perSecond.runs)} runs and ${count(perSecond.events)} events a second`,
+    ...(summary.only === undefined ? [] : [`Only these checks counted: ${summary.only.join(', ')}.`]),
     violations === 0 ? 'No check has failed.' : `A check has failed in ${count(violations)} of them.`,
     `After healing, ${count(liveness.met)} runs finished everything they were asked for.`,
     ...(linearizability.checked === 0

@@ -35,6 +35,10 @@ const PROGRESS_MS = 500;
 export async function fuzz(options: FuzzOptions): Promise<number> {
   const { out, threads, json } = options;
   if (out !== null) await makeFolder(out);
+  if (options.isPlanImplied)
+    process.stderr.write(
+      'A --seed without --plan uses the basic plan. Add --plan deep for harder schedules and more checks.\n',
+    );
   const signal = interrupted();
   const progress = progressLine();
   const begun = performance.now();
@@ -45,7 +49,7 @@ export async function fuzz(options: FuzzOptions): Promise<number> {
     if (news.type === 'progress') return progress.show(news.progress);
     saved = saved.then(async () => {
       const { file, scenario } = out === null ? { file: null, scenario: null } : await save(news.finding, out);
-      const line = findingLine(news.finding, file, scenario);
+      const line = findingLine(options, news.finding, file, scenario);
       lines.push(line);
       progress.clear();
       write(json ? `${JSON.stringify({ type: 'finding', ...line })}\n` : describeFinding(line));

@@ -26,6 +26,9 @@ export type CrashPoint = (typeof crashPoints)[number];
 export const restartDisks = ['kept', 'last-lost', 'last-torn', 'erased'] as const;
 export type RestartDisk = (typeof restartDisks)[number];
 
+/** How the error of a crash begins when the node could not save. */
+export const DISK_FULL = 'its disk is full';
+
 /** What the disk held when a node came up. */
 export type DiskAtStart = 'new' | RestartDisk;
 

@@ -172,3 +172,4 @@ export { clientDefaults, type ClientSettings } from '../cluster/client-settings.
 export type { Command, PacketAction } from '../cluster/commands.ts';
 export { actorsOf, type NodeInspection, type RunHeader } from '../cluster/run.ts';
 export { youngNow } from '../protocol/engine.ts';
+export { commandLineOf } from './fuzz-command.ts';

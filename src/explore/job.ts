@@ -9,12 +9,18 @@ import type { FutureAnswer } from './answer.ts';
 /** Most servers of a cluster that can be searched. */
 export const EXPLORE_NODES_MAX = 8;
 
+/** How the fuzzer draws its runs (docs/fuzzing.md). */
+export const fuzzPlans = ['deep', 'basic'] as const;
+export type FuzzPlanName = (typeof fuzzPlans)[number];
+
 /** Simulated runs with random faults, each from a seed of its own. */
 export interface FuzzRequest {
   readonly type: 'fuzz';
   readonly protocol: string;
   /** The protocol is broken so; `null`: not at all. */
   readonly mutant: string | null;
+  /** @default basic */
+  readonly plan?: FuzzPlanName;
   /** How many runs, and the seed of the first; the others follow it. */
   readonly runs: number;
   readonly seed: number;

@@ -30,7 +30,7 @@ import {
   type NodeOutput,
 } from '../cluster/batch.ts';
 import { checksumOf } from '../cluster/checksum.ts';
-import type { CrashPoint } from '../cluster/events.ts';
+import { DISK_FULL, type CrashPoint } from '../cluster/events.ts';
 import { EffectWriter } from './runner/effects.ts';
 import { Inputs, type PendingInput } from './runner/inputs.ts';
 import { Timers, type TimersData } from './runner/timers.ts';
@@ -308,7 +308,7 @@ export class NodeRunner {
           this.write(effect);
           continue;
         }
-        if (this.conditions.diskFull) return this.crash('now', `its disk is full: ${this.unsaved(effect.records)}`);
+        if (this.conditions.diskFull) return this.crash('now', `${DISK_FULL}: ${this.unsaved(effect.records)}`);
         const writes = this.writer.save(effect.records);
         if (this.conditions.diskDelay > 0) {
           this.held = { effects, next: i + 1, writes, before };

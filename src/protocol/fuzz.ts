@@ -35,6 +35,12 @@ export interface FuzzPlan<Config, Shape> {
    * in which a server outside the core keeps proposing to the core. @default false
    */
   readonly preemptible?: boolean;
+  /** The fields of `config` that are drawn in runs with the default timers; at least one. */
+  readonly features: readonly string[];
+  /** How long a server waits before it suspects a failure, µs. The deep plan scales its times by it. */
+  timeout(config: Config): number;
+  /** How many messages the servers exchange for one decision when nothing fails, without heartbeats. */
+  messagesPerDecision(servers: number): number;
   /** How long all that was asked for may take with a sound network, µs. */
   patience(config: Config, actors: number): number;
 }

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { LINEARIZABILITY } from '../../src/check/linearizability/check.ts';
-import { LIVENESS } from '../../src/explore/fuzz/execute.ts';
+import { LIVENESS } from '../../src/explore/fuzz/checks.ts';
 import { mutantsOf } from '../../src/protocols/kits.ts';
 import { hunt } from './mutant-hunt.ts';
 import { breadth } from '../support/breadth.ts';

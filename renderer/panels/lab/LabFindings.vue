@@ -2,7 +2,7 @@
 /** What a job has found: which check, what contradicts what, and the run that shows it. */
 import { ref } from 'vue';
 import { ArrowRight, FilePen, FolderOpen, Save } from '@lucide/vue';
-import { disasterOf, protocolNamed, type LabFinding } from '../../../src/contract/index.ts';
+import { commandLineOf, disasterOf, protocolNamed, type LabFinding } from '../../../src/contract/index.ts';
 import { disasterTitle } from '../../model/disaster.ts';
 import { countText } from '../../moment-text.ts';
 import { useLab, type LabJob } from '../../stores/lab.ts';
@@ -43,6 +43,9 @@ function name({ violation, seed }: LabFinding): string {
         <span v-if="finding.before !== null"><span class="sr-only">was: </span>{{ sizeText(finding.before) }}</span>
         <ArrowRight v-if="finding.before !== null" class="arrow" role="img" aria-label="made smaller:" />
         <span class="now">{{ sizeText(finding.size) }}</span>
+      </p>
+      <p v-if="job.request.type === 'fuzz' && finding.seed !== null" class="command mono selectable">
+        {{ commandLineOf(job.request, finding.seed) }}
       </p>
       <div class="buttons">
         <button
@@ -109,6 +112,7 @@ li {
   font-weight: 600;
 }
 
+.command,
 .seed,
 .size {
   color: var(--text-2);

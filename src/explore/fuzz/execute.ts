@@ -11,18 +11,19 @@ import { watchHistory } from '../../check/linearizability/history-watch.ts';
 import type { History, HistoryRecorder } from '../../check/linearizability/history.ts';
 import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
 import { faceOf } from '../../protocols/kits.ts';
+import { LIVENESS } from './checks.ts';
+import { Driver } from './deep/driver.ts';
+import { watchExceptions } from './deep/exceptions.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
 import type { FuzzRun } from './fuzz-run.ts';
-import { unfinishedIn, type Unfinished } from './unfinished.ts';
-
-/** Looks at a run as a whole, when it is over, as linearizability does; all other checks look at every step. */
-export const LIVENESS = 'Liveness';
+import { unfinishedIn, unjoinedIn, type Unfinished } from './unfinished.ts';
 
 /**
  * The unsafe part of a run is over after so many events: one that long is a duel, which the next so many would only
  * prolong. What happens after healing may take more.
  */
 const EVENTS_MAX = 30_000;
+const EVENTS_STEERED_MAX = 300_000;
 const EVENTS_HEALED_MAX = 1_000_000;
 /** Looks at what has been found, in the unsafe part of a run and after it. */
 const LOOKS = 8;
@@ -49,12 +50,15 @@ export interface Executed {
 }
 
 /** Yields now and then, so that others can be heard. @param options a benchmark may turn the live checks off */
-export function* executing(
-  { header, until, liveness, only }: FuzzRun,
-  options: InlineOptions = {},
-): Generator<void, Executed> {
-  const execution = new Execution(header, (check) => only?.includes(check) ?? true, options);
+export function* executing(fuzzed: FuzzRun, options: InlineOptions = {}): Generator<void, Executed> {
+  const { until, liveness, steering } = fuzzed;
+  const execution = new Execution(fuzzed, options);
   const unsafeUntil = liveness?.at ?? until;
+  if (steering !== undefined) {
+    const isFinished = yield* execution.steered(steering, unsafeUntil);
+    if (execution.failed) return execution.stopped();
+    if (liveness === null) return execution.judged(isFinished ? true : null);
+  }
   for (let look = 1; look <= LOOKS; look++) {
     const from = execution.cluster.now;
     yield* execution.going(from + Math.ceil((unsafeUntil - from) / (LOOKS + 1 - look)));
@@ -82,12 +86,44 @@ class Execution {
   private readonly counts: CheckFilter;
   /** `null`: there are no clients. */
   private readonly recorder: HistoryRecorder | null;
+  private readonly strict: boolean;
+  /** What one of the fuzzer's own checks has found. */
+  private found: Violation | null = null;
 
-  constructor(header: RunHeader, counts: CheckFilter, options: InlineOptions) {
-    this.counts = counts;
+  constructor({ header, only, strict = false }: FuzzRun, options: InlineOptions) {
+    this.counts = (check) => only?.includes(check) ?? true;
+    this.strict = strict;
     this.cluster = new InlineCluster(header, { ...options, unwatched: true });
     this.beginning = this.cluster.scheduler.log.mark();
     this.recorder = header.clients === 0 ? null : watchHistory(this.cluster.scheduler.log);
+    if (strict) watchExceptions(this.cluster.scheduler.log, (violation) => this.report(violation));
+  }
+
+  private report(violation: Violation): void {
+    if (this.counts(violation.check)) this.found ??= violation;
+  }
+
+  /** Lets the driver act until `limit` (µs). @returns whether its tasks finished without a complaint */
+  *steered({ pace, start }: NonNullable<FuzzRun['steering']>, limit: number): Generator<void, boolean> {
+    const { cluster } = this;
+    const driver = new Driver(cluster, pace);
+    this.eventsMax = EVENTS_STEERED_MAX;
+    start(driver);
+    for (let turns = 1; !driver.idle; turns++) {
+      yield* this.going(Math.min(limit, driver.due));
+      if (this.failed || this.long) return false;
+      if (cluster.now >= limit) {
+        driver.stop();
+        return false;
+      }
+      driver.resume();
+      if (driver.violation !== null) {
+        this.report(driver.violation);
+        return false;
+      }
+      if (turns % WINDOWS === 0) yield;
+    }
+    return true;
   }
 
   /** Goes on before `limit` (µs), or until it has grown too long. */
@@ -96,7 +132,7 @@ class Execution {
   }
 
   get failed(): boolean {
-    return this.violations.length > 0;
+    return this.found !== null || this.violations.length > 0;
   }
 
   private get violations() {
@@ -109,13 +145,17 @@ class Execution {
 
   owes({ core }: LivenessPhase, rivals: readonly NodeId[] = []): Unfinished | null {
     this.cluster.show(new Set([...core, ...rivals]));
-    return unfinishedIn(faceOf(this.cluster.scheduler.protocol), this.cluster.views, core, rivals);
+    const { scheduler, views } = this.cluster;
+    return (
+      unfinishedIn(faceOf(scheduler.protocol), views, core, rivals) ?? (this.strict ? unjoinedIn(views, core) : null)
+    );
   }
 
   /** A check has failed on the way. */
   stopped(): Executed {
     const { violations } = this.cluster.scheduler;
-    const first = this.violations[0]!;
+    const [first] = this.violations;
+    if (first === undefined) return this.over(this.end, { violation: this.found, live: null, history: 'none' });
     const { at, check, slot, text, events } = first;
     // One step can break several; there is no place between them.
     const last = violations.find((one, i) => one.seq >= first.seq && violations[i + 1]?.seq !== one.seq + 1)!;

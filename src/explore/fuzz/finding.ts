@@ -3,7 +3,8 @@ import type { Finding, RunSize } from '../job.ts';
 import type { Violation } from '../../protocol/checker.ts';
 import { mutantNamed } from '../../protocols/kits.ts';
 import { toScenario } from '../../scenario/to-scenario.ts';
-import { LIVENESS, type Executed } from './execute.ts';
+import { fuzzerChecks } from './checks.ts';
+import type { Executed } from './execute.ts';
 import type { FuzzRun } from './fuzz-run.ts';
 
 /** A run in which a check has failed. */
@@ -29,9 +30,9 @@ export function sizeOf({ run, end, events }: Executed): RunSize {
   return { nodes: run.header.nodes.length, commands, packets, events: end.seq };
 }
 
-/** The run as a scenario that expects its check to fail. No scenario can expect that something is still missing. */
+/** The run as a scenario that expects its check to fail.  */
 function scenarioOf({ run, end }: Executed, { check, text }: Violation): string | null {
-  if (check === LIVENESS) return null;
+  if (fuzzerChecks.includes(check)) return null;
   const { protocol, mutant } = run.header;
   const broken =
     mutant === undefined ? '' : ` The protocol is broken on purpose: ${mutantNamed(protocol, mutant).meaning}`;

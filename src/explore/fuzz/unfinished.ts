@@ -34,6 +34,16 @@ export function unfinishedIn(
   return unappliedIn(face, views, core) ?? unlearnedIn(face, views, core);
 }
 
+/** A server of the core that still waits to become a member. */
+export function unjoinedIn(views: ReadonlyMap<NodeId, View>, core: readonly NodeId[]): Unfinished | null {
+  for (const node of core) {
+    const standing = views.get(node)?.replica?.standing;
+    if (standing === 'joining' || standing === 'rebuilding')
+      return { slot: 0, text: `${nameOf(node)} is still ${standing}` };
+  }
+  return null;
+}
+
 const slotIn = (face: Face): string => slotWord(face, { slotName: 'slot' });
 
 /** What a node itself is about. */

@@ -1,6 +1,6 @@
 /** Fewer commands: delta debugging over the script. */
 import type { ScriptedCommand } from '../../cluster/scripted.ts';
-import { LIVENESS } from '../fuzz/execute.ts';
+import { LIVENESS } from '../fuzz/checks.ts';
 import type { Found } from '../fuzz/finding.ts';
 import type { FuzzRun } from '../fuzz/fuzz-run.ts';
 
@@ -13,11 +13,13 @@ const LONGER = 2;
  */
 export function dropped({ fuzzed, executed: { run, end }, violation }: Found): FuzzRun {
   const done = new Set(run.journal.flatMap(({ scripted, refused }) => (refused ? [] : [scripted])));
-  const { script = [] } = fuzzed.header;
-  const shorter = withScript(
-    fuzzed,
-    script.filter((_, index) => done.has(index)),
-  );
+  const { steering, ...scripted } = fuzzed;
+  // What the driver did becomes the script, so that each command can be left out.
+  const script =
+    steering === undefined
+      ? (fuzzed.header.script ?? []).filter((_, index) => done.has(index))
+      : run.journal.filter(({ refused }) => !refused).map(({ at, command }) => ({ at, command }));
+  const shorter = withScript(scripted, script);
   return violation.check === LIVENESS ? shorter : { ...shorter, liveness: null, until: LONGER * end.at + 1 };
 }
 
@@ -42,10 +44,13 @@ export function* removals(given: Found): Generator<FuzzRun, void, Found | null> 
   }
 }
 
-/** What heals a run stays: without it nothing is promised. */
+/** What heals a run stays, and so do the servers of its core: without them nothing is promised. */
 function removable({ header: { script = [] }, liveness }: FuzzRun): readonly ScriptedCommand[] {
   if (liveness === null) return script;
   return script.filter(
-    (one) => 'at' in one && (one.at < liveness.at || (one.at > liveness.at && one.command.type !== 'configure')),
+    (one) =>
+      'at' in one &&
+      one.command.type !== 'add' &&
+      (one.at < liveness.at || (one.at > liveness.at && one.command.type !== 'configure')),
   );
 }

@@ -26,6 +26,8 @@ const steps: readonly Simplify[] = [removals, simplerClusters, simplerSettings, 
 export function* shrinking(given: Found): Generator<void, Found> {
   const budget = { left: EXECUTIONS_MAX, events: given.executed.end.seq };
   let found = (yield* attempt(dropped(given), given, budget)) ?? given;
+  // A bound that only the driver checks holds for the drawn network and settings, not for simpler ones.
+  if (found.fuzzed.steering !== undefined) return found;
   for (let round = found, first = true; first || round !== found; first = false) {
     round = found;
     for (const step of steps) found = yield* following(step, found, budget);

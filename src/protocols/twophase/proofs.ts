@@ -19,6 +19,9 @@ export const twophaseProofs: Proofs = {
         refuses: nextFloat(random) < 0.4 ? nextInteger(random, 0, nodes.length) : 0,
       };
     },
+    features: ['refuses'],
+    timeout: ({ patience }: RulesConfig) => patience!,
+    messagesPerDecision: (servers: number) => 4 * (servers - 1),
     duration: () => [500_000, 12_000_000],
     suffices: (_: RulesConfig, nodes: readonly NodeId[], core: readonly NodeId[]) => core.length === nodes.length,
     links: () => 'all',

@@ -38,6 +38,10 @@ test.each([
   [['--protocol', 'multipaxos', '--runs', '5', '--seed', '9'], { protocol: 'multipaxos', runs: 5, seed: 9 }],
   [['--mutant', 'quorum-of-one', '--nodes', '3', '--no-shrink'], { mutant: 'quorum-of-one', nodes: 3, shrink: false }],
   [['--shard', '2/3', '--out', 'found', '--json'], { shard: { index: 2, of: 3 }, out: 'found', json: true }],
+  [[], { plan: 'deep', isPlanImplied: false }],
+  [['--seed', '1'], { plan: 'basic', isPlanImplied: true }],
+  [['--seed', '1', '--plan', 'deep'], { plan: 'deep', isPlanImplied: false }],
+  [['--plan', 'basic', '--only', 'Agreement'], { plan: 'basic', isPlanImplied: false, only: ['Agreement'] }],
   [['--threads', '2'], { threads: 2 }],
 ])('%j', (args, options) => expect(readFuzzArguments(args)).toMatchObject({ ...usual, ...options }));
 
@@ -59,6 +63,8 @@ test.each([
   [['--shard', '0/3'], '--shard must be I/N, the I-th of N parts from 1/N to N/N, not "0/3"'],
   [['--shard', '4/3'], '--shard must be I/N'],
   [['--shard', '1/3', '--runs', '2'], '--shard: 2 runs cannot be split into 3 parts'],
+  [['--plan', 'deeper'], '--plan must be deep or basic, not "deeper"'],
+  [['--plan', 'basic', '--only', 'MessageCost'], 'the basic plan has no check "MessageCost" for paxos'],
   [['--threads', '0'], '--threads must be a whole number from 1'],
   [['a.yaml'], 'synod fuzz takes no file, not a.yaml; --merge does'],
   [['--merge'], '--merge needs the summaries of the shards'],
@@ -76,6 +82,7 @@ describe('shards', () => {
   const options: FuzzOptions = {
     ...usual,
     type: 'fuzz',
+    plan: 'deep',
     threads: 1,
     mutant: 'disk-lost-at-restart',
     runs: 70,
@@ -87,7 +94,7 @@ describe('shards', () => {
     return summaryOf(
       given,
       result,
-      findings.map((finding) => findingLine(finding, null, null)),
+      findings.map((finding) => findingLine(options, finding, null, null)),
       2,
     );
   }
@@ -102,6 +109,11 @@ describe('shards', () => {
     const { perSecond: _, ...together } = merged([...shards].reverse());
     expect(whole).toMatchObject(together);
     expect(together.runs).toBe(70);
+  });
+
+  test('the command of a finding finds it again', () => {
+    const finding = shards[1]!.summary.violation!;
+    expect(had(readArguments([...finding.command!.split(' ').slice(1), '--no-shrink'])).violation).toEqual(finding);
   });
 
   test('are read from what --json has printed', () => {
@@ -140,6 +152,11 @@ describe('shards', () => {
       'one is of other parts',
       [shards[0]!, { name: 'b', summary: { ...shards[1]!.summary, shard: { index: 2, of: 4 } } }],
       'b is one of 4 shards',
+    ],
+    [
+      'one has another plan',
+      [shards[0]!, { name: 'b', summary: { ...shards[1]!.summary, plan: 'basic' } }],
+      'its plan is basic, not deep',
     ],
     ['one has all the runs', [{ name: 'b', summary: { ...shards[0]!.summary, shard: null } }], 'b is not a shard'],
     ['one was interrupted', [{ name: 'b', summary: { ...shards[0]!.summary, complete: false } }], 'b was interrupted'],

@@ -37,6 +37,10 @@ export const multipaxosFuzz: FuzzPlan<MultiPaxosConfig, Shape> = {
     load: drawLoad(random),
   }),
   requests: { campaign: { type: 'campaign' } },
+  features: ['reads', 'followers', 'snapshotEvery', 'snapshotKeep', 'window', 'tellAtOnce'],
+  timeout: ({ electionMin }) => electionMin,
+  // Accept, accepted and decide.
+  messagesPerDecision: (servers) => 3 * (servers - 1),
   duration: () => [1_000_000, 6_000_000],
   timed: ({ reads }) => reads === 'lease',
   suffices: ({ quorum }, nodes, core) => isQuorum(quorum, 1, nodes, core) && isQuorum(quorum, 2, nodes, core),

@@ -37,6 +37,10 @@ export const raftFuzz: FuzzPlan<RaftConfig, Shape> = {
     load: { ...drawLoad(random), pause: nextInteger(random, 10_000, 250_000) },
   }),
   requests: { campaign: { type: 'campaign' }, transfer: { type: 'transfer', to: 1 } },
+  features: ['reads', 'followers', 'snapshotEvery', 'snapshotKeep', 'changes'],
+  timeout: ({ electionMin }) => electionMin,
+  // Append-entries and its answer.
+  messagesPerDecision: (servers) => 2 * (servers - 1),
   duration: () => [1_000_000, 6_000_000],
   timed: ({ reads }) => reads === 'lease',
   suffices: (_, nodes, core) => core.length >= majorityOf(nodes.length),

@@ -37,6 +37,10 @@ export const zabFuzz: FuzzPlan<ZabConfig, Shape> = {
   }),
   faults: ['disconnect'],
   requests: { look: { type: 'campaign' } },
+  features: ['reads', 'followers', 'snapshotEvery', 'snapshotKeep'],
+  timeout: ({ syncLimit }) => syncLimit,
+  // Propose, ack and commit.
+  messagesPerDecision: (servers) => 3 * (servers - 1),
   duration: () => [3_000_000, 10_000_000],
   suffices: (_, nodes, core) => core.length >= majorityOf(nodes.length),
   links: () => 'all, and no others',

@@ -1,0 +1,71 @@
+/**
+ * The basic plan: faults at random times. Swarm style (Groce, Zhang, Eide, Chen and Regehr, *Swarm Testing*, 2012):
+ * each run draws the cluster, the settings of the protocol, and *which* faults there are at all before it draws how
+ * often they strike, for some bugs only show where one fault is rare or absent.
+ *
+ * Its draws are released: a seed must keep giving the same run.
+ */
+import { createHeader, type RunHeader } from '../../cluster/run.ts';
+import type { AnyFuzzPlan } from '../../protocol/fuzz.ts';
+import { nextFloat, nextInteger, nextItem, type Random } from '../../protocol/random.ts';
+import { protocolNamed } from '../../protocols/kits.ts';
+import { HEALTHY_NETWORK, drawHealing } from './healing.ts';
+import { drawProposals, lateProposals } from './draw-proposals.ts';
+import { drawErasures, drawMembers, kindsOf } from './kinds.ts';
+import type { FuzzRun, FuzzTarget } from './run.ts';
+import { drawCommands, drawNetwork, drawTimes } from './swarm.ts';
+
+/** Sizes of clusters, the likelier ones more often. */
+const SIZES = [1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7];
+const COMMANDS_MAX = 24;
+
+export function drawBasicRun(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: number): FuzzRun {
+  const header = drawHeader(random, plan, seed, target);
+  const members = drawMembers(random, plan, header);
+  const until = nextInteger(random, ...plan.duration(header.config));
+  const times = drawTimes(random, until);
+  const proposals = drawProposals(random, header, times);
+  const faults = drawCommands(
+    random,
+    header,
+    kindsOf(plan, header, members),
+    nextInteger(random, 0, COMMANDS_MAX),
+    times,
+  );
+  const erasures = members === 'erased' ? drawErasures(random, header, until) : [];
+  const script = [...proposals.script, ...faults, ...erasures].sort((a, b) => a.at - b.at);
+  const healed = members === 'open' ? null : drawHealing(random, plan, header, members, script, until);
+  if (healed === null) return { header: { ...header, script }, until, liveness: null };
+  const late = lateProposals(random, header, healed.liveness, proposals.slots);
+  return {
+    header: { ...header, script: [...script, ...healed.script, ...late] },
+    until: healed.liveness.deadline,
+    liveness: healed.liveness,
+  };
+}
+
+function drawHeader(
+  random: Random,
+  plan: AnyFuzzPlan,
+  seed: number,
+  { protocol: name, mutant, nodes: given }: FuzzTarget,
+): RunHeader {
+  const protocol = protocolNamed(name);
+  const drawn = nextItem(random, SIZES);
+  const count = given ?? drawn;
+  const nodes = Array.from({ length: count }, (_, i) => i + 1);
+  const shape: unknown = plan.shape(random, nodes);
+  const clients = protocol.clients > 0 ? nextItem(random, [1, 2, 2]) : 0;
+  // What takes clients many operations to show has time to in a network that is quick and sound, until something is
+  // done to it.
+  const sound = clients > 0 && nextFloat(random) < 0.5;
+  return createHeader(protocol, {
+    nodes: count,
+    ...(mutant !== null && { mutant }),
+    ...(clients > 0 && { clients }),
+    seed,
+    network: sound ? HEALTHY_NETWORK : drawNetwork(random, plan.faults),
+    ...(clients === 0 && { client: { enabled: false } }),
+    config: plan.config(random, nodes, shape),
+  });
+}

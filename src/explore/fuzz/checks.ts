@@ -1,0 +1,8 @@
+/** The checks that only the fuzzer makes. They judge a whole run, so no scenario can expect them. */
+export const LIVENESS = 'Liveness';
+export const MESSAGE_COST = 'MessageCost';
+export const RESPONSE_TIME = 'ResponseTime';
+export const JOIN_TIME = 'JoinTime';
+export const NO_EXCEPTION = 'NoException';
+
+export const fuzzerChecks: readonly string[] = [LIVENESS, MESSAGE_COST, RESPONSE_TIME, JOIN_TIME, NO_EXCEPTION];

@@ -1,0 +1,153 @@
+/** Draws the runs of the deep plan: hard schedules, steady load, and some runs like those of the basic plan. */
+import { clientsOf, createHeader, type RunHeader } from '../../../cluster/run.ts';
+import type { TimedCommand } from '../../../cluster/scripted.ts';
+import { completeNetwork } from '../../../network/settings.ts';
+import { directionsWhere } from '../../../network/topology.ts';
+import type { AnyFuzzPlan } from '../../../protocol/fuzz.ts';
+import { NODES_MAX } from '../../../protocol/protocol.ts';
+import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../../protocol/random.ts';
+import { protocolNamed } from '../../../protocols/kits.ts';
+import { drawLoad } from '../../../service/draw.ts';
+import { drawBasicRun } from '../basic.ts';
+import { isLog } from '../draw-log.ts';
+import { lateProposals } from '../draw-proposals.ts';
+import { drawHealing } from '../healing.ts';
+import { drawMembers, kindsOf } from '../kinds.ts';
+import type { FuzzRun, FuzzTarget } from '../run.ts';
+import { drawCommands, drawTimes } from '../swarm.ts';
+import { playAmbushes } from './ambushes.ts';
+import type { Driver, Pace } from './driver.ts';
+import { Nemesis } from './nemesis.ts';
+import { playSchedules } from './schedules.ts';
+import { playSteady } from './steady.ts';
+
+const SEED_DEEP = 0xdee9;
+const BASIC_SHARE = 0.2;
+const STEADY_SHARE = 0.08;
+const SIZES = [2, 3, 3, 3, 3, 4, 5, 5, 5, 5];
+/** A slow link takes up to this many times as long as the quickest. */
+const SLOWEST = 3;
+
+/** `default`: as users get them. `features`: the same timers, with other features. `any`: all drawn. */
+type Settings = 'default' | 'features' | 'any';
+
+export function drawDeepRun(plan: AnyFuzzPlan, target: FuzzTarget, seed: number): FuzzRun {
+  const random = createRandom(seed, SEED_DEEP);
+  const style = nextFloat(random);
+  const draw = style < BASIC_SHARE ? drawBlind : style < BASIC_SHARE + STEADY_SHARE ? drawSteady : drawHard;
+  return { ...draw(random, plan, target, seed), strict: true };
+}
+
+function drawBlind(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: number): FuzzRun {
+  const run = drawBasicRun(random, plan, target, seed);
+  if (plan.timed?.(run.header.config) !== true) return run;
+  // A timer fired by hand is a wrong clock.
+  const script = (run.header.script ?? []).filter(({ command }) => command.type !== 'fire');
+  return { ...run, header: { ...run.header, script } };
+}
+
+function drawSteady(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: number): FuzzRun {
+  const cluster = drawCluster(random, plan, target, seed, nextItem<Settings>(random, ['default', 'features']));
+  const timeout = plan.timeout(cluster.config);
+  const pace = { timeout, roundTrip: Math.floor(timeout / nextItem(random, [4, 4, 6, 10])) };
+  const pause = Math.floor(pace.roundTrip * nextItem(random, [0.02, 0.02, 1, 4]));
+  const loaded = withLoad(random, cluster, nextInteger(random, 1, 2), pause);
+  const network = drawNetwork(random, pace, 0);
+  return {
+    header: { ...loaded, network, script: drawSlowLinks(random, cluster, pace) },
+    // Every wait of the task has its own limit.
+    until: Infinity,
+    liveness: null,
+    steering: { pace, start: (driver) => driver.start(playSteady(driver, plan)) },
+  };
+}
+
+function drawHard(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: number): FuzzRun {
+  const settings = nextItem<Settings>(random, ['default', 'features', 'any', 'any']);
+  const cluster = drawCluster(random, plan, target, seed, settings);
+  const timeout = plan.timeout(cluster.config);
+  const pace = { timeout, roundTrip: Math.ceil(timeout / nextItem(random, [4, 8, 12, 20])) };
+  const loaded = withLoad(random, cluster, nextItem(random, [0, 0, 1]), Math.ceil(timeout / nextItem(random, [1, 3])));
+  const header = { ...loaded, network: drawNetwork(random, pace, nextItem(random, [0, 0, 0, 0.05])) };
+  const members = drawMembers(random, plan, header);
+  const until = nextInteger(random, timeout, 4 * timeout) * (isLog(header) ? 2 : 1);
+  const { fault } = kindsOf(plan, header, members);
+  // Drawn quorum sizes may be unsafe for one server more, which is then rightly kept out.
+  const grows =
+    members === 'changing' && settings !== 'any' && header.nodes.length < NODES_MAX && nextFloat(random) < 0.5;
+  const script: TimedCommand[] = [
+    ...drawSlowLinks(random, header, pace),
+    ...drawCommands(random, header, { fault: fault! }, nextItem(random, [0, 0, 2]), drawTimes(random, until)),
+    ...(grows ? [{ at: nextInteger(random, 0, until - 1), command: { type: 'add' } as const }] : []),
+  ];
+  const start = (driver: Driver): void => {
+    const nemesis = new Nemesis(driver, members);
+    driver.start(playSchedules(nemesis, plan));
+    driver.start(playAmbushes(nemesis));
+  };
+  const steering = { pace, start };
+  const grown = grows ? { ...header, nodes: [...header.nodes, header.nodes.length + 1] } : header;
+  const healed = members === 'open' ? null : drawHealing(random, plan, grown, members, script, until);
+  if (healed === null) return { header: { ...header, script }, until, liveness: null, steering };
+  const { liveness } = healed;
+  const late = [...lateProposals(random, header, liveness, 3), ...lateOperations(header, liveness.at + 1)];
+  return {
+    header: { ...header, script: [...script, ...healed.script, ...late] },
+    until: liveness.deadline,
+    liveness,
+    steering,
+  };
+}
+
+function drawCluster(
+  random: Random,
+  plan: AnyFuzzPlan,
+  target: FuzzTarget,
+  seed: number,
+  settings: Settings,
+): RunHeader {
+  const protocol = protocolNamed(target.protocol);
+  const size = nextItem(random, SIZES);
+  const nodes = Array.from({ length: target.nodes ?? size }, (_, i) => i + 1);
+  const drawn = Object.entries(plan.config(random, nodes, plan.shape(random, nodes)));
+  const kept = drawn.filter(
+    ([field]) => settings === 'any' || (settings === 'features' && plan.features.includes(field)),
+  );
+  return createHeader(protocol, {
+    nodes: nodes.length,
+    seed,
+    config: Object.fromEntries(kept),
+    ...(target.mutant !== null && { mutant: target.mutant }),
+    ...(protocol.clients > 0 ? { clients: 2 } : { client: { enabled: false } }),
+  });
+}
+
+function withLoad(random: Random, header: RunHeader, sessions: number, pause: number): RunHeader {
+  if (header.clients === 0) return header;
+  return { ...header, config: { ...(header.config as object), load: { ...drawLoad(random), sessions, pause } } };
+}
+
+function drawNetwork(random: Random, { roundTrip }: Pace, loss: number): RunHeader['network'] {
+  const min = Math.ceil(roundTrip / 2 / SLOWEST);
+  return completeNetwork({
+    latency: { distribution: 'uniform', min, max: min * nextInteger(random, 1, SLOWEST) },
+    duplication: { probability: nextItem(random, [0, 0, 0.1]) },
+    loss: { probability: loss },
+  });
+}
+
+/** Unequal links: in half of the runs, some directions between servers are slower than the rest. */
+function drawSlowLinks(random: Random, { nodes }: RunHeader, { roundTrip }: Pace): TimedCommand[] {
+  const share = nextItem(random, [0, 0.3]);
+  const settings = { latency: { distribution: 'constant', min: Math.floor(roundTrip / 2) } };
+  const slow = directionsWhere(nodes, () => nextFloat(random) < share);
+  return slow.map((link) => ({ at: 0, command: { type: 'link', ...link, settings } }));
+}
+
+/** A read and a write that the healed cluster must answer. */
+function lateOperations({ clients }: RunHeader, at: number): TimedCommand[] {
+  return clientsOf(clients).map((node, index) => {
+    const operation = index === 0 ? { type: 'get', key: 'x' } : { type: 'put', key: 'y', value: 'late' };
+    return { at, command: { type: 'request', node, request: { type: 'operate', operation } } };
+  });
+}

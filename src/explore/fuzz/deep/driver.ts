@@ -1,0 +1,155 @@
+/**
+ * Acts on a run while it plays, so that faults can be aimed at what is happening. All it does is give commands: the
+ * journal records them, and the run replays without it.
+ */
+import { CommandError, type Command } from '../../../cluster/commands.ts';
+import { eventTypes, type EventType, type RunEvent } from '../../../cluster/events.ts';
+import { readEvent } from '../../../cluster/packed-events.ts';
+import type { Scheduler } from '../../../cluster/scheduler.ts';
+import type { InlineCluster } from '../../../host/inline.ts';
+import type { Violation } from '../../../protocol/checker.ts';
+import { Reader } from '../../../protocol/codec.ts';
+import type { NodeId } from '../../../protocol/protocol.ts';
+import { createRandom, nextFloat, nextItem, type Random } from '../../../protocol/random.ts';
+
+/** A coroutine. It yields a deadline (µs), and resumes then, or sooner if anything happens. */
+export type Task<Result = void> = Generator<number, Result>;
+export type Sent = Extract<RunEvent, { type: 'send' }>;
+
+/** The time scale of a run, µs. */
+export interface Pace {
+  /** How long the protocol waits before it suspects a failure. */
+  readonly timeout: number;
+  /** The longest round trip on an undisturbed link. */
+  readonly roundTrip: number;
+}
+
+const SEED_DRIVER = 0xd21e;
+const WATCHED: readonly EventType[] = ['send', 'lead', 'members', 'reply', 'invoke', 'return', 'crash'];
+const isWatched = eventTypes.map((type) => WATCHED.includes(type));
+
+export class Driver {
+  readonly cluster: InlineCluster;
+  readonly scheduler: Scheduler;
+  readonly random: Random;
+  readonly pace: Pace;
+  /** The watched events since the tasks last ran. */
+  news: readonly RunEvent[] = [];
+  /** The first failure that a task reported. */
+  violation: Violation | null = null;
+  private arriving: RunEvent[] = [];
+  private tasks: Task[] = [];
+  private deadline = 0;
+
+  constructor(cluster: InlineCluster, pace: Pace) {
+    this.cluster = cluster;
+    this.scheduler = cluster.scheduler;
+    this.pace = pace;
+    const { log, header } = this.scheduler;
+    this.random = createRandom(header.seed, SEED_DRIVER);
+    const other = log.reader;
+    log.reader = {
+      take: (bytes, from, to) => {
+        other?.take(bytes, from, to);
+        if (this.idle || !isWatched[bytes[from]!]) return;
+        this.arriving.push(Object.assign(readEvent(new Reader(bytes, from, to), log.seq - 1, 0), { at: log.at }));
+      },
+    };
+  }
+
+  get now(): number {
+    return this.scheduler.now;
+  }
+
+  get idle(): boolean {
+    return this.tasks.length === 0;
+  }
+
+  /** When the tasks run next, µs: soon enough that every new packet is still in flight. */
+  get due(): number {
+    const { scheduler, now, deadline } = this;
+    return Math.max(now + 1, Math.min(deadline, scheduler.nextTime() + scheduler.router.latencyMin));
+  }
+
+  start(task: Task): void {
+    this.tasks.push(task);
+  }
+
+  /** Runs every task until it waits again, including those started meanwhile. */
+  resume(): void {
+    [this.news, this.arriving] = [this.arriving, []];
+    this.deadline = Infinity;
+    const waiting: Task[] = [];
+    for (const task of this.tasks) {
+      const step = task.next();
+      if (step.done === true) continue;
+      waiting.push(task);
+      this.deadline = Math.min(this.deadline, step.value);
+    }
+    this.tasks = waiting;
+  }
+
+  /** Ends all tasks. Their `finally` blocks undo what healing does not know about. */
+  stop(): void {
+    for (const task of this.tasks.splice(0)) task.return();
+  }
+
+  /** Gives a command, unless the cluster refuses it. */
+  attempt(command: Command): boolean {
+    try {
+      this.cluster.command(command);
+      return true;
+    } catch (error) {
+      if (error instanceof CommandError) return false;
+      throw error;
+    }
+  }
+
+  ask(node: NodeId, request: Record<string, unknown>): void {
+    this.attempt({ type: 'request', node, request });
+  }
+
+  fail(check: string, text: string): void {
+    this.violation ??= { check, slot: 0, text, events: [this.scheduler.log.seq - 1] };
+  }
+
+  /** Waits for a condition, at most `limit` µs. @returns whether it came true */
+  *until(holds: () => boolean, limit: number): Task<boolean> {
+    for (const deadline = this.now + Math.ceil(limit); this.now < deadline;) {
+      yield deadline;
+      if (holds()) return true;
+    }
+    return false;
+  }
+
+  *sleep(time: number): Task {
+    yield* this.until(() => false, time);
+  }
+
+  /** Sleeps for a random time up to `most` µs, more often a short one. */
+  *linger(most: number): Task {
+    yield* this.sleep(most * nextFloat(this.random) ** 2);
+  }
+
+  chance(share: number): boolean {
+    return nextFloat(this.random) < share;
+  }
+
+  pick<T>(items: readonly T[]): T {
+    return nextItem(this.random, items);
+  }
+
+  isUp(node: NodeId): boolean {
+    return this.scheduler.nodes.get(node)?.up === true;
+  }
+
+  /** The packets that have just entered the network. */
+  get sent(): Sent[] {
+    return this.news.filter((event): event is Sent => event.type === 'send' && event.to !== event.node);
+  }
+
+  /** The servers that have just won an election. */
+  get elected(): NodeId[] {
+    return this.news.flatMap((event) => (event.type === 'lead' && event.on ? [event.node] : []));
+  }
+}

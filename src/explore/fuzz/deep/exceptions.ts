@@ -1,0 +1,23 @@
+/** A node that throws merely crashes, and the cluster tolerates crashes: without this check, nobody would notice. */
+import type { EventLog } from '../../../cluster/event-log.ts';
+import { DISK_FULL, eventTypes } from '../../../cluster/events.ts';
+import { readEvent } from '../../../cluster/packed-events.ts';
+import type { Violation } from '../../../protocol/checker.ts';
+import { Reader } from '../../../protocol/codec.ts';
+import { nameOf } from '../../../protocol/protocol.ts';
+import { NO_EXCEPTION } from '../checks.ts';
+
+const CRASH = eventTypes.indexOf('crash');
+
+export function watchExceptions(log: EventLog, report: (violation: Violation) => void): void {
+  const other = log.reader;
+  log.reader = {
+    take(bytes, from, to) {
+      other?.take(bytes, from, to);
+      if (bytes[from] !== CRASH) return;
+      const event = readEvent(new Reader(bytes, from, to), log.seq - 1, 0);
+      if (event.type !== 'crash' || event.error === '' || event.error.startsWith(DISK_FULL)) return;
+      report({ check: NO_EXCEPTION, slot: 0, text: `${nameOf(event.node)} threw ${event.error}`, events: [event.seq] });
+    },
+  };
+}

@@ -1,0 +1,150 @@
+/** The single faults and requests from which the hard schedules are made. The name is Jepsen's. */
+import { clientsOf } from '../../../cluster/run.ts';
+import { directionsWhere } from '../../../network/topology.ts';
+import { isClient, type NodeId } from '../../../protocol/protocol.ts';
+import { nextInteger } from '../../../protocol/random.ts';
+import type { ClientConfig } from '../../../service/client-config.ts';
+import type { Operation } from '../../../service/operation.ts';
+import type { Members } from '../kinds.ts';
+import type { Driver, Sent, Task } from './driver.ts';
+
+/** Liveness is judged by the nodes' views, which show only so many of the decided slots. */
+const SLOTS_MAX = 8;
+
+export class Nemesis {
+  readonly driver: Driver;
+  readonly members: Members;
+  /** This founder is never removed, so clients always know a member. It is the only one that may lose its disk. */
+  readonly anchor: NodeId;
+  private values = 0;
+  private proposer: NodeId | null = null;
+
+  constructor(driver: Driver, members: Members) {
+    this.driver = driver;
+    this.members = members;
+    this.anchor = driver.pick(driver.scheduler.header.nodes);
+  }
+
+  get anyServer(): NodeId {
+    return this.driver.pick(this.driver.scheduler.servers);
+  }
+
+  /** The leader; without one, the latest proposer or any server. */
+  get leader(): NodeId {
+    return this.driver.scheduler.roles.leader ?? this.proposer ?? this.anyServer;
+  }
+
+  /** Asks a server to have a new value decided. */
+  write(server: NodeId): void {
+    const { driver } = this;
+    const { protocol, slotNext } = driver.scheduler;
+    const value = `w${++this.values}`;
+    if (protocol.propose === null) return this.operate(server, { type: 'put', key: 'x', value });
+    // Often a slot that is decided already: a later attempt must find its value.
+    const near = Math.max(1, slotNext + driver.pick([-1, -1, 0, 0, 0, 0, 2]));
+    const slot = near <= SLOTS_MAX ? near : nextInteger(driver.random, 1, SLOTS_MAX);
+    if (driver.attempt({ type: 'propose', node: server, slot, value })) this.proposer = server;
+  }
+
+  burst(server: NodeId): void {
+    for (let left = nextInteger(this.driver.random, 1, 3); left > 0; left--) this.write(server);
+  }
+
+  /** Reads through the log are as safe as writes, so the leader is mostly asked to confirm its office instead. */
+  read(server: NodeId): void {
+    const { reads } = this.driver.scheduler.config as Partial<ClientConfig>;
+    this.operate(
+      server,
+      { type: 'get', key: 'x' },
+      reads === 'log' && this.driver.chance(0.7) ? { reads: 'quorum' } : {},
+    );
+  }
+
+  operate(server: NodeId, operation: Operation, options = {}): void {
+    const { driver } = this;
+    const { clients } = driver.scheduler.header;
+    if (clients > 0) driver.ask(driver.pick(clientsOf(clients)), { type: 'operate', operation, server, ...options });
+  }
+
+  /** Completes a write at one server, then reads at another, which must not answer with the older value. */
+  *probe(writer: NodeId, reader: NodeId): Task {
+    const { driver } = this;
+    this.write(writer);
+    const isAnswered = (): boolean => driver.news.some((event) => event.type === 'reply' && isClient(event.node));
+    yield* driver.until(isAnswered, 4 * driver.pace.roundTrip);
+    this.read(reader);
+    yield* driver.sleep(driver.pace.roundTrip / 2);
+  }
+
+  /** Urges a server to campaign until anybody is elected. @returns whether somebody was */
+  *elect(candidate: NodeId): Task<boolean> {
+    const { driver } = this;
+    const { timeout, roundTrip } = driver.pace;
+    const { protocol, roles } = driver.scheduler;
+    if (!protocol.leaders) {
+      this.write(candidate);
+      yield* driver.sleep(roundTrip * driver.pick([0, 0.5, 1]));
+      return true;
+    }
+    const handover = { type: 'transfer', to: candidate };
+    if (roles.leader !== null && driver.chance(0.5)) driver.ask(roles.leader, handover);
+    for (const end = driver.now + 2.5 * timeout; driver.now < end;) {
+      driver.ask(candidate, { type: 'campaign' });
+      if (yield* driver.until(() => driver.elected.length > 0, driver.pick([3, 8]) * roundTrip)) return true;
+    }
+    return false;
+  }
+
+  /** Cuts directions between servers; clients keep reaching all. @returns what mends them */
+  cut(isCut: (from: NodeId, to: NodeId) => boolean): () => void {
+    const { driver } = this;
+    const links = directionsWhere(driver.scheduler.servers, isCut);
+    const isDone = links.length > 0 && driver.attempt({ type: 'cut', links });
+    return () => void (isDone && driver.attempt({ type: 'mend', links }));
+  }
+
+  /** Holds back the matching packets from now on, for as long as `isOn`. @returns their numbers, as they come */
+  holdBack(matches: (sent: Sent) => boolean, isOn: () => boolean): number[] {
+    const { driver } = this;
+    const held: number[] = [];
+    const holding = function* (): Task {
+      for (; isOn(); yield Infinity) {
+        for (const { packet } of driver.sent.filter(matches))
+          if (driver.attempt({ type: 'packet', packet, action: 'hold', by: 1_000_000 })) held.push(packet);
+      }
+    };
+    driver.start(holding());
+    return held;
+  }
+
+  handle(packets: readonly number[], action: 'hold' | 'deliver' | 'drop' | 'duplicate'): void {
+    for (const packet of packets) this.driver.attempt({ type: 'packet', packet, action, by: 1_000_000 });
+  }
+
+  /** Crashes a server, now or within its next step, and restarts it after at most `most` µs. */
+  *bounce(node: NodeId, most: number): Task {
+    const { driver, members, anchor } = this;
+    const point = driver.pick(['now', 'now', 'after-save', 'after-step'] as const);
+    if (!driver.attempt({ type: 'crash', node, point })) return;
+    try {
+      if (point !== 'now') yield* driver.until(() => !driver.isUp(node), driver.pace.roundTrip);
+    } finally {
+      driver.attempt({ type: 'crash', node, point: 'now' });
+    }
+    yield* driver.linger(most);
+    const mayErase = members === 'open' || (members === 'erased' && node === anchor);
+    driver.attempt({ type: 'restart', node, disk: mayErase && driver.chance(0.4) ? 'erased' : 'kept' });
+  }
+
+  /** Asks a server to remove some members, and to take back some that were removed. */
+  changeMembers(server: NodeId): void {
+    if (this.members !== 'changing' && this.members !== 'open') return;
+    const { driver, anchor } = this;
+    const { servers, roles } = driver.scheduler;
+    const { members } = roles.membership;
+    const some = [this.anyServer, ...servers.filter((node) => driver.chance(members.includes(node) ? 0.15 : 0.5))];
+    const add = some.filter((node) => !members.includes(node));
+    const remove = some.filter((node) => members.includes(node) && node !== anchor);
+    driver.ask(server, { type: 'change-members', add, remove });
+  }
+}

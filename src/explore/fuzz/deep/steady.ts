@@ -1,0 +1,188 @@
+/**
+ * A cluster under steady load, on links that lose nothing. Here a protocol owes more than to finish some day: it must
+ * decide with few messages and without waiting for timeouts, and let servers join and leave in bounded time.
+ */
+import { isMember } from '../../../cluster/membership.ts';
+import { directionsWhere } from '../../../network/topology.ts';
+import type { AnyFuzzPlan } from '../../../protocol/fuzz.ts';
+import { nameOf, type NodeId } from '../../../protocol/protocol.ts';
+import { nextInteger } from '../../../protocol/random.ts';
+import { JOIN_TIME, LIVENESS, MESSAGE_COST, RESPONSE_TIME } from '../checks.ts';
+import { shuffled } from '../core.ts';
+import type { Driver, Task } from './driver.ts';
+
+/** Each duplicate may be answered, and a measurement cuts through decisions in progress. */
+const DUPLICATES_FACTOR = 1.5;
+const DECISIONS_IN_PROGRESS = 8;
+/** For one request: forwarding, waiting for the round before, its own round, and the answer. */
+const RESPONSE_ROUND_TRIPS = 8;
+/** For a change of members, or for catching up. */
+const JOIN_TIMEOUTS = 8;
+
+export function* playSteady(driver: Driver, plan: AnyFuzzPlan): Task {
+  if (!driver.scheduler.protocol.leaders) return yield* proposeInTurn(driver, plan);
+  yield* settle(driver, plan);
+  const chores = driver.scheduler.protocol.membership ? [join, leave, wipe, outage, isolate] : [outage, isolate];
+  for (const chore of shuffled(driver.random, chores).slice(0, nextInteger(driver.random, 0, 2))) {
+    yield* chore(driver, plan);
+    yield* settle(driver, plan);
+  }
+  yield* measure(driver, plan);
+}
+
+const seconds = (time: number): string => `${Number((time / 1_000_000).toFixed(1))} s`;
+
+/** Messages between servers that have just been sent, without heartbeats and forwarded requests. */
+function messagesSent({ sent, scheduler }: Driver): number {
+  return sent.map(({ kind }) => scheduler.protocol.messages[kind]!).filter((kind) => !kind.routine && !kind.ofClients)
+    .length;
+}
+
+function checkCost(driver: Driver, plan: AnyFuzzPlan, messages: number, decisions: number): void {
+  const each = Math.ceil(DUPLICATES_FACTOR * plan.messagesPerDecision(driver.scheduler.servers.length));
+  if (messages > each * (decisions + DECISIONS_IN_PROGRESS))
+    driver.fail(MESSAGE_COST, `${decisions} decisions took ${messages} messages; ${each} for each should be enough`);
+}
+
+/** Without a leader: one proposal at a time, so that none has a rival. */
+function* proposeInTurn(driver: Driver, plan: AnyFuzzPlan): Task {
+  const { protocol, config, servers } = driver.scheduler;
+  const slots = nextInteger(driver.random, 4, 40);
+  const limit = RESPONSE_ROUND_TRIPS * driver.pace.roundTrip;
+  let messages = 0;
+  for (let slot = 1; slot <= slots; slot++) {
+    const node = driver.pick(protocol.proposers(config, servers));
+    driver.attempt({ type: 'propose', node, slot, value: `v${slot}` });
+    const isAnswered = yield* driver.until(() => {
+      messages += messagesSent(driver);
+      return driver.news.some((event) => event.type === 'reply' && event.node === node);
+    }, limit);
+    if (!isAnswered)
+      driver.fail(
+        RESPONSE_TIME,
+        `${nameOf(node)} has no rival, but did not decide ${protocol.slotName} ${slot} within ${seconds(limit)}`,
+      );
+  }
+  checkCost(driver, plan, messages, slots);
+}
+
+/** Waits until one server has led for long enough that every other has heard of it. */
+function* settle(driver: Driver, plan: AnyFuzzPlan): Task {
+  const { roles, config, actors } = driver.scheduler;
+  const patience = plan.patience(config, actors.length);
+  for (const end = driver.now + patience; driver.now < end;) {
+    if (!(yield* driver.until(() => roles.leader !== null, patience))) break;
+    const { leader } = roles;
+    if (!(yield* driver.until(() => roles.leader !== leader, driver.pace.timeout))) return;
+  }
+  driver.fail(LIVENESS, `no server stayed leader for long in ${seconds(patience)}, although no packet was lost`);
+}
+
+function* measure(driver: Driver, plan: AnyFuzzPlan): Task {
+  const { scheduler, pace } = driver;
+  const { slotNext: first, roles } = scheduler;
+  const { leader } = roles;
+  const limit = RESPONSE_ROUND_TRIPS * pace.roundTrip;
+  const waiting = new Map<string, number>();
+  const informed = new Set<NodeId>();
+  let messages = 0;
+  for (const end = driver.now + 3 * pace.timeout; driver.now < end; yield end) {
+    messages += messagesSent(driver);
+    for (const event of driver.news) {
+      if (event.type !== 'invoke' && event.type !== 'return') continue;
+      const session = `session ${event.session} of ${nameOf(event.node)}`;
+      waiting.delete(session);
+      // Until its first answer, a client may still be looking for the leader.
+      if (event.type === 'return') informed.add(event.node);
+      else if (informed.has(event.node)) waiting.set(session, event.at);
+    }
+    if (roles.leader !== leader) driver.fail(LIVENESS, `${nameOf(leader!)} stopped leading, although nothing failed`);
+    for (const [session, since] of waiting)
+      if (driver.now - since > limit)
+        driver.fail(RESPONSE_TIME, `${session} got no answer within ${seconds(limit)}, although nothing failed`);
+  }
+  checkCost(driver, plan, messages, scheduler.slotNext - first);
+}
+
+/** Fails unless the server soon votes and has applied all that is decided now. */
+function* mustCatchUp(driver: Driver, node: NodeId, after: string): Task {
+  const { cluster, scheduler, pace } = driver;
+  const decided = scheduler.slotNext - 1;
+  for (let looks = 0; looks < 4 * JOIN_TIMEOUTS; looks++) {
+    yield* driver.sleep(pace.timeout / 4);
+    cluster.show(new Set([node]));
+    const { standing, applied } = cluster.views.get(node)!.replica!;
+    if (standing === 'member' && applied >= decided && scheduler.roles.membership.members.includes(node)) return;
+  }
+  driver.fail(
+    JOIN_TIME,
+    `${nameOf(node)} is not an up-to-date member ${seconds(JOIN_TIMEOUTS * pace.timeout)} after ${after}`,
+  );
+}
+
+/** A new server joins over the slowest links, and may be removed again. */
+function* join(driver: Driver, plan: AnyFuzzPlan): Task {
+  const { servers } = driver.scheduler;
+  const node = servers.at(-1)! + 1;
+  if (!driver.attempt({ type: 'add' })) return;
+  const settings = { latency: { distribution: 'constant', min: Math.floor(driver.pace.roundTrip / 2) } };
+  for (const other of servers) {
+    driver.attempt({ type: 'link', from: other, to: node, settings });
+    driver.attempt({ type: 'link', from: node, to: other, settings });
+  }
+  yield* mustCatchUp(driver, node, 'it was added');
+  if (driver.chance(0.4)) yield* leave(driver, plan, node);
+}
+
+/** A member is removed and keeps running. The operator gets an answer, and the server stays out. */
+function* leave(driver: Driver, plan: AnyFuzzPlan, wanted?: NodeId): Task {
+  const { roles } = driver.scheduler;
+  const { members } = roles.membership;
+  if (members.length < 3) return;
+  const node = wanted ?? driver.pick([roles.leader!, driver.pick(members)]);
+  const limit = JOIN_TIMEOUTS * driver.pace.timeout;
+  const isDone = (): boolean => driver.news.some((event) => event.type === 'reply' && event.reply.ok);
+  let isRemoved = false;
+  for (let tries = 0; tries < 4 && !isRemoved; tries++) {
+    driver.ask(driver.pick(members.filter((one) => one !== node)), { type: 'change-members', remove: [node] });
+    isRemoved = yield* driver.until(isDone, limit / 4);
+  }
+  if (!isRemoved) driver.fail(JOIN_TIME, `the removal of ${nameOf(node)} was not confirmed within ${seconds(limit)}`);
+  yield* settle(driver, plan);
+  if (isMember(roles.membership, node))
+    driver.fail(JOIN_TIME, `${nameOf(node)} is a member after its removal was confirmed`);
+}
+
+/** One member is cut off for a while. A leader must step down, and its return must not unseat its successor. */
+function* isolate(driver: Driver, plan: AnyFuzzPlan): Task {
+  const { cluster, scheduler, pace } = driver;
+  const { roles, servers } = scheduler;
+  if (roles.membership.members.length < 3) return;
+  const node = driver.pick([roles.leader!, driver.pick(roles.membership.members)]);
+  driver.attempt({ type: 'cut', links: directionsWhere(servers, (from, to) => from === node || to === node) });
+  yield* driver.sleep(2 * pace.timeout);
+  cluster.show(new Set([node]));
+  if (cluster.views.get(node)!.leading)
+    driver.fail(LIVENESS, `${nameOf(node)} still leads ${seconds(2 * pace.timeout)} after it was cut off`);
+  yield* settle(driver, plan);
+  const { leader } = roles;
+  driver.attempt({ type: 'mend' });
+  yield* mustCatchUp(driver, node, 'its links were mended');
+  if (roles.leader !== leader)
+    driver.fail(LIVENESS, `${nameOf(leader!)} stopped leading when ${nameOf(node)} came back`);
+}
+
+function* wipe(driver: Driver, plan: AnyFuzzPlan): Task {
+  yield* outage(driver, plan, 'erased');
+}
+
+/** One member is down for a while, and the others carry on. */
+function* outage(driver: Driver, plan: AnyFuzzPlan, disk: 'kept' | 'erased' = 'kept'): Task {
+  const { members } = driver.scheduler.roles.membership;
+  if (members.length < 3) return;
+  const node = driver.pick(members);
+  driver.attempt({ type: 'crash', node, point: 'now' });
+  yield* settle(driver, plan);
+  driver.attempt({ type: 'restart', node, disk });
+  yield* mustCatchUp(driver, node, disk === 'kept' ? 'its restart' : 'its restart with an empty disk');
+}

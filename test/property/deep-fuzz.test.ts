@@ -1,0 +1,100 @@
+/** The deep plan of the fuzzer: it finds known bugs, blames no unbroken protocol, and its findings replay. */
+import { describe, expect, test } from 'vitest';
+import { executing } from '../../src/explore/fuzz/execute.ts';
+import { fuzzJob } from '../../src/explore/fuzz/fuzz-job.ts';
+import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
+import { InlineCluster } from '../../src/host/inline.ts';
+import { finish, replayTo } from '../../src/host/replay.ts';
+import { protocolNamed } from '../../src/protocols/kits.ts';
+import { fuzzable } from '../../src/protocols/proofs.ts';
+import { breadth } from '../support/breadth.ts';
+import { done } from '../support/jobs.ts';
+import { plantedBugs } from '../support/planted-bugs.ts';
+import { outcome, played, runOf } from '../support/scenarios.ts';
+
+function* runsOf(protocol: string, count: number) {
+  for (let seed = 1; seed <= count; seed++) yield drawFuzzRun({ protocol, mutant: null, plan: 'deep' }, seed);
+}
+
+const steadyRunsOf = (protocol: string) => [...runsOf(protocol, 1000)].filter(({ until }) => until === Infinity);
+
+function firstViolation(runs, options = {}) {
+  for (const run of runs) {
+    const { violation } = finish(executing(run, options));
+    if (violation !== null) return violation;
+  }
+  return null;
+}
+
+describe.each(fuzzable)('%s', (protocol) => {
+  test('unbroken, it violates nothing, and most runs finish what they were asked for', () => {
+    const executed = [...runsOf(protocol, breadth(25, 300))].map((run) => finish(executing(run)));
+    expect(executed.flatMap(({ violation }) => violation ?? [])).toEqual([]);
+    expect(executed.filter(({ live }) => live).length).toBeGreaterThan(executed.length / 2);
+  });
+
+  test('what the driver did gives the same events as a journal and as a script', () => {
+    for (const fuzzed of runsOf(protocol, breadth(4, 30))) {
+      const { run, end } = finish(executing(fuzzed));
+      const replayed = new InlineCluster(run.header);
+      finish(replayTo(replayed, run.journal, end));
+      const script = run.journal.filter(({ refused }) => !refused).map(({ at, command }) => ({ at, command }));
+      const scripted = new InlineCluster({ ...run.header, script });
+      scripted.runUntil(end.at);
+      expect([scripted.scheduler.log.seq, scripted.digest]).toEqual([end.seq, replayed.digest]);
+    }
+  });
+});
+
+test.each(Object.entries(plantedBugs))('it finds that %s', (_, protocol) => {
+  expect(firstViolation(runsOf('raft', 600), { protocol })?.check).toMatch(
+    /CommittedByMajority|BecomeLeader|Linearizability/,
+  );
+});
+
+test.each([
+  ['raft', 'MessageCost'],
+  ['raft', 'JoinTime'],
+  ['zab', 'JoinTime'],
+])('the old rules of %s break the bound %s', (protocol, check) => {
+  const runs = steadyRunsOf(protocol).map((run) => ({ ...run, only: [check], header: { ...run.header, engine: 4 } }));
+  expect(firstViolation(runs)?.check).toBe(check);
+});
+
+describe('a fault that the cluster gets over is still a finding', () => {
+  const paxos = protocolNamed('paxos');
+  const withStep = (step) => ({ protocol: { ...paxos, step } });
+
+  test('an exception', () => {
+    const throwing = withStep((state, input) =>
+      input.message?.type === 'nack' ? input.missing.field : paxos.step(state, input),
+    );
+    expect(firstViolation(runsOf('paxos', 50), throwing)).toMatchObject({
+      check: 'NoException',
+      text: expect.stringMatching(/^n\d threw TypeError/),
+    });
+  });
+
+  test('a decision that needs timeouts', () => {
+    const slow = withStep((state, input) => (input.message?.ballot?.round === 1 ? [] : paxos.step(state, input)));
+    expect(firstViolation(steadyRunsOf('paxos'), slow)?.check).toBe('ResponseTime');
+  });
+});
+
+test('at least a sixth of the runs of Raft have the default settings, apart from the load', () => {
+  const settingsOf = (config) => JSON.stringify({ ...config, load: null });
+  const usual = settingsOf(protocolNamed('raft').config({}, [1, 2, 3]));
+  expect([...runsOf('raft', 600)].filter(({ header }) => settingsOf(header.config) === usual).length).toBeGreaterThan(
+    100,
+  );
+});
+
+test('a steered finding is shrunk, and its scenario shows the same violation', () => {
+  const { header } = [...runsOf('paxos', 20)].find(({ steering, liveness }) => steering && liveness);
+  const request = { type: 'fuzz', plan: 'deep', protocol: 'paxos', mutant: 'quorum-of-one', only: ['Agreement'] };
+  const [finding] = done(fuzzJob({ ...request, runs: 10, seed: header.seed, shrink: true })).findings;
+  expect(drawFuzzRun(request, finding.seed).steering).toBeDefined();
+  expect(finding.size.commands).toBeLessThan(finding.before.commands);
+  const run = runOf(finding.scenario, 'finding.yaml');
+  expect(outcome(run, played(run)).map(({ state }) => state)).toEqual(['met']);
+});

@@ -1,0 +1,27 @@
+/** Ordinary bugs that need a hard schedule to do harm. Each is laid over the step of unbroken Raft. */
+import { protocolNamed } from '../../src/protocols/kits.ts';
+
+const raft = protocolNamed('raft');
+
+/** The answer counts as one of the present term, whenever it was given. */
+const ignoringTermOf = (type: string) => ({
+  ...raft,
+  step(state, input) {
+    const isOld = input.message?.type === type && input.message.term < state.term;
+    return raft.step(state, isOld ? { ...input, message: { ...input.message, term: state.term } } : input);
+  },
+});
+
+export const plantedBugs = {
+  'an acknowledgement of an earlier term is counted': ignoringTermOf('appended'),
+  'a vote of an earlier term is counted': ignoringTermOf('vote'),
+  'a read is confirmed by a round that began before it': {
+    ...raft,
+    step(state, input) {
+      const effects = raft.step(state, input);
+      const { reign } = state;
+      if (reign) reign.reads = reign.reads.map((read) => ({ ...read, round: Math.min(read.round, reign.round) }));
+      return effects;
+    },
+  },
+};
