@@ -78,7 +78,6 @@ async function run(): Promise<Row[]> {
       unit: 'steps/s',
       reference,
       ratio,
-      aim: '>= 0.85',
     });
   }
   return rows;

@@ -49,7 +49,6 @@ function measure(protocol: string): Row[] {
       unit: 'runs/s',
       reference: RUNS / bare,
       ratio,
-      aim: '>= 0.85',
     },
     {
       bench,

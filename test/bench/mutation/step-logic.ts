@@ -1,0 +1,35 @@
+/** The files that hold a protocol's step logic, and a fuzzer built with other code in their place. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+export interface Source {
+  readonly name: string;
+  readonly content: string;
+}
+
+/** Settings, encodings, texts and views decide nothing; the legacy rules run only in old runs. */
+const NO_LOGIC =
+  /^(config|config-fields|describe|legacy|messages|records|sentences|settings|timers|trees|view|votes|wire)\.ts$/;
+
+export function stepLogicOf(protocol: string): Source[] {
+  const folder = resolve('src', 'protocols', protocol, 'machine');
+  const names = existsSync(folder)
+    ? readdirSync(folder)
+        .filter((name) => !NO_LOGIC.test(name))
+        .sort()
+        .map((name) => join(folder, name))
+    : [`${folder}.ts`];
+  return names.map((name) => ({ name, content: readFileSync(name, 'utf8') }));
+}
+
+/** @returns the path of the bundle of hunter.ts */
+export async function buildHunter(name: string, replaced: readonly Source[]): Promise<string> {
+  const { build } = await import('vite');
+  const { nodeBundle } = await import(pathToFileURL(resolve('build', 'vite.node.mjs')).href);
+  const bundle = resolve('out', 'bench', 'mutation', `${name}.cjs`);
+  const config = nodeBundle(resolve('test', 'bench', 'mutation', 'hunter.ts'), bundle);
+  const load = (id: string) => replaced.find((source) => source.name === resolve(id))?.content;
+  await build({ ...config, logLevel: 'error', plugins: [{ name: 'replaced', enforce: 'pre', load }] });
+  return bundle;
+}
