@@ -11,7 +11,7 @@ import { watchHistory } from '../../check/linearizability/history-watch.ts';
 import type { History, HistoryRecorder } from '../../check/linearizability/history.ts';
 import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
 import { faceOf } from '../../protocols/kits.ts';
-import { LIVENESS } from './checks.ts';
+import { LIVENESS, MESSAGE_COST } from './checks.ts';
 import { Driver } from './deep/driver.ts';
 import { watchExceptions } from './deep/exceptions.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
@@ -23,7 +23,8 @@ import { unfinishedIn, unjoinedIn, type Unfinished } from './unfinished.ts';
  * prolong. What happens after healing may take more.
  */
 const EVENTS_MAX = 30_000;
-const EVENTS_STEERED_MAX = 300_000;
+/** Far more than any steered run needs: beyond it, messages breed messages. */
+const EVENTS_PER_LINK = 5_000;
 const EVENTS_HEALED_MAX = 1_000_000;
 /** Looks at what has been found, in the unsafe part of a run and after it. */
 const LOOKS = 8;
@@ -107,10 +108,14 @@ class Execution {
   *steered({ pace, start }: NonNullable<FuzzRun['steering']>, limit: number): Generator<void, boolean> {
     const { cluster } = this;
     const driver = new Driver(cluster, pace);
-    this.eventsMax = EVENTS_STEERED_MAX;
+    this.eventsMax += EVENTS_PER_LINK * cluster.scheduler.actors.length ** 2;
     start(driver);
     for (let turns = 1; !driver.idle; turns++) {
       yield* this.going(Math.min(limit, driver.due));
+      if (this.long) {
+        const text = `the servers never came to rest: over ${this.eventsMax.toLocaleString('en-US')} events`;
+        this.report({ check: MESSAGE_COST, slot: 0, text, events: [this.end.seq - 1] });
+      }
       if (this.failed || this.long) return false;
       if (cluster.now >= limit) {
         driver.stop();

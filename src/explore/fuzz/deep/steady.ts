@@ -23,6 +23,7 @@ export function* playSteady(driver: Driver, plan: AnyFuzzPlan): Task {
   if (!driver.scheduler.protocol.leaders) return yield* proposeInTurn(driver, plan);
   yield* settle(driver, plan);
   const chores = driver.scheduler.protocol.membership ? [join, leave, wipe, outage, isolate] : [outage, isolate];
+  if (plan.requests?.transfer !== undefined) chores.push(handOver);
   for (const chore of shuffled(driver.random, chores).slice(0, nextInteger(driver.random, 0, 2))) {
     yield* chore(driver, plan);
     yield* settle(driver, plan);
@@ -142,9 +143,11 @@ function* leave(driver: Driver, plan: AnyFuzzPlan, wanted?: NodeId): Task {
   const node = wanted ?? driver.pick([roles.leader!, driver.pick(members)]);
   const limit = JOIN_TIMEOUTS * driver.pace.timeout;
   const isDone = (): boolean => driver.news.some((event) => event.type === 'reply' && event.reply.ok);
+  // With two at once, the old majority can depend on those who leave.
+  const remove = driver.chance(0.4) ? [node, driver.pick(members)] : [node];
   let isRemoved = false;
   for (let tries = 0; tries < 4 && !isRemoved; tries++) {
-    driver.ask(driver.pick(members.filter((one) => one !== node)), { type: 'change-members', remove: [node] });
+    driver.ask(driver.pick(members.filter((one) => !remove.includes(one))), { type: 'change-members', remove });
     isRemoved = yield* driver.until(isDone, limit / 4);
   }
   if (!isRemoved) driver.fail(JOIN_TIME, `the removal of ${nameOf(node)} was not confirmed within ${seconds(limit)}`);
@@ -170,6 +173,21 @@ function* isolate(driver: Driver, plan: AnyFuzzPlan): Task {
   yield* mustCatchUp(driver, node, 'its links were mended');
   if (roles.leader !== leader)
     driver.fail(LIVENESS, `${nameOf(leader!)} stopped leading when ${nameOf(node)} came back`);
+}
+
+/** The leader is asked to hand its office to another member, and confirms it. */
+function* handOver(driver: Driver): Task {
+  const { roles } = driver.scheduler;
+  const [from, to] = [roles.leader!, driver.pick(roles.membership.members)];
+  const limit = RESPONSE_ROUND_TRIPS * driver.pace.roundTrip;
+  driver.ask(from, { type: 'transfer', to });
+  let isConfirmed = false;
+  const isDone = yield* driver.until(() => {
+    isConfirmed ||= driver.news.some((event) => event.type === 'reply' && event.reply.ok);
+    return isConfirmed && roles.leader === to;
+  }, limit);
+  if (!isDone)
+    driver.fail(RESPONSE_TIME, `${nameOf(from)} did not hand over to ${nameOf(to)} within ${seconds(limit)}`);
 }
 
 function* wipe(driver: Driver, plan: AnyFuzzPlan): Task {

@@ -43,8 +43,8 @@ export const paxosFuzz: FuzzPlan<PaxosConfig, Shape> = {
   reconfigure: (random) => ({ nacks: nextFloat(random) < 0.5, retryAfter: drawRetry(random) }),
   features: ['nacks'],
   timeout: ({ retryAfter }) => retryAfter,
-  // Prepare, promise and accept; then every acceptor tells every learner.
-  messagesPerDecision: (servers) => (3 + servers) * (servers - 1),
+  // Prepare, promise and accept; then every acceptor tells every learner, and so does every learner.
+  messagesPerDecision: (servers) => (3 + 2 * servers) * (servers - 1),
   duration: ({ backoff }) => [LEAST_US, backoff ? MOST_US : MOST_DUEL_US],
   suffices({ roles, quorum }, nodes, core) {
     const holding = (role: Role, some: readonly NodeId[]): readonly NodeId[] =>
