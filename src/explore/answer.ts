@@ -34,7 +34,12 @@ export interface FutureAnswer {
   readonly canChange: boolean | null;
   readonly outcomes: readonly FutureOutcome[];
   /** The votes that make it final; none in a protocol without quorums. `null`: there is no proof. */
-  readonly proof: { readonly quorum: readonly NodeId[]; readonly rank: Rank | null } | null;
+  readonly proof: {
+    readonly quorum: readonly NodeId[];
+    readonly rank: Rank | null;
+    /** Those of the quorum whose disks were erased since, if any. */
+    readonly erased?: readonly NodeId[];
+  } | null;
   /** Why the protocol's safety argument does not apply to this run, as a clause; `null`: it applies. */
   readonly breach: string | null;
   /** `null`: no search was needed. */
@@ -50,7 +55,7 @@ export function futureVerdict(face: Face, answer: FutureAnswer): string {
   if (canChange === false) return `No. In every future, ${names[0]} is ${chosen}.`;
   if (canChange === null)
     return names.length === 0
-      ? `No future was found in which anything is ${chosen}.`
+      ? `No future was found in which anything is ${chosen} here.`
       : `No other outcome than ${names[0]} was found.`;
   if (decided > 1) return `Yes, it has changed: ${names.join(' and ')} are both ${chosen}.`;
   if (decided === 1) return `Yes: ${names[0]} is ${chosen}, but ${names.slice(1).join(' or ')} can be ${chosen} too.`;
@@ -59,20 +64,27 @@ export function futureVerdict(face: Face, answer: FutureAnswer): string {
 
 /** What the answer rests on: the protocol's argument, or the bounds of the search. */
 export function basisText(face: Face, { canChange, outcomes, proof, breach, bounds }: FutureAnswer): string {
-  if (proof !== null) return `${argumentOf(face, proof, outcomes[0]!.value)} This assumes that disks keep their data.`;
+  if (proof !== null) return `${argumentOf(face, proof, outcomes[0]!.value)} ${disksText(proof.erased)}`;
   const unsafe = breach === null ? '' : ` The safety argument does not apply: ${breach}.`;
   if (bounds === null) return unsafe.trim();
   if (canChange === true)
     return `In these futures the network heals, and any packet may be delayed. There may be other outcomes.${unsafe}`;
   const { schedules, stepsMax, states } = bounds;
   const orders = states === 0 ? '' : `, and ${states.toLocaleString('en')} states with other message orders`;
-  return `This is not a proof. The search covered ${schedules} schedules of up to ${stepsMax} steps${orders}.${unsafe}`;
+  const none = outcomes.length === 0 ? ' The cluster may be blocked, or need more steps to get this far.' : '';
+  return `This is not a proof. The search covered ${schedules} schedules of up to ${stepsMax} steps${orders}.${none}${unsafe}`;
+}
+
+function disksText(erased: readonly NodeId[] = []): string {
+  if (erased.length === 0) return 'This assumes that disks keep their data.';
+  const lost = `${nodeList(erased)} ${erased.length === 1 ? 'has since lost its disk' : 'have since lost their disks'}`;
+  return `${lost}, and cannot vote as before. If too few copies are left, the cluster stops: the value can be lost, but not replaced.`;
 }
 
 /** `red chosen: 3 steps from here`. */
 export function outcomeText(face: Face, answer: FutureAnswer, outcome: FutureOutcome): string {
   const { free, steps } = outcome;
-  const what = `${free ? 'Something else' : outcomeName(face, answer, outcome)} ${face.words.chosen}`;
+  const what = `${free ? 'A new request' : outcomeName(face, answer, outcome)} ${face.words.chosen}`;
   return steps === 0 ? what : `${what}: ${steps} ${steps === 1 ? 'step' : 'steps'} from here`;
 }
 

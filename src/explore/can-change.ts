@@ -40,7 +40,12 @@ export function* canChangeJob(request: OutlookRequest): Job {
     .map((one): FutureOutcome => ({ id: null, ...one, free: false, steps: 0, restarted: [], elected: null }));
   if (decided.length > 1) return resultOf({ canChange: true, outcomes: decided, proof: null, breach, bounds: null });
   if (decided.length === 1 && breach === null) {
-    const proof = { quorum: chosen!.quorum, rank: chosen!.rank };
+    const { quorum, rank, seq } = chosen!;
+    const since = moment.cluster.scheduler.journal.filter((entry) => entry.seq > seq && !entry.refused);
+    const erased = quorum.filter((node) =>
+      since.some(({ command }) => command.type === 'restart' && command.node === node && command.disk === 'erased'),
+    );
+    const proof = { quorum, rank, ...(erased.length > 0 && { erased }) };
     return resultOf({ canChange: false, outcomes: decided, proof, breach, bounds: null });
   }
 
