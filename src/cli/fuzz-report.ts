@@ -217,16 +217,18 @@ export function describeProgress(progress: JobProgress): string {
 export function describeSummary(summary: FuzzSummary): string {
   const { runs, events, violations, liveness, linearizability, complete, seconds, perSecond } = summary;
   const count = (value: number): string => Math.round(value).toLocaleString('en-US');
+  const runsText = (value: number): string => `${count(value)} ${value === 1 ? 'run' : 'runs'}`;
+  const others = liveness.met < runs ? ' The others ended early, or were promised no progress.' : '';
   const lines = [
-    `${count(runs)} runs${complete ? '' : `, of ${count(summary.asked)} asked for`}, ${count(events)} events, ` +
+    `${runsText(runs)}${complete ? '' : `, of ${count(summary.asked)} asked for`}, ${count(events)} events, ` +
       `in ${seconds.toFixed(1)} s: ${count(perSecond.runs)} runs and ${count(perSecond.events)} events a second`,
     ...(summary.only === undefined ? [] : [`Only these checks counted: ${summary.only.join(', ')}.`]),
     violations === 0 ? 'No check has failed.' : `A check has failed in ${count(violations)} of them.`,
-    `After healing, ${count(liveness.met)} runs finished everything they were asked for.`,
+    `After healing, ${runsText(liveness.met)} finished every request.${others}`,
     ...(linearizability.checked === 0
       ? []
       : [
-          `Linearizability was checked in ${count(linearizability.checked)} runs, in ${count(linearizability.unknown)} without an answer.`,
+          `Linearizability was checked in ${runsText(linearizability.checked)}; the search gave up on ${count(linearizability.unknown)}.`,
         ]),
     ...Object.entries(summary.sometimes).flatMap(([name, seen]) => (seen ? [] : [`Never happened: ${name}.`])),
   ];

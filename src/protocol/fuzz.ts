@@ -35,6 +35,8 @@ export interface FuzzPlan<Config, Shape> {
    * in which a server outside the core keeps proposing to the core. @default false
    */
   readonly preemptible?: boolean;
+  /** Whether a local read is never older than what its client has seen. @default false */
+  readonly readsOwnWrites?: boolean;
   /** The fields of `config` that are drawn in runs with the default timers; at least one. */
   readonly features: readonly string[];
   /** How long a server waits before it suspects a failure, µs. The deep plan scales its times by it. */

@@ -61,6 +61,15 @@ test.each([
   expect(firstViolation(runs)?.check).toBe(check);
 });
 
+test('the old rules of ZAB let a client read behind its own write', () => {
+  const runs = [...runsOf('zab', 300)].map((run) => ({
+    ...run,
+    only: ['Linearizability'],
+    header: { ...run.header, engine: 4 },
+  }));
+  expect(firstViolation(runs)?.text).toContain('get own');
+});
+
 describe('a fault that the cluster gets over is still a finding', () => {
   const paxos = protocolNamed('paxos');
   const withStep = (step) => ({ protocol: { ...paxos, step } });

@@ -113,7 +113,7 @@ describe('shards', () => {
 
   test('the command of a finding finds it again', () => {
     const finding = shards[1]!.summary.violation!;
-    expect(had(readArguments([...finding.command!.split(' ').slice(1), '--no-shrink'])).violation).toEqual(finding);
+    expect(had(readArguments(finding.command!.split(' ').slice(1))).violation).toEqual(finding);
   });
 
   test('are read from what --json has printed', () => {

@@ -84,6 +84,7 @@ function drawHard(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: n
     const nemesis = new Nemesis(driver, members);
     driver.start(playSchedules(nemesis, plan));
     driver.start(playAmbushes(nemesis));
+    if (plan.readsOwnWrites === true && driver.chance(0.25)) driver.start(nemesis.readOwnWrites());
   };
   const steering = { pace, start };
   const grown = grows ? { ...header, nodes: [...header.nodes, header.nodes.length + 1] } : header;
@@ -144,10 +145,16 @@ function drawSlowLinks(random: Random, { nodes }: RunHeader, { roundTrip }: Pace
   return slow.map((link) => ({ at: 0, command: { type: 'link', ...link, settings } }));
 }
 
-/** A read and a write that the healed cluster must answer. */
+/** What the healed cluster must answer. Nobody writes the key of the local read, so it cannot be stale. */
 function lateOperations({ clients }: RunHeader, at: number): TimedCommand[] {
-  return clientsOf(clients).map((node, index) => {
-    const operation = index === 0 ? { type: 'get', key: 'x' } : { type: 'put', key: 'y', value: 'late' };
-    return { at, command: { type: 'request', node, request: { type: 'operate', operation } } };
-  });
+  if (clients === 0) return [];
+  const requests = [
+    { operation: { type: 'get', key: 'x' } },
+    { operation: { type: 'put', key: 'y', value: 'late' } },
+    { operation: { type: 'get', key: 'unused' }, reads: 'local' },
+  ];
+  return requests.map((request, index) => ({
+    at,
+    command: { type: 'request', node: clientsOf(clients)[index % clients]!, request: { type: 'operate', ...request } },
+  }));
 }

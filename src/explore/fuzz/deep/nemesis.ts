@@ -76,6 +76,19 @@ export class Nemesis {
     yield* driver.sleep(driver.pace.roundTrip / 2);
   }
 
+  /** Local reads of a key that only one client uses: if it never goes back in time, they are linearizable. */
+  *readOwnWrites(): Task {
+    const { driver } = this;
+    const client = driver.pick(clientsOf(driver.scheduler.header.clients));
+    const key = 'own';
+    for (;;) {
+      yield* driver.linger(2 * driver.pace.timeout);
+      driver.ask(client, { type: 'operate', operation: { type: 'put', key, value: `w${++this.values}` } });
+      yield* driver.until(() => driver.news.some((event) => event.type === 'reply' && event.node === client), Infinity);
+      driver.ask(client, { type: 'operate', operation: { type: 'get', key }, server: this.anyServer, reads: 'local' });
+    }
+  }
+
   /** Urges a server to campaign until anybody is elected. @returns whether somebody was */
   *elect(candidate: NodeId): Task<boolean> {
     const { driver } = this;

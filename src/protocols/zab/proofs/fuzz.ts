@@ -37,6 +37,7 @@ export const zabFuzz: FuzzPlan<ZabConfig, Shape> = {
   }),
   faults: ['disconnect'],
   requests: { look: { type: 'campaign' } },
+  readsOwnWrites: true,
   features: ['reads', 'followers', 'snapshotEvery', 'snapshotKeep'],
   timeout: ({ syncLimit }) => syncLimit,
   // Propose, ack and commit.
