@@ -7,7 +7,7 @@ import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, pagedEntries, setPaged } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
-import { tellChosen } from './catchup.ts';
+import { compareLogs, tellChosen } from './catchup.ts';
 import { hearLeader, overtake, rearmElection } from './election.ts';
 import { absorb } from './learner.ts';
 import { legacy } from './legacy.ts';
@@ -27,7 +27,7 @@ import { GRANT } from './timers.ts';
  */
 export function onPrepare(state: ServerState, from: NodeId, { ballot, from: first }: Prepare, out: Out): void {
   if (isPastMember(state, from, first) || !isAcceptor(state)) {
-    tellChosen(state, from, first, out);
+    compareLogs(state, from, first, out);
     return;
   }
   const order = compareBallots(ballot, state.promised);

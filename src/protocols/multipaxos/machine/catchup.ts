@@ -2,6 +2,7 @@
 import { getPaged } from '../../../protocol/paged.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { nextItem } from '../../../protocol/random.ts';
+import { legacy } from './legacy.ts';
 import { audience, standingOf } from './members.ts';
 import { ITEMS_MAX } from './messages.ts';
 import type { SlotItem } from './messages.ts';
@@ -55,6 +56,15 @@ export function tellChosen(state: ServerState, to: NodeId, from: number, out: Ou
     items.push({ slot, ...getPaged(state.chosen, slot)! });
   }
   if (items.length > 0) send(to, { type: 'learned', items, more: items.at(-1)!.slot < state.applied }, out);
+}
+
+/**
+ * A candidate and this server disagree about who the members are: whichever knows less catches up.
+ * @param first the first slot that the candidate has not applied
+ */
+export function compareLogs(state: ServerState, candidate: NodeId, first: number, out: Out): void {
+  tellChosen(state, candidate, first, out);
+  if (!legacy(state)?.missesReadmission) behind(state, candidate, first - 1, out);
 }
 
 function sendSnapshot({ snapshot }: ServerState, to: NodeId, out: Out): void {

@@ -12,6 +12,8 @@ const RULES = {
   mayPredateDisk: false,
   /** Nothing recorded past members, so a removed server could join again. */
   forgetsAdmissions: true,
+  /** A removed server did not catch up with a candidate, so it could miss that it was added again. */
+  missesReadmission: true,
   /** The checks could take a new disk for the previous one, after a server had crashed before it started. */
   countsOnlyStarts: true,
 } as const;

@@ -11,7 +11,7 @@
 import { sameBallot } from '../../paxos-family/ballot.ts';
 import type { NodeId } from '../../../protocol/protocol.ts';
 import { nextInteger } from '../../../protocol/random.ts';
-import { behind, tellChosen } from './catchup.ts';
+import { behind, compareLogs } from './catchup.ts';
 import { campaign, nextBallot, rearmElection, stepDown } from './election.ts';
 import { hasMember, isAcceptor, isPastMember, isQuorumOf, mayLead } from './members.ts';
 import type { Prevote, Prevoted } from './messages.ts';
@@ -77,7 +77,7 @@ function ask(state: ServerState, out: Out): void {
  */
 export function onPrevote(state: ServerState, from: NodeId, { ballot, from: first }: Prevote, out: Out): void {
   if (isPastMember(state, from, first) || !isAcceptor(state)) {
-    tellChosen(state, from, first, out);
+    compareLogs(state, from, first, out);
     return;
   }
   const { epoch, promised, applied: upTo } = state;

@@ -1,0 +1,20 @@
+synod: 1
+title: unaware-voter-raft
+about: >
+  The change that adds n1 again never reaches it. n2 needs its vote all the same.
+protocol: raft
+nodes: 2
+clients: 1
+seed: 1
+network: { latency: 100 ms }
+config: { load: { sessions: 0 } }
+commands:
+  - { at: 1 ms, type: request, node: n2, request: { type: campaign } }
+  - { at: 5000 ms, type: request, node: n2, request: { type: change-members, remove: [n1] } }
+  - { at: 10 s, type: cut, links: [{ from: n2, to: n1 }] }
+  - { at: 10000 ms, type: request, node: n2, request: { type: change-members, add: [n1] } }
+  - { at: 20 s, type: mend }
+  - { at: 21000 ms, type: request, node: c1, request: { type: operate, operation: put x = 1 } }
+until: 60 s
+expect:
+  - 1 answers to c1 done
