@@ -120,7 +120,8 @@ function* usurper(nemesis: Nemesis): Task {
   // From here on the leader learns of nothing, and only its lease protects its reads.
   const mendAll = nemesis.cut((_, to) => to === leader);
   for (const node of others.slice(rebels.length)) {
-    if (driver.chance(0.3)) driver.start(nemesis.bounce(node, 0));
+    const restarts = driver.chance(0.3);
+    if (restarts) driver.start(nemesis.bounce(node, 0));
     else if (driver.chance(0.3)) driver.ask(node, { type: 'campaign' });
   }
   // An entry reaches the followers between two heartbeats, and the rebels too.
