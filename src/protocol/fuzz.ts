@@ -41,6 +41,8 @@ export interface FuzzPlan<Config, Shape> {
   readonly features: readonly string[];
   /** How long a server waits before it suspects a failure, µs. The deep plan scales its times by it. */
   timeout(config: Config): number;
+  /** Without a leader: what must be decided for a proposal that has no rival, when nothing fails. @default its value */
+  outcome?(config: Config, value: string): string;
   /** How many messages the servers exchange for one decision when nothing fails, without heartbeats. */
   messagesPerDecision(servers: number): number;
   /** How long all that was asked for may take with a sound network, µs. */

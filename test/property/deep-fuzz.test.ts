@@ -41,6 +41,8 @@ describe.each(fuzzable)('%s', (protocol) => {
       const script = run.journal.filter(({ refused }) => !refused).map(({ at, command }) => ({ at, command }));
       const scripted = new InlineCluster({ ...run.header, script });
       scripted.runUntil(end.at);
+// The driver's last commands may come at the very end.
+      while (scripted.scheduler.journal.length < script.length) scripted.window(end.at + 1);
       expect([scripted.scheduler.log.seq, scripted.digest]).toEqual([end.seq, replayed.digest]);
     }
   });
@@ -82,6 +84,14 @@ describe('a fault that the cluster gets over is still a finding', () => {
       check: 'NoException',
       text: expect.stringMatching(/^n\d threw TypeError/),
     });
+  });
+
+  test('a two-phase commit that always aborts', () => {
+    const twophase = protocolNamed('twophase');
+    const step = (state, input) => (input.message?.type === 'yes' ? [] : twophase.step(state, input));
+    expect(firstViolation(steadyRunsOf('twophase'), { protocol: { ...twophase, step } })?.text).toContain(
+      'did not decide "commit v1"',
+    );
   });
 
   test('a decision that needs timeouts', () => {

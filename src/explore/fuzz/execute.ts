@@ -74,7 +74,8 @@ export function* executing(fuzzed: FuzzRun, options: InlineOptions = {}): Genera
     yield* execution.going(limit);
     if (execution.failed) return execution.stopped();
     if (limit >= liveness.quietAt && execution.owes(liveness) === null) return execution.judged(true);
-    if (execution.long) return execution.judged(null);
+    // A steered run has no slow queues to drain, so this many events are a livelock.
+    if (execution.long) return steering === undefined ? execution.judged(null) : execution.unfinished(liveness);
   }
   return execution.unfinished(liveness);
 }

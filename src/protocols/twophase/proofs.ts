@@ -21,6 +21,7 @@ export const twophaseProofs: Proofs = {
     },
     features: ['refuses'],
     timeout: ({ patience }: RulesConfig) => patience!,
+    outcome: ({ refuses }: RulesConfig, value: string) => `${refuses! > 1 ? 'abort' : 'commit'} ${value}`,
     messagesPerDecision: (servers: number) => 4 * (servers - 1),
     duration: () => [500_000, 12_000_000],
     suffices: (_: RulesConfig, nodes: readonly NodeId[], core: readonly NodeId[]) => core.length === nodes.length,

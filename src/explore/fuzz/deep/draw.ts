@@ -66,7 +66,9 @@ function drawHard(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: n
   const settings = nextItem<Settings>(random, ['default', 'features', 'any', 'any']);
   const cluster = drawCluster(random, plan, target, seed, settings);
   const timeout = plan.timeout(cluster.config);
-  const pace = { timeout, roundTrip: Math.ceil(timeout / nextItem(random, [4, 8, 12, 20])) };
+  // A lease that ends too soon does harm only if an election, a write and a read fit into what is left of it.
+  const trips = plan.timed?.(cluster.config) === true ? [8, 30, 50, 50] : [4, 8, 12, 20];
+  const pace = { timeout, roundTrip: Math.ceil(timeout / nextItem(random, trips)) };
   const loaded = withLoad(random, cluster, nextItem(random, [0, 0, 1]), Math.ceil(timeout / nextItem(random, [1, 3])));
   const header = { ...loaded, network: drawNetwork(random, pace, nextItem(random, [0, 0, 0, 0.05])) };
   const members = drawMembers(random, plan, header);

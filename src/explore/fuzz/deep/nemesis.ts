@@ -90,7 +90,7 @@ export class Nemesis {
   }
 
   /** Urges a server to campaign until anybody is elected. @returns whether somebody was */
-  *elect(candidate: NodeId): Task<boolean> {
+  *elect(candidate: NodeId, { mayHandOver = true } = {}): Task<boolean> {
     const { driver } = this;
     const { timeout, roundTrip } = driver.pace;
     const { protocol, roles } = driver.scheduler;
@@ -100,7 +100,7 @@ export class Nemesis {
       return true;
     }
     const handover = { type: 'transfer', to: candidate };
-    if (roles.leader !== null && driver.chance(0.5)) driver.ask(roles.leader, handover);
+    if (mayHandOver && roles.leader !== null && driver.chance(0.5)) driver.ask(roles.leader, handover);
     for (const end = driver.now + 2.5 * timeout; driver.now < end;) {
       driver.ask(candidate, { type: 'campaign' });
       if (yield* driver.until(() => driver.elected.length > 0, driver.pick([3, 8]) * roundTrip)) return true;

@@ -26,6 +26,7 @@ export function* playSchedules(nemesis: Nemesis, plan: AnyFuzzPlan): Task {
   const { driver } = nemesis;
   const { protocol, roles } = driver.scheduler;
   const chosen = shuffled(driver.random, schedules).slice(0, nextInteger(driver.random, 1, 4));
+  if (plan.timed?.(driver.scheduler.header.config) === true) chosen.push(leaseRace);
   for (;;) {
     if (!protocol.leaders || roles.leader === null) yield* nemesis.elect(nemesis.anyServer);
     yield* driver.sleep(driver.pick([0.1, 1, 2]) * driver.pace.roundTrip);
@@ -132,6 +133,22 @@ function* usurper(nemesis: Nemesis): Task {
   }
   if (yield* nemesis.elect(rebels[0]!)) yield* nemesis.probe(nemesis.leader, leader);
   mendAll();
+  mend();
+}
+
+/** A leader that has renewed its lease a few times is cut off, and the others try to beat the end of the lease. */
+function* leaseRace(nemesis: Nemesis): Task {
+  const { driver } = nemesis;
+  const { roundTrip, timeout } = driver.pace;
+  yield* driver.sleep(nextInteger(driver.random, roundTrip, 2 * timeout));
+  const { leader } = nemesis;
+  if (driver.chance(0.5)) nemesis.write(leader);
+  yield* driver.sleep(2 * roundTrip);
+  const mend = nemesis.cut((from, to) => from === leader || to === leader);
+  const others = driver.scheduler.servers.filter((node) => node !== leader);
+  if (driver.chance(0.3)) for (const node of others) driver.start(nemesis.bounce(node, 0));
+  if (yield* nemesis.elect(split(nemesis, leader).rival, { mayHandOver: false }))
+    yield* nemesis.probe(nemesis.leader, leader);
   mend();
 }
 

@@ -53,15 +53,18 @@ function* proposeInTurn(driver: Driver, plan: AnyFuzzPlan): Task {
   let messages = 0;
   for (let slot = 1; slot <= slots; slot++) {
     const node = driver.pick(protocol.proposers(config, servers));
-    driver.attempt({ type: 'propose', node, slot, value: `v${slot}` });
+    const value = `v${slot}`;
+    driver.attempt({ type: 'propose', node, slot, value });
+    const wanted = plan.outcome?.(config, value) ?? value;
     const isAnswered = yield* driver.until(() => {
       messages += messagesSent(driver);
-      return driver.news.some((event) => event.type === 'reply' && event.node === node);
+      driver.cluster.show(new Set([node]));
+      return driver.cluster.views.get(node)!.slots.some((one) => one.slot === slot && one.chosen?.value === wanted);
     }, limit);
     if (!isAnswered)
       driver.fail(
         RESPONSE_TIME,
-        `${nameOf(node)} has no rival, but did not decide ${protocol.slotName} ${slot} within ${seconds(limit)}`,
+        `${nameOf(node)} did not decide "${wanted}" within ${seconds(limit)}, although nothing failed`,
       );
   }
   checkCost(driver, plan, messages, slots);
