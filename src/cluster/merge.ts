@@ -99,7 +99,7 @@ function mergeStep(cluster: Cluster, cursor: Cursor): void {
       } else if (input.type === 'request') log.request(at, node, input.request, input.client, input.body);
       else {
         log.start(at, node, state.incarnation, state.disk);
-        state.disk = 'kept';
+        state.isDiskReported = true;
       }
       break;
     }

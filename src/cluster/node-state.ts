@@ -39,8 +39,9 @@ export interface NodeState {
   present: boolean;
   up: boolean;
   incarnation: number;
-  /** What has happened to its disk that no `start` event has reported yet. */
   disk: DiskAtStart;
+  /** A `start` event has said what `disk` is. */
+  isDiskReported: boolean;
   /** When its host goes on without another input, µs. */
   nextDue: number;
   /** Nothing happens at it before this, µs: it is frozen, or waits for its disk. */
@@ -76,6 +77,7 @@ export function createNodeState(node: NodeId): NodeState {
     up: false,
     incarnation: 0,
     disk: 'new',
+    isDiskReported: false,
     nextDue: Infinity,
     blockedUntil: 0,
     busy: false,

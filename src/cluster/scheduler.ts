@@ -330,8 +330,9 @@ export class Scheduler implements Cluster {
     this.router.up(state.node, this.now);
     state.incarnation++;
     // If it crashed before it could start, the next start must still report what its disk has lost.
-    const isUnreported = state.disk === 'erased' || (state.disk !== 'new' && disk === 'kept');
-    if (!isUnreported || this.header.engine < ENGINE_LOG_RULES) state.disk = disk;
+    const wasWorse = state.disk === 'erased' || (state.disk !== 'new' && disk === 'kept');
+    if (state.isDiskReported || !wasWorse || this.header.engine < ENGINE_LOG_RULES) state.disk = disk;
+    state.isDiskReported = false;
     if (state.faults.size > 0) setConditions(state, state.conditions, 0);
     const setup = nodeSetup(this.header, this.config, state.node, state.incarnation, this.servers);
     this.operations.push({ type: 'spawn', disk, setup });
