@@ -5,15 +5,15 @@ import { fuzzJob } from '../../src/explore/fuzz/fuzz-job.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish, replayTo } from '../../src/host/replay.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { mutants, protocolNamed } from '../../src/protocols/kits.ts';
 import { fuzzable } from '../../src/protocols/proofs.ts';
-import { breadth } from '../support/breadth.ts';
+import { breadth, sample } from '../support/breadth.ts';
 import { done } from '../support/jobs.ts';
 import { plantedBugs } from '../support/planted-bugs.ts';
 import { outcome, played, runOf } from '../support/scenarios.ts';
 
-function* runsOf(protocol: string, count: number) {
-  for (let seed = 1; seed <= count; seed++) yield drawFuzzRun({ protocol, mutant: null, plan: 'deep' }, seed);
+function* runsOf(protocol: string, count: number, mutant = null) {
+  for (let seed = 1; seed <= count; seed++) yield drawFuzzRun({ protocol, mutant, plan: 'deep' }, seed);
 }
 
 const steadyRunsOf = (protocol: string) => [...runsOf(protocol, 1000)].filter(({ until }) => until === Infinity);
@@ -41,11 +41,20 @@ describe.each(fuzzable)('%s', (protocol) => {
       const script = run.journal.filter(({ refused }) => !refused).map(({ at, command }) => ({ at, command }));
       const scripted = new InlineCluster({ ...run.header, script });
       scripted.runUntil(end.at);
-// The driver's last commands may come at the very end.
+      // The driver's last commands may come at the very end.
       while (scripted.scheduler.journal.length < script.length) scripted.window(end.at + 1);
       expect([scripted.scheduler.log.seq, scripted.digest]).toEqual([end.seq, replayed.digest]);
     }
   });
+});
+
+test.each(
+  sample(
+    mutants.filter(({ control }) => control),
+    0,
+  ),
+)('the harmless $protocol $name is not flagged', ({ protocol, name }) => {
+  expect(firstViolation(runsOf(protocol, 50, name))).toBeNull();
 });
 
 test.each(Object.entries(plantedBugs))('it finds that %s', (_, protocol) => {

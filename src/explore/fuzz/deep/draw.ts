@@ -6,7 +6,7 @@ import { directionsWhere } from '../../../network/topology.ts';
 import type { AnyFuzzPlan } from '../../../protocol/fuzz.ts';
 import { NODES_MAX } from '../../../protocol/protocol.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../../protocol/random.ts';
-import { protocolNamed } from '../../../protocols/kits.ts';
+import { mutantNamed, protocolNamed } from '../../../protocols/kits.ts';
 import { drawLoad } from '../../../service/draw.ts';
 import { drawBasicRun } from '../basic.ts';
 import { isLog } from '../draw-log.ts';
@@ -34,8 +34,14 @@ type Settings = 'default' | 'features' | 'any';
 export function drawDeepRun(plan: AnyFuzzPlan, target: FuzzTarget, seed: number): FuzzRun {
   const random = createRandom(seed, SEED_DEEP);
   const style = nextFloat(random);
-  const draw = style < BASIC_SHARE ? drawBlind : style < BASIC_SHARE + STEADY_SHARE ? drawSteady : drawHard;
+  const isSteady = style < BASIC_SHARE + STEADY_SHARE && !isHarmless(target);
+  const draw = style < BASIC_SHARE ? drawBlind : isSteady ? drawSteady : drawHard;
   return { ...draw(random, plan, target, seed), strict: true };
+}
+
+/** A harmless variant may be slower than its protocol, or have quorums that allow no further server. */
+function isHarmless({ protocol, mutant }: FuzzTarget): boolean {
+  return mutant !== null && mutantNamed(protocol, mutant).control === true;
 }
 
 function drawBlind(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: number): FuzzRun {
@@ -76,7 +82,11 @@ function drawHard(random: Random, plan: AnyFuzzPlan, target: FuzzTarget, seed: n
   const { fault } = kindsOf(plan, header, members);
   // Drawn quorum sizes may be unsafe for one server more, which is then rightly kept out.
   const grows =
-    members === 'changing' && settings !== 'any' && header.nodes.length < NODES_MAX && nextFloat(random) < 0.5;
+    members === 'changing' &&
+    settings !== 'any' &&
+    !isHarmless(target) &&
+    header.nodes.length < NODES_MAX &&
+    nextFloat(random) < 0.5;
   const script: TimedCommand[] = [
     ...drawSlowLinks(random, header, pace),
     ...drawCommands(random, header, { fault: fault! }, nextItem(random, [0, 0, 2]), drawTimes(random, until)),
