@@ -205,7 +205,10 @@ export const useComparison = defineStore('comparison', () => {
 
   /** Opens the run of a cluster by itself; the comparison waits. */
   async function openAlone(cluster: number): Promise<void> {
-    if (await run.enter('Open alone', bridge.request('compare:alone', { cluster }))) stepBehind();
+    const before = run.session?.run;
+    const isOpen = await run.enter('Open alone', bridge.request('compare:alone', { cluster }));
+    // The run can get the window before the answer comes, and the person may have returned since.
+    if (isOpen && (before === undefined || run.session?.run === before)) stepBehind();
   }
 
   function stepBehind(): void {
