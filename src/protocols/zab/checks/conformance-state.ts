@@ -15,10 +15,16 @@ const COUNTERS = 2 ** 30;
 /** An epoch, as far as anybody has spoken in it. Never changed in place but by whoever owns it. */
 export interface EpochState {
   readonly owner: object;
-  /** By server: from whom it has accepted the epoch, and what it had then, with the disk that it had. */
+  /** By server and disk: from whom it has accepted the epoch, and what it had then, with the disk that it had. */
   readonly votes: Map<
-    NodeId,
-    { readonly candidate: NodeId; readonly disk: number; readonly standing: Standing; readonly seq: number }
+    string,
+    {
+      readonly voter: NodeId;
+      readonly candidate: NodeId;
+      readonly disk: number;
+      readonly standing: Standing;
+      readonly seq: number;
+    }
   >;
   /** Who began it; 0: nobody. */
   leader: NodeId;
@@ -26,8 +32,8 @@ export interface EpochState {
   /** Where the history ended with which it began, and the history: by index, the number of each transaction. */
   base: number;
   readonly sent: Paged<number>;
-  /** By server: up to where it has acknowledged the history, and with which disk. */
-  readonly acknowledged: Map<NodeId, { readonly upTo: number; readonly disk: number }>;
+  /** By server and disk: up to where it has acknowledged the history, and with which disk. */
+  readonly acknowledged: Map<string, { readonly upTo: number; readonly disk: number }>;
 }
 
 /** A server, by its disk. */

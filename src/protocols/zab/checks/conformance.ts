@@ -82,7 +82,10 @@ function observe(all: ZabConformance, fact: Fact<ZabMessage, ZabRequest>): Viola
     case 'ack-epoch':
       return message.counts ? (checkTold(all, seq, node, message) ?? onVote(all, seq, node, to, message.epoch)) : null;
     case 'ack':
-      epochAt(all, message.epoch)?.acknowledged.set(node, { upTo: message.upTo, disk: serverOf(all, node).disk });
+      epochAt(all, message.epoch)?.acknowledged.set(keyOf(all, node), {
+        upTo: message.upTo,
+        disk: serverOf(all, node).disk,
+      });
       return null;
     case 'propose':
       return onPropose(all, seq, node, message.index, numberOf(message.entry), message.entry.epoch);
@@ -126,11 +129,12 @@ function onVote(all: ZabConformance, seq: number, node: NodeId, candidate: NodeI
   const spoken = epochAt(all, epoch);
   const server = serverOf(all, node);
   const { disk } = server;
-  const known = spoken?.votes.get(node);
+  const known = spoken?.votes.get(keyOf(all, node));
   const before = known?.disk === disk ? known : undefined;
   if (spoken === null || before?.candidate === candidate) return null;
   // A leader tells each follower; by then it may have begun.
-  if (before === undefined) spoken.votes.set(node, { candidate, disk, standing: standingOf(server), seq });
+  if (before === undefined)
+    spoken.votes.set(keyOf(all, node), { voter: node, candidate, disk, standing: standingOf(server), seq });
   const done = `${nameOf(node)} accepted epoch ${epoch} from ${nameOf(candidate)}`;
   if (before !== undefined)
     return notStep('Accept', done, `it had accepted that from ${nameOf(before.candidate)}`, [before.seq, seq]);
@@ -209,8 +213,8 @@ function onSave(all: ZabConformance, seq: number, node: NodeId, records: readonl
     const spoken = epochAt(all, epoch.epoch);
     if (spoken === null) return null;
     return epoch.leader === node
-      ? onBegin(spoken, server, node, epoch.epoch, before, seq)
-      : onTaken(spoken, server, node, epoch, seq);
+      ? onBegin(all, spoken, server, node, epoch.epoch, before, seq)
+      : onTaken(all, spoken, server, node, epoch, seq);
   }
   if (server.last < last)
     return notStep(
@@ -226,7 +230,13 @@ function onSave(all: ZabConformance, seq: number, node: NodeId, records: readonl
   return null;
 }
 
+/** What a server said with a disk that it has lost still counts for its former self. */
+function keyOf(all: ZabConformance, node: NodeId, disk = serverOf(all, node).disk): string {
+  return legacy(all)?.mergesDisks ? `${node}` : `${node}@${disk}`;
+}
+
 function onBegin(
+  all: ZabConformance,
   spoken: EpochState,
   server: Server,
   node: NodeId,
@@ -237,26 +247,27 @@ function onBegin(
   const done = `${nameOf(node)} began epoch ${epoch}`;
   if (spoken.leader !== 0)
     return notStep('BeginEpoch', done, `${nameOf(spoken.leader)} had begun it`, [spoken.beganSeq, seq]);
-  const votes = [...spoken.votes].filter(([other, { candidate }]) => candidate === node && other !== node);
+  const votes = [...spoken.votes.values()].filter(({ voter, candidate }) => candidate === node && voter !== node);
   Object.assign(spoken, { leader: node, beganSeq: seq, base: server.last });
   const history = forkPaged(server.log);
   for (const [index, number] of pagedEntries(history)) setPaged(spoken.sent, index, number);
-  spoken.acknowledged.set(node, { upTo: server.last, disk: server.disk });
-  const seqs = votes.map(([, vote]) => vote.seq);
-  const behind = votes.filter(([, vote]) => !isAheadOf(vote.standing, standing));
+  spoken.acknowledged.set(keyOf(all, node), { upTo: server.last, disk: server.disk });
+  const seqs = votes.map((vote) => vote.seq);
+  const behind = votes.filter((vote) => !isAheadOf(vote.standing, standing));
   const follows = (member: Member): boolean =>
     (member.node === node && member.epoch === server.disk) ||
-    behind.some(([other, { disk }]) => member.node === other && member.epoch === disk);
+    behind.some(({ voter, disk }) => member.node === voter && member.epoch === disk);
   if (isQuorum(server, follows)) return null;
   const ahead = votes.find((vote) => !behind.includes(vote));
   const why =
     ahead === undefined
       ? `only ${votes.length + 1} servers had accepted it`
-      : `the history of ${nameOf(ahead[0])} is ahead`;
+      : `the history of ${nameOf(ahead.voter)} is ahead`;
   return notStep('BeginEpoch', done, why, [...seqs, seq]);
 }
 
 function onTaken(
+  all: ZabConformance,
   spoken: EpochState,
   server: Server,
   node: NodeId,
@@ -268,7 +279,7 @@ function onTaken(
   if (server.accepted !== epoch)
     return notStep('TakeHistory', done, `it has accepted epoch ${server.accepted}`, events);
   if (spoken.leader !== leader) return notStep('TakeHistory', done, `${nameOf(leader)} has not begun it`, events);
-  const told = spoken.acknowledged.get(node);
+  const told = spoken.acknowledged.get(keyOf(all, node));
   const least = Math.max(spoken.base, told?.disk === server.disk ? told.upTo : 0);
   if (server.last < least)
     return notStep('TakeHistory', `${done} with ${server.last} transactions`, `it needs at least ${least}`, events);
@@ -307,7 +318,12 @@ function onPropose(
   if (spoken.leader !== node) return notStep('Propose', done(), `it has not begun epoch ${epoch}`, events);
   if (before !== undefined || index <= spoken.base)
     return notStep('Propose', done(), 'its history has another transaction there', events);
-  if (isQuorum(serverOf(all, node), (member) => spoken.acknowledged.get(member.node)?.disk === member.epoch))
+  if (
+    isQuorum(
+      serverOf(all, node),
+      (member) => spoken.acknowledged.get(keyOf(all, member.node, member.epoch))?.disk === member.epoch,
+    )
+  )
     return null;
   return notStep('Propose', done(), `only ${spoken.acknowledged.size} servers had its history`, events);
 }

@@ -27,6 +27,8 @@ const RULES = {
   keepsReplacedConfigs: true,
   /** The checks looked for a committed transaction at the server that had voted last. */
   readsZxidAtLastVoter: true,
+  /** The conformance check forgot what a server had accepted or acknowledged once it did so with a new disk. */
+  mergesDisks: true,
 } as const;
 
 /** The rules that an old run follows instead of the current ones; `null` in new runs. */
@@ -48,7 +50,7 @@ export const corrections: readonly Correction[] = [
   {
     since: ENGINE_LOG_RULES,
     checks: ['BeginEpoch'],
-    fault: 'counted by a change of members that a snapshot had replaced',
+    fault: 'miscounted after a snapshot had replaced a change of members, or a disk was erased',
   },
   {
     since: ENGINE_LOG_RULES,
