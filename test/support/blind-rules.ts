@@ -29,7 +29,8 @@ const FILLERS = new Set('a an and are as at be by for has in is it its of on tha
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\d]+(?:\.\d+)?/gu) ?? [];
 const keywordsOf = (text: string): Set<string> => new Set(wordsOf(text).filter((word) => !FILLERS.has(word)));
-const overlap = (text: string, other = ''): number => keywordsOf(text).intersection(keywordsOf(other)).size;
+const overlap = (text: string, other = ''): number =>
+  [...keywordsOf(text)].filter((word) => keywordsOf(other).has(word)).length;
 const othersOf = ({ options }: Question, index: number): string[] => options.filter((_, i) => i !== index);
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
