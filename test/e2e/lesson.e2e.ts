@@ -40,12 +40,12 @@ test('lesson 1 is offered at the start, and can be played to its end', async ({ 
 
   await person.crash(5);
   await expect(card).toContainText('no longer where this step expects it');
-  await predict('n4 and n5 choose blue');
+  await predict('Blue is chosen, since everybody on its island agrees');
   await expect(card).toContainText('The run went another way');
   await person.expectUp(5, true);
   await expect(person.island(4, 5)).toContainText('Cannot choose');
   await press('Next');
-  await predict('Green is chosen');
+  await predict('Green is chosen, and the small island hears nothing');
   await expect(card).toContainText('You predicted it');
   await next(6);
 
@@ -53,7 +53,7 @@ test('lesson 1 is offered at the start, and can be played to its end', async ({ 
   await person.crash(1);
   await page.getByRole('button', { name: 'Return to lesson' }).click();
   await person.expectUp(1, true);
-  await predict('Green');
+  await predict('Green, which any server over there can tell it');
   await next(7);
   await person.crash(5);
   await person.crash(4);
@@ -68,9 +68,9 @@ test('lesson 1 is offered at the start, and can be played to its end', async ({ 
   await person.restart(3);
   await press('Run it');
   await next(10);
-  await predict('Nothing');
+  await predict('Nothing, because three servers are too few to decide');
   await next(11);
-  await predict('Both red and blue');
+  await predict('Red and blue, since each island decides for itself');
   await press('Next lesson');
   await expect(card).toContainText('2. Prepare, promise');
   await page.getByRole('button', { name: 'Learn…' }).click();

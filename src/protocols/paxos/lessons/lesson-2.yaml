@@ -22,10 +22,17 @@ steps:
 
   - say: The servers that vote are called acceptors, and here all five are. What do they do when the prepare arrives?
     point: [n2, n3, n4, n5]
-    hint: Click a P to read it. Is red in there?
+    hint: Click a P to read what it asks for.
     answers:
-      - { text: 'They reply, but do not vote yet', right: true, expect: [4 promises sent, never 1 accepted sent] }
-      - { text: They vote for red, expect: 1 accepted sent, why: A prepare does not even mention red. }
+      - text: They vote for red and tell n1 that they did
+        expect: 1 accepted sent
+        why: A prepare does not even mention red. It names only the ballot.
+      - text: They hold their answer in case a rival turns up
+        expect: never 1 promise sent
+        why: No wait is long enough to rule out a rival. An acceptor answers at once, and ballots sort out rivals.
+      - text: They answer n1 and leave the voting for later
+        right: true
+        expect: [4 promises sent, never 1 accepted sent]
     for: 500 ms
     explain: >
       Each acceptor promises to refuse all lower ballots from now on. Its promise also reports the last vote that it
@@ -40,11 +47,17 @@ steps:
 
   - say: What does n1 do when those two arrive?
     point: n1
-    hint: Its own promise counts.
+    hint: Count the promises that n1 will hold. What has each of those servers agreed to?
     answers:
-      - { text: It declares red chosen, expect: n1 learns red, why: A promise is not a vote. }
-      - { text: It asks for votes for red, right: true, expect: [1 accept from n1 sent, n1 learns nothing] }
-      - { text: It waits for a third, expect: never 1 accept sent, why: Its own promise is the third. }
+      - text: It announces that a majority has chosen red
+        expect: n1 learns red
+        why: A promise is not a vote. The other acceptors have not even heard of red.
+      - text: It asks all five acceptors to cast a vote for red
+        right: true
+        expect: [5 accepts from n1 sent, n1 learns nothing]
+      - text: It waits for a promise from n4 or from n5
+        expect: never 1 accept sent
+        why: n1 is an acceptor too, and its own promise is the third.
     for: 500 ms
     explain: >
       Promises from a majority end phase 1. None of them reported a vote, so n1 is free to use its own value. Phase 2
@@ -59,16 +72,19 @@ steps:
 
   - say: The accepts are about to reach n2 and n3. Where do things stand just after that?
     point: [n2, n3]
-    hint: Count the votes on all disks. Then count how many of them any one server has heard about.
+    hint: Look at the disks first, and then at the messages that have arrived.
     answers:
-      - { text: 'Red is chosen, but nobody knows', right: true, expect: [red chosen, never a node learns] }
-      - text: Nothing is chosen without the proposer
+      - text: Red is chosen, although no server has found out
+        right: true
+        expect: [red chosen, never a node learns]
+      - text: Nothing is chosen until a proposer counts the votes
         expect: nothing chosen
-        why: The votes decide, and the proposer only asks for them.
-      - text: Red is chosen, and both know it
+        why: The votes on the disks decide, whether or not anybody counts them.
+      - text: Red is chosen, and n2 and n3 know it as they vote
         expect: n2 and n3 learn red
-        why: Neither has heard of the other’s vote yet.
+        why: Each knows of two votes, its own and that of n1. Neither has heard of the other’s yet.
     for: 500 ms
+    expect: [n2 accepts red in ballot 1.1, n3 accepts red in ballot 1.1]
     explain: >
       A value is chosen the moment a majority has accepted it in the same ballot. You can see that from above, but no
       server can.
@@ -96,17 +112,22 @@ steps:
     for: 800 ms
     expect: [1 accept from n1 sent, 3 promises to n5 sent]
     explain: >
-      Ballots compare by round, then by server, so 1.5 beats 1.1. n2, n3 and n4 promised 1.1 first and 1.5 afterwards.
-      That is allowed: a promise only rules out lower ballots.
+      Ballots compare by round, then by server, so 1.5 is higher than 1.1. n2, n3 and n4 have answered both prepares:
+      first that of n1, then that of n5.
 
   - say: n1 got its majority of promises and has sent “accept red in ballot 1.1”. What do the acceptors answer?
     point: [n2, n3, n4]
-    hint: Look at the ballot that each one has promised now.
+    hint: What exactly does an acceptor promise?
     answers:
-      - { text: They refuse, right: true, expect: [3 nacks to n1 sent, never 1 accepted from n3 sent] }
-      - text: They vote, because they promised n1 first
+      - text: They refuse 1.1, as they have since promised more
+        right: true
+        expect: [3 nacks to n1 sent, never 1 accepted from n3 sent, never 1 nack to n5 sent]
+      - text: They vote for red, as they gave n1 their promise first
         expect: 1 accepted from n3 sent
-        why: They never promised to vote for n1, only to refuse anything lower.
+        why: They never promised to vote for n1, only to refuse anything lower than 1.1.
+      - text: They refuse both ballots, as their promises conflict
+        expect: [3 nacks to n1 sent, 1 nack to n5 sent]
+        why: The promises do not conflict. Refusing everything below 1.5 also keeps the promise to n1.
     for: 500 ms
     explain: >
       The crosses are refusals, called nacks. The acceptors told n5 that they had not voted, and their promise keeps an
@@ -114,12 +135,22 @@ steps:
 
   - say: Now the accepts of n5 are in flight. Which value does n1, which asked first, end up with?
     point: n1
-    hint: Has anybody promised a ballot higher than 1.5?
+    hint: Which link is cut, and what has n3 promised?
     answers:
-      - { text: Blue, right: true, expect: everyone learns blue }
-      - { text: Red, expect: n1 learns red, why: Asking first gives a proposer no rights. }
+      - text: Blue, which it hears about from the acceptors
+        right: true
+        expect: everyone learns blue
+      - text: Red, which it pushes through in a higher ballot
+        expect: n1 learns red
+        why: n1 does start ballot 2.1, but by then blue is chosen.
+      - text: Neither, although the others all learn blue
+        expect: n1 learns nothing
+        why: Acceptors announce their votes to everybody, so n1 can count them without n5.
     for: 1 s
-    explain: Paxos guarantees that everybody learns the same value. It does not guarantee whose value that is.
+    expect: [n1 promises ballot 2.1 after blue chosen, never 1 accepted from n5 to n1]
+    explain: >
+      n1 counted the votes of n2, n3 and n4 for blue. Paxos guarantees that everybody learns the same value, not whose
+      value that is.
 
   - say: 'Your turn: n1 is again preparing a ballot for red. Get green chosen instead, any way you like.'
     start: {}

@@ -34,11 +34,20 @@ steps:
     point: n3
     commands:
       - { type: propose, node: n5, value: blue, slot: 1 }
-    hint: What did n3 still show while it was down?
+    hint: What will the promise of n3 say?
     answers:
-      - { text: Red, right: true, expect: n5 learns red }
-      - { text: 'Blue, since every voter crashed', expect: n5 learns blue, why: Their votes outlived the crash. }
+      - text: Red, as n3 still reports the vote that it once cast
+        right: true
+        expect: n5 learns red
+      - text: Blue, as the votes were lost when both voters crashed
+        expect: n5 learns blue
+        why: A crash wipes the memory, but the votes were on disk.
+      - text: None, as red cannot be confirmed while n2 is down
+        expect: n5 learns nothing
+        why: >
+          n5 need not confirm the old majority. One reported vote makes it ask for red, and n3 and n4 choose that again.
     for: 2.2 s
+    expect: red chosen in ballot 1.5
     explain: An acceptor saves its vote before it tells anybody. To the others, a restarted server is just a slow one.
 
   - say: >
@@ -62,11 +71,19 @@ steps:
     point: n3
     commands:
       - { type: propose, node: n5, value: blue, slot: 1 }
-    hint: Who is left to tell n5 about red?
+    hint: Go through phase 1 from the point of view of n5.
     answers:
-      - { text: Blue is chosen as well, right: true, expect: two values }
-      - { text: 'Red stays, as one failure is tolerated', expect: never blue chosen, why: Paxos tolerates silence but not amnesia. }
+      - text: Blue is accepted twice, which makes a second decision
+        right: true
+        expect: two values
+      - text: n5 ends up with red, because one failure is tolerated
+        expect: [n5 learns red, never blue chosen]
+        why: Paxos tolerates an acceptor that is silent, not one that gives a false report.
+      - text: n3 is up, but stays out of a decision that it has missed
+        expect: never 1 promise from n3 sent
+        why: With an empty disk, n3 cannot know that it has missed anything. It answers like a new server.
     until: two values chosen
+    expect: [1 promise from n3 to n5, PromiseTruthful violated]
     explain: >
       The two majorities overlap in n3, which reported that it never voted. A server that has lost its disk must not
       return as if nothing had happened.
@@ -93,11 +110,19 @@ steps:
 
   - say: The old accept for red reaches n3 first. What does n3 do?
     point: n3
-    hint: n5 relies on something that n3 said before the crash.
+    hint: What does n3 know after its restart, and who depends on it?
     answers:
-      - { text: It votes for red, expect: n3 accepts red, why: Then both red and blue would be chosen. }
-      - { text: It refuses, right: true, expect: [1 nack from n3 to n1 sent, blue chosen, never red chosen] }
+      - text: It votes for red, since only votes are kept on disk
+        expect: n3 accepts red
+        why: Promises are saved too. Otherwise n2 and n3 would choose red, and then n3 and n4 blue.
+      - text: It refuses, and will vote in ballot 1.5 when n5 asks
+        right: true
+        expect: [1 nack from n3 to n1 sent, n3 accepts blue]
+      - text: It refuses, and will refuse ballot 1.5 of n5 as well
+        expect: [1 nack from n3 to n1 sent, never n3 accepts blue]
+        why: A restart does not cancel ballots. n3 has promised 1.5, so it may vote in it.
     for: 900 ms
+    expect: [blue chosen, never red chosen]
     explain: The promise was on disk too. Whatever others may rely on is saved before the message leaves.
 
   - say: >
@@ -114,22 +139,30 @@ steps:
     hint: Right-click n1 and choose “Restart”, or press 1 and then R.
     do:
       - { type: restart, node: n1 }
-    explain: n1 no longer knows which value it asked for.
+    explain: n1 is back, with whatever it had saved. The vote for red is still on the disk of n2.
 
   - say: Now n1 proposes blue, in ballot 2.1. n2 still holds red, from the same proposer. What is chosen?
     point: [n1, n2]
     commands:
       - { type: propose, node: n1, value: blue }
-    hint: Will any promise report a vote?
+    hint: What decides which value a proposer asks for?
     answers:
-      - { text: 'Red, which n1 asked for first', expect: red chosen, why: A proposer need not remember its value. }
-      - { text: Blue, right: true, expect: blue chosen in ballot 2.1 }
+      - text: Nothing, because ballot 1.1 has to finish first
+        expect: nothing chosen
+        why: A ballot can be abandoned at any point. The promises for 2.1 ensure that 1.1 gets no second vote.
+      - text: Blue, because both promises come without a vote
+        right: true
+        expect: blue chosen in ballot 2.1
+      - text: Red, because a proposer sticks to its value
+        expect: red chosen
+        why: That holds within one ballot. In a new ballot only the promises count, so n1 need not even remember red.
     for: 2.2 s
+    expect: exactly 2 promises to n1
     explain: n1 had saved just one number, its last round, so it could take a new ballot. Anybody can tell that blue is the later vote.
 
   - say: >
       Is that number really needed? This broken n1 forgot it, reused ballot 1.1, and got blue chosen with late promises
-      from before its crash. What happens when n5 asks n2 and n3?
+      from before its crash. What happens when n5, which wants green, asks n2 and n3?
     start:
       mutant: ballot-reused-after-restart
       commands:
@@ -149,11 +182,19 @@ steps:
         - { at: 4.5 s, type: propose, node: n5, value: green, slot: 1 }
     skip: 4.7 s
     point: [n2, n3]
-    hint: n5 must take the value of the highest ballot reported. Which one is that?
+    hint: Which rule does n5 apply to the two reports?
     answers:
-      - { text: Red can be chosen as well, right: true, expect: [red chosen, two values] }
-      - { text: Blue is safe all the same, expect: never two values, why: Nothing tells n5 that blue is the later vote. }
+      - text: n5 has to take blue, the later of the two votes
+        expect: [n2 accepts blue, never two values]
+        why: Both votes carry ballot 1.1, so nothing tells n5 that blue is the later one.
+      - text: n5 can keep green, as the two reports cancel out
+        expect: green chosen
+        why: Any reported vote rules out the proposer’s own value. n5 must take one of the two.
+      - text: n5 can take red, and so overturn the decision
+        right: true
+        expect: [red chosen, two values]
     until: two values chosen
+    expect: red chosen in ballot 1.5
     explain: >
       One ballot carried two values, and n5 picked the wrong one. So three things belong on disk: an acceptor’s vote, its
       promise, and a proposer’s last round.

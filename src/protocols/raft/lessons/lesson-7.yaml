@@ -21,13 +21,21 @@ steps:
       n1 began term 1, voted for itself, and won the votes of a majority. Terms number the elections, much as ballots do
       in Paxos.
 
-  - say: A follower’s timer lasts 4 to 8 seconds. Will there be another election within 10 seconds?
+  - say: A follower’s timer lasts 4 to 8 seconds, and no client is writing. Will term 1 last another 10 seconds?
     point: [n2, n3]
-    hint: How could a leader show that it is alive?
+    hint: What is the timer meant to detect?
     answers:
-      - { text: 'No, n1 stays leader', right: true, expect: never 1 request-vote sent }
-      - { text: 'Yes, the term runs out', expect: 1 request-vote sent, why: A term has no fixed length. }
+      - text: Yes, the timers are restarted before they can run out
+        right: true
+        expect: never 1 request-vote sent
+      - text: No, it expires, and n1 has to win the next one too
+        expect: n1 leads in term 2
+        why: A term has no fixed length. It lasts until somebody starts another.
+      - text: No, a follower stands, as n1 has no entries to send
+        expect: [1 request-vote sent, never n1 leads]
+        why: A leader with nothing to write still sends heartbeats.
     for: 10 s
+    expect: [10 heartbeats from n1 to n2, 10 heartbeats from n1 to n3]
     explain: The leader sends a heartbeat every second, and each one restarts the follower’s timer.
 
   - say: Stop the heartbeats by dragging n1 away.
@@ -37,17 +45,26 @@ steps:
       - { type: partition, groups: [[n1], [n2, n3]] }
     until: leader changes
     for: 1.7 s
+    expect: [n3 leads in term 2, never n1 enters term 2]
     explain: A timer ran out, and the other two elected a leader in a later term. n1 still believes that it leads term 1.
 
   - say: The network heals, and two leaders meet. What happens?
     point: n1
     commands:
       - { type: partition, groups: [[n1, n2, n3]] }
-    hint: Every message carries its sender’s term.
+    hint: What does each leader learn from the other’s messages?
     answers:
-      - { text: n1 becomes a follower, right: true, expect: [1 alive from n1 sent, never 1 request-vote sent] }
-      - { text: A new election settles it, expect: 1 request-vote sent, why: Comparing their terms is enough. }
+      - text: n1 gives way, because its term is the older one
+        right: true
+        expect: [1 alive from n1 to n3 sent, never 1 request-vote sent]
+      - text: n3 gives way, because n1 never stopped leading
+        expect: 1 alive from n3 to n1 sent
+        why: Seniority counts for nothing. n2 and n3 are in term 2, and refuse messages of term 1.
+      - text: Both give way, and a new election settles it
+        expect: 1 request-vote sent
+        why: Comparing the terms settles it. n3 has no reason to step down.
     for: 3.5 s
+    expect: [n1 enters term 2, 2 refuses to n1]
     explain: A server that sees a higher term adopts it and steps down. Messages from a lower term are refused.
 
   - say: In this fresh cluster, all three timers have run out at the same moment. Who wins term 1?
@@ -57,17 +74,30 @@ steps:
       - { type: fire, node: n1, timer: election }
       - { type: fire, node: n2, timer: election }
       - { type: fire, node: n3, timer: election }
-    hint: A server has one vote in each term.
+    hint: Whose votes can each candidate still get?
     answers:
-      - { text: Nobody, right: true, expect: never a node leads }
-      - { text: 'n3, the highest number', expect: n3 leads, why: Server numbers break no ties in Raft. }
+      - text: Nobody, because every request gets turned down
+        right: true
+        expect: [never a node leads, 6 refuses sent]
+      - text: n3, because the highest number breaks the tie
+        expect: n3 leads
+        why: Server numbers break no ties in Raft.
+      - text: n1, because its requests are the first to arrive
+        expect: n1 leads
+        why: They do arrive first, but n2 and n3 have already voted for themselves.
+      - text: All three, because equal logs earn every vote
+        expect: ElectionSafety violated
+        why: A log that is up to date is not enough. A server has only one vote in each term.
     for: 1.5 s
-    explain: Each has spent its vote on itself. After such a split vote, the term has no leader.
+    explain: >
+      A server has one vote in each term, and each has spent it on itself. After such a split vote, the term has no
+      leader.
 
   - say: Each candidate has drawn a new timeout at random. Watch the rings run down.
     point: [n1, n2, n3]
     until: a node leads in term 2
     for: 700 ms
+    expect: [n3 leads in term 2, never 1 request-vote from n1 sent, never 1 request-vote from n2 sent]
     explain: One was ahead of the others and won term 2. Random timeouts make another tie unlikely.
 
   - say: >
@@ -82,11 +112,19 @@ steps:
     point: logs
     commands:
       - { type: fire, node: n1, timer: election }
-    hint: A leader makes all logs equal to its own. What would be lost?
+    hint: A leader makes all logs equal to its own. What would each voter stand to lose?
     answers:
-      - { text: 'Yes, its log is the longest', expect: n1 leads, why: Longer does not mean newer. }
-      - { text: 'No, both refuse', right: true, expect: [2 refuses to n1, never n1 leads] }
+      - text: Yes, four entries are more up to date than two
+        expect: n1 leads
+        why: Longer does not mean newer. The log of n1 ends in term 1, and the others end in term 2.
+      - text: No, its last entry is from too early a term
+        right: true
+        expect: [2 refuses to n1, never n1 leads]
+      - text: Yes, its new term 3 is higher than any other
+        expect: n1 leads in term 3
+        why: The voters do adopt term 3. But a vote depends on the candidate’s log, not on the term that it stands for.
     for: 1.5 s
+    expect: [n2 enters term 3, n3 enters term 3]
     explain: >
       A server refuses a candidate whose log is older than its own. The term of the last entry counts first, and length
       only breaks a tie.
@@ -115,16 +153,23 @@ steps:
     do:
       - { type: crash, node: n2 }
       - { type: restart, node: n2 }
-    explain: n2 has lost its memory, and its log is as empty as that of n3.
+    explain: n2 is a follower again. The first entry of n1 never reached it, so its log is as empty as that of n3.
 
   - say: Now n3 stands for election, also in term 1. Does n2 vote for it?
     point: [n2, n3]
     commands:
       - { type: fire, node: n3, timer: election }
-    hint: What would you save before you sent a vote?
+    hint: What does n2 know after its restart?
     answers:
-      - { text: 'Yes, their logs are equal', expect: n3 leads, why: n2 has already used its vote in this term. }
-      - { text: 'No', right: true, expect: 1 refuse from n2 to n3 }
+      - text: No, it ignores candidates until it has caught up
+        expect: [never 1 refuse from n2 sent, never 1 vote from n2 sent]
+        why: A restarted server takes part at once. Its disk holds everything that it needs.
+      - text: No, it remembers that it has voted in this term
+        right: true
+        expect: 1 refuse from n2 to n3
+      - text: Yes, its vote for n1 ended when it crashed
+        expect: n2 votes for n3
+        why: The vote was on its disk, and it holds for the whole term.
     for: 1.2 s
     explain: A server saves its term and its vote before it replies.
 
@@ -141,11 +186,19 @@ steps:
         - { at: 1.6 s, type: request, node: n3, request: { type: campaign } }
     skip: 1.8 s
     point: n2
-    hint: Count the votes that n3 can get.
+    hint: Count the votes that n3 can get. Who can tell n1?
     answers:
-      - { text: Term 1 gets two leaders, right: true, expect: [n3 leads in term 1, ElectionSafety violated] }
-      - { text: 'Harmless, the election is over', expect: never n3 leads, why: Neither n2 nor n3 knows that. }
+      - text: 'Serious: n3 wins, and n1 goes on leading the same term'
+        right: true
+        expect: [n3 leads in term 1, ElectionSafety violated]
+      - text: 'Harmless: n2 refuses, as term 1 already has a leader'
+        expect: [1 refuse from n2 sent, never n3 leads]
+        why: Neither n2 nor n3 knows that n1 has won.
+      - text: 'Mild: n3 wins, and n1 loses office with that vote'
+        expect: [n3 leads, never ElectionSafety violated]
+        why: Nothing takes a counted vote back. Only a higher term makes n1 step down.
     until: n3 leads
+    expect: 1 vote from n2 to n3
     explain: >
       Terms cannot tell these two leaders apart, so they can write different entries that look the same. One vote per
       term is what gives each term at most one leader.

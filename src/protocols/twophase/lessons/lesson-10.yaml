@@ -34,12 +34,19 @@ steps:
     point: n1
     commands:
       - { type: propose, node: n1, value: blue }
-    hint: Can the others do the part of n4?
+    hint: What may n1 do about a vote that does not come?
     answers:
-      - { text: It waits for n4, expect: nothing chosen, why: A coordinator that has not decided may always abort. }
-      - { text: The majority commits it, expect: '"commit blue" chosen', why: Nobody can say yes on behalf of n4. }
-      - { text: It is aborted, right: true, expect: '"abort blue" chosen' }
+      - text: It is aborted, since n1 gives up when its timer fires
+        right: true
+        expect: '"abort blue" chosen'
+      - text: It stays open, since n1 needs an answer from n4
+        expect: nothing chosen
+        why: Only a commit needs that answer. A coordinator that has not decided may always abort.
+      - text: It is committed, since three of four agree
+        expect: '"commit blue" chosen'
+        why: Each participant holds its own part, so nobody can say yes on behalf of n4.
     for: 3.2 s
+    expect: [2 yes to n1, n2 and n3 learn "abort blue" in transaction 2]
     explain: A commit needs every vote, so n1 timed out and aborted. That is a nuisance, but nobody is stuck.
 
   - say: In this fresh cluster, all three have said yes to red, and their votes are in flight. Crash the coordinator.
@@ -55,11 +62,17 @@ steps:
 
   - say: What do the participants do?
     point: [n2, n3, n4]
-    hint: What might n1 have decided before it fell silent?
+    hint: What does each participant know about n1, and about the others?
     answers:
-      - { text: 'They commit, since all said yes', expect: '"commit red" chosen', why: n1 might have timed out and aborted. }
-      - { text: They wait, right: true, expect: [nothing chosen, 6 asks sent] }
-      - { text: They time out and abort, expect: '"abort red" chosen', why: n1 might have committed. }
+      - text: They commit, because every one of them said yes
+        expect: '"commit red" chosen'
+        why: For all they know, n1 missed a vote, timed out and aborted.
+      - text: They abort, because no decision arrives in time
+        expect: '"abort red" chosen'
+        why: For all they know, n1 got every vote and committed.
+      - text: They keep asking, because they may not decide
+        right: true
+        expect: [nothing chosen, 6 asks sent]
     for: 8 s
     explain: They keep asking n1, and are blocked. A real database would hold its locks all this time.
 
@@ -73,8 +86,8 @@ steps:
     explain: Nothing helps but the coordinator’s return, however long that takes.
 
   - say: >
-      Why not simply abort after a while? Here n1 crashed a moment later, after the votes arrived but before it sent
-      anything, and the participants have seen exactly the same. What do they hear now that it has restarted?
+      Why not simply abort after a while? Here n1 crashed a moment later, between its write to disk and its first
+      message of phase 2, so the participants have seen exactly the same. What do they hear now that it has restarted?
     start:
       commands:
         - { at: 0 s, type: propose, node: n1, value: red }
@@ -82,10 +95,17 @@ steps:
         - { at: 6 s, type: restart, node: n1 }
     skip: 6.001 s
     point: n1
-    hint: n1 saves its decision before it announces it.
+    hint: What did n1 write, and on what grounds?
     answers:
-      - { text: Commit, right: true, expect: n2 learns "commit red" }
-      - { text: Abort, expect: n2 learns "abort red", why: The commit was already on the disk of n1. }
+      - text: Abort, because n1 had announced nothing so far
+        expect: n2 learns "abort red"
+        why: The decision is made when it is saved, not when it is announced. The commit was on the disk of n1.
+      - text: A new request to vote, because the votes are lost
+        expect: 1 prepare from n1 sent
+        why: The votes no longer matter once the decision is on disk.
+      - text: Commit, because n1 had decided before it crashed
+        right: true
+        expect: n2 learns "commit red"
     until: n2 learns
     for: 700 ms
     explain: The same silence can hide an abort or a commit, so neither guess is safe. The decision lives on a single disk.
@@ -105,16 +125,23 @@ steps:
       - { type: crash, node: n1 }
     explain: Again, the server in charge has vanished half-way.
 
-  - say: n3 loses patience and proposes “abort”. What happens?
+  - say: n3 loses patience and proposes “abort”, and n2 is the first to answer. What happens?
     point: [n2, n3]
     commands:
       - { type: propose, node: n3, value: abort }
-    hint: n2 will be among the first to promise.
+    hint: What does n3 find out in phase 1?
     answers:
-      - { text: It is blocked until n1 returns, expect: nothing chosen, why: Any majority can finish the job. }
-      - { text: Abort is chosen, expect: abort chosen, why: 'n2 reported its vote, so n3 gave up its own value.' }
-      - { text: Commit is chosen, right: true, expect: commit chosen }
+      - text: Nothing is chosen until n1 returns to finish its ballot
+        expect: nothing chosen
+        why: No ballot has to be finished by its owner. Any majority can take over with a higher one.
+      - text: Abort is chosen, as commit had only two votes of five
+        expect: abort chosen
+        why: n3 cannot know that. n2 reported its vote, so n3 gave up its own value.
+      - text: Commit is chosen, although n3 wanted the opposite
+        right: true
+        expect: commit chosen
     for: 2.2 s
+    expect: commit chosen in ballot 2.3
     explain: >
       In Paxos a decision lives on a majority, so anybody can take over. That is why distributed databases often replicate
       the coordinator of two-phase commit with Paxos or Raft.

@@ -9,14 +9,21 @@ network: { latency: 500 ms }
 config: { load: { sessions: 0 } }
 steps:
   - say: >
-      ZAB, the protocol of ZooKeeper, also has a leader and a log. All three servers have just voted for themselves, which
-      in Raft would be a split vote. What happens here?
+      ZAB, the protocol of ZooKeeper, also has a leader and a log, but its servers may change their votes. All three
+      have empty logs, and have just voted for themselves. Who leads?
     point: [n1, n2, n3]
     skip: 200 ms
-    hint: In ZAB, a server may change its vote when it hears of a better candidate.
+    hint: Each server is about to see the same three candidates.
     answers:
-      - { text: They all switch to one server, right: true, expect: n3 leads in epoch 1 }
-      - { text: Nobody wins this round, expect: never a node leads, why: These votes are not final. }
+      - text: n1, as the others join the first vote that arrives
+        expect: n1 leads
+        why: Different servers hear different votes first. They need an order that is the same for all.
+      - text: Nobody, as each keeps its vote until a timeout
+        expect: never a node leads
+        why: That is Raft’s split vote. Here a server switches as soon as it hears of a better candidate.
+      - text: n3, as all back the highest server number
+        right: true
+        expect: n3 leads in epoch 1
     for: 6 s
     explain: >
       Everybody backs the newest log, and among equal logs the highest server number. n3 now leads epoch 1, which is
@@ -29,15 +36,23 @@ steps:
       - { type: partition, groups: [[n1, n3, c1], [n2]] }
     explain: The leader has one follower left.
 
-  - say: c1 writes x = 1. ZAB stands for ZooKeeper Atomic Broadcast, so must the write reach everybody first?
+  - say: c1 writes x = 1 at the leader. ZAB stands for ZooKeeper Atomic Broadcast. When is the write confirmed?
     point: logs
     commands:
       - { type: request, node: c1, request: { type: operate, operation: put x = 1, server: n3 } }
-    hint: What did Paxos and Raft need?
+    hint: What has to be true for the write to survive a crash of n3?
     answers:
-      - { text: 'Yes, it waits for n2', expect: never c1 answered, why: n2 can catch up later. }
-      - { text: 'No, two of three commit it', right: true, expect: c1 answered done }
+      - text: Once n2 is back, since a broadcast is for all
+        expect: never c1 answered
+        why: Atomic broadcast promises everybody the same order, not the same moment. n2 can catch up later.
+      - text: Once n1 has stored it too, whatever n2 does
+        right: true
+        expect: c1 answered done after 1 ack from n1
+      - text: Once n3 has stored it, before any follower replies
+        expect: 1 ack from n1 after 1 response sent
+        why: A write on one disk would be lost with that server. The leader waits for a majority.
     for: 2.3 s
+    expect: never 1 ack from n2
     explain: >
       The leader proposes, a majority acknowledges, and the leader commits, as in Raft. Each entry is named by its epoch
       and a counter, together called its zxid.
@@ -48,17 +63,24 @@ steps:
     do:
       - { type: crash, node: n3 }
       - { type: partition, groups: [[n1, n2, n3, c1]] }
-    explain: n2 has the higher number, but only n1 has x = 1.
+    explain: n1 and n2 can talk to each other again, and both will soon miss their leader.
 
   - say: Who leads next, and when does n2 get x = 1?
     point: logs
-    hint: A committed entry must survive. In ZAB, a leader starts work only when a majority shares its log.
+    hint: Compare the two logs, and the two server numbers.
     answers:
-      - { text: n2 leads, expect: n2 leads, why: The number only breaks ties. }
-      - { text: 'n1 repairs n2, and then leads', right: true, expect: n1 leads after 1 diff to n2 }
-      - { text: 'n1 leads, and repairs n2 later', expect: [n1 leads, never 1 diff to n2], why: That is how Raft does it. }
+      - text: n2 leads, and fetches x = 1 from n1 before it starts
+        expect: n2 leads
+        why: The election compares logs first, and the server number only breaks ties.
+      - text: n1 first brings n2 up to date, and then takes office
+        right: true
+        expect: n1 leads after 1 diff to n2
+      - text: n1 leads at once, and sends x = 1 to n2 afterwards
+        expect: 1 diff to n2 after n1 leads
+        why: That is how Raft does it. In ZAB, the winner leads only when a majority shares its log.
     until: leader changes
     for: 600 ms
+    expect: [n1 leads in epoch 2 after 1 ack from n2, nothing chosen in transaction 2]
     explain: >
       Before it leads, the winner agrees on a new epoch and copies its log to a majority. This synchronization commits
       all its old entries, so ZAB needs no no-op.
@@ -79,12 +101,19 @@ steps:
         - { at: 7.5 s, type: request, node: n2, request: { type: campaign } }
     skip: 7.7 s
     point: logs
-    hint: In Raft, a server can only grant its vote or refuse it.
+    hint: Which messages can n1 answer with?
     answers:
-      - { text: 'n1, as in ZAB', expect: n1 leads, why: n1 is not a candidate. }
-      - { text: Nobody, right: true, expect: never a node leads }
-      - { text: n2, expect: n2 leads, why: n1 refuses an older log. }
+      - text: Nobody, since the only candidate lacks a second vote
+        right: true
+        expect: never a node leads
+      - text: n1, since the votes move to the newer log
+        expect: n1 leads
+        why: That is how ZAB does it. In Raft only a candidate can get votes, and n1 is not one.
+      - text: n2, since it asked first and has the higher term
+        expect: n2 leads
+        why: n1 adopts the term, but refuses a candidate whose log is older than its own.
     for: 2 s
+    expect: [n1 enters term 2, 1 refuse from n1 to n2, never 1 request-vote from n1 sent]
     explain: ZAB searches for the best candidate. Raft turns down unfit ones until a fit one stands.
 
   - say: Right-click n1 and choose “Fire timer”, then “election timeout”.
@@ -118,24 +147,40 @@ steps:
         - { at: 12.1 s, type: request, node: c2, request: { type: operate, operation: get x, server: n1 } }
     skip: 12.2 s
     point: [n1, c2]
-    hint: Look at the log of n1.
+    hint: What has reached n1 so far?
     answers:
-      - { text: x = 1, right: true, expect: c2 answered 1 }
-      - { text: 'x = 2, which is committed', expect: c2 answered 2, why: n1 was not part of the majority. }
+      - text: x = 1, although the new value is already confirmed
+        right: true
+        expect: c2 answered 1
+      - text: x = 2, because a committed write is on every server
+        expect: [c2 answered 2, never n1 applies slot 2]
+        why: A committed write is on a majority, here n2 and n3. It has not reached n1.
+      - text: x = 2, after n1 has held the read back to catch up
+        expect: c2 answered 2 after n1 applies slot 2
+        why: n1 cannot tell that it is behind without asking the leader, and a local read does not ask.
     until: c2 answered
     for: 100 ms
+    expect: [1 response from n1 to c2, never n1 applies slot 2]
     explain: This is a stale read. Consensus orders the writes, but a follower can be behind, in Raft as well as in ZAB.
 
   - say: n1 still has not applied the write. c2 asks it again, but now has the read go through the log. What does it get?
     point: [n1, c2]
     commands:
       - { type: request, node: c2, request: { type: operate, operation: get x, server: n1, reads: log } }
-    hint: Where in the log will the read be?
+    hint: Follow the request from n1 onwards. Who answers, and when?
     answers:
-      - { text: x = 1, expect: c2 answered 1, why: The leader puts the read after the write. }
-      - { text: x = 2, right: true, expect: c2 answered 2 }
+      - text: x = 1, because that is where the log of n1 ends
+        expect: c2 answered 1
+        why: n1 passes the read to the leader, which puts it after the write.
+      - text: x = 2, which n3 sends after hearing from n2
+        right: true
+        expect: [c2 answered 2 after 1 ack from n2, chosen]
+      - text: x = 2, straight from the leader’s own copy
+        expect: [c2 answered 2, nothing chosen]
+        why: n3 might have been replaced without knowing it. It answers only when a majority has stored the read.
     until: c2 answered
     for: 200 ms
+    expect: [1 response from n3 to c2, never c2 answered within 2 s]
     explain: >
       The fresh answer took longer, because it needed a majority. Both protocols rest on the same idea: one leader at a
       time, who holds everything that was committed.
