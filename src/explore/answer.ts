@@ -9,7 +9,7 @@ export interface FutureOutcome {
   /** Identifies the continuation that reaches this outcome; null if it is already decided. */
   readonly id: string | null;
   readonly value: string;
-  /** The term or epoch of the log entry, if a server holds it now; otherwise null. */
+  /** The term or epoch of the log entry; null for other values, and for an entry of any new term or epoch. */
   readonly entry: Rank | null;
   /** Whether `value` is a placeholder for any value requested next. */
   readonly free: boolean;
@@ -30,12 +30,12 @@ export interface FutureBounds {
 
 export interface FutureAnswer {
   /**
-   * False if the outcome is proven final, true if simulation showed that it can change, and null if the search was
+   * False if only one outcome is possible, true if simulation showed that it can change, and null if the search was
    * inconclusive.
    */
   readonly canChange: boolean | null;
   readonly outcomes: readonly FutureOutcome[];
-  /** The votes that make the outcome final (none for a protocol without quorums); null if there is no proof. */
+  /** The votes that decided the slot for good (none for a protocol without quorums); null if there are none yet. */
   readonly proof: {
     readonly quorum: readonly NodeId[];
     readonly rank: Rank | null;
@@ -46,6 +46,10 @@ export interface FutureAnswer {
   readonly breach: string | null;
   /** Null if no search was needed. */
   readonly bounds: FutureBounds | null;
+  /** Why an undecided slot can have no other outcome than those listed; null if that is not known. */
+  readonly argument: string | null;
+  /** A clause saying why the outcomes of an undecided slot had to be searched; null if not, or if `breach` says why. */
+  readonly inexact: string | null;
 }
 
 export function futureVerdict(face: Face, answer: FutureAnswer): string {
@@ -54,6 +58,7 @@ export function futureVerdict(face: Face, answer: FutureAnswer): string {
   if (face.outcome !== undefined && outcomes.length > 0) return fatesVerdict(face, answer);
   const names = outcomes.map((one) => (one.free ? 'whatever is requested next' : quoted(face, answer, one)));
   const decided = outcomes.filter(({ id }) => id === null).length;
+  if (canChange === false && decided === 0) return `No. Nothing is ${chosen} here yet, but only ${names[0]} can be.`;
   if (canChange === false) return `No. In every future, ${names[0]} is ${chosen}.`;
   if (canChange === null)
     return names.length === 0
@@ -88,16 +93,19 @@ function quoted(face: Face, answer: FutureAnswer, outcome: FutureOutcome): strin
   return noun + name.slice(command.length);
 }
 
-export function basisText(face: Face, { canChange, outcomes, proof, breach, bounds }: FutureAnswer): string {
+export function basisText(face: Face, answer: FutureAnswer): string {
+  const { canChange, outcomes, proof, breach, bounds, argument, inexact } = answer;
   if (proof !== null) return `${argumentOf(face, proof, outcomes[0]!.value)} ${disksText(proof.erased)}`;
   const unsafe = breach === null ? '' : ` The safety argument does not apply: ${breach}.`;
-  if (bounds === null) return unsafe.trim();
+  if (canChange === false) return `${argument} ${disksText()}`;
+  if (outcomes.filter(({ id }) => id === null).length > 1) return unsafe.trim();
   if (canChange === true)
-    return `In these futures the network heals, and any packet may be delayed. There may be other outcomes.${unsafe}`;
-  const { schedules, stepsMax, states } = bounds;
+    return `In these futures the network heals, and any packet may be delayed. ${argument ?? 'There may be other outcomes.'}${unsafe}`;
+  const { schedules, stepsMax, states } = bounds!;
+  const why = inexact === null ? '' : ` There is no exact answer, because ${inexact}.`;
   const orders = states === 0 ? '' : `, and ${states.toLocaleString('en')} states with other message orders`;
   const none = outcomes.length === 0 ? ' The cluster may be blocked, or need more steps to get this far.' : '';
-  return `This is not a proof. The search covered ${schedules} schedules of up to ${stepsMax} steps${orders}.${none}${unsafe}`;
+  return `This is not a proof. The search covered ${schedules} schedules of up to ${stepsMax} steps${orders}.${none}${why}${unsafe}`;
 }
 
 function disksText(erased: readonly NodeId[] = []): string {

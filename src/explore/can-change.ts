@@ -1,13 +1,15 @@
 /**
- * Answers *Can it still change?* The bounded search can only show that an outcome is possible; *No* comes from the
- * protocol's safety argument.
+ * Answers *Can it still change?* *No* comes from the protocol's safety argument or from the exact analysis; *Yes* comes
+ * from futures that were played. Where the analysis does not apply, a bounded search looks for those futures.
  */
 import { slotWord } from '../kit/face/face.ts';
 import { TEXT_LENGTH_MAX } from '../kit/protocol.ts';
 import { sameRank } from '../kit/votes/rank.ts';
 import { Refusal } from '../util/refusal.ts';
 import { faceOf } from '../protocols/kits.ts';
-import type { FutureAnswer, FutureOutcome } from './answer.ts';
+import type { FutureAnswer, FutureBounds, FutureOutcome } from './answer.ts';
+import { exactOutcomes, isSameOutcome, type ExactOutcome, type ExactOutcomes } from './exact/analysis.ts';
+import { Ways } from './exact/way.ts';
 import { futureFinding, stepsOf } from './future-finding.ts';
 import type { Finding, Job, JobUpdate, JobResult, OutlookRequest } from './job.ts';
 import { RunMoment } from './moment.ts';
@@ -29,7 +31,7 @@ const WORKING: JobUpdate = { type: 'progress', progress: { done: null, counts: [
  * @throws Refusal if the run does not replay, or the slot is too old
  */
 export function* canChangeJob(request: OutlookRequest): Job {
-  const { from, slot, statesMax } = request;
+  const { from, slot } = request;
   const moment = RunMoment.at(from);
   const { breach } = moment;
   const { protocol } = moment.cluster.scheduler;
@@ -41,7 +43,8 @@ export function* canChangeJob(request: OutlookRequest): Job {
   const decided = moment
     .decided(slot)
     .map((one): FutureOutcome => ({ id: null, ...one, free: false, steps: 0, restarted: [], elected: null }));
-  if (decided.length > 1) return resultOf({ canChange: true, outcomes: decided, proof: null, breach, bounds: null });
+  const plain = { proof: null, breach, bounds: null, argument: null, inexact: null };
+  if (decided.length > 1) return resultOf({ ...plain, canChange: true, outcomes: decided });
   if (decided.length === 1 && breach === null) {
     const { quorum, rank, seq } = chosen!;
     const since = moment.cluster.scheduler.journal.filter((entry) => entry.seq > seq && !entry.refused);
@@ -49,28 +52,67 @@ export function* canChangeJob(request: OutlookRequest): Job {
       since.some(({ command }) => command.type === 'restart' && command.node === node && command.disk === 'erased'),
     );
     const proof = { quorum, rank, ...(erased.length > 0 && { erased }) };
-    return resultOf({ canChange: false, outcomes: decided, proof, breach, bounds: null });
+    return resultOf({ ...plain, canChange: false, outcomes: decided, proof });
   }
 
   const ways = new OutcomePaths(moment, slot);
-  const isOpen = (): boolean => decided.length + ways.all.length > 1 || ways.all.some(({ outcome }) => outcome.free);
+  const exact = exactOutcomes(moment, slot);
+  const isComplete = 'outcomes' in exact && (yield* playOutcomes(exact, ways, new Ways(moment, slot)));
+  const bounds = isComplete || ways.isOpen ? null : yield* search(request, moment, ways);
+  for (const { finding } of ways.all) yield { type: 'finding', finding };
+  const isFinal = 'outcomes' in exact && exact.outcomes.length === 1 && ways.has(exact.outcomes[0]!);
+  return resultOf({
+    ...plain,
+    canChange: ways.isOpen ? true : isFinal ? false : null,
+    outcomes: [...decided, ...ways.all.map(({ outcome }) => outcome)],
+    bounds,
+    argument: 'outcomes' in exact && (isComplete || isFinal) ? exact.argument + leftOut(exact, moment) : null,
+    inexact: 'outside' in exact && breach === null ? exact.outside : null,
+  });
+}
+
+/** Plays a way to each outcome. Returns whether that settles the question, with no outcome left in doubt. */
+function* playOutcomes({ outcomes }: ExactOutcomes, paths: OutcomePaths, ways: Ways): Generator<JobUpdate, boolean> {
+  let isComplete = outcomes.length > 0;
+  for (const outcome of outcomes) {
+    const witnesses = ways.to(outcome);
+    // One example of a new entry is enough, unless there is nothing to tell it from but another new entry.
+    const isAlone = outcomes.length === 1;
+    for (const witness of isAlone ? witnesses : witnesses.slice(0, 1)) paths.add(witness, isAlone || !outcome.free);
+    isComplete &&= witnesses.length > 0 && (!outcome.free || paths.isOpen);
+    yield WORKING;
+  }
+  return isComplete;
+}
+
+function leftOut({ outcomes }: ExactOutcomes, { cluster }: RunMoment): string {
+  const hasLog = cluster.scheduler.protocol.propose === null;
+  return hasLog && outcomes.some(({ free }) => free)
+    ? ' Of the entries that do not exist yet, only examples are listed.'
+    : '';
+}
+
+/** Adds the outcomes that directed trials and the state search find, and returns how far they got. */
+function* search(request: OutlookRequest, moment: RunMoment, ways: OutcomePaths): Generator<JobUpdate, FutureBounds> {
+  const { slot, statesMax } = request;
+  const { protocol } = moment.cluster.scheduler;
   const bounds = { schedules: 0, stepsMax: TRIAL_STEPS_MAX, states: 0 };
   // Try values that were already requested first, as they make better examples. An empty log slot needs a new request.
   const { votes } = moment.world;
   const isEmpty = protocol.propose === null && (votes?.log ?? votes)?.slots.has(slot) === false;
   for (const requests of isEmpty ? [true] : [false, true]) {
-    if (isOpen()) break;
+    if (ways.isOpen) break;
     for (const witness of trials(moment, slot, requests)) {
       bounds.schedules++;
       if (witness !== null) ways.add(witness);
-      if (requests && isOpen()) break;
+      if (requests && ways.isOpen) break;
       yield WORKING;
     }
   }
   try {
     for (const news of searchOutcomes({
       ...request,
-      statesMax: isOpen() ? Math.min(statesMax, ENOUGH_STATES) : statesMax,
+      statesMax: ways.isOpen ? Math.min(statesMax, ENOUGH_STATES) : statesMax,
     })) {
       if (news.type === 'finding') ways.verify(news.finding);
       else if (news.type === 'progress') {
@@ -82,9 +124,7 @@ export function* canChangeJob(request: OutlookRequest): Job {
     // The state search cannot start from every moment; the answer then rests on the trials alone.
     if (!(error instanceof Refusal)) throw error;
   }
-  for (const { finding } of ways.all) yield { type: 'finding', finding };
-  const outcomes = [...decided, ...ways.all.map(({ outcome }) => outcome)];
-  return resultOf({ canChange: isOpen() ? true : null, outcomes, proof: null, breach, bounds });
+  return bounds;
 }
 
 function resultOf(answer: FutureAnswer): JobResult {
@@ -101,18 +141,30 @@ class OutcomePaths {
     this.#slot = slot;
   }
 
+  /** Whether the slot has, or was shown to be able to get, more than one outcome. */
+  get isOpen(): boolean {
+    return (
+      this.#moment.decided(this.#slot).length + this.all.length > 1 || this.all.some(({ outcome }) => outcome.free)
+    );
+  }
+
+  has(outcome: ExactOutcome): boolean {
+    return !outcome.free && this.all.some((known) => isSameOutcome(known.outcome, outcome));
+  }
+
   verify(finding: Finding): void {
     const witness = witnessOf(this.#moment, finding);
     if (witness !== null) this.add(witness);
   }
 
-  add({ future, value, entry: rank, free }: Witness): void {
+  /** @param keepsRank whether to tell the entry by its rank even if no log holds it yet */
+  add({ future, value, entry: rank, free }: Witness, keepsRank = false): void {
     const { world, cluster } = this.#moment;
     const finding = futureFinding(future.cluster, free ? 'free' : 'decided', this.#slot, value);
     // An entry that is not yet in any log is identified by its text alone. Otherwise each simulated election would give
     // the same value a new rank, and so add an outcome.
     const exists = rank !== null && world.votes?.log?.slots.get(this.#slot)?.some((one) => sameRank(one.rank, rank));
-    const entry = exists ? rank : null;
+    const entry = exists || (keepsRank && !free) ? rank : null;
     const key = free ? '' : JSON.stringify([value, entry?.round]);
     const steps = stepsOf(finding, cluster.scheduler);
     const known = this.all.findIndex((one) => one.key === key);

@@ -8,9 +8,11 @@ import { applyEvent, createWorld } from '../engine/cluster/world/world.ts';
 import { isClient } from '../kit/protocol.ts';
 import { Refusal } from '../util/refusal.ts';
 import { witnessOf } from './can-change.ts';
+import { exactOutcomes } from './exact/analysis.ts';
+import { Ways } from './exact/way.ts';
 import { futureFinding } from './future-finding.ts';
 import type { RunPrefix, DecisionRequest, Job, JobUpdate, JobResult } from './job.ts';
-import { RunMoment } from './moment.ts';
+import { RunMoment, type Decided } from './moment.ts';
 import { futureFrom, replayOutcomePath, shortestPath, type StateBudget } from './outlook.ts';
 import { outlookFrom, valueAsked } from './search/outlook.ts';
 import { FIRST_LOG_MARK } from './search/replay-path.ts';
@@ -69,9 +71,21 @@ export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
     const moment = RunMoment.at(start);
     if (moment.decided(slot).length > 0) return null;
     const { progress } = resultAt(last, false);
+    const isOther = (one: Decided): boolean =>
+      one.value !== value || (round !== undefined && one.entry?.round !== round);
+    const exact = exactOutcomes(moment, slot);
+    if ('outcomes' in exact) {
+      const others = exact.outcomes.filter((one) => (one.free ? anew : isOther(one)));
+      if (others.length === 0) return null;
+      const ways = new Ways(moment, slot);
+      for (const other of others) {
+        const witness = ways.to(other).find(isOther);
+        if (witness !== undefined) return witness;
+        yield { type: 'progress', progress };
+      }
+    }
     for (const witness of trials(moment, slot, anew)) {
-      if (witness !== null && (witness.value !== value || (round !== undefined && witness.entry?.round !== round)))
-        return witness;
+      if (witness !== null && isOther(witness)) return witness;
       yield { type: 'progress', progress };
     }
     try {

@@ -5,23 +5,20 @@
  */
 import type { Command } from '../engine/cluster/commands/commands.ts';
 import { readerOf } from '../engine/cluster/world/votes.ts';
-import { defaultsOf } from '../engine/network/faults/fault.ts';
-import { nodeFaults } from '../engine/network/faults/registry.ts';
+import { FRESH_VALUE } from '../kit/proofs/exact.ts';
 import { isClient, type NodeId } from '../kit/protocol.ts';
 import { isQuorum } from '../kit/votes/quorum.ts';
 import { compareRanks } from '../kit/votes/rank.ts';
 import { outlookOf } from '../protocols/proofs.ts';
 import type { Decided, RunMoment } from './moment.ts';
-import { deliverablePackets, settleConnections, takeOverNetwork } from './search/replay-path.ts';
+import { clearNodeFaults, deliverablePackets, settleConnections, takeOverNetwork } from './search/replay-path.ts';
 
 /** Rounds of timeouts before one more server joins the group. */
 const ROUNDS = 5;
 /** Deliveries, timeouts and requests in one trial. */
 export const TRIAL_STEPS_MAX = 600;
 /** Virtual time between two steps, µs: too short for timers, or the timed commands of a scenario, to interfere. */
-const STEP_GAP_US = 4;
-/** A placeholder for any value requested later. */
-const FRESH = 'something else';
+export const STEP_GAP_US = 4;
 
 /** A continuation of the run that decides a new outcome in the slot. */
 export interface Witness extends Decided {
@@ -99,7 +96,9 @@ class DirectedTrial {
       for (let round = 0; round < ROUNDS && !this.#isOver; round++) this.#round();
     }
     const found = future.decided(this.#slot)[this.#before];
-    return found === undefined ? null : { ...found, future, free: this.#requested && found.value.includes(FRESH) };
+    return found === undefined
+      ? null
+      : { ...found, future, free: this.#requested && found.value.includes(FRESH_VALUE) };
   }
 
   get #isOver(): boolean {
@@ -118,11 +117,7 @@ class DirectedTrial {
     if (!cluster.scheduler.servers.includes(node)) return;
     const state = cluster.scheduler.stateOf(node);
     if (state.up && this.#schedule.restarts) cluster.command({ type: 'crash', node, point: 'now' });
-    for (const fault of nodeFaults) {
-      if (fault.freeze !== undefined || !state.faults.has(fault.name)) continue;
-      const settings = defaultsOf(fault, cluster.scheduler.header.engine);
-      cluster.command({ type: 'fault', node, fault: fault.name, settings });
-    }
+    clearNodeFaults(cluster, node);
     cluster.runUntil(Math.max(cluster.now, state.up ? state.blockedUntil : 0) + STEP_GAP_US);
   }
 
@@ -179,11 +174,11 @@ class DirectedTrial {
       const server = world.terms.findLast(({ node, until }) => until === null && this.#group.includes(node))?.node;
       const client = actors.find((node) => isClient(node) && isUp(node));
       if (server === undefined || client === undefined) return;
-      const operation = { type: 'put', key: 'x', value: FRESH };
+      const operation = { type: 'put', key: 'x', value: FRESH_VALUE };
       this.#step({ type: 'request', node: client, request: { type: 'operate', operation, server } });
     } else {
       if (this.#requested || !isUp(favourite) || !protocol.proposers(config, servers).includes(favourite)) return;
-      this.#step({ type: 'propose', node: favourite, value: FRESH, slot: this.#slot });
+      this.#step({ type: 'propose', node: favourite, value: FRESH_VALUE, slot: this.#slot });
     }
     this.#requested = true;
     this.#deliver();

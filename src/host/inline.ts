@@ -195,6 +195,11 @@ export class InlineCluster {
     return { up: false, memory: null, disk: this.scheduler.protocol.disk(stored), ...(stderr && { stderr }) };
   }
 
+  /** Returns a copy of a running node's memory, timers and waiting inputs; null if the node is down. */
+  runnerOf(node: NodeId): RunnerData | null {
+    return this.runners.get(node)?.save() ?? null;
+  }
+
   /** Returns a node's disk records, ascending by key. */
   stored(node: NodeId): readonly Saved[] {
     return this.diskOf(node).load();

@@ -1,4 +1,5 @@
 import type { AnyChecker, AnyShortcut, Check } from '../kit/proofs/checker.ts';
+import type { ExactKit } from '../kit/proofs/exact.ts';
 import type { AnyFuzzProfile } from '../kit/proofs/fuzz.ts';
 import type { Outlook } from '../kit/proofs/outlook.ts';
 import type { GroupedCheck, Missing, Proofs, ProofSummary, Searchable } from '../kit/proofs/proofs.ts';
@@ -85,6 +86,10 @@ export function outlookOf(protocol: string): Outlook {
   const found = proofs[protocol]?.outlook;
   if (found === undefined) throw new Refusal('its futures cannot be searched yet');
   return found;
+}
+
+export function exactKitOf(protocol: string): ExactKit | null {
+  return proofs[protocol]?.exact ?? null;
 }
 
 /** @throws ProtocolError if the protocol cannot be fuzzed */

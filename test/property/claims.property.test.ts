@@ -67,9 +67,9 @@ function checkFinal(
 
 function checkAnswer(scene: RunAtMoment, rest: readonly RunEvent[], slot: number, random: Random): void {
   const { header, at } = scene;
-  const { canChange, outcomes, futures, proof, bounds } = answerAt(momentOf(header, at), slot, STATES_MAX);
+  const { canChange, outcomes, futures, proof, argument, bounds } = answerAt(momentOf(header, at), slot, STATES_MAX);
   const where = `answer for slot ${slot}, at ${at}`;
-  expect(proof !== null, where).toBe(canChange === false);
+  expect(proof !== null || (argument !== null && !canChange), where).toBe(canChange === false);
   if (canChange === false) checkFinal(scene, rest, slot, outcomes[0]!.value, random);
   if (canChange === null) expect(bounds!.schedules, where).toBeGreaterThan(0);
   const offered = outcomes.filter(({ id }) => id !== null);

@@ -6,6 +6,8 @@ import type { Command } from '../../engine/cluster/commands/commands.ts';
 import type { LogMark } from '../../engine/cluster/events/event-log.ts';
 import type { RunHeader } from '../../engine/cluster/run.ts';
 import { areConnected, isBreakNotice } from '../../engine/network/connection.ts';
+import { defaultsOf } from '../../engine/network/faults/fault.ts';
+import { nodeFaults } from '../../engine/network/faults/registry.ts';
 import type { Packet } from '../../engine/network/packet.ts';
 import { defaultNetwork, everyFault, LATENCY_MIN_US } from '../../engine/network/settings.ts';
 import type { NodeId } from '../../kit/protocol.ts';
@@ -230,10 +232,19 @@ export function settleConnections(cluster: InlineCluster): void {
   }
 }
 
+/** Repairs a node's clock and disk. A freeze ends only with time or a crash. */
+export function clearNodeFaults(cluster: InlineCluster, node: NodeId): void {
+  const { scheduler } = cluster;
+  for (const fault of nodeFaults) {
+    if (fault.freeze !== undefined || !scheduler.stateOf(node).faults.has(fault.name)) continue;
+    cluster.command({ type: 'fault', node, fault: fault.name, settings: defaultsOf(fault, scheduler.header.engine) });
+  }
+}
+
 /**
  * Corrupted packets must be excluded: receivers drop them, and decoding one could yield a message that was never sent.
  */
-function isIntact(packet: Packet): boolean {
+export function isIntact(packet: Packet): boolean {
   return isBreakNotice(packet) || checksumOf(packet.bytes, packet.start, packet.end) === packet.checksum;
 }
 

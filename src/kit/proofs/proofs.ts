@@ -1,5 +1,6 @@
 /** A protocol's verification tools: live checks, exhaustive search and fuzzing. protocols/proofs.ts lists them all. */
 import type { AnyChecker, AnyShortcut, Check } from './checker.ts';
+import type { ExactKit } from './exact.ts';
 import type { AnyFuzzProfile } from './fuzz.ts';
 import type { SearchModel, CheckFilter } from './model.ts';
 import type { Outlook } from './outlook.ts';
@@ -70,6 +71,8 @@ export interface Proofs {
   readonly disaster?: string;
   /** How to search the possible outcomes of a slot. @default not supported */
   readonly outlook?: Outlook;
+  /** How to decide the possible outcomes of a slot exactly. @default they are searched */
+  readonly exact?: ExactKit;
   readonly search: Searchable | Missing;
   readonly fuzz: AnyFuzzProfile | Missing;
 }

@@ -3,6 +3,7 @@ import { multipaxosConformance } from '../checks/conformance.ts';
 import { invariants, multipaxosInvariants } from '../checks/invariants.ts';
 import { multipaxosModel } from './model.ts';
 import { multipaxosFuzz } from './fuzz.ts';
+import { multipaxosExact } from './exact.ts';
 import { multipaxosOutlook } from './outlook.ts';
 import { LOG_PROPERTIES } from './properties.ts';
 
@@ -34,5 +35,6 @@ export const multipaxosProofs: Proofs = {
   checkers: [multipaxosInvariants, multipaxosConformance],
   search,
   outlook: multipaxosOutlook,
+  exact: multipaxosExact,
   fuzz: multipaxosFuzz,
 };

@@ -6,6 +6,7 @@ import { singleBallots } from '../checks/single-ballot.ts';
 import type { PaxosRequest, PaxosState } from '../machine/paxos.ts';
 import { paxosModel } from './model.ts';
 import { paxosFuzz } from './fuzz.ts';
+import { paxosExact } from './exact.ts';
 import { paxosOutlook } from './outlook.ts';
 
 const search: Searchable = {
@@ -42,5 +43,6 @@ export const paxosProofs: Proofs = {
   shortcut: singleBallots,
   search,
   outlook: paxosOutlook,
+  exact: paxosExact,
   fuzz: paxosFuzz,
 };

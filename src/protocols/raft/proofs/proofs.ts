@@ -5,6 +5,7 @@ import { invariants, raftInvariants } from '../checks/invariants.ts';
 import type { RaftState } from '../machine/raft.ts';
 import { raftFuzz } from './fuzz.ts';
 import { raftModel } from './model.ts';
+import { raftExact } from '../exact/exact.ts';
 import { raftOutlook } from './outlook.ts';
 import { RAFT_PROPERTIES } from './properties.ts';
 
@@ -36,5 +37,6 @@ export const raftProofs: Proofs = {
   disaster: 'StateMachineSafety',
   search,
   outlook: raftOutlook,
+  exact: raftExact,
   fuzz: raftFuzz,
 };

@@ -1,0 +1,77 @@
+/** Decides which outcomes a slot can still have, from the quorums that could still form (docs/guide/search.md). */
+import { MEMBERS_CHANGE, type ExactKit, type Outside, type PossibleOutcome } from '../../kit/proofs/exact.ts';
+import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
+import { exactKitOf } from '../../protocols/proofs.ts';
+import type { RunMoment } from '../moment.ts';
+import { scenesOf, type AnyScene } from './scenes.ts';
+
+export type ExactOutcome = Omit<PossibleOutcome, 'ways'>;
+
+export interface ExactOutcomes {
+  /**
+   * Every outcome that the slot has or can get; nothing else is possible. `exactWay` (way.ts) confirms that one really
+   * is. A single outcome that is not `free` is final.
+   */
+  readonly outcomes: readonly ExactOutcome[];
+  /** Sentences that say why there is no other outcome. */
+  readonly argument: string;
+  /** Whether the protocol's paper, which leaves more freedom than this implementation, may allow other outcomes. */
+  readonly isStricterThanPaper: boolean;
+}
+
+export function exactOutcomes(moment: RunMoment, slot: number): ExactOutcomes | Outside {
+  const decided = moment.decided(slot);
+  if (decided.length === 1 && moment.breach === null) {
+    const argument = 'A quorum has voted for it, and every later quorum intersects that one.';
+    return { outcomes: [{ ...decided[0]!, free: false }], argument, isStricterThanPaper: false };
+  }
+  if (slot <= moment.world.chosenLetGo) return { outside: 'its votes are no longer kept' };
+  const subject = subjectOf(moment);
+  if ('outside' in subject) return subject;
+  const analyses = [];
+  for (const scene of subject.scenes) {
+    const analysis = subject.kit.analyse(scene, slot);
+    if ('outside' in analysis) return analysis;
+    analyses.push(analysis);
+  }
+  const outcomes: ExactOutcome[] = [];
+  for (const { value, entry, free } of analyses.flatMap((one) => one.outcomes))
+    if (!outcomes.some((known) => isSameOutcome(known, { value, entry, free }))) outcomes.push({ value, entry, free });
+  return {
+    outcomes: outcomes.sort((a, b) => Number(a.free) - Number(b.free)),
+    // The last scene describes the disks, which is what the window shows.
+    argument: analyses.at(-1)!.argument,
+    isStricterThanPaper: analyses.some((one) => one.isStricterThanPaper === true),
+  };
+}
+
+/** The servers that can win a new election with the logs that are on the disks now, ascending. */
+export function electable(moment: RunMoment): readonly NodeId[] | Outside {
+  const subject = subjectOf(moment);
+  if ('outside' in subject) return subject;
+  const scene = subject.scenes.at(-1)!;
+  return subject.kit.electable?.(scene) ?? { outside: 'its elections do not depend on the logs' };
+}
+
+export function isSameOutcome(one: ExactOutcome, other: ExactOutcome): boolean {
+  return one.free === other.free && one.value === other.value && one.entry?.round === other.entry?.round;
+}
+
+/** Returns the protocol's analysis and its input, if the run meets their assumptions. */
+export function subjectOf(
+  moment: RunMoment,
+): { readonly kit: ExactKit; readonly scenes: readonly AnyScene[] } | Outside {
+  const { header, protocol, servers, journal } = moment.cluster.scheduler;
+  const kit = exactKitOf(header.protocol);
+  if (kit === null) return { outside: `${protocol.title} has no exact analysis` };
+  if (moment.breach !== null) return { outside: moment.breach };
+  if (servers.join() !== header.nodes.join()) return MEMBERS_CHANGE;
+  for (const { command, refused } of journal) {
+    if (refused) continue;
+    if (command.type === 'add' || command.type === 'remove') return MEMBERS_CHANGE;
+    if (command.type === 'restart' && command.disk !== 'kept' && !isClient(command.node))
+      return { outside: `the disk of ${nameOf(command.node)} has lost data` };
+  }
+  const scenes = scenesOf(moment.cluster);
+  return 'outside' in scenes ? scenes : { kit, scenes };
+}

@@ -1,0 +1,100 @@
+/** Confirms an outcome of the exact analysis by playing a way to it on the engine. */
+import type { InlineCluster } from '../../host/inline.ts';
+import { isClient } from '../../kit/protocol.ts';
+import type { RunMoment } from '../moment.ts';
+import { clearNodeFaults, settleConnections } from '../search/replay-path.ts';
+import { STEP_GAP_US, type Witness } from '../trials.ts';
+import { isSameOutcome, subjectOf, type ExactOutcome } from './analysis.ts';
+import { playWay } from './director.ts';
+
+/** An analysis often lists the same outcome for several servers. Those ways fail or succeed together. */
+const WAYS_MAX = 12;
+
+/** Returns a continuation of the run in which an undecided slot gets the outcome; null if none of its ways played. */
+export function exactWay(moment: RunMoment, slot: number, outcome: ExactOutcome): Witness | null {
+  return new Ways(moment, slot).to(outcome)[0] ?? null;
+}
+
+export class Ways {
+  readonly #moment: RunMoment;
+  readonly #slot: number;
+  readonly #starts = new Map<boolean, RunMoment>();
+
+  constructor(moment: RunMoment, slot: number) {
+    this.#moment = moment;
+    this.#slot = slot;
+  }
+
+  /**
+   * Returns the continuations that show an outcome to be possible, or none. A `free` outcome is shown by one in which a
+   * new request wins, or else by two that create different entries.
+   */
+  to(outcome: ExactOutcome): readonly Witness[] {
+    const created: Witness[] = [];
+    for (const witness of this.#play(outcome)) {
+      if (outcome.free ? witness.free : isSameOutcome({ ...witness, free: false }, outcome)) return [witness];
+      if (!outcome.free || !this.#isNew(witness) || created.some((one) => isSameOutcome(one, witness))) continue;
+      if (created.push(witness) === 2) break;
+    }
+    return created;
+  }
+
+  #isNew({ entry }: Witness): boolean {
+    const held = this.#moment.world.votes?.log?.slots.get(this.#slot) ?? [];
+    return entry !== null && !held.some(({ rank }) => rank.round === entry.round);
+  }
+
+  *#play(outcome: ExactOutcome): Generator<Witness> {
+    const { scheduler } = this.#moment.cluster;
+    const isAnyBlocked = scheduler.actors.some((node) => scheduler.stateOf(node).blockedUntil > scheduler.now);
+    for (const waits of isAnyBlocked ? [true, false] : [true]) {
+      const start = this.#start(waits);
+      const [decided] = start.decided(this.#slot);
+      if (decided !== undefined) {
+        yield { ...decided, future: start, free: false };
+        continue;
+      }
+      // Waiting or crashing has changed the state, so the ways come from a new analysis.
+      const subject = subjectOf(start);
+      const analysis = 'outside' in subject ? subject : subject.kit.analyse(subject.scenes[0]!, this.#slot);
+      if ('outside' in analysis) continue;
+      const alike = analysis.outcomes.filter((one) => isSameOutcome(one, outcome));
+      // Try every first way before any second one, as the first are shorter.
+      const ways = alike
+        .flatMap(({ ways: own }) => own.map((way, i) => ({ way, order: i - own.length })))
+        .sort((a, b) => a.order - b.order);
+      for (const { way } of ways.slice(0, WAYS_MAX)) {
+        const witness = playWay(start, this.#slot, way);
+        if (witness !== null) yield witness;
+      }
+    }
+  }
+
+  /** @param waits whether frozen and saving servers get the time to finish; otherwise they crash */
+  #start(waits: boolean): RunMoment {
+    const known = this.#starts.get(waits);
+    if (known !== undefined) return known;
+    const start = this.#moment.fork();
+    takeControl(start.cluster, waits);
+    this.#starts.set(waits, start);
+    return start;
+  }
+}
+
+function takeControl(cluster: InlineCluster, waits: boolean): void {
+  const { scheduler } = cluster;
+  const { router, actors } = scheduler;
+  if (scheduler.header.transport === 'tcp') {
+    // Heal before holding, or the packets that TCP has queued at a cut would be dropped.
+    if (router.groups.length > 1) cluster.command({ type: 'partition', groups: [[...actors]] });
+    if (router.save().reach.cuts.length > 0) cluster.command({ type: 'mend' });
+  }
+  for (const node of actors) {
+    const { up, blockedUntil } = scheduler.stateOf(node);
+    if (up && blockedUntil > cluster.now && (!waits || isClient(node)))
+      cluster.command({ type: 'crash', node, point: 'now' });
+    clearNodeFaults(cluster, node);
+  }
+  settleConnections(cluster);
+  cluster.runUntil(Math.max(cluster.now, ...actors.map((node) => scheduler.stateOf(node).blockedUntil)) + STEP_GAP_US);
+}
