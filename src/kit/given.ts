@@ -40,6 +40,12 @@ export interface GivenKit<Config = unknown> {
   read(given: unknown, nodes: readonly NodeId[], config: Config): GivenStart;
   /** Draws a state for the fuzzer. Some run of the protocol must reach it, or a violation would be a false alarm. */
   draw(random: Random, nodes: readonly NodeId[], config: Config): GivenState;
+  /**
+   * Returns the state that the voting servers' disks are in, with no field omitted. Commands lose their content.
+   * Returns `null` if a given state cannot express the disks: a snapshot, a membership change, a replaced disk, or too
+   * long a log.
+   */
+  fromDisks(disks: ReadonlyMap<NodeId, readonly Saved[]>, config: Config): GivenState | null;
   /** Describes a server's given records: `term 8, no vote, log 1 1 4`. */
   describe(records: readonly Saved[]): string;
 }
@@ -66,6 +72,11 @@ export function pathOf(node: NodeId, field: string): string {
 export function mustBe(path: string, wanted: string, found: unknown): ProtocolError {
   const text = JSON.stringify(found) ?? 'nothing';
   return new ProtocolError(path, `must be ${wanted}, not ${text.length > 40 ? `${text.slice(0, 40)}…` : text}`);
+}
+
+/** Names the commands of a given state, from 0 on: A, B, … Z, AA, AB, … */
+export function commandName(number: number): string {
+  return (number < 26 ? '' : commandName(Math.floor(number / 26) - 1)) + String.fromCodePoint(65 + (number % 26));
 }
 
 export function isNone(value: unknown): boolean {

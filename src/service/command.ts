@@ -13,8 +13,8 @@ export interface Member {
 
 export type LogCommand =
   /**
-   * Fills a slot for which no vote was reported. With a `name`, it stands for the command of an entry in a scenario's
-   * initial log.
+   * Fills a slot for which no vote was reported. With a `name`, it stands for a command in a scenario's given
+   * state.
    */
   | { readonly type: 'no-op'; readonly name?: string }
   /** A client's operation. `client`, `session` and `sequence` identify it, so that it takes effect once. */

@@ -39,6 +39,7 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
       cluster.runUntil(1);
       for (const _ of injectFaults(cluster, random, 14)) {
         const given = stateOnDisks(cluster);
+        if (given === null) continue;
         const text = JSON.stringify(given);
         if (!seen.has(text)) expect(() => checkGiven({ ...header, given }), text).not.toThrow();
         seen.add(text);
@@ -55,7 +56,7 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
       const cluster = new InlineCluster(header);
       const { log, violations, journal } = cluster.scheduler;
       const recorder = watchHistory(log);
-      finish(injectFaults(cluster, random, 10, protocol === 'raft'));
+      finish(injectFaults(cluster, random, 10, protocol !== 'paxos'));
       const failures = eventsOf(log).filter((event) => event.type === 'crash' && event.error !== '');
       expect([...violations, ...failures], `seed ${seed}: ${JSON.stringify(header.given)}`).toEqual([]);
       expect(checkHistory(recorder.history()).type).toBe('linearizable');

@@ -1,4 +1,6 @@
 import { CommandError, type Command } from '../../src/engine/cluster/commands/commands.ts';
+import { foundersOf } from '../../src/engine/cluster/deployment.ts';
+import { givenKitOf } from '../../src/engine/cluster/given.ts';
 import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
 import type { InlineCluster } from '../../src/host/inline.ts';
 import { BrokenRule, type GivenServer, type GivenState } from '../../src/kit/given.ts';
@@ -11,10 +13,11 @@ const network = completeNetwork({ latency: { distribution: 'uniform', min: 1000,
 export function drawHeader(protocol: string, random: Random, nodes: number, given?: GivenState): RunHeader {
   const phase1 = nextInteger(random, 1, nodes);
   const flexible = { quorum: { type: 'counted', phase1, phase2: nodes + 1 - phase1 } };
-  const config =
-    protocol === 'raft'
-      ? { preVote: false, checkQuorum: false, load: { sessions: 0 } }
-      : nextItem(random, [{}, flexible]);
+  const config = {
+    ...(protocol !== 'raft' && nextItem(random, [{}, flexible])),
+    ...(protocol !== 'paxos' && { preVote: false, checkQuorum: false, load: { sessions: 0 } }),
+    ...(protocol === 'multipaxos' && { window: nextItem(random, [2, 8, 8]) }),
+  };
   const choices = { nodes, seed: nextUint32(random), config, network, given, client: { enabled: false } };
   return createHeader(protocolNamed(protocol), choices);
 }
@@ -29,6 +32,10 @@ export function drawGivenHeader(protocol: string, random: Random): RunHeader {
     const server = (): GivenServer => {
       if (protocol === 'paxos')
         return { ...maybe({ promised: ballot() }), ...maybe({ accepted: { ballot: ballot(), value: `v${upTo(2)}` } }) };
+      if (protocol === 'multipaxos') {
+        const vote = (): string => nextItem(random, ['none', `${nextItem(random, ['A', 'B', 'no-op'])}@${ballot()}`]);
+        return { ...maybe(maybe({ promised: ballot() })), accepted: Array.from({ length: upTo(4) - 1 }, vote) };
+      }
       const log = nextItem(random, logs).slice(0, upTo(5) - 1);
       for (let more = upTo(3); more > 1; more--) log.push((log.at(-1) ?? 1) + upTo(3) - 1);
       logs.push(log);
@@ -44,23 +51,11 @@ export function drawGivenHeader(protocol: string, random: Random): RunHeader {
   }
 }
 
-export function stateOnDisks(cluster: InlineCluster): GivenState {
-  const { servers, protocol } = cluster.scheduler;
-  const stateOf = (node: number): GivenServer => {
-    const disk = new Map(cluster.stored(node).map(({ key, value }) => [key, value as Record<string, never>]));
-    if (protocol.name === 'paxos') {
-      const { promised, accepted } = disk.get('acceptor/1') ?? {};
-      return {
-        promised: promised ? `${promised[0]}.${promised[1]}` : 'none',
-        accepted: accepted ? { ballot: `${accepted[0]}.${accepted[1]}`, value: accepted[2] } : 'none',
-      };
-    }
-    const log: number[] = [];
-    while (disk.has(`log.${log.length + 1}`)) log.push(disk.get(`log.${log.length + 1}`)!.term!);
-    const { term = 0, vote } = disk.get('term') ?? {};
-    return { term, vote: vote ? `n${vote[0]}` : 'none', log };
-  };
-  return Object.fromEntries(servers.map((node) => [`n${node}`, stateOf(node)]));
+/** Returns the voting servers' disks as a given state; `null` if none expresses them. */
+export function stateOnDisks(cluster: InlineCluster): GivenState | null {
+  const { header, config } = cluster.scheduler;
+  const disks = new Map(foundersOf(header).map((node) => [node, cluster.stored(node)]));
+  return givenKitOf(header.protocol).fromDisks(disks, config);
 }
 
 /**

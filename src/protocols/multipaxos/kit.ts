@@ -1,5 +1,6 @@
 import type { Kit } from '../../kit/kit.ts';
 import { multipaxosFace } from './face.ts';
+import { multipaxosGiven } from './given/given.ts';
 import { multipaxos } from './machine/multipaxos.ts';
 import { multipaxosMutants } from './mutants/mutants.ts';
 import { corrections } from './machine/legacy.ts';
@@ -17,6 +18,7 @@ export const multipaxosKit: Kit = {
   }),
   mutants: multipaxosMutants,
   stories: multipaxosStories,
+  given: multipaxosGiven,
   variants: [
     {
       name: 'multipaxos-classic',

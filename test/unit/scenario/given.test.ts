@@ -42,7 +42,7 @@ describe('the figures of the Raft paper', () => {
   });
 
   it('figure 7 ends with the log of n1 on every disk', () => {
-    const all = Object.values(stateOnDisks(played(libraryRun('figure-7'))));
+    const all = Object.values(stateOnDisks(played(libraryRun('figure-7')))!);
     expect(all.map(({ log }) => String(log))).toEqual(Array(7).fill('1,1,1,4,4,5,5,6,6,6,8'));
   });
 
@@ -74,7 +74,7 @@ it.each([
   ['paxos', [vote('1', 'a'), vote('1', 'a'), vote('2', 'b')], /13.*SafeValue: n3 .* n1 .* n2/],
   ['paxos', ['promised: 3.10'], /11.*round 3 of n10, but only n1 can propose/],
   ['paxos', ['accepted: red'], /11.*must be an object with the fields ballot, value/],
-  ...['multipaxos', 'zab', 'twophase'].map((name) => [name, ['', ''], /cannot start from a given state/] as const),
+  ...['zab', 'twophase'].map((name) => [name, ['', ''], /cannot start from a given state/] as const),
 ])('%s refuses %j', (protocol, servers, message) => {
   expect(() => given(protocol, servers)).toThrow(message);
 });
@@ -82,10 +82,10 @@ it.each([
 it('a given state is completed with only the terms, votes and promises that it implies', () => {
   expect(stateOnDisks(atStart(given('raft', ['Term: 8, log: [1, 1, 1, 4, 4]', '', ''])).cluster)).toEqual({
     n1: { term: 8, vote: 'none', log: [1, 1, 1, 4, 4] },
-    n2: { term: 4, vote: 'n1', log: [] },
-    n3: { term: 4, vote: 'none', log: [] },
+    n2: { term: 4, vote: 'n1' },
+    n3: { term: 4, vote: 'none' },
   });
-  const acceptors = stateOnDisks(atStart(given('paxos', [vote('1.1', '007'), '', vote('2.3', 'b')])).cluster);
+  const acceptors = stateOnDisks(atStart(given('paxos', [vote('1.1', '007'), '', vote('2.3', 'b')])).cluster)!;
   expect(Object.values(acceptors).map(({ promised }) => promised)).toEqual(['1.1', '2.3', '2.3']);
   expect(acceptors.n1!.accepted).toEqual({ ballot: '1.1', value: '007' });
 });
@@ -114,7 +114,12 @@ it('the checks take the given votes into account', () => {
 it('a new server that reuses a given server’s ID starts empty', () => {
   const commands = 'commands: [{ at: 0, type: remove, node: 3 }, { at: 0, type: add, node: 3 }]';
   const run = given('raft', logs('1 1 11'), commands);
-  expect(stateOnDisks(atStart(run).cluster).n3).toEqual({ term: 0, vote: 'none', log: [] });
+  expect(stateOnDisks(atStart(run).cluster)).toBeNull();
+  expect(
+    atStart(run)
+      .cluster.stored(3)
+      .filter(({ key }) => key.startsWith('log')),
+  ).toEqual([]);
   expect(played(run).scheduler.violations).toEqual([]);
 });
 

@@ -19,12 +19,14 @@ import {
 } from './conformance-state.ts';
 import {
   acceptorOf,
+  addProposal,
   lastVote,
   maxBalOf,
   nameOfAcceptor,
   nameOfBallot,
   NONE,
   numberOf,
+  proposalAt,
   proposerOf,
 } from '../../paxos-family/conformance/state.ts';
 import type { Phase2 } from '../../paxos-family/conformance/state.ts';
@@ -33,6 +35,25 @@ interface SavedVote {
   readonly slot: number;
   readonly ballot: number;
   readonly command: LogCommand;
+}
+
+/** A given disk replaces the specification's initial state. Each given vote implies a 2a. */
+export function onGiven(log: LogConformance, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
+  const server = serverOf(log, node);
+  const { votes, promised, epoch } = readSave(records);
+  useDisk(server, node, epoch!);
+  const { acceptor, quorum } = server;
+  let violation: Violation | null = null;
+  // An acceptor casts its votes in the order of their ballots.
+  for (const { slot, ballot, command } of votes.toSorted((a, b) => a.ballot - b.ballot)) {
+    const [phase2, members] = [slotOf(log, slot)!, membersAt(log, slot)];
+    if (proposalAt(phase2, ballot) === null) addProposal(phase2, ballot, command, seq);
+    const found = phase2b(language, log.phase1, phase2, slot, acceptor, ballot, command, quorum, members, seq);
+    violation ??= found;
+  }
+  Object.assign(maxBalOf(log.phase1, acceptor), { ballot: promised ?? NONE, seq });
+  advance(log);
+  return violation;
 }
 
 /**

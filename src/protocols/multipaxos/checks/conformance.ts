@@ -19,7 +19,7 @@ import {
   sent1b,
   sent2b,
 } from '../../paxos-family/conformance/actions.ts';
-import { onSave, onStart } from './conformance-disk.ts';
+import { onGiven, onSave, onStart } from './conformance-disk.ts';
 import {
   forkLog,
   language,
@@ -37,6 +37,7 @@ export const multipaxosConformance: Checker<LogConformance, MultiPaxosMessage, M
   reads: ['prepare', 'promise', 'accept', 'accepted'],
   sees: [],
   create: createLogConformance,
+  seed: onGiven,
   observe,
   fork: forkLog,
 };

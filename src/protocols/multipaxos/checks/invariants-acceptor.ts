@@ -2,15 +2,16 @@ import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '.
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '../../../kit/proofs/checker.ts';
 import { ENGINE_VOTES } from '../../../kit/engine.ts';
+import { setBounded } from '../../../util/bounded.ts';
 import { readOnce } from '../../../util/packed.ts';
 import { clearPaged, deletePaged, forkPaged, getPaged, pagedEntries, setPaged } from '../../../util/paged.ts';
 import { nameOf } from '../../../kit/protocol.ts';
 import type { NodeId, Saved } from '../../../kit/protocol.ts';
 import { isQuorum } from '../../../kit/votes/quorum.ts';
 import { firstOf, NO_EVENT, violationOf } from '../../../kit/proofs/violation.ts';
-import { checkSnapshot } from '../../../service/client/checks.ts';
+import { checkSnapshot, NAMES_MAX } from '../../../service/client/checks.ts';
 import { textOf, textOfMember } from '../../../service/command.ts';
-import { configAt, formatVote, isMember, proposalAt, serverOf, slotOf, tallyFor } from './facts.ts';
+import { ballotKey, configAt, formatVote, isMember, proposalAt, serverOf, slotOf, tallyFor } from './facts.ts';
 import type { MultiPaxosFacts, MultiPaxosServerFacts, MultiPaxosSlotFacts, CommandVote } from './facts.ts';
 import { markChosen } from './invariants-log.ts';
 import { onProposal } from './invariants-proposer.ts';
@@ -19,6 +20,35 @@ import { readRecord, slotOfRecord } from '../machine/records.ts';
 import type { StoredFact } from '../machine/records.ts';
 import type { Vote as LogVote } from '../machine/state.ts';
 import { legacy } from '../machine/legacy.ts';
+
+/** Records a given disk as if its ballots had been prepared, and its promise and votes announced. */
+export function onGiven(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  records: readonly Saved[],
+): Violation | null {
+  const server = serverOf(facts, node);
+  // The disk counts as an earlier start, so that a server whose first start finds it erased is a new acceptor.
+  server.incarnation = 1;
+  const markUsed = (ballot: Ballot): void =>
+    void setBounded(facts.prepared, ballotKey(ballot), [{ epoch: server.epoch, incarnation: 0, seq }], NAMES_MAX);
+  let violation: Violation | null = null;
+  for (const { fact, text } of records.map(readStored)) {
+    if (fact?.type === 'ballot') {
+      markUsed(fact.ballot);
+      raiseTold(server, fact.ballot, seq);
+    } else if (fact?.type === 'vote') {
+      const { ballot, command } = fact.vote;
+      const [vote, record] = [{ ballot, text, seq }, slotOf(facts, fact.slot)];
+      markUsed(ballot);
+      if (proposalAt(record, ballot) === null) record.proposals.push({ ...vote, command });
+      announceVote(server, fact.slot, vote);
+      violation = firstOf(violation, countVote(facts, seq, node, server.epoch, fact.slot, record, vote));
+    }
+  }
+  return violation;
+}
 
 /** Checks a restart. The same disk must still hold everything that was announced; a new disk makes a new acceptor. */
 export function onStart(facts: MultiPaxosFacts, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {

@@ -47,6 +47,8 @@ export function markChosen(
   }
   if (
     sortOf(vote.text) !== 'command' ||
+    // A named no-op is a command of the given state, which a client requested before the run.
+    (proposal?.command.type === 'no-op' && proposal.text === vote.text) ||
     (proposal && wasRequested(facts, proposal.command, proposal.text === vote.text ? undefined : vote.text))
   )
     return null;

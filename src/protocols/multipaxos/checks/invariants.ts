@@ -9,7 +9,7 @@ import type { Input, NodeId } from '../../../kit/protocol.ts';
 import type { MultiPaxosConfig, MultiPaxosRequest } from '../machine/config.ts';
 import { forkFacts, createFacts, serverOf } from './facts.ts';
 import type { MultiPaxosFacts } from './facts.ts';
-import { onAccepted, onAlive, onPromise, onSave, onStart } from './invariants-acceptor.ts';
+import { onAccepted, onAlive, onGiven, onPromise, onSave, onStart } from './invariants-acceptor.ts';
 import { clientChecks, onInvoke, onReturn } from '../../../service/client/checks.ts';
 import { onApply, onChosen, onLearned, onMembers, onUpTo } from './invariants-log.ts';
 import { onPrepare, onPromised, onProposal } from './invariants-proposer.ts';
@@ -61,6 +61,7 @@ export const multipaxosInvariants: Checker<MultiPaxosFacts, MultiPaxosMessage, M
   reads: ['prepare', 'promise', 'accept', 'accepted', 'alive', 'decide', 'heartbeat', 'prevoted', 'learned'],
   hears: ['promise'],
   create: createFacts,
+  seed: onGiven,
   observe,
   fork: forkFacts,
 };

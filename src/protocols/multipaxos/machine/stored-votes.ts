@@ -21,7 +21,7 @@ function voteOf({ value }: Saved): StoredVote | null {
 
 /** Formats a stored command. Skips validation for speed, since this runs for every slot. */
 function valueOf(command: Json): string {
-  const isOperation = command !== null && !Array.isArray(command);
+  const isOperation = typeof command === 'object' && command !== null && 'operation' in command;
   return textOf(
     isOperation ? ({ type: 'operation', ...(command as object) } as LogCommand) : readCommand('vote', command),
   );

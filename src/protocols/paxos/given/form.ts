@@ -1,4 +1,5 @@
 import { isNone, type GivenForm, type GivenServer } from '../../../kit/given.ts';
+import { ballotTyped } from '../../paxos-family/given/ballots.ts';
 
 export const form: GivenForm = {
   help: 'Ballot 3.2 is round 3 of n2. The promises and votes are those of instance 1.',
@@ -18,9 +19,7 @@ export const form: GivenForm = {
     }),
   }),
   cells([, ballot = '', value = '']) {
-    const [, round, node = 1] = /^([1-9]\d*)(?:\.([1-9]|1[0-5]))?$/.exec(ballot) ?? [];
-    const rank = round === undefined ? null : { round: Number(round), node: Number(node) };
-    return value === '' ? [] : [{ text: value, rank }];
+    return value === '' ? [] : [{ text: value, rank: ballotTyped(ballot) }];
   },
   examples: [
     {

@@ -1,8 +1,11 @@
 import { fieldsIn, GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serversIn, stateOf } from '../../../kit/given.ts';
-import type { GivenKit, GivenServer, GivenStart } from '../../../kit/given.ts';
+import type { GivenKit, GivenServer, GivenStart, GivenState } from '../../../kit/given.ts';
 import { nodeList } from '../../../kit/face/listing.ts';
 import { nameOf, ProtocolError, TEXT_LENGTH_MAX, type NodeId, type Saved } from '../../../kit/protocol.ts';
-import { compareBallots, formatBallot, isBallot, NO_BALLOT, type Ballot } from '../../paxos-family/ballot.ts';
+import { formatBallot, isBallot, NO_BALLOT, type Ballot } from '../../paxos-family/ballot.ts';
+import { lastRoundOf, promiseSchema, promiseText, readBallot, readPromise } from '../../paxos-family/given/ballots.ts';
+import { lowestPromises } from '../../paxos-family/given/promises.ts';
+import { rules, type Acceptor } from '../../paxos-family/given/rules.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import { quote } from '../machine/messages.ts';
 import { paxos } from '../machine/paxos.ts';
@@ -10,7 +13,6 @@ import { readRecord, roundRecord, slotRecord } from '../machine/state.ts';
 import { votes } from '../machine/stored-votes.ts';
 import { draw } from './draw.ts';
 import { form } from './form.ts';
-import { brokenRule, rules, type Acceptor, type Instance } from './rules.ts';
 
 const INSTANCE = 1;
 
@@ -21,7 +23,7 @@ const scalars = [{ type: 'string' }, { type: 'number' }];
 export const paxosGiven: GivenKit<PaxosConfig> = {
   rules,
   fields: {
-    promised: { anyOf: [...scalars, { type: 'null' }], description: 'The promised ballot, such as `3.2`, or `none`.' },
+    promised: promiseSchema,
     accepted: {
       anyOf: [
         {
@@ -38,6 +40,7 @@ export const paxosGiven: GivenKit<PaxosConfig> = {
   form,
   read,
   draw,
+  fromDisks,
   describe,
 };
 
@@ -57,11 +60,13 @@ function read(given: unknown, nodes: readonly NodeId[], config: PaxosConfig): Gi
   const stated = voters.map((node): StatedAcceptor => {
     const { promised, accepted = null } = listed.get(node) ?? {};
     const vote = { node, ...readVote(pathOf(node, 'accepted'), accepted, proposers) };
-    if (promised === undefined) return { ...vote, promised };
-    const isEmpty = isNone(promised) || String(promised) === '0';
-    return { ...vote, promised: isEmpty ? NO_BALLOT : readBallot(pathOf(node, 'promised'), promised, proposers) };
+    return { ...vote, promised: readPromise(node, promised, proposers) };
   });
-  const acceptors = withPromises(stated, { proposers, quorum: config.quorum });
+  const promises = lowestPromises(
+    stated.map(({ promised }) => promised),
+    [{ acceptors: stated, proposers, quorum: config.quorum }],
+  );
+  const acceptors = stated.map((one, at) => ({ ...one, promised: promises[at]! }));
   const disks = nodes.map((node) => [node, diskOf(node, acceptors)] as const);
   return {
     state: stateOf(stated, written),
@@ -70,44 +75,26 @@ function read(given: unknown, nodes: readonly NodeId[], config: PaxosConfig): Gi
   };
 }
 
-/**
- * Fills in each omitted promise with the lowest ballot that the votes allow.
- * @throws BrokenRule if no promises make the votes possible
- */
-function withPromises(stated: readonly StatedAcceptor[], scope: Omit<Instance, 'acceptors'>): readonly Acceptor[] {
-  const ballots = [NO_BALLOT, ...stated.map((one) => one.acceptedBallot).filter(isBallot)].sort(compareBallots);
-  let acceptors = stated.map((one) => ({ ...one, promised: one.promised ?? ballots.at(-1)! }));
-  const broken = brokenRule({ ...scope, acceptors });
-  if (broken !== null) throw broken;
-  for (let at = stated.length - 1; at >= 0; at--) {
-    if (stated[at]!.promised !== undefined) continue;
-    acceptors = ballots
-      .map((promised) => acceptors.with(at, { ...stated[at]!, promised }))
-      .find((lowered) => brokenRule({ ...scope, acceptors: lowered }) === null)!;
-  }
-  return acceptors;
+/** Instances are independent, so the records of later ones are left out. */
+function fromDisks(disks: ReadonlyMap<NodeId, readonly Saved[]>, config: PaxosConfig): GivenState | null {
+  const acceptors = [...disks]
+    .filter(([node]) => config.roles[node - 1]?.includes('acceptor'))
+    .map(([node, records]): Acceptor => {
+      const facts = records.map(readRecord);
+      const [slot] = facts.flatMap((fact) => (fact.type === 'slot' && fact.instance === INSTANCE ? fact.slot : []));
+      return { node, promised: NO_BALLOT, acceptedBallot: NO_BALLOT, acceptedValue: '', ...slot };
+    });
+  return acceptors.every(({ promised }) => promised.round <= GIVEN_ROUND_MAX) ? stateOf(acceptors, written) : null;
 }
 
 /** A proposer's disk has the highest round that it used, so that it never uses a given ballot again. */
 function diskOf(node: NodeId, acceptors: readonly Acceptor[]): Saved[] {
   const slot = acceptors.find((one) => one.node === node && isBallot(one.promised));
-  const rounds = acceptors
-    .flatMap(({ promised, acceptedBallot }) => [promised, acceptedBallot])
-    .flatMap((ballot) => (ballot.node === node ? ballot.round : []));
-  return [
-    ...(slot === undefined ? [] : [slotRecord(INSTANCE, slot)]),
-    ...(rounds.length === 0 ? [] : [roundRecord(Math.max(...rounds))]),
-  ];
-}
-
-/** Also accepts plain ballot numbers (1, 2, 3), as in textbooks, and assigns them to the first proposer. */
-function readBallot(path: string, given: unknown, proposers: readonly NodeId[]): Ballot {
-  const [, round, node = proposers[0]] = (typeof given !== 'object' && /^(\d+)(?:\.(\d+))?$/.exec(String(given))) || [];
-  const ballot = { round: Number(round), node: Number(node) };
-  if (!(ballot.round >= 1 && ballot.round <= GIVEN_ROUND_MAX))
-    throw mustBe(path, `a ballot such as 3.2 (round 3 of n2), with a round from 1 to ${GIVEN_ROUND_MAX}`, given);
-  if (proposers.includes(ballot.node)) return ballot;
-  throw new ProtocolError(path, `is round ${round} of n${node}, but only ${nodeList(proposers)} can propose`);
+  const round = lastRoundOf(
+    node,
+    acceptors.flatMap(({ promised, acceptedBallot }) => [promised, acceptedBallot]),
+  );
+  return [...(slot === undefined ? [] : [slotRecord(INSTANCE, slot)]), ...(round === 0 ? [] : [roundRecord(round)])];
 }
 
 function readVote(path: string, given: unknown, proposers: readonly NodeId[]): Omit<Acceptor, 'node' | 'promised'> {
@@ -122,7 +109,7 @@ function readVote(path: string, given: unknown, proposers: readonly NodeId[]): O
 
 function written({ promised, acceptedBallot, acceptedValue: value }: StatedAcceptor): GivenServer {
   return {
-    ...(promised !== undefined && { promised: isBallot(promised) ? formatBallot(promised) : 'none' }),
+    ...(promised !== undefined && { promised: promiseText(promised) }),
     ...(isBallot(acceptedBallot) && { accepted: { ballot: formatBallot(acceptedBallot), value } }),
   };
 }

@@ -1,4 +1,5 @@
-import type { Saved } from '../../../kit/protocol.ts';
+import { commandName } from '../../../kit/given.ts';
+import type { NodeId, Saved } from '../../../kit/protocol.ts';
 import { diskRecord, entryRecord, readRecord, termRecord } from '../machine/records.ts';
 import {
   copiedIn,
@@ -22,7 +23,7 @@ export function diskOf(
   });
   const entries = log.map((term, at) => {
     const { leader, base } = elections.find((one) => one.term === term)!;
-    const command = { type: 'no-op', name: letters(written.indexOf(term) + at - base.length) } as const;
+    const command = { type: 'no-op', name: commandName(written.indexOf(term) + at - base.length) } as const;
     return entryRecord(at + 1, { term, leader, command }, receivedIn(cluster, elections, server, log.slice(0, at + 1)));
   });
   return [diskRecord(1, true), termRecord(current, vote == null ? null : { node: vote, epoch: 1 }), ...entries];
@@ -45,8 +46,18 @@ function receivedIn(
   return rival === undefined ? own : copiedIn(cluster, server, prefix, rival.term)!;
 }
 
-function letters(number: number): string {
-  return (number < 26 ? '' : letters(Math.floor(number / 26) - 1)) + String.fromCodePoint(65 + (number % 26));
+/** Returns the term, vote and log on a disk; `null` if the disk holds more than a given state can. */
+export function serverOnDisk(node: NodeId, records: readonly Saved[]): GivenRaftServer | null {
+  const log: number[] = [];
+  let server: GivenRaftServer = { node, term: 0, vote: null, log };
+  for (const fact of records.map(readRecord)) {
+    if (fact?.type === 'snapshot' || (fact?.type === 'born' && (fact.epoch !== 1 || !fact.member))) return null;
+    if (fact?.type === 'term') server = { ...server, term: fact.term, vote: fact.vote?.node ?? null };
+    if (fact?.type !== 'entry') continue;
+    if (fact.entry.command.type === 'members') return null;
+    log[fact.index - 1] = fact.entry.term;
+  }
+  return server;
 }
 
 export function describeDisk(records: readonly Saved[]): string {

@@ -1,7 +1,7 @@
 import { GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serverNamed, serversIn, stateOf } from '../../../kit/given.ts';
-import type { GivenKit, GivenServer, GivenStart } from '../../../kit/given.ts';
-import { nameOf, ProtocolError, type NodeId } from '../../../kit/protocol.ts';
-import { describeDisk, diskOf } from './disks.ts';
+import type { GivenKit, GivenServer, GivenStart, GivenState } from '../../../kit/given.ts';
+import { nameOf, ProtocolError, type NodeId, type Saved } from '../../../kit/protocol.ts';
+import { describeDisk, diskOf, serverOnDisk } from './disks.ts';
 import { draw } from './draw.ts';
 import { form } from './form.ts';
 import { checkRules, rules, type TermLog, type GivenRaftServer } from './rules.ts';
@@ -28,6 +28,7 @@ export const raftGiven: GivenKit = {
   form,
   read,
   draw,
+  fromDisks,
   describe: describeDisk,
 };
 
@@ -54,6 +55,12 @@ function read(given: unknown, nodes: readonly NodeId[]): GivenStart {
     complete: stateOf(complete, written),
     disks: new Map(complete.map((server) => [server.node, diskOf(servers, elections, server)])),
   };
+}
+
+function fromDisks(disks: ReadonlyMap<NodeId, readonly Saved[]>): GivenState | null {
+  const servers = [...disks].flatMap(([node, records]) => serverOnDisk(node, records) ?? []);
+  const fits = servers.every(({ term, log }) => term <= GIVEN_ROUND_MAX && log.length <= ENTRIES_MAX);
+  return fits && servers.length === disks.size ? stateOf(servers, written) : null;
 }
 
 /** Fills in each omitted term with the highest term in any log, or a later one in which the server received a vote. */

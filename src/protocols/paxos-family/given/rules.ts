@@ -3,16 +3,7 @@ import { BrokenRule } from '../../../kit/given.ts';
 import { nodeList } from '../../../kit/face/listing.ts';
 import { nameOf, type NodeId } from '../../../kit/protocol.ts';
 import { isQuorum, type QuorumSystem } from '../../../kit/votes/quorum.ts';
-import {
-  compareBallots,
-  formatBallot,
-  isBallot,
-  NO_BALLOT,
-  sameBallot,
-  type Ballot,
-} from '../../paxos-family/ballot.ts';
-import { quote } from '../machine/messages.ts';
-import type { AcceptorSlot } from '../machine/state.ts';
+import { compareBallots, formatBallot, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../ballot.ts';
 
 export const rules = [
   { name: 'PromiseCoversVote', meaning: 'An acceptor’s promise is at least the ballot of its vote.' },
@@ -27,14 +18,25 @@ export const rules = [
   },
 ] as const;
 
-export type Acceptor = AcceptorSlot & { readonly node: NodeId };
+/** An acceptor's promise, and its last vote in one instance or slot. */
+export interface Acceptor {
+  readonly node: NodeId;
+  readonly promised: Ballot;
+  /** `NO_BALLOT` if it has not voted. */
+  readonly acceptedBallot: Ballot;
+  readonly acceptedValue: string;
+}
 
 export interface Instance {
   readonly acceptors: readonly Acceptor[];
   /** The nodes that may propose, ascending. */
   readonly proposers: readonly NodeId[];
   readonly quorum: QuorumSystem;
+  /** The instance's slot, if it is one of a log. */
+  readonly slot?: number;
 }
+
+const quote = (value: string): string => JSON.stringify(value);
 
 /** Each returns how an acceptor's vote breaks the rule, or `null`. */
 const checks: Record<(typeof rules)[number]['name'], (instance: Instance, voter: Acceptor) => string | null> = {
@@ -67,10 +69,16 @@ export function brokenRule(instance: Instance): BrokenRule | null {
   for (const { name } of rules) {
     for (const voter of voters) {
       const but = checks[name](instance, voter);
-      if (but !== null) return new BrokenRule(name, voter.node, 'accepted', `${voteText(voter)}, but ${but}`);
+      if (but !== null) return brokenBy(name, instance, voter, but);
     }
   }
   return null;
+}
+
+/** Blames an acceptor's vote for a broken rule. */
+export function brokenBy(rule: string, { slot }: Instance, voter: Acceptor, but: string): BrokenRule {
+  const [field, place] = slot === undefined ? ['accepted', ''] : [`accepted.${slot - 1}`, `in slot ${slot}, `];
+  return new BrokenRule(rule, voter.node, field, `${place}${voteText(voter)}, but ${but}`);
 }
 
 /**
@@ -92,7 +100,7 @@ function highestSafe(instance: Instance, limit: Ballot, value: string): Ballot {
   return safe;
 }
 
-function nextBallot({ proposers }: Instance, { round, node }: Ballot): Ballot {
+export function nextBallot({ proposers }: Instance, { round, node }: Ballot): Ballot {
   const next = proposers.find((one) => one > node);
   return next === undefined ? { round: round + 1, node: proposers[0]! } : { round, node: next };
 }
@@ -117,6 +125,6 @@ function nodesOf(acceptors: readonly Acceptor[]): NodeId[] {
   return acceptors.map(({ node }) => node);
 }
 
-function voteText({ node, acceptedBallot, acceptedValue }: Acceptor): string {
+export function voteText({ node, acceptedBallot, acceptedValue }: Acceptor): string {
   return `${nameOf(node)} accepted ${quote(acceptedValue)} in ballot ${formatBallot(acceptedBallot)}`;
 }
