@@ -94,7 +94,7 @@ steps:
     explain: A proposer needs two round trips without a higher ballot in between. Even a failure can provide them.
 
   - say: >
-      Here is the same start on a faster network, where a message takes a fifth of the time. Does the duel still go on?
+      Here is the same start on a faster network, where a message takes a fifth of the time. Is there still a duel?
     start:
       network: { latency: 100 ms }
       commands:
@@ -129,7 +129,7 @@ steps:
       - text: n1 backs off, so n5 gets its own blue through
         expect: blue chosen
         why: n5 does finish, but a promise reports a vote for red, so its ballot carries red.
-      - text: Each returns with a higher ballot, and the duel goes on
+      - text: Each returns with a higher ballot, and the duel resumes
         expect: nothing chosen
         why: While one waits, nothing overtakes the other. It finished before the wait was over.
     for: 3 s

@@ -188,7 +188,7 @@ steps:
     point: n2
     hint: Count the votes that n3 can get. Who can tell n1?
     answers:
-      - text: 'Serious: n3 wins, and n1 goes on leading the same term'
+      - text: 'Serious: n3 wins, and n1 still leads the very same term'
         right: true
         expect: [n3 leads in term 1, ElectionSafety violated]
       - text: 'Harmless: n2 refuses, as term 1 already has a leader'
