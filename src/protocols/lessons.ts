@@ -9,6 +9,10 @@ import lesson7 from './raft/lessons/lesson-7.yaml?raw';
 import lesson8 from './raft/lessons/lesson-8.yaml?raw';
 import lesson9 from './zab/lessons/lesson-9.yaml?raw';
 import lesson10 from './twophase/lessons/lesson-10.yaml?raw';
+import lesson11 from './raft/lessons/lesson-11.yaml?raw';
+import lesson12 from './multipaxos/lessons/lesson-12.yaml?raw';
+import lesson13 from './raft/lessons/lesson-13.yaml?raw';
+import lesson14 from './raft/lessons/lesson-14.yaml?raw';
 
 export const lessonTexts: { readonly [name: string]: string } = {
   'lesson-1': lesson1,
@@ -21,4 +25,8 @@ export const lessonTexts: { readonly [name: string]: string } = {
   'lesson-8': lesson8,
   'lesson-9': lesson9,
   'lesson-10': lesson10,
+  'lesson-11': lesson11,
+  'lesson-12': lesson12,
+  'lesson-13': lesson13,
+  'lesson-14': lesson14,
 };

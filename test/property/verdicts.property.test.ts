@@ -15,6 +15,7 @@ it.each(Object.entries(lessonTexts))(
         after.run.header,
         eventsOf(clusterAt(after).scheduler.log),
         before.end.seq,
+        before.end.at,
       );
       const cameTrue = answers.filter((answer) => answer.expect.every(({ text }) => reading.holds(text)));
       expect(

@@ -22,22 +22,27 @@ const isValue = (word: CapturedWord, value: string): boolean =>
   fits(word?.replaceAll('"', ''), value) || value.startsWith(`${word} `);
 
 const NODE = String.raw`([nc]\d|a node|a client)`;
-const VALUE = String.raw`("[^"]+"|\w+)`;
+const VALUE = String.raw`("[^"]+"|[\w-]+)`;
 const RANK = String.raw`(?:ballot|term|epoch) ([\d.]+)`;
-const IN_SLOT = String.raw`(?: in (?:instance|transaction) (\d+))?`;
+const IN_SLOT = String.raw`(?: in (?:instance|transaction|slot) (\d+))?`;
 
 export class ReferenceEvaluator {
   readonly #ledger: Ledger;
   readonly #protocol: AnyProtocol;
   readonly #from: number;
+  readonly #startUs: number;
   /** The most copies that an entry had before one of them was overwritten. */
   #overwritten = 0;
 
-  /** @param from the first event that can satisfy a condition; earlier events only build up state */
-  constructor(header: RunHeader, events: readonly RunEvent[], from = 0) {
+  /**
+   * @param from the first event that can satisfy a condition; earlier events only build up state
+   * @param startUs the time from which `within` and `before` count
+   */
+  constructor(header: RunHeader, events: readonly RunEvent[], from = 0, startUs = 0) {
     this.#protocol = protocolNamed(header.protocol);
     this.#ledger = new Ledger(header, this.#protocol.membership);
     this.#from = from;
+    this.#startUs = startUs;
     const copies = () => [...this.#ledger.servers.values()].flatMap(({ log }) => [...log.values()]);
     for (const event of events) {
       const before = event.type === 'save' ? copies() : [];
@@ -53,7 +58,12 @@ export class ReferenceEvaluator {
     if (text.includes('nothing')) return !this.holds(text.replace(/^nothing | nothing/, ''));
     const [what, after] = text.split(' after ');
     const since = after === undefined ? this.#from : this.#moments(after).find((seq) => seq >= this.#from);
-    return since !== undefined && this.#moments(what!).some((seq) => seq >= since);
+    if (since === undefined) return false;
+    const [, condition = what!, length, unit] = /^(.+) (?:within|before) ([\d.]+) (m?s)$/.exec(what!) ?? [];
+    const timeOf = (seq: number) => this.#ledger.events.find((event) => event.seq === seq)!.at;
+    const lengthUs = length === undefined ? Infinity : Math.round(Number(length) * (unit === 's' ? 1e6 : 1e3));
+    const deadline = (after === undefined ? this.#startUs : timeOf(since)) + lengthUs;
+    return this.#moments(condition).some((seq) => seq >= since && timeOf(seq) <= deadline);
   }
 
   /** Returns the numbers of the events at which a condition is true. */
@@ -97,6 +107,13 @@ export class ReferenceEvaluator {
       ],
       [`slot (\\d+) chosen`, (slot) => chosen.filter((one) => one.isNew && fits(slot, one.slot))],
       [
+        `entry (\\d+)(?: of ${RANK})? committed(?: in ${RANK})?`,
+        (slot, created, committed) =>
+          this.#ledger.decided.filter(
+            ({ entry, by }) => fits(slot, entry.slot) && isRank(created, entry.rank) && isRank(committed, by.rank),
+          ),
+      ],
+      [
         `${NODE} learns(?: ${VALUE})?${IN_SLOT}`,
         (node, value, slot) => learned(node).filter((one) => isValue(value, one.value) && fits(slot, one.slot)),
       ],
@@ -115,7 +132,7 @@ export class ReferenceEvaluator {
         (node, value) => votes.filter((one) => isNode(node, one.node) && isValue(value, one.value)),
       ],
       [
-        `${NODE} accepts entry (\\d+) of ${RANK}`,
+        `${NODE} accepts entry (\\d+)(?: of ${RANK})?`,
         (node, slot, rank) =>
           votes.filter((one) => isNode(node, one.node) && fits(slot, one.slot) && isRank(rank, one.rank)),
       ],
@@ -129,6 +146,13 @@ export class ReferenceEvaluator {
       [
         `${NODE} (?:promises|enters) ${RANK}`,
         (node, rank) => saves.filter((one) => isNode(node, one.node) && isRank(rank, promiseOn(one.disk, 1))),
+      ],
+      [
+        `(\\d) nodes enter ${RANK}`,
+        (count, rank) => {
+          const entered = saves.filter((one) => one.seq >= this.#from && isRank(rank, promiseOn(one.disk, 1)));
+          return entered.filter((_, i) => nodesOf(entered.slice(0, i + 1)).length >= Number(count));
+        },
       ],
       [
         `${NODE} votes for ${NODE}(?: in ${RANK})?`,
@@ -147,6 +171,12 @@ export class ReferenceEvaluator {
         `${NODE} leads(?: in ${RANK})?`,
         (node, rank) => leads.filter((one) => isNode(node, one.node) && isRank(rank, one.rank)),
       ],
+      ['leader changes', () => leads.filter((one, i) => i > 0 && one.node !== leads[i - 1]!.node)],
+      [
+        `${NODE} leaves`,
+        (node) => this.#all('members').filter(({ members }) => !members.some((one) => isNode(node, one))),
+      ],
+      [`${NODE} saves`, (node) => this.#all('save', node)],
       [`${NODE} crashes`, (node) => this.#all('crash', node)],
       [`${NODE} applies slot (\\d+)`, (node, slot) => this.#all('apply', node).filter(({ to }) => to >= Number(slot))],
       [
