@@ -21,6 +21,7 @@ import { lossTexts } from '../exports/loss-texts.ts';
 import type { ProgramWarning } from '../host/program/link.ts';
 import { whyUnchecked } from '../protocols/program/availability.ts';
 import { programOf } from '../protocols/program/config.ts';
+import { HistoryJudge } from './history-verdict.ts';
 import { outcomeLines, ProgramJudge, type ProgramOutcome } from './program-outcome.ts';
 import { printableLine } from '../util/printable.ts';
 import { ServiceLog } from '../check/service/service-log.ts';
@@ -68,6 +69,8 @@ export class RunReport {
   readonly #options: ReportOptions;
   readonly #judge: ExpectationJudge | null;
   readonly #program: ProgramJudge | null;
+  /** `null` without clients, and for a user's program, whose outcome covers the history. */
+  readonly #history: HistoryJudge | null;
   #proposed = false;
 
   constructor(header: RunHeader, options: ReportOptions) {
@@ -75,6 +78,7 @@ export class RunReport {
     this.#protocol = protocolOf(header);
     this.#options = options;
     this.#program = programOf(header) && new ProgramJudge();
+    this.#history = this.#program === null && header.clients > 0 ? new HistoryJudge() : null;
     this.#world = createWorld(header, header.engine >= ENGINE_VOTES ? 'votes' : 'learners');
     this.#service = new ServiceLog(this.#protocol);
     this.#judge = options.expected && new ExpectationJudge(options.expected, this.#protocol);
@@ -142,6 +146,7 @@ export class RunReport {
       this.#service.take(event, this.#world, applyEvent(this.#world, event));
       this.#judge?.take(event);
       this.#program?.take(event);
+      this.#history?.take(event);
       this.#proposed ||= event.type === 'invoke' || (event.type === 'request' && this.#isProposal(event.body));
     }
     for (const record of this.#service.drain()) this.#tally.add(record);
@@ -185,6 +190,7 @@ export class RunReport {
       }),
       packets: counters,
       service: this.#tally.service(at),
+      ...(this.#history && { linearizability: this.#history.verdict().verdict }),
       proposed: this.#proposed,
       expectations: this.#judge?.states() ?? [],
       ...ending,
@@ -207,6 +213,7 @@ export class RunReport {
     for (const { text } of values.flatMap((chosen) => summaryLines(this.#world, chosen))) this.#line(`  ${text}`);
     for (const { check, seq, text } of this.#world.violations) this.#line(`  VIOLATED ${check}, event ${seq}: ${text}`);
     for (const text of this.#corrections()) this.#line(`  note     ${text}`);
+    if (this.#history) this.#line(`  history  ${this.#history.verdict().text}`);
     for (const fact of serviceFacts(this.#tally.service(ending.at)))
       if (!program || fact.label !== 'Operations') this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
     const lost = lossCauses

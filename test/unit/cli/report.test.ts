@@ -6,6 +6,7 @@ import { driveInline } from '../../../src/cli/inline.ts';
 import { RunReport } from '../../../src/cli/report.ts';
 import { logGroups, type LogGroup } from '../../../src/contract/log.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
+import { challenges } from '../../../src/protocols/challenges.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import { scenarioRun } from '../../../src/scenario/start.ts';
 
@@ -215,4 +216,27 @@ test.each([false, true])('an old run with a false alarm says that the check was 
   const { end, digest } = await driveInline({ header, until: 20_000_000, speed: 'max', signal, listener });
   report.end({ at: end.at, digest });
   expect(output).toContain('EntriesDurable has been corrected since this run was made');
+});
+
+test.each([
+  ['local', 40, 'violation', 'NOT LINEARIZABLE'],
+  ['quorum', 40, 'linearizable', 'linearizable (2 answered operations)'],
+  ['local', 1, 'none', 'linearizability was not checked: no operation was answered'],
+])('with %s reads, the summary at %i s gives the verdict %s', async (reads, seconds, verdict, line) => {
+  const text = challenges['read-the-past']!.replace('reads: local', `reads: ${reads}`).replace(
+    'until',
+    '  - { at: 6 s, type: partition, groups: [[n1, c1], [n2, n3, c2]] }\nuntil',
+  );
+  const { header } = scenarioRun(parseScenario(text, 'stale.yaml'), 0);
+  let written = '';
+  for (const json of [false, true]) {
+    const write = (part: string): void => void (written += part);
+    const report = new RunReport(header, { title: '', json, only: [], expected: null, write });
+    const listener = { events: report.events.bind(report), problem: report.problem.bind(report) };
+    const { signal } = new AbortController();
+    const { end, digest } = await driveInline({ header, until: seconds * 1e6, speed: 'max', signal, listener });
+    report.end({ at: end.at, digest });
+  }
+  expect(written).toContain(`  history  ${line}`);
+  expect(written).toContain(`"linearizability":"${verdict}"`);
 });
