@@ -39,18 +39,38 @@ const controls: Readonly<Record<ChallengeMove, string>> = {
 };
 
 const goal = computed(
-  () => status.value?.goal ?? props.challenge.goal.map((text) => ({ text, state: 'open' as const })),
+  () => status.value?.goal ?? props.challenge.goal.map((text) => ({ text, state: 'open' as const, why: '' })),
 );
 const isSolved = computed(() => status.value?.outcome === 'solved');
+const par = computed(() => status.value?.par ?? props.challenge.par);
+const movesText = (count: number): string => `${count} ${count === 1 ? 'move' : 'moves'}`;
+const notes = computed(() => {
+  if (status.value === null) return [];
+  const { grade, added } = status.value;
+  const commands = added === 1 ? '1 command of this file is' : `${added} commands of this file are`;
+  return [
+    ...(added > 0 ? [`${commands} not part of the challenge’s set-up, and counted among the moves.`] : []),
+    ...(grade.branch !== null && grade.moves !== null
+      ? [`The best branch is graded: “${grade.branch}” is solved in ${movesText(grade.moves)}.`]
+      : []),
+    ...(grade.outcome === 'too-long' && status.value.outcome !== 'too-long' ? [asSentences(grade.reason)] : []),
+  ];
+});
+const isSolution = computed(() => status.value?.grade.outcome === 'solved');
 const verdict = computed(() => {
   if (error.value !== '') return { title: 'Not judged', text: asSentences(error.value) };
   if (status.value === null || status.value.outcome === 'unfinished') return null;
   const { outcome, moves, reason, flaw } = status.value;
   const advice = moves === 0 ? 'Start again, and make a move.' : 'Undo a move, or start again.';
   if (outcome !== 'solved') return { title: 'Not solved', text: `${asSentences(reason)} ${advice}` };
-  const { par, explanation = '' } = props.challenge;
+  if (moves === 0) {
+    const text =
+      'The file’s own commands reach the goal. Any that were added to a copy count as moves when it is graded.';
+    return { title: 'Solved by the file’s commands', text };
+  }
+  const { explanation = '' } = props.challenge;
   return {
-    title: `Solved, ${scoreText(moves, par)}`,
+    title: `Solved, ${scoreText(moves, par.value)}`,
     text: flaw === null ? explanation : `The flaw: ${flaw} ${explanation}`,
   };
 });
@@ -63,9 +83,12 @@ const verdict = computed(() => {
       <p v-if="challenge.task !== '' && !isSolved">{{ challenge.task }}</p>
       <h3>Goal, with a time limit of {{ latencyText(challenge.until).replace(/ 0 s$/, '') }}</h3>
       <ul>
-        <li v-for="({ text, state }, i) in goal" :key="i" :class="state">
+        <li v-for="({ text, state, why }, i) in goal" :key="i" :class="state">
           <component :is="icons[state]" class="icon" aria-hidden="true" />
-          <span><span class="sr-only">{{ state }}: </span>{{ text }}</span>
+          <span>
+            <span class="sr-only">{{ state }}: </span>{{ text }}
+            <span v-if="state === 'open' && verdict === null" class="progress">{{ why || 'not yet' }}</span>
+          </span>
         </li>
       </ul>
       <template v-if="!isSolved">
@@ -95,22 +118,22 @@ const verdict = computed(() => {
       <p class="score">
         <span>Moves <b>{{ status?.moves ?? '–' }}</b></span>
         <span
-          >Par <b>{{ challenge.par }}</b>
-          {{ status === null ? '' : status.proof === null ? '(best known)' : '(proved)' }}</span
+          >Par <b>{{ par }}</b> {{ status === null ? '' : status.proof === null ? '(best known)' : '(proved)' }}</span
         >
         <span v-if="best !== undefined">Your best <b>{{ best }}</b></span>
       </p>
+      <p v-for="note in notes" :key="note">{{ note }}</p>
       <p v-if="run.past !== null">You are viewing the past. This card judges the whole branch.</p>
       <div class="buttons">
         <button type="button" class="button" :disabled="run.locked !== null" @click="startAgain">Start again</button>
         <button
           type="button"
           class="button"
-          :class="{ primary: isSolved }"
+          :class="{ primary: isSolution }"
           :disabled="run.locked !== null"
           @click="files.save(true)"
         >
-          {{ isSolved ? 'Save solution…' : 'Save attempt…' }}
+          {{ isSolution ? 'Save solution…' : 'Save attempt…' }}
         </button>
       </div>
     </div>
@@ -173,6 +196,12 @@ li {
 .moves li {
   flex-wrap: wrap;
   justify-content: space-between;
+  font-size: var(--size-s);
+}
+
+.progress {
+  margin-left: var(--space-1);
+  color: var(--text-2);
   font-size: var(--size-s);
 }
 

@@ -1,6 +1,7 @@
 import { computed, shallowRef, watch } from 'vue';
 import type { ChallengeStatus } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
+import { useBranches } from '../stores/branches.ts';
 import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';
 import { throttled } from '../throttle.ts';
@@ -11,13 +12,20 @@ export function useChallenge() {
   const run = useRun();
   const bridge = useBridge();
   const progress = useProgress();
+  const branches = useBranches();
   /** `null` until the judge has answered for the current branch. */
   const status = shallowRef<ChallengeStatus | null>(null);
   const error = shallowRef('');
   const best = computed(() => (status.value === null ? undefined : progress.of(status.value.id).moves));
 
+  // The grade is that of the best branch, so it can change after the open one is decided.
+  const branchNames = computed(() => JSON.stringify(branches.list.map(({ id, name }) => [id, name])));
+  let gradedBranches = '';
+
   async function fetchStatus(number: number | undefined): Promise<void> {
-    if (number === undefined || (status.value !== null && status.value.outcome !== 'unfinished')) return;
+    const isDecided = status.value !== null && status.value.outcome !== 'unfinished';
+    if (number === undefined || (isDecided && gradedBranches === branchNames.value)) return;
+    gradedBranches = branchNames.value;
     const answer = await bridge.request('challenge:status', { run: number });
     if (number !== run.session?.run) return;
     error.value = answer.ok ? '' : answer.error;
@@ -28,12 +36,14 @@ export function useChallenge() {
       void run.setTransport({ playing: false });
     if (status.value?.outcome !== 'solved') return;
     const { id, moves } = status.value;
+    // The file's own commands did the work.
+    if (moves === 0) return;
     progress.keep(id, { step: 0, finished: true, moves: Math.min(moves, best.value ?? Infinity) });
   }
 
   const fetchStatusThrottled = throttled<void>(STATUS_THROTTLE_MS, () => void fetchStatus(run.session?.run));
   watch(
-    () => [run.session?.run, run.liveSeq, run.frameNow, run.changes],
+    () => [run.session?.run, run.liveSeq, run.frameNow, run.changes, branchNames.value],
     ([number], before) => {
       if (number !== before?.[0]) [status.value, error.value] = [null, ''];
       fetchStatusThrottled();

@@ -27,3 +27,10 @@ export const parProofs: { readonly [name: string]: string } = {
   'fewest-cuts': 'The search tried every set of up to 7 links, cut both ways at the start.',
   'leave-in-doubt': 'The search tried every single drop or crash, after every step of the run.',
 };
+
+/** The pars of Synod 0.1 that have been beaten since. Saved runs contain them, and still belong to their challenge. */
+export const formerPars: { readonly [name: string]: number } = {
+  'read-the-past': 2,
+  'accepted-not-chosen': 7,
+  'overwrite-a-majority': 9,
+};

@@ -1,4 +1,5 @@
-import { gradeRun, type Grade } from '../../src/teaching/challenge/grade.ts';
+import { gradeRun } from '../../src/teaching/challenge/grade.ts';
+import type { Grade } from '../../src/teaching/challenge/verdict.ts';
 import { readChallenge } from '../../src/teaching/challenge/library.ts';
 import type { ChallengeHeader, ChallengeSetup } from '../../src/teaching/challenge/setup.ts';
 import { commandSchema } from '../../src/engine/cluster/commands/commands.ts';
@@ -52,6 +53,12 @@ export class Player {
     return this.command({ type: 'partition', groups: this.#islands });
   }
 
+  /** Sets all islands with one command, as dragging a selection does. */
+  partition(...groups: number[][]): this {
+    this.#islands = groups;
+    return this.command({ type: 'partition', groups });
+  }
+
   drop(from: number, to: number): this {
     const { packet } = this.sent().findLast((one) => one.node === from && one.to === to)!;
     return this.command({ type: 'packet', packet, action: 'drop' });
@@ -93,8 +100,8 @@ export const plays: Record<string, Record<'par' | 'other' | 'wrong', Play>> = {
     wrong: (p) => p.at(2.2).drop(1, 3),
   },
   'read-the-past': {
-    par: (p) => p.at(6).cut(12, 13).at(40),
-    other: (p) => p.at(6).drag(1).drag(16, 1).at(40),
+    par: (p) => p.at(6).partition([1, 16], [2, 3, 17]).at(40),
+    other: (p) => p.at(6).cut(12, 13).at(40),
     wrong: (p) => p.at(6).cut(13),
   },
   'elect-the-underdog': {
@@ -104,10 +111,9 @@ export const plays: Record<string, Record<'par' | 'other' | 'wrong', Play>> = {
   },
   'accepted-not-chosen': {
     par(p) {
-      p.propose(1, 'X').at(1.2).drag(1);
-      p.propose(5, 'Y').at(2.4).drag(5, 1);
-      p.propose(2, 'X').at(3.6).drag(4, 1);
-      return p.at(5).propose(4, 'Y').at(10);
+      // Each ballot's prepares overtake the accepts of the one before.
+      p.propose(5, 'X').at(0.9).propose(4, 'Y').at(1.8).propose(3, 'X');
+      return p.at(3).partition([1, 3], [2, 4, 5]).at(4).propose(2, 'Y').at(10);
     },
     other(p) {
       p.propose(3, 'X').at(1.2).drag(3);
@@ -119,9 +125,8 @@ export const plays: Record<string, Record<'par' | 'other' | 'wrong', Play>> = {
   },
   'overwrite-a-majority': {
     par(p) {
-      p.at(1.7).drag(1).drag(2, 1).fire(5).at(2.9).drag(5);
-      p.at(8).drag(3, 1).at(10).fire(1).at(11.2).drag(2, 5);
-      return p.at(16).drag(4, 5).fire(5).at(25);
+      p.at(1.7).partition([1, 2], [3, 4, 5]).fire(5).at(2.9).drag(3, 1);
+      return p.at(6).fire(1).at(7.2).drag(2, 5).at(12).fire(5).at(20);
     },
     other(p) {
       p.at(1.7).drop(1, 3).drop(1, 4).drop(1, 5).crash(1).at(3).fire(5).at(4.2).drag(5).crash(5);

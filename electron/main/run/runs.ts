@@ -17,6 +17,7 @@ import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { isInLibrary, libraryFile, libraryText } from '../../../src/scenario/library.ts';
 import { isComparisonText, parseComparison } from '../../../src/scenario/comparison.ts';
 import { rehearse } from '../../../src/teaching/lesson/rehearsal.ts';
+import { addsMoves, challengeWarnings } from '../../../src/teaching/challenge/slips.ts';
 import { exerciseTexts } from '../../../src/scenario/exercises.ts';
 import { parseScenario, type ReadScenario } from '../../../src/scenario/parse.ts';
 import { firstNameOf, type StartedProgram } from '../../../src/scenario/program.ts';
@@ -118,7 +119,10 @@ export async function readRunOrScenario(path: string, seed: number | null, comma
       const start = (started: StartedProgram): RunStart => scenarioStart(scenario, seed, started);
       return { type: 'program', scenario: { wanted, nodes, firstName: firstNameOf(scenario), start } };
     }
-    if (lesson === undefined) return { type: 'scenario', start: scenarioStart(scenario, seed) };
+    if (lesson === undefined) {
+      const warnings = challengeWarnings(scenario, text, name, addsMoves(scenario));
+      return { type: 'scenario', start: scenarioStart({ ...scenario, remarks: [...remarks, ...warnings] }, seed) };
+    }
     const id = allStoryNames.includes(path) ? path : `${name}: ${title}`;
     return { type: 'lesson', start: { id, title, remarks, steps: [...rehearse(lesson, name, seed)] } };
   }

@@ -1,24 +1,27 @@
-/** Judges the open run for the challenge card. Each request replays only what has happened since the last. */
+/** Grades the open run for the challenge card. Each request replays only what has happened since the last. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { Judge } from '../../../src/teaching/challenge/judge.ts';
-import { identify } from '../../../src/teaching/challenge/library.ts';
-import { isChallenge } from '../../../src/teaching/challenge/setup.ts';
+import { Grader } from '../../../src/teaching/challenge/grade.ts';
+import { challengePlayed, type PlayedChallenge } from '../../../src/teaching/challenge/library.ts';
+import { isChallenge, type ChallengeHeader } from '../../../src/teaching/challenge/setup.ts';
 import type { ChallengeStatus } from '../../../src/teaching/challenge/verdict.ts';
 import { revealFlaw } from '../../../src/kit/mutants/hidden-flaw.ts';
 import { mutantsOf } from '../../../src/protocols/kits.ts';
+import { sameJson } from '../../../src/util/json.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 
 /** The number of time slices to replay before yielding to the event loop, which must keep forwarding frames. */
 const SLICES_PER_TURN = 100;
 
-interface ChallengeAttempt extends Pick<ChallengeStatus, 'id' | 'proof'> {
-  readonly run: number;
-  readonly judge: Judge;
+interface ChallengeAttempt extends PlayedChallenge {
+  readonly header: ChallengeHeader;
+  readonly grader: Grader;
 }
 
 export class Challenges {
   readonly #service: ClusterService;
   #attempt: ChallengeAttempt | null = null;
+  /** The number of the run that was graded last. A fork, an undo and a switch of branches each make a new one. */
+  #run = -1;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(service: ClusterService) {
@@ -33,16 +36,24 @@ export class Challenges {
   }
 
   async #judge(number: number): Promise<ChallengeStatus | null> {
-    const { run, end } = await this.#service.position(number);
-    const { header } = run;
+    const now = await this.#service.position(number);
+    const { header } = now.run;
     if (!isChallenge(header)) return null;
-    if (this.#attempt?.run !== number) this.#attempt = { run: number, judge: new Judge(header), ...identify(header) };
-    const { judge, id, proof } = this.#attempt;
-    const steps = judge.follow(run, end);
-    for (let slices = 1; !judge.isDecided && steps.next().done !== true; slices++)
+    if (this.#attempt === null || !sameJson(this.#attempt.header, header)) {
+      const played = challengePlayed(header);
+      this.#attempt = { ...played, header, grader: new Grader(played.setup) };
+    }
+    const { grader, setup, id, proof, added } = this.#attempt;
+    if (this.#run !== number) grader.rewind();
+    this.#run = number;
+    const steps = grader.grade(this.#service.document.tree.toBranchTree({ ...now, digest: null }));
+    let step = steps.next();
+    for (let slices = 1; step.done !== true; slices++, step = steps.next())
       if (slices % SLICES_PER_TURN === 0) await turn();
-    const { verdict } = judge;
+    // There is a verdict, because the set-up was derived from this run's header.
+    const verdict = grader.verdict!;
     const flaw = verdict.outcome === 'solved' ? revealFlaw(mutantsOf(header.protocol), header.mutant) : undefined;
-    return { ...verdict, id, proof, flaw: flaw?.meaning ?? null };
+    const { par } = setup.header.challenge;
+    return { ...verdict, grade: step.value, par, added, id, proof, flaw: flaw?.meaning ?? null };
   }
 }

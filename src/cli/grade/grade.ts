@@ -1,39 +1,54 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { gradeRun, rejected, type Grade } from '../../teaching/challenge/grade.ts';
+import { gradeRun, rejected } from '../../teaching/challenge/grade.ts';
 import { identify, readChallenge } from '../../teaching/challenge/library.ts';
 import type { ChallengeSetup } from '../../teaching/challenge/setup.ts';
+import { challengeWarnings } from '../../teaching/challenge/slips.ts';
+import type { Grade } from '../../teaching/challenge/verdict.ts';
+import { parseScenario } from '../../scenario/parse.ts';
 import { isRunFile, parseRunFile } from '../../engine/cluster/run-file/run-file.ts';
 import { checkTarget } from '../../host/write-file.ts';
 import { Refusal } from '../../util/refusal.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK } from '../../launch/exit-codes.ts';
-import { inputName, printOrSave, readInput, warnAboutYaml } from '../files.ts';
+import { inputName, printOrSave, printWarnings, readInput } from '../files.ts';
 import { assertFileKind } from '../file-kind.ts';
 import { guardOutputs } from '../output-guard.ts';
 import { printableLine } from '../../util/printable.ts';
 import type { GradeOptions } from './options.ts';
 import { reports, type GradedFile } from './report.ts';
 
-/** @throws Refusal if the challenge cannot be read. */
+interface Submission {
+  readonly file: string;
+  /** Why the path yields no file to grade. */
+  readonly lack?: string;
+}
+
+/** @throws Refusal if the challenge cannot be read, or there is no submission at all. */
 export async function grade(options: GradeOptions): Promise<number> {
   const { challenge, files, format, out } = options;
   const text = await readInput(challenge, 'scenario');
   if (isRunFile(text)) throw new UsageError(`${challenge} is a saved run; the challenge comes first`);
   const setup = readChallenge(text, inputName(challenge));
   const { title, header } = setup;
-  warnAboutYaml(text, challenge);
-  const runs = (await Promise.all(files.map(runsIn))).flat();
+  const scenario = parseScenario(text, inputName(challenge));
+  printWarnings([...scenario.remarks, ...challengeWarnings(scenario, text, inputName(challenge))]);
+  const submissions: Submission[] = [];
+  for (const path of files) submissions.push(...(await submissionsIn(path)));
+  for (const { file, lack } of submissions) if (lack !== undefined) printWarnings([printableLine(`${file}: ${lack}`)]);
+  if (submissions.every(({ lack }) => lack !== undefined))
+    throw new Refusal('no submission was found, so nothing was graded. Name .synod files, or a folder that holds them');
+  const runs = submissions.map(({ file }) => file);
   if (out !== null && out !== STDIO) {
     guardOutputs({ ...options, files: runs });
     await checkTarget(out);
   }
   const signal = interruptSignal();
   const rows: GradedFile[] = [];
-  for (const file of runs) {
+  for (const { file, lack } of submissions) {
     if (signal.aborted) break;
-    rows.push({ file, ...(await gradeFile(setup, file)) });
+    rows.push({ file, ...(lack === undefined ? await gradeFile(setup, file) : rejected('damaged', lack)) });
   }
   // After an interruption, print the incomplete table instead of saving it, so that it does not replace grades that
   // were saved earlier.
@@ -44,9 +59,17 @@ export async function grade(options: GradeOptions): Promise<number> {
   return signal.aborted ? EXIT_INTERRUPTED : EXIT_OK;
 }
 
-/** Lists the run files under a folder. Any other path is returned unchanged, and fails when it is read. */
-async function runsIn(path: string): Promise<string[]> {
-  const names = await readdir(path, { recursive: true }).catch(() => []);
+/** Lists the run files under a folder. Any other path is one submission. */
+async function submissionsIn(path: string): Promise<Submission[]> {
+  if (path === STDIO) return [{ file: path }];
+  const found = await stat(path).catch(() => null);
+  if (found === null)
+    return [
+      { file: path, lack: /[*?]/.test(path) ? 'no file matches this pattern' : 'there is no such file or folder' },
+    ];
+  if (!found.isDirectory()) return [{ file: path }];
+  const names = await readdir(path, { recursive: true }).catch(() => null);
+  if (names === null) return [{ file: path, lack: 'this folder, or one in it, cannot be read' }];
   // Archives made on macOS have a ._ file beside each file.
   const runs = names.filter((name) => /\.synod$/i.test(name) && !basename(name).startsWith('._'));
   // Warn, so that a misnamed submission is not silently skipped.
@@ -55,7 +78,8 @@ async function runsIn(path: string): Promise<string[]> {
     if ((await stat(file).catch(() => null))?.isFile())
       process.stderr.write(`synod: skipped ${printableLine(file)}: not a .synod file\n`);
   }
-  return runs.length === 0 ? [path] : runs.sort().map((name) => join(path, name));
+  if (runs.length === 0) return [{ file: path, lack: 'this folder holds no .synod file' }];
+  return runs.sort().map((name) => ({ file: join(path, name) }));
 }
 
 async function gradeFile(setup: ChallengeSetup, file: string): Promise<Grade> {

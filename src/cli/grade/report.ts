@@ -1,5 +1,4 @@
-import type { Grade } from '../../teaching/challenge/grade.ts';
-import { scoreText } from '../../teaching/challenge/verdict.ts';
+import { scoreText, type Grade } from '../../teaching/challenge/verdict.ts';
 import { csvOf } from '../../util/csv.ts';
 import { printableLine } from '../../util/printable.ts';
 

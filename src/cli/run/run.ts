@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { checkTarget, WriteError } from '../../host/write-file.ts';
 import { parseScenario, type ReadScenario } from '../../scenario/parse.ts';
 import { scenarioRun } from '../../scenario/start.ts';
+import { challengeWarnings } from '../../teaching/challenge/slips.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
 import { interruptSignal } from '../command.ts';
 import { flagOf } from '../declare.ts';
@@ -45,7 +46,10 @@ async function readScenario(file: string, { program, seed, transport }: RunOptio
   const text = await readInput(file, 'scenario');
   assertFileKind(['scenario'], file, text);
   const scenario = parseScenario(text, inputName(file), program, transport === null ? {} : { transport });
-  return { ...scenario, remarks: warnAboutYaml(text, file, scenario.remarks), ...(seed !== null && { seed }) };
+  const remarks = warnAboutYaml(text, file, scenario.remarks);
+  // The report itself says if the file's commands reach the goal.
+  printWarnings(challengeWarnings(scenario, text, inputName(file), true));
+  return { ...scenario, remarks, ...(seed !== null && { seed }) };
 }
 
 /** This check makes a long run fail before it starts if its output cannot be saved. */

@@ -24,20 +24,22 @@ export class Judge {
   readonly #header: ChallengeHeader;
   readonly #cluster: InlineCluster;
   readonly #goal: GoalTracker;
+  /** The directions that the player has cut. Those of the set-up earn no discount. */
   readonly #cutDirections = new Set<number>();
   #mark: LogMark = { chunk: 0, offset: 0, seq: 0, at: 0 };
   #slices = 0;
   #moves = 0;
-  #linksCut = 0;
   /** Entries of the player's journal that have been read, and how many of them were executed. */
   #read = 0;
   #executed = 0;
   #final: ChallengeVerdict | null = null;
+  /** Set when the replay cannot continue. */
+  #isStopped = false;
 
   /** @throws ConditionError if the goal cannot be parsed. */
   constructor(header: ChallengeHeader) {
     this.#header = header;
-    this.#goal = new GoalTracker(header, header.challenge);
+    this.#goal = new GoalTracker(header);
     this.#cluster = new InlineCluster(header);
   }
 
@@ -47,8 +49,12 @@ export class Judge {
 
   get verdict(): ChallengeVerdict {
     if (this.#final !== null) return this.#final;
-    const open = this.#goal.statesAt(this.#cluster.now).find(({ state }) => state === 'open');
-    return this.#verdictOf('unfinished', `the run ends at ${this.#time}, before “${open?.text}” is decided`);
+    const verdict = this.#verdictOf('unfinished', '');
+    const open = verdict.goal
+      .filter(({ state }) => state === 'open')
+      .map(({ text, why }) => (why === '' ? `“${text}”` : `“${text}” (${why})`));
+    const missing = `${new Intl.ListFormat('en-GB').format(open)} ${open.length === 1 ? 'is' : 'are'}`;
+    return { ...verdict, reason: `the run ends at ${this.#time}, before ${missing} decided` };
   }
 
   /** The number of events and time slices replayed. Slices count because an idle run has no events. */
@@ -69,17 +75,20 @@ export class Judge {
    * caller may stop once the outcome is decided.
    */
   *follow({ header, journal }: Run, end: RunPlace): Generator<void, void> {
+    if (this.#isStopped) return;
     const setup = setupCommands(this.#header, header);
-    for (; this.#read < journal.length; this.#read++) {
+    while (this.#read < journal.length) {
       const entry = journal[this.#read]!;
       const isSetup = entry.scripted !== undefined && setup.has(entry.scripted);
-      if (!isSetup && entry.refused) continue;
-      if (!(yield* this.#reach(entry))) return;
-      if (!(isSetup ? this.#runScripted(entry) : this.#move(entry.command))) return;
-      this.#executed++;
+      if (isSetup || !entry.refused) {
+        if (!(yield* this.#reach(entry))) return;
+        if (!(isSetup ? this.#runScripted(entry) : this.#move(entry.command))) return;
+        this.#executed++;
+      }
+      this.#read++;
       yield;
     }
-    yield* this.#reach(end);
+    if (yield* this.#reach(end)) this.#decide();
   }
 
   /** Replays up to `place`, and returns whether the replay matches it exactly. */
@@ -109,6 +118,7 @@ export class Judge {
   }
 
   #move(command: Command): boolean {
+    this.#decide();
     const why = this.isDecided ? null : whyForbidden(command, this.#header.challenge.moves);
     if (why !== null) return this.#reject('forbidden-move', `move ${this.#moves + 1}, at ${this.#time}: ${why}`);
     try {
@@ -117,9 +127,8 @@ export class Judge {
       if (!(error instanceof CommandError)) throw error;
       return this.#reject('damaged', `"${command.type}" at ${this.#time} cannot be replayed: ${error.message}`);
     }
-    const before = this.#linksCut;
-    this.#takeEvents();
-    this.#moves += command.type === 'cut' || command.type === 'cut-pattern' ? this.#linksCut - before : 1;
+    const events = this.#takeEvents();
+    this.#moves += command.type === 'cut' || command.type === 'cut-pattern' ? this.#countCuts(events) : 1;
     this.#observe();
     return true;
   }
@@ -127,41 +136,50 @@ export class Judge {
   #observe(): void {
     if (this.isDecided) return;
     this.#takeEvents();
-    const goal = this.#goal.statesAt(this.#cluster.now);
-    const missed = goal.find(({ state }) => state === 'broken' || state === 'not-evaluated');
-    if (missed !== undefined) this.#reject('failed', `“${missed.text}” was not met: ${missed.why}`);
-    else if (goal.every(({ state }) => state === 'met')) this.#final = this.#verdictOf('solved', '');
-    else if (this.work > WORK_MAX) this.#reject('too-long', `the judge gave up at ${this.#time}: too many events`);
+    this.#goal.advanceTo(this.#cluster.now);
+    if (this.#goal.isDecided || this.work > WORK_MAX) this.#decide();
   }
 
-  #takeEvents(): void {
+  #decide(): void {
+    if (this.isDecided) return;
+    this.#goal.checkReplies();
+    const { failure, isDecided } = this.#goal;
+    if (isDecided) this.#final = this.#verdictOf(failure === null ? 'solved' : 'failed', failure ?? '');
+    else if (this.work > WORK_MAX)
+      this.#final = this.#verdictOf('too-long', `the judge gave up at ${this.#time}: too many events`);
+  }
+
+  #takeEvents(): RunEvent[] {
     const { log } = this.#cluster.scheduler;
-    if (this.isDecided || log.seq === this.#mark.seq) return;
-    for (const event of readEvents(log.since(this.#mark)!)) {
-      this.#goal.take(event);
-      this.#countCuts(event);
-    }
+    if (this.isDecided || log.seq === this.#mark.seq) return [];
+    const events = [...readEvents(log.since(this.#mark)!)];
     this.#mark = log.mark();
+    for (const event of events) {
+      this.#goal.take(event);
+      if (event.type === 'mend')
+        for (const { from, to } of event.links) this.#cutDirections.delete(directionKey(from, to));
+    }
+    return events;
   }
 
-  /** Counts cutting a link as one move, even if its two directions are cut separately. */
-  #countCuts(event: RunEvent): void {
-    if (event.type === 'mend')
-      for (const { from, to } of event.links) this.#cutDirections.delete(directionKey(from, to));
-    if (event.type !== 'cut') return;
-    for (const { from, to } of event.links) {
-      if (!this.#cutDirections.has(directionKey(to, from))) this.#linksCut++;
+  /** Returns the cost of a cut: one move per link, even if the player cuts its two directions separately. */
+  #countCuts(events: readonly RunEvent[]): number {
+    let links = 0;
+    for (const { from, to } of events.flatMap((event) => (event.type === 'cut' ? event.links : []))) {
+      if (!this.#cutDirections.has(directionKey(to, from))) links++;
       this.#cutDirections.add(directionKey(from, to));
     }
+    return links;
   }
 
   #reject(outcome: GradeOutcome, reason: string): false {
     this.#final = this.#verdictOf(outcome, reason);
+    this.#isStopped = true;
     return false;
   }
 
   #verdictOf(outcome: GradeOutcome, reason: string): ChallengeVerdict {
-    return { outcome, moves: this.#moves, reason, goal: this.#goal.statesAt(this.#cluster.now) };
+    return { outcome, moves: this.#moves, reason, goal: this.#goal.states() };
   }
 
   get #time(): string {

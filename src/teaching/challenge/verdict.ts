@@ -19,7 +19,25 @@ export interface ChallengeVerdict {
   readonly goal: readonly ExpectationState[];
 }
 
+/** The grade of a whole run, with all its branches. */
+export interface Grade {
+  readonly outcome: GradeOutcome;
+  /** The number of moves of a solution; otherwise `null`. */
+  readonly moves: number | null;
+  /** The name of the graded branch, or `null` if it is the branch that was open. */
+  readonly branch: string | null;
+  /** Why the run is not a solution, or what was left unchecked. */
+  readonly reason: string;
+}
+
+/** The verdict on the open branch, and what else the card shows. */
 export interface ChallengeStatus extends ChallengeVerdict {
+  /** What `synod grade` gives the run if it is saved now. */
+  readonly grade: Grade;
+  /** The library may have corrected the par that the run was saved with. */
+  readonly par: number;
+  /** The number of scripted commands that the library's challenge lacks. They count as moves. */
+  readonly added: number;
   /** The challenge's library name, or else a hash of its set-up and rules. */
   readonly id: string;
   /** The scope of the search that proved par (the fewest moves) optimal; `null` if par is only the best known. */

@@ -31,7 +31,7 @@ export type ChallengeMove = keyof typeof moveTexts;
 
 export const moveNames = Object.keys(moveTexts) as [ChallengeMove, ...ChallengeMove[]];
 
-function moveOf(command: CommandInput): ChallengeMove {
+export function moveOf(command: CommandInput): ChallengeMove {
   switch (command.type) {
     case 'restart':
       return (command.disk ?? 'kept') === 'kept' ? 'restart' : 'damage-disk';

@@ -19,7 +19,7 @@ until: 40 s
 challenge:
   goal: [c1 answered old, Linearizability violated]
   moves: [cut, partition]
-  par: 2
+  par: 1
   hint: Let the first write finish. The second needs a majority, but it does not need n1.
   explanation: >
     A server cannot tell from its own state that others have moved on. A safe read first checks with a majority, or

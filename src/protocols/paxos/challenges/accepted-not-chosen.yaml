@@ -15,7 +15,7 @@ until: 5 min
 challenge:
   goal: [3 nodes accept X in instance 1, Y chosen in instance 1]
   moves: [propose, partition, crash, restart, drop, fire]
-  par: 7
+  par: 5
   hint: >
     Spread the votes for X over two ballots. Between them, let one acceptor vote for Y. The last proposer must not hear
     of the later ballot for X.

@@ -19,7 +19,7 @@ until: 5 min
 challenge:
   goal: [an entry on 3 servers is overwritten]
   moves: [fire, partition, crash, restart, drop]
-  par: 9
+  par: 6
   hint: >
     Let two leaders in turn write to the same index without reaching a majority. Then let the older entry spread, while
     no entry of a newer term reaches three servers.

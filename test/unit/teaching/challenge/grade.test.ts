@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -36,6 +36,11 @@ describe('moves', () => {
     expect(graded(start().cut(12).command({ type: 'mend' }).cut(12, 13).at(10)).moves).toBe(4);
   });
 
+  test('a cut of the set-up does not make the opposite direction free', () => {
+    const header = changed('commands:', 'commands:\n  - { at: 100 ms, type: cut, links: [{ from: n3, to: n1 }] }');
+    expect(gradeText(header, new Player(header).at(0.5).cut(12, 13).at(10).text).moves).toBe(2);
+  });
+
   test('moves made after the goal is reached are not counted', () => {
     expect(graded(solution().cut(23).crash(1).at(12))).toMatchObject({ outcome: 'solved', moves: 2 });
   });
@@ -54,6 +59,46 @@ describe('moves', () => {
     for (const time of ['at: 0 s', 'at: 1 s', 'after: prepare sent'])
       expect(added(`{ ${time}, ${cut} }`)).toMatchObject({ outcome: 'solved', moves: 2 });
     expect(added('{ at: 0 s, type: crash, node: n1 }').outcome).toBe('forbidden-move');
+  });
+});
+
+describe('an attempt that is saved early', () => {
+  const read = challengeNamed('read-the-past');
+  const staleRead = (header = read) => new Player(header).at(6).cut(12, 13);
+
+  test('a stale read counts as soon as it is answered, and later moves are free', () => {
+    expect(gradeText(read, staleRead().at(36).text).outcome).toBe('unfinished');
+    for (const player of [staleRead().at(36.000001), staleRead().at(37).cut(23).at(40)])
+      expect(gradeText(read, player.text)).toMatchObject({ outcome: 'solved', moves: 2 });
+  });
+
+  test('a stale read fails a goal that forbids it, which is otherwise open until the time limit', () => {
+    const header = { ...read, challenge: { ...read.challenge, goal: ['never Linearizability violated'] } };
+    const attempts = [staleRead(header).at(37), new Player(header).at(37), new Player(header).at(40)];
+    expect(attempts.map(({ text }) => gradeText(header, text).outcome)).toEqual(['failed', 'unfinished', 'solved']);
+  });
+
+  test('the reason names every part that is missing', () => {
+    const header = changed('nothing chosen', 'never n2 crashes, 3 nodes accept red, n1 promises');
+    expect(gradeText(header, new Player(header).cut(13).at(5).text).reason).toBe(
+      'the run ends at 5 s, before “never n2 crashes” (true so far; play on to 10 s) and ' +
+        '“3 nodes accept red” (2 of 3 so far) are decided',
+    );
+  });
+
+  test.each([
+    ['blue chosen', 'crash', /^“blue chosen” is out of reach: the cluster has chosen “red” in instance 1/],
+    ['n3 learns', 'crash', /out of reach: n3 is down/],
+    ['n3 learns', 'crash, restart', /^the run ends/],
+    ['blue chosen', 'crash, propose', /^the run ends/],
+    ['blue chosen', 'crash, damage-disk', /^the run ends/],
+  ])('%s is out of reach only if no move among %s can help', (goal, moves, reason) => {
+    const header = headerOf(
+      HOMEWORK.replace('nothing chosen', goal)
+        .replace('cut, mend, restart', moves)
+        .replace('red }', 'red, slot: 1 }\n  - { at: 8 s, type: propose, node: n2, value: blue, slot: 1 }'),
+    );
+    expect(gradeText(header, new Player(header).crash(3).at(6).text).reason).toMatch(reason);
   });
 });
 
@@ -172,10 +217,19 @@ test('synod grade gives every file a row, in each format', async () => {
     return String(output.mock.lastCall![0]).trimEnd().split('\n');
   };
   const rows = (await printed('--json')).map((line) => JSON.parse(line));
-  expect(warnings.mock.calls).toEqual([[expect.stringMatching(/skipped .*anna.yaml/)]]);
+  expect(warnings.mock.calls.flat()).toEqual([
+    expect.stringMatching(/skipped .*anna.yaml/),
+    expect.stringMatching(/missing: there is no such file/),
+  ]);
   const outcomes = [...Array(4).fill('damaged'), 'other-setup', 'forbidden-move', 'solved'];
   expect(rows.map(({ outcome }) => outcome)).toEqual(outcomes);
   expect(new Set(rows.map(({ reason }) => reason)).size).toBe(7);
   expect((await printed('--csv')).at(-1)).toBe(`"${join(folder, '5, é.synod')}",solved,8,8,true,,`);
   expect((await printed()).at(-1)).toBe('1 of 7 solved.');
+
+  mkdirSync(join(folder, 'empty'));
+  const absent = ['missing', '*.run', 'empty'].map((name) => join(folder, name));
+  warnings.mockClear();
+  await expect(grade(gradeCommand.read(['fewest-cuts', ...absent]))).rejects.toThrow('no submission was found');
+  expect(warnings.mock.calls.flat()).toEqual(absent.map((path) => expect.stringContaining(path)));
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { identify, readChallenge } from '../../../../src/teaching/challenge/library.ts';
+import { challengePlayed, identify, readChallenge } from '../../../../src/teaching/challenge/library.ts';
 import { mutantOf } from '../../../../src/contract/checks.ts';
 import { revealFlaw } from '../../../../src/kit/mutants/hidden-flaw.ts';
 import { challenges } from '../../../../src/protocols/challenges.ts';
@@ -56,4 +56,18 @@ test('a copy of a challenge keeps the proof of its par only while the set-up and
   expect(proofOf('par: 8', 'par: 9')).toBeNull();
   expect(proofOf('nodes: 5', 'nodes: 6')).toBeNull();
   expect(proofOf('[cut]', '[cut, crash]')).toBeNull();
+});
+
+test('commands added to a library challenge are moves, unless the file is a teacher’s variant', () => {
+  const played = (command: string, task = 'Cut as few') => {
+    const text = challenges['fewest-cuts']!.replace('until', `  - { at: 0 s, ${command} }\nuntil`);
+    const { header } = readChallenge(text.replace('Cut as few', task), 'copy.yaml');
+    expect(identify(header).proof).toBeNull();
+    const { id, added } = challengePlayed(header);
+    return [id === 'fewest-cuts', added];
+  };
+  const cut = 'type: cut-pattern, pattern: knife, nodes: [n1, n2]';
+  expect(played(cut)).toEqual([true, 1]);
+  expect(played(cut, 'One link is gone. Cut as few')).toEqual([false, 0]);
+  expect(played('type: crash, node: n5')).toEqual([false, 0]);
 });

@@ -1,0 +1,57 @@
+/** Warns about a value in a condition that will probably never occur in the challenge's runs. */
+import { looksSame } from '../../engine/cluster/world/same-text.ts';
+import { faceOf, protocolNamed } from '../../protocols/kits.ts';
+import { sortOf } from '../../service/command.ts';
+import { closestName } from '../../util/spelling.ts';
+import type { IdleRun } from './idle-run.ts';
+import type { ChallengeHeader } from './setup.ts';
+import { knownValues, type KnownValues, type NamedValue } from './values.ts';
+
+/** Words that look like part of the sentence, as in `nothing is chosen`, but are read as a value. */
+const GRAMMAR = /^(?:(?:no|some|any|every)thing|none|no|not|never|any|all|both|values?)$/i;
+
+const NAMES_SHOWN = 5;
+
+const quoted = (text: string): string => JSON.stringify(text);
+
+/** Returns the rest of a sentence about the condition; `null` if the value can occur. */
+export function valueSlip({ kind, text }: NamedValue, header: ChallengeHeader, idle: IdleRun): string | null {
+  const known = knownValues(header, kind);
+  const isGiven = JSON.stringify(header.given ?? null).includes(quoted(text));
+  if (kind === 'result') {
+    if (isGiven || /^(?:#\d+$|not swapped: |refused: )/.test(text)) return null;
+    const results = { ...known, isOpen: known.isOpen || idle.hasLoad };
+    return unknownValue(text.replace(/^"(.+)"$/, '$1'), results, 'no client writes', header);
+  }
+  if (isGiven || idle.learned.some((value) => looksSame(value, text))) return null;
+  const protocol = protocolNamed(header.protocol);
+  if (protocol.propose === null) {
+    if (sortOf(text) !== 'command' || /^c\d+\.\d+#\d+ /.test(text)) return null;
+    const example = idle.learned.find((value) => sortOf(value) === 'command');
+    return (
+      `names ${quoted(text)}, but a log holds whole commands${example === undefined ? '' : `, such as ${quoted(example)}`}. ` +
+      `Write "${protocol.slotName} N ${faceOf(protocol).words.chosen}" or "c1 answered RESULT"`
+    );
+  }
+  if (protocol.votes?.promiseOf !== undefined) return unknownValue(text, known, 'nobody proposes', header);
+  // Without ranked votes, the nodes agree on an outcome: a verb, and then the proposed value.
+  const [, verb = '', value] = /^(\S+) (.+)$/.exec(text) ?? [];
+  const [example] = idle.learned;
+  const verbs = idle.learned.map((outcome) => outcome.split(' ')[0]!);
+  const isMisspelt = !verbs.includes(verb) && closestName(verb, verbs) !== undefined;
+  if (value !== undefined && !isMisspelt && !known.texts.includes(text))
+    return unknownValue(value, known, 'nobody proposes', header);
+  return `names ${quoted(text)}, which is not an outcome${example === undefined ? '' : ` such as ${quoted(example)}`}`;
+}
+
+function unknownValue(text: string, known: KnownValues, lack: string, { challenge }: ChallengeHeader): string | null {
+  const { texts, isOpen } = known;
+  if (texts.some((one) => looksSame(one, text))) return null;
+  if (GRAMMAR.test(text))
+    return `was read as being about a value called ${quoted(text)}. For any value, leave the word out; for none, begin with "never"`;
+  const closest = closestName(text, texts);
+  // The player may be meant to bring this value in.
+  if (isOpen && (closest === undefined || challenge.task.split(/[^\p{L}\p{N}]+/u).includes(text))) return null;
+  const others = texts.length === 0 ? '' : `. There is ${texts.slice(0, NAMES_SHOWN).map(quoted).join(', ')}`;
+  return `names ${quoted(text)}, which ${lack}${closest === undefined ? others : `. Did you mean ${quoted(closest)}?`}`;
+}

@@ -1,0 +1,77 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import ChallengeCard from '../../renderer/learn/ChallengeCard.vue';
+import type { MainProblem } from '../../src/contract/contract.ts';
+import { challenges } from '../../src/protocols/challenges.ts';
+import { clear, flushThrottled, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+
+const SECOND = 1_000_000;
+
+afterEach(clear);
+
+async function openFile(name: string, text: string): Promise<TestScene & { problems: MainProblem[] }> {
+  const on = await scene();
+  const problems: MainProblem[] = [];
+  on.bridge.on('problem', (problem) => problems.push(problem));
+  writeFileSync(join(on.bridge.folder, (on.bridge.picked = name)), text);
+  await on.files.open();
+  await settled();
+  show(ChallengeCard, { challenge: on.run.session!.header.challenge });
+  return { ...on, problems };
+}
+
+async function card(): Promise<string> {
+  await flushThrottled();
+  return one('.challenge').textContent.replaceAll(/\s+/g, ' ');
+}
+
+const released = (path: string) => readFileSync(join('test/released/engine-5', path), 'utf8');
+
+it('commands added to a library challenge count as moves, as they do for synod grade', async () => {
+  await openFile('solution.synod', released('solution.synod'));
+  expect(await card()).toMatch(/Solved, at par.*Moves 8.*8 commands of this file/);
+});
+
+it('a released solution is held against the corrected par', async () => {
+  await openFile('old.synod', released('solutions/read-the-past/par.synod'));
+  expect(await card()).toMatch(/Solved, 1 over par.*Moves 2.*Par 1/);
+});
+
+it('a stale read solves the challenge at once, and stays the grade while its branch exists', async () => {
+  const on = await openFile('read.yaml', challenges['read-the-past']!);
+  await play(on, 6 * SECOND);
+  await on.run.command({
+    type: 'partition',
+    groups: [
+      [1, 16],
+      [2, 3, 17],
+    ],
+  });
+  await play(on, 29.9 * SECOND);
+  expect(await card()).toMatch(/c1 answered old not yet.*Save attempt/);
+  await play(on, 0.2 * SECOND);
+  expect(await card()).toMatch(/Solved, at par/);
+  await on.run.fork(0);
+  await play(on, 40 * SECOND);
+  expect(await card()).toMatch(/Not solved.*“Branch 1” is solved in 1 move.*Save solution/);
+  await on.branches.remove(on.branches.list[0]!);
+  expect(await card()).not.toMatch(/Branch 1|Save solution/);
+});
+
+it('the card says how far each part of the goal has come, and when one is out of reach', async () => {
+  const on = await openFile('three.yaml', challenges['accepted-not-chosen']!);
+  await on.run.command({ type: 'propose', node: 1, value: 'X' });
+  await play(on, 1.2 * SECOND);
+  expect(await card()).toMatch(/1 of 3 so far.*Y chosen in instance 1 not yet/);
+  await play(on, SECOND);
+  expect(await card()).toContain('“Y chosen in instance 1” is out of reach: the cluster has chosen “X” in instance 1');
+});
+
+it('the window warns about a challenge that needs no move, and does not score it', async () => {
+  const on = await openFile('lab.yaml', challenges['fewest-cuts']!.replace('[nothing chosen]', '[red chosen]'));
+  expect(on.problems).toMatchObject([{ warning: true, detail: expect.stringContaining('reached without a move') }]);
+  await play(on, 5 * SECOND);
+  expect(await card()).toContain('Solved by the file’s commands');
+  expect(await card()).not.toMatch(/under par|Your best/);
+});
