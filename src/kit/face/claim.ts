@@ -135,6 +135,8 @@ export interface ClaimFields {
   unanswered: { node: NodeId };
   /** Claims that a partition separated two nodes at some time between two events, or that none did. */
   separated: { nodes: readonly [NodeId, NodeId]; since: number; until: number; isApart: boolean };
+  /** The node was not running when event `before` happened. Unless it `hasCrashed`, it may never have started. */
+  stopped: { node: NodeId; before: number; hasCrashed: boolean };
   /** Claims why a packet began to wait on its TCP connection at event `since`. */
   waited: { packet: number; since: number; cause: string };
   island: { nodes: Nodes; status: IslandStatus };

@@ -260,6 +260,12 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
         one.node === node && one.to === to && one.packet < packet && (one.arrived ?? one.lost ?? Infinity) > since,
     );
   },
+  stopped({ node, before, hasCrashed }, { ledger }) {
+    const last = ledger.events.findLast(
+      (one) => one.seq < before && (one.type === 'crash' || one.type === 'start') && one.node === node,
+    );
+    return last === undefined ? !hasCrashed : last.type === 'crash';
+  },
   campaign: isTrueCampaign,
   stance: isTrueStance,
   erased: areErased,

@@ -47,5 +47,6 @@ export function checkElections(scene: AuditScene, slot: number, count: number): 
 
 export function checkLosses(scene: AuditScene): void {
   for (const flight of scene.trace.flights)
-    if (flight.cause === 'cut' || flight.waits) checkExplanation(scene, whyLost(scene, flight));
+    if (flight.cause === 'cut' || flight.cause === 'dead' || flight.waits)
+      checkExplanation(scene, whyLost(scene, flight));
 }

@@ -28,6 +28,8 @@ const wereSeparated = phrase('separated', ({ nodes: [from, to], isApart }) =>
     : `The link from ${nameOf(from)} to ${nameOf(to)} was cut.`,
 );
 
+const stopped = phrase('stopped', ({ node }, words: string) => `${nameOf(node)} ${words}.`);
+
 /** Explains why a packet was lost or, if TCP only delayed it, why it is late. */
 export function whyLost(
   { trace, world, protocol }: { readonly trace: Trace; readonly world: World; readonly protocol: AnyProtocol },
@@ -49,10 +51,18 @@ export function whyLost(
   if (cause === 'dead') {
     const down = trace.spans.findLast((span) => span.type === 'down' && span.node === to && span.from <= until);
     const remedies: Remedy[] = world.nodes.get(to)?.up === false ? [{ action: 'restart', node: to }] : [];
+    const claim = { node: to, before: endSeq!, hasCrashed: down !== undefined };
+    // A packet that waits at a frozen or saving node is lost when the node crashes.
+    const wasWaiting = down?.from === until && flight.due < until;
     return {
       title,
-      summary: say`${nameOf(to)} was down when it arrived.`,
-      reasons: [told(say`${nameOf(to)} had crashed.`, down === undefined ? null : { seq: down.seq, at: down.from })],
+      summary: stopped(claim, wasWaiting ? 'crashed before it had handled the packet' : 'was down when it arrived'),
+      reasons: [
+        told(
+          stopped(claim, claim.hasCrashed ? 'had crashed' : 'was not running'),
+          down === undefined ? null : { seq: down.seq, at: down.from },
+        ),
+      ],
       remedies,
     };
   }
