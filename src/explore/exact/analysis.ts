@@ -5,6 +5,9 @@ import { exactKitOf } from '../../protocols/proofs.ts';
 import type { RunMoment } from '../moment.ts';
 import { scenesOf, type AnyScene } from './scenes.ts';
 
+/** A way to a slot of a log must fill the empty slots before it, one request at a time. */
+const AHEAD_MAX = 100;
+
 export type ExactOutcome = Omit<PossibleOutcome, 'ways'>;
 
 export interface ExactOutcomes {
@@ -26,6 +29,7 @@ export function exactOutcomes(moment: RunMoment, slot: number): ExactOutcomes | 
     return { outcomes: [{ ...decided[0]!, free: false }], argument, isStricterThanPaper: false };
   }
   if (slot <= moment.world.chosenLetGo) return { outside: 'its votes are no longer kept' };
+  if (isFarAhead(moment, slot)) return { outside: `it is more than ${AHEAD_MAX} places past the end of every log` };
   const subject = subjectOf(moment);
   if ('outside' in subject) return subject;
   const analyses = [];
@@ -43,6 +47,11 @@ export function exactOutcomes(moment: RunMoment, slot: number): ExactOutcomes | 
     argument: analyses.at(-1)!.argument,
     isStricterThanPaper: analyses.some((one) => one.isStricterThanPaper === true),
   };
+}
+
+function isFarAhead({ world: { votes }, cluster }: RunMoment, slot: number): boolean {
+  if (votes === null || cluster.scheduler.protocol.propose !== null) return false;
+  return slot > Math.max(0, ...(votes.log ?? votes).slots.keys()) + AHEAD_MAX;
 }
 
 /** The servers that can win a new election with the logs that are on the disks now, ascending. */

@@ -7,8 +7,8 @@ import { deliverablePackets, takeOverNetwork } from '../search/replay-path.ts';
 import { STEP_GAP_US, type Witness } from '../trials.ts';
 import { messagesOf } from './scenes.ts';
 
-/** Enough to fill a few hundred empty slots before the one in question. */
-const STEPS_MAX = 3000;
+/** Enough to fill 100 empty slots before the one in question, or to pass the highest round of a given state. */
+const STEPS_MAX = 2000;
 
 /** Ends a way early. */
 class WayOver extends Error {}

@@ -78,7 +78,7 @@ it.each(protocols.map(({ name }) => name))(
   'an empty slot of %s can change in a cluster too large for the state search',
   (protocol) => {
     const { header } = runOf(`synod: 1\ntitle: Nine\nprotocol: ${protocol}\nnodes: 9\nuntil: 1 s`);
-    expect(answerAt(momentOf(header, 1000), 2)).toMatchObject({ canChange: true, bounds: { states: 0 } });
+    expect(answerAt(momentOf(header, 1000), 2)).toMatchObject({ canChange: true });
   },
 );
 

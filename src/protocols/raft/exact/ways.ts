@@ -3,7 +3,7 @@ import { deliverAll, type Director } from '../../../kit/proofs/exact.ts';
 import { isClient, type NodeId } from '../../../kit/protocol.ts';
 import type { RaftMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
-import { CONTACT, ELECTION, RETRY } from '../machine/timers.ts';
+import { CONTACT, ELECTION, HEARTBEAT, RETRY } from '../machine/timers.ts';
 
 type RaftDirector = Director<ServerState, RaftMessage>;
 type Type = RaftMessage['type'];
@@ -25,7 +25,8 @@ export function silenceLeaders(director: RaftDirector, servers: readonly NodeId[
 /** Makes the first server of a majority the leader of a new term, unless the messages of type `withheld` prevent it. */
 export function elect(director: RaftDirector, majority: readonly NodeId[], withheld?: Type): void {
   const candidate = majority[0]!;
-  if (director.state(candidate).mode === 'leader') director.reboot(candidate);
+  depose(director, majority);
+  const before = director.state(candidate).term;
   for (let i = 0; i < ELECTIONS_MAX; i++) {
     silenceLeaders(director, majority);
     const since = director.lastPacket;
@@ -35,9 +36,28 @@ export function elect(director: RaftDirector, majority: readonly NodeId[], withh
       ({ id, from, to, message: { type } }) =>
         id > since && VOTING.includes(type) && type !== withheld && isSpoke(majority, from, to),
     );
-    const { mode } = director.state(candidate);
-    if (mode === 'leader' || (mode === 'candidate' && withheld !== undefined)) return;
+    const { term } = director.state(candidate);
+    const voters = majority.map((node) => director.state(node));
+    if (voters.every((voter) => voter.term === term && voter.vote?.node === candidate) && term > before) return;
   }
+}
+
+/** A leader must step down before it can stand again: on hearing of a later term if there is one, or else by a crash. */
+function depose(director: RaftDirector, majority: readonly NodeId[]): void {
+  const leader = majority[0]!;
+  const { mode, term } = director.state(leader);
+  if (mode !== 'leader') return;
+  const ahead = majority.find((node) => director.state(node).term > term);
+  if (ahead !== undefined) {
+    const since = director.lastPacket;
+    director.fire(leader, HEARTBEAT);
+    deliverAll(
+      director,
+      ({ id, from, to, message: { type } }) =>
+        id > since && (type === 'heartbeat' || type === 'refuse') && isSpoke([leader, ahead], from, to),
+    );
+  }
+  if (director.state(leader).mode === 'leader') director.reboot(leader);
 }
 
 /** Like `elect`, but the candidate first wastes a term: it crashes before the votes reach it. */

@@ -44,8 +44,8 @@ const values = ({ outcomes }: FutureAnswer): readonly string[] => outcomes.map((
 test('before any vote, either value can be chosen, and the run that chooses it opens', async () => {
   const answer = await futures.ask({ place: null, slot: 1 });
   expect(answer.canChange).toBe(true);
-  expect(values(answer)).toEqual(['blue', 'red']);
-  for (const { steps } of answer.outcomes) expect(steps).toBe(3);
+  expect(values(answer)).toEqual(['blue', 'red', 'something else']);
+  for (const { steps } of answer.outcomes.filter(({ free }) => !free)) expect(steps).toBe(3);
   expect(await futures.open('blue')).toMatchObject({
     title: 'A future in which blue is chosen',
     transport: { playing: false },
@@ -59,7 +59,7 @@ test('the outcome search answers for the requested moment', async () => {
   const place = { at: run.journal[1]!.at, seq: run.journal[1]!.seq + 2 };
   const then = await futures.ask({ place, slot: 1 });
   const now = await futures.ask({ place: null, slot: 1 });
-  expect(then.outcomes).toHaveLength(2);
+  expect(then.outcomes).toHaveLength(3);
   expect(now.outcomes).toHaveLength(1);
 });
 
@@ -67,7 +67,7 @@ test('a new outcome search cancels the previous one', async () => {
   const first = futures.ask({ place: null, slot: 1 });
   const second = futures.ask({ place: null, slot: 1 });
   await expect(first).rejects.toThrow('the run has moved past');
-  expect((await second).outcomes).toHaveLength(2);
+  expect((await second).outcomes).toHaveLength(3);
 });
 
 test('a decision point comes with a run that has another outcome', async () => {

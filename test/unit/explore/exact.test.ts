@@ -1,0 +1,139 @@
+/** Exam questions with known answers, asked as `synod why` asks them. */
+import { describe, expect, it } from 'vitest';
+import { basisText, futureVerdict } from '../../../src/explore/answer.ts';
+import { electable } from '../../../src/explore/exact/analysis.ts';
+import { RunMoment } from '../../../src/explore/moment.ts';
+import { faceOf } from '../../../src/protocols/kits.ts';
+import { answerAt, momentOf, opened } from '../../support/futures.ts';
+import { runOf } from '../../support/scenarios.ts';
+import { replayed } from '../../support/traced.ts';
+
+const QUIET = { preVote: false, electionMin: '5 min', electionMax: '10 min', load: { sessions: 0 } };
+
+function momentIn(protocol: string, nodes: number, fields: object, seconds: number) {
+  const config = protocol === 'paxos' ? {} : QUIET;
+  const scenario = { synod: 1, title: 'Exam', protocol, nodes, seed: 1, network: { latency: '500 ms' }, config };
+  return momentOf(runOf(JSON.stringify({ ...scenario, ...fields })).header, seconds * 1_000_000);
+}
+
+/** Also replays each way from the start, and checks that it ends in its outcome. */
+function ask(protocol: string, nodes: number, fields: object, seconds: number, slot: number) {
+  const from = momentIn(protocol, nodes, fields, seconds);
+  const answer = answerAt(from, slot, 100);
+  const ends = answer.futures.map((future) => replayed(from.header, opened(future)).world.chosen.get(slot)!.value);
+  expect(ends).toEqual(answer.outcomes.map(({ value }) => value));
+  const face = faceOf({ name: protocol });
+  const values = answer.outcomes.map(({ value, free }) => (free ? 'anything' : value)).sort();
+  return { ...answer, values, verdict: futureVerdict(face, answer), basis: basisText(face, answer) };
+}
+
+const logs = (...all: number[][]) => ({ given: Object.fromEntries(all.map((log, i) => [`n${i + 1}`, { log }])) });
+const vote = (ballot: string, value: string) => ({ accepted: { ballot, value } });
+const campaign = (at: string, node: string) => ({ at, type: 'request', node, request: { type: 'campaign' } });
+const split = (at: string, ...groups: string[][]) => ({ at, type: 'partition', groups });
+
+describe('Raft', () => {
+  const copied = {
+    ...logs([1], [1], [], [], []),
+    commands: [campaign('0 s', 'n1'), split('1.1 s', ['n1', 'n3'], ['n2'], ['n4', 'n5'])],
+  };
+
+  it('an uncommitted entry is final if no server without it can be elected', () => {
+    expect(ask('raft', 5, copied, 3, 1)).toMatchObject({
+      canChange: false,
+      proof: null,
+      bounds: null,
+      verdict: 'No. Nothing is committed here yet, but only “A” can be.',
+      basis: expect.stringMatching(/^Only n1, n2 and n3 can win an election.* They all hold it/),
+    });
+  });
+
+  it('the same entry is open while its third copy is still in flight', () => {
+    expect(ask('raft', 5, copied, 2.2, 1)).toMatchObject({ canChange: true, values: ['A', 'no-op'] });
+  });
+
+  it('an empty index is open, because leaders of different terms write different no-ops', () => {
+    const { canChange, outcomes, verdict } = ask('raft', 3, logs([1], [1], [1]), 0.1, 2);
+    expect([canChange, outcomes.map(({ entry }) => entry!.round)]).toEqual([true, [2, 3]]);
+    expect(verdict).toBe('Yes: a no-op of term 2 or a no-op of term 3 can be committed.');
+  });
+
+  it('in figure 7 of the paper, the servers with the four best logs can be elected', () => {
+    const figure = logs(
+      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
+      [1, 1, 1, 4, 4, 5, 5, 6, 6],
+      [1, 1, 1, 4],
+      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
+      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+      [1, 1, 1, 4, 4, 4, 4],
+      [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+    );
+    expect(electable(RunMoment.at(momentIn('raft', 7, figure, 0)))).toEqual([1, 2, 4, 5]);
+    expect(ask('raft', 7, figure, 0, 11).outcomes.map(({ entry }) => entry?.round ?? 'new')).toEqual([6, 7, 'new']);
+  });
+});
+
+describe('Paxos', () => {
+  const votes = { n1: vote('1.1', 'red'), n2: vote('2.2', 'blue'), n3: vote('3.3', 'green') };
+
+  it('every vote that some quorum reports as its highest can win', () => {
+    const given = { ...votes, n4: { promised: '3.3' }, n5: { promised: '3.3' } };
+    expect(ask('paxos', 5, { given }, 0.1, 1)).toMatchObject({ canChange: true, values: ['blue', 'green', 'red'] });
+  });
+
+  it('a value is final before it is chosen if every quorum reports it', () => {
+    const given = { n1: vote('1.1', 'red'), n2: vote('2.2', 'red'), n3: { promised: '2.2' } };
+    expect(ask('paxos', 3, { given }, 0, 1)).toMatchObject({
+      canChange: false,
+      values: ['red'],
+      basis: expect.stringMatching(/^n1 and n2 hold it, and it is the highest vote in every phase-1 quorum/),
+    });
+  });
+
+  it('a proposer that holds older promises keeps the value open', () => {
+    const propose = (at: string, node: string, value: string) => ({ at, type: 'propose', node, value, slot: 1 });
+    const given = { n1: vote('1.1', 'red'), n2: { promised: '1.1' } };
+    const commands = [split('0 s', ['n1'], ['n2', 'n3']), propose('0 s', 'n3', 'blue')];
+    expect(ask('paxos', 3, { given, commands }, 0.7, 1).values).toEqual(['anything', 'blue', 'red']);
+  });
+
+  it('a cluster of fifteen gets an exact answer', () => {
+    const given = Object.fromEntries(Array.from({ length: 8 }, (_, i) => [`n${i + 1}`, vote(`${i + 1}.1`, 'red')]));
+    const promises = Object.fromEntries(Array.from({ length: 7 }, (_, i) => [`n${i + 9}`, { promised: '8.1' }]));
+    expect(ask('paxos', 15, { given: { ...given, ...promises } }, 0, 1).canChange).toBe(false);
+  });
+});
+
+describe('Multi-Paxos', () => {
+  const put = (at: string) => ({
+    at,
+    type: 'request',
+    node: 'c1',
+    request: { type: 'operate', operation: 'put x = 1', server: 'n1' },
+  });
+  const commands = [campaign('0.1 s', 'n1'), put('3 s'), split('3.7 s', ['n1'], ['n2', 'n3', 'c1'])];
+
+  it('a command that only the old leader holds can be chosen or replaced', () => {
+    const { values } = ask('multipaxos', 3, { clients: 1, commands }, 4.5, 1);
+    expect(values).toEqual(['anything', 'c1.1500#1 put x = 1']);
+  });
+
+  it('a slot beyond the window is reached by filling the slots before it', () => {
+    expect(ask('multipaxos', 3, { clients: 1, commands }, 4.5, 20)).toMatchObject({
+      values: ['anything'],
+      bounds: null,
+    });
+  });
+});
+
+it('after a disk is erased, an open slot is left to the search', () => {
+  const commands = [
+    { at: '1 s', type: 'crash', node: 'n3' },
+    { at: '2 s', type: 'restart', node: 'n3', disk: 'erased' },
+  ];
+  expect(ask('raft', 3, { commands }, 2.1, 1)).toMatchObject({
+    argument: null,
+    inexact: 'the disk of n3 has lost data',
+    bounds: { schedules: expect.any(Number) },
+  });
+});
