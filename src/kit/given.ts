@@ -4,6 +4,7 @@ import type { Random } from '../util/random.ts';
 import type { Check } from './proofs/checker.ts';
 import { nodeList } from './face/listing.ts';
 import { actorNamed, nameOf, ProtocolError, type Json, type NodeId, type Saved } from './protocol.ts';
+import type { Reachability } from './reachability.ts';
 import type { Rank } from './votes/rank.ts';
 
 export type GivenServer = { readonly [field: string]: Json };
@@ -11,7 +12,7 @@ export type GivenServer = { readonly [field: string]: Json };
 export type GivenState = { readonly [server: string]: GivenServer };
 
 export interface GivenStart {
-  /** The state with canonical field names and values. Omitted fields stay omitted. */
+  /** The state with canonical field names and values. Omitted fields stay omitted, unless it took a search to fill them. */
   readonly state: GivenState;
   readonly complete: GivenState;
   /** The records on each disk that is not empty, ascending by server. */
@@ -21,6 +22,8 @@ export interface GivenStart {
 export interface GivenForm {
   readonly help: string;
   readonly columns: readonly { readonly title: string; readonly field: string; readonly isWide?: true }[];
+  /** What errors call one of the numbered items of a server's list: `Entry`. */
+  readonly item: string;
   toRow(server: GivenServer): string[];
   /** Converts a table row to a server's state without validating it; `read` reports any errors. */
   fromRow(row: readonly string[]): GivenServer;
@@ -38,6 +41,11 @@ export interface GivenKit<Config = unknown> {
   readonly form: GivenForm;
   /** @throws ProtocolError naming the field that cannot be read, or a BrokenRule */
   read(given: unknown, nodes: readonly NodeId[], config: Config): GivenStart;
+  /**
+   * Decides whether any run of the paper's protocol, with fixed members and sound disks, reaches a state that `read`
+   * accepts.
+   */
+  reach(given: unknown, nodes: readonly NodeId[], config: Config): Reachability;
   /** Draws a state for the fuzzer. Some run of the protocol must reach it, or a violation would be a false alarm. */
   draw(random: Random, nodes: readonly NodeId[], config: Config): GivenState;
   /**

@@ -1,18 +1,35 @@
-/**
- * Warns about a misreading of a scenario's initial state (`given`): a server that is given term 8 starts as a follower
- * in that term, although textbook figures show it as the leader.
- */
-import { givenRecords } from '../engine/cluster/given.ts';
+/** Warnings about a scenario's initial state (`given`). */
+import { givenReach, givenRecords } from '../engine/cluster/given.ts';
+import type { RunHeader } from '../engine/cluster/run.ts';
 import { nameOf } from '../kit/protocol.ts';
 import { faceOf, protocolNamed } from '../protocols/kits.ts';
 import type { Scenario } from './schema.ts';
 import { scenarioRun } from './start.ts';
 
-/** Warns about conditions that wait for a server to lead in a term or epoch that it has already reached. */
-export function givenRemarks(scenario: Scenario): { path: PropertyKey[]; message: string }[] {
+type GivenRemark = { path: PropertyKey[]; message: string };
+
+export function givenRemarks(scenario: Scenario): GivenRemark[] {
+  if (scenario.given === undefined) return [];
+  const { header } = scenarioRun(scenario, 0);
+  return [...reachRemarks(header), ...leaderRemarks(scenario, header)];
+}
+
+/** A state that was not decided gets a warning too, so that silence always means reachable. */
+function reachRemarks(header: RunHeader): GivenRemark[] {
+  const found = givenReach(header);
+  if (found.type === 'reachable') return [];
+  const verdict = found.type === 'unreachable' ? 'is unreachable' : 'is too large to decide whether a run can reach it';
+  return [{ path: ['given'], message: `${verdict}: ${found.why}` }];
+}
+
+/**
+ * Warns about conditions that wait for a server to lead in a term or epoch that it has already reached. A server that
+ * is given term 8 starts as a follower in that term, although textbook figures show it as the leader.
+ */
+function leaderRemarks(scenario: Scenario, header: RunHeader): GivenRemark[] {
   const protocol = protocolNamed(scenario.protocol);
-  if (scenario.given === undefined || !protocol.leaders) return [];
-  const disks = givenRecords(scenarioRun(scenario, 0).header);
+  if (!protocol.leaders) return [];
+  const disks = givenRecords(header);
   const word = faceOf(protocol).words.rank;
   const awaited = [
     ...scenario.commands.map((one, at) => ({

@@ -199,10 +199,11 @@ export function scenarioIn(
       const place = placeOf(path);
       return fileProblemText(name, { line: lineOf(document, place, null, lines), field: fieldText(place), message });
     });
+    const lesson = result.data.steps && lessonIn(written, result.data, remarks);
     return {
       ...result.data,
       remarks: [...written.warnings, ...remarks].slice(0, PROBLEMS_MAX),
-      ...(result.data.steps && { lesson: lessonIn(written, result.data) }),
+      ...(lesson && { lesson }),
     };
   }
   const problems = schemaProblems(schema, given, result.error).map((problem, index) => {
@@ -216,7 +217,8 @@ export function scenarioIn(
   throw new ScenarioError(name, problems.slice(0, PROBLEMS_MAX));
 }
 
-function lessonIn(written: ScenarioSource, scenario: Scenario): LessonStep[] {
+/** @param remarks receives the warnings about the given states that steps start from */
+function lessonIn(written: ScenarioSource, scenario: Scenario, remarks: string[]): LessonStep[] {
   const { name, document, lines, given } = written;
   const problem = (path: readonly PropertyKey[], message: string): FileProblem => {
     return { line: lineOf(document, path, null, lines), field: fieldText(path), message };
@@ -227,7 +229,11 @@ function lessonIn(written: ScenarioSource, scenario: Scenario): LessonStep[] {
   const { steps, problems } = readSteps(scenario, {
     given: given as Plain,
     problem,
-    scenario: (fields, place) => scenarioIn(written, fields, (path) => [...place, ...path]),
+    scenario(fields, place) {
+      const started = scenarioIn(written, fields, (path) => [...place, ...path]);
+      remarks.push(...started.remarks.filter((remark) => remark.includes(fieldText([...place, 'given']))));
+      return started;
+    },
   });
   if (problems.length > 0) throw new ScenarioError(name, problems.slice(0, PROBLEMS_MAX));
   return steps;

@@ -2,34 +2,34 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../src/check/linearizability/check.ts';
 import { watchHistory } from '../../src/check/linearizability/history-watch.ts';
-import { checkGiven, givenKitOf, givenProtocols } from '../../src/engine/cluster/given.ts';
+import { checkGiven, givenKitOf, givenProtocols, givenReach } from '../../src/engine/cluster/given.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish, replayTo } from '../../src/host/replay.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
+import { REACHABLE } from '../../src/kit/reachability.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { checkersOf } from '../../src/protocols/proofs.ts';
 import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
-import { breadth } from '../support/breadth.ts';
+import { breadth, LONG } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { drawGivenHeader, drawHeader, injectFaults, stateOnDisks } from '../support/given.ts';
 
 const RUNS = breadth(60, 700);
 
 describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (protocol) => {
-  it('every checker can start from a given state, and the examples are valid', () => {
+  it('every checker can start from a given state, and the examples are reachable', () => {
     expect(checkersOf(protocol).filter(({ seed }) => seed === undefined)).toEqual([]);
     const { examples, toRow, fromRow } = givenKitOf(protocol).form;
     for (const { state } of examples) {
       const servers = Object.values(state);
       expect(servers.map(toRow).map(fromRow)).toEqual(servers);
-      expect(
-        createHeader(protocolNamed(protocol), { nodes: servers.length, seed: 1, given: state }).given,
-      ).toBeDefined();
+      const header = createHeader(protocolNamed(protocol), { nodes: servers.length, seed: 1, given: state });
+      expect([header.given, givenReach(header)]).toEqual([expect.any(Object), REACHABLE]);
     }
   });
 
-  it('the disks of a real run are always accepted as an initial state', () => {
-    const seen = new Set<string>();
+  it('the disks of a real run are never refused or called unreachable', () => {
+    const seen = new Map<string, string>();
     for (let seed = 1; seed <= RUNS / 2; seed++) {
       const random = createRandom(seed);
       const header = drawHeader(protocol, random, nextInteger(random, 2, 5));
@@ -40,12 +40,33 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
       for (const _ of injectFaults(cluster, random, 14)) {
         const given = stateOnDisks(cluster);
         if (given === null) continue;
-        const text = JSON.stringify(given);
-        if (!seen.has(text)) expect(() => checkGiven({ ...header, given }), text).not.toThrow();
-        seen.add(text);
+        const text = JSON.stringify([given, header.config]);
+        if (seen.has(text)) continue;
+        expect(() => checkGiven({ ...header, given }), text).not.toThrow();
+        const { type } = givenReach({ ...header, given });
+        expect(type, text).not.toBe('unreachable');
+        seen.set(text, type);
       }
     }
-    expect(seen.size).toBeGreaterThan(RUNS * 3);
+    const reachable = [...seen.values()].filter((type) => type === 'reachable').length;
+    if (LONG) console.info(`${protocol}: ${reachable} of ${seen.size} states of real runs are decided`);
+    expect(reachable).toBeGreaterThan(Math.max(RUNS * 3, seen.size * 0.9));
+  });
+
+  it('the fuzzer draws no unreachable state, and its disks convert back to the same state', () => {
+    const { draw, read, fromDisks } = givenKitOf(protocol);
+    // Multi-Paxos renames the commands.
+    const unnamed = (state: unknown): string => JSON.stringify(state).replaceAll(/"[A-Z]+@/g, '"@');
+    for (let seed = 1; seed <= RUNS; seed++) {
+      const random = createRandom(seed);
+      const header = drawHeader(protocol, random, nextInteger(random, 1, 5));
+      const { nodes, config } = header;
+      const given = draw(random, nodes, config);
+      expect(givenReach({ ...header, given }).type, JSON.stringify(given)).not.toBe('unreachable');
+      const { complete, disks } = read(given, nodes, config);
+      const back = fromDisks(new Map(nodes.map((node) => [node, disks.get(node) ?? []])), config);
+      expect(unnamed(back)).toBe(unnamed(complete));
+    }
   });
 
   it('a run from an accepted state has no violations and replays exactly', () => {
@@ -74,7 +95,7 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
  * Our Raft leaders send whole batches, so this test uses a model of the paper's figure 2 instead. It sends one entry at
  * a time, which the states of figure 8 require.
  */
-it('every state of the paper’s Raft is accepted as a given state', () => {
+it('every state of the paper’s Raft is accepted as a given state, and not called unreachable', () => {
   for (let seed = 1; seed <= RUNS * 2; seed++) {
     const random = createRandom(seed);
     const nodes = [1, 2, 3, 4, 5].slice(0, nextItem(random, [3, 3, 4, 5]));
@@ -95,7 +116,9 @@ it('every state of the paper’s Raft is accepted as a given state', () => {
       const votes = servers.filter(({ term, vote }) => term === one.term && vote === one.name);
       if (votes.length * 2 > nodes.length) one.leads = one.term;
       const given = Object.fromEntries(servers.map(({ name, term, vote, log }) => [name, { term, vote, log }]));
-      expect(() => checkGiven({ protocol: 'raft', nodes, config: {}, given }), JSON.stringify(given)).not.toThrow();
+      const header = { protocol: 'raft', nodes, config: {}, given };
+      expect(() => checkGiven(header), JSON.stringify(given)).not.toThrow();
+      if (step % 10 === 9) expect(givenReach(header).type, JSON.stringify(given)).not.toBe('unreachable');
     }
   }
 });

@@ -12,6 +12,7 @@ import { randomSeedText, parseSeedText } from '../seed.ts';
 import SeedField from '../SeedField.vue';
 import { draftOf, validateDraft } from './draft.ts';
 import GivenTable from './GivenTable.vue';
+import { useReachVerdict } from './reach-verdict.ts';
 import { useGivenDrafts } from './store.ts';
 
 const props = defineProps<{ protocol?: string | undefined }>();
@@ -42,6 +43,7 @@ const settings = computed(() => {
 const verdict = computed(() => validateDraft(name.value, draft.value, settings.value.config));
 const start = computed(() => ('state' in verdict.value ? verdict.value : null));
 const problem = computed(() => ('state' in verdict.value ? null : verdict.value));
+const reach = useReachVerdict(start);
 
 function fill(state: GivenState, count?: number): void {
   drafts[name.value] = draftOf(name.value, state, count);
@@ -105,9 +107,9 @@ async function startRun(): Promise<void> {
       </details>
     </form>
     <template #buttons>
-      <p class="verdict" :class="{ refused: problem !== null }" role="status">
-        <b>{{ problem?.title ?? 'No rule forbids this state' }}</b>
-        {{ problem?.text ?? 'That does not prove that a run can reach it. Empty fields get the values in italics.' }}
+      <p class="verdict" :class="{ refused: problem !== null, warned: reach.isWarning }" role="status">
+        <b>{{ (problem ?? reach).title }}</b>
+        {{ (problem ?? reach).text }}
       </p>
       <button type="button" class="button last" @click="emit('close')">Cancel</button>
       <button
@@ -178,6 +180,10 @@ dt,
 
 .refused b {
   color: var(--danger);
+}
+
+.warned b {
+  color: var(--warn);
 }
 
 .last {

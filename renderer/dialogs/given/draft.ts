@@ -6,7 +6,7 @@ import {
   ProtocolError,
   protocolNamed,
 } from '../../../src/contract/index.ts';
-import type { GivenStart, GivenState } from '../../../src/contract/index.ts';
+import type { GivenStart, GivenState, Reachability } from '../../../src/contract/index.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 
 export interface GivenDraft {
@@ -22,6 +22,11 @@ export interface GivenDraftProblem {
   readonly columns: readonly number[];
 }
 
+export interface GivenDraftStart extends GivenStart {
+  /** Searches for a history of the state, which can take a second. */
+  reach(): Reachability;
+}
+
 export function draftOf(protocol: string, state: GivenState, count = Object.keys(state).length): GivenDraft {
   const { form } = givenKitOf(protocol);
   return { count, rows: Array.from({ length: NODES_MAX }, (_, at) => form.toRow(state[nameOf(at + 1)] ?? {})) };
@@ -31,12 +36,14 @@ export function validateDraft(
   protocol: string,
   { count, rows }: GivenDraft,
   config: unknown,
-): GivenStart | GivenDraftProblem {
-  const { form, read } = givenKitOf(protocol);
+): GivenDraftStart | GivenDraftProblem {
+  const { form, read, reach } = givenKitOf(protocol);
   const nodes = Array.from({ length: count }, (_, at) => at + 1);
   const servers = nodes.map((node) => [nameOf(node), form.fromRow(rows[node - 1]!.map((text) => text.trim()))]);
   try {
-    return read(Object.fromEntries(servers), nodes, protocolNamed(protocol).config(config, nodes));
+    const settings: unknown = protocolNamed(protocol).config(config, nodes);
+    const start = read(Object.fromEntries(servers), nodes, settings);
+    return { ...start, reach: () => reach(start.state, nodes, settings) };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
     const [, name, ...rest] = error.field.split('.');
@@ -48,7 +55,7 @@ export function validateDraft(
     if (error instanceof BrokenRule)
       return { ...place, title: `Impossible, by the rule ${error.rule}`, text: `${capital(error.why)}.` };
     const title = path === '' ? `Check ${name}` : `Check “${form.columns[columns[0]!]!.title}” of ${name}`;
-    const subject = /\.\d+$/.test(path) ? `Entry ${Number(rest.at(-1)) + 1}` : 'It';
+    const subject = /\.\d+$/.test(path) ? `${form.item} ${Number(rest.at(-1)) + 1}` : 'It';
     return { ...place, title, text: `${error.message.replace(`${error.field}:`, subject)}.` };
   }
 }

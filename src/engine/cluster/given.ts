@@ -2,6 +2,7 @@
 import type { GivenKit, GivenStart, GivenState } from '../../kit/given.ts';
 import { listText } from '../../kit/face/listing.ts';
 import { ProtocolError, type NodeId, type NodeSetup } from '../../kit/protocol.ts';
+import { REACHABLE, type Reachability } from '../../kit/reachability.ts';
 import { kits, protocolNamed } from '../../protocols/kits.ts';
 import { diskWith, type DiskData } from './disk/disk.ts';
 import { foundersOf, type Deployment } from './deployment.ts';
@@ -31,6 +32,12 @@ export function checkGiven(header: GivenHeader): { readonly given?: GivenState }
   if (header.given === undefined) return {};
   const { state } = read(header);
   return Object.keys(state).length === 0 ? {} : { given: state };
+}
+
+/** Decides whether any run reaches the header's given state, which must be valid. */
+export function givenReach(header: GivenHeader): Reachability {
+  if (header.given === undefined) return REACHABLE;
+  return givenKitOf(header.protocol).reach(header.given, foundersOf(header), header.config);
 }
 
 const disksByHeader = new WeakMap<GivenHeader, GivenStart['disks']>();

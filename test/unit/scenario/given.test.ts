@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseRunFile, runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
 import { RunMoment } from '../../../src/explore/moment.ts';
 import { replay } from '../../../src/host/replay.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
 import { toScenario } from '../../../src/scenario/to-scenario.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { stateOnDisks } from '../../support/given.ts';
@@ -21,6 +22,7 @@ const vote = (ballot: string, value: string): string => `accepted: { ballot: ${b
 const atStart = (run: ReturnType<typeof given>): RunMoment => RunMoment.at(momentOf(run.header, 0));
 
 const FIGURE_8C = logs('124 12 12 1 13');
+const OPEN_SLOTS = ['accepted: [A@1.1, B@1.1, C@1.1]', 'accepted: [A@1.1, none, C@1.1]', ''];
 const RED_CHOSEN = [vote('1.1', 'red'), vote('1.1', 'red'), ''];
 
 describe('the figures of the Raft paper', () => {
@@ -74,6 +76,15 @@ it.each([
   ['paxos', [vote('1', 'a'), vote('1', 'a'), vote('2', 'b')], /13.*SafeValue: n3 .* n1 .* n2/],
   ['paxos', ['promised: 3.10'], /11.*round 3 of n10, but only n1 can propose/],
   ['paxos', ['accepted: red'], /11.*must be an object with the fields ballot, value/],
+  ['multipaxos', ['accepted: [A@1.1]', 'accepted: [B@1.1]'], /12.*OneValuePerBallot: in slot 1, n2 .* n1/],
+  ['multipaxos', ['promised: 1.1, accepted: [none, A@2.1]'], /11.*PromiseCoversVote: in slot 2, n1/],
+  ['multipaxos', ['log: [A@1]', 'log: [A@1]', 'log: [no-op@2]'], /13.*SafeValue: in slot 1, n3 accepted "no-op"/],
+  ['multipaxos', ['accepted: { 9: A@1.1 }', ''], /11.*WithinWindow: in slot 9, .* slot 1 .* nobody voted/],
+  ['multipaxos', ['accepted: [A@1.1, B]'], /11.*accepted\[1].*a value and its ballot, such as A@1.1, or none, not "B"/],
+  ['multipaxos', ['accepted: [put x@1.1]'], /11.*no-op or a name of up to 16/],
+  ['multipaxos', ['accepted: [A@1.2]'], /11.*round 1 of n2, but only n1 can propose/],
+  ['multipaxos', [vote('1.1', 'A')], /11.*must be a list with the vote in each slot/],
+  ['multipaxos', ['accepted: { 4000000000: A@1 }'], /11.*slot 4000000000: the limit is 32/],
   ...['zab', 'twophase'].map((name) => [name, ['', ''], /cannot start from a given state/] as const),
 ])('%s refuses %j', (protocol, servers, message) => {
   expect(() => given(protocol, servers)).toThrow(message);
@@ -88,6 +99,62 @@ it('a given state is completed with only the terms, votes and promises that it i
   const acceptors = stateOnDisks(atStart(given('paxos', [vote('1.1', '007'), '', vote('2.3', 'b')])).cluster)!;
   expect(Object.values(acceptors).map(({ promised }) => promised)).toEqual(['1.1', '2.3', '2.3']);
   expect(acceptors.n1!.accepted).toEqual({ ballot: '1.1', value: '007' });
+});
+
+it('Multi-Paxos reads votes as text, as objects and by slot, and a ballot’s owner has promised it', () => {
+  const servers = ['accepted: { 3: NoOp@1.1 }', 'accepted: [{ ballot: 2.3, value: 007 }, ~, none]', 'votes: none'];
+  const run = given('multipaxos', servers);
+  expect(run.header.given).toEqual({ n1: { accepted: ['none', 'none', 'no-op@1.1'] }, n2: { accepted: ['007@2.3'] } });
+  const promises = Object.values(stateOnDisks(atStart(run).cluster)!).map(({ promised }) => promised);
+  expect(promises).toEqual(['1.1', '2.3', '2.3']);
+});
+
+it('a given Multi-Paxos slot is chosen if a quorum holds it in one ballot, and can change if not', () => {
+  const run = given('multipaxos', OPEN_SLOTS);
+  expect(atStart(run).world.chosenCount).toBe(2);
+  const [open, chosen] = [2, 3].map((slot) => answerAt(momentOf(run.header, 0), slot, 100));
+  expect([open!.canChange, chosen!.canChange]).toEqual([true, false]);
+  expect(open!.outcomes.map(({ value }) => value).sort()).toEqual(['B', 'no-op']);
+  for (const future of open!.futures) expect(opened(future).scheduler.violations).toEqual([]);
+});
+
+describe('whether a run can reach a given state', () => {
+  it.each([
+    ['raft', logs('1 24 3'), /given.* is unreachable: nobody can have won term 3\. .* an empty log/],
+    ['raft', logs('1 24 3', 'term: 50'), /is unreachable: nobody can have won term 3/],
+    ['raft', ['term: 1, vote: none', 'term: 0'], /is unreachable: nobody can have started term 1/],
+    [
+      'paxos',
+      [`promised: 1.3, ${vote('1.3', 'a')}`, vote('1.1', 'b'), vote('2.1', 'c')],
+      /is unreachable: nobody can have proposed "c" in ballot 2.1/,
+    ],
+    [
+      'multipaxos',
+      ['', 'log: [A@1.1, B@1.2]', 'log: [C@1.2, D@1.1]'],
+      /is unreachable: .* all the values of ballot 1.2/,
+    ],
+    ['multipaxos', ['log: [A@1, B@1]', 'log: [A@2]', ''], /is too large to decide .* window of 1/],
+  ])('%s warns about %j, and still runs', (protocol, servers, message) => {
+    const run = given(protocol, servers, message.source.includes('window') ? 'config: { window: 1 }' : '');
+    expect(run.remarks).toEqual([expect.stringMatching(message)]);
+    expect(played(run).scheduler.violations).toEqual([]);
+  });
+
+  it('omitted terms are raised only if the logs need a later leader', () => {
+    const termsOf = (text: string) => {
+      const run = given('raft', logs(text));
+      return [run.remarks, ...Object.values(stateOnDisks(atStart(run).cluster)!).map(({ term }) => term)];
+    };
+    expect(termsOf('12 12 12 1 13')).toEqual([[], 4, 4, 4, 4, 4]);
+    expect(termsOf('12 12 1 1 13')).toEqual([[], 3, 3, 3, 3, 3]);
+    expect(() => given('raft', logs('11 22 33'))).toThrow('LeaderCompleteness');
+  });
+
+  it('the given state of a lesson’s step is checked too', () => {
+    const start = 'given: { n1: { log: [1] }, n2: { log: [2, 4] }, n3: { log: [3] } }';
+    const text = `synod: 1\ntitle: Lesson\nprotocol: raft\nnodes: 3\nsteps:\n  - say: One\n  - say: Two\n    start: { ${start} }`;
+    expect(parseScenario(text, 'a.yaml').remarks).toEqual([expect.stringMatching(/line 8.*is unreachable/)]);
+  });
 });
 
 it('a given value is accepted if an intermediate ballot without remaining votes explains it', () => {

@@ -8,6 +8,7 @@ import type { MultiPaxosConfig } from '../machine/config.ts';
 import { describeDisk, diskOf, serversOnDisks } from './disks.ts';
 import { draw } from './draw.ts';
 import { form } from './form.ts';
+import { logReachOf } from './reach.ts';
 import { checkWindow, rules, slotsOf, type GivenPaxosServer } from './rules.ts';
 import { readVotes, SLOTS_MAX, voteText } from './votes.ts';
 
@@ -40,6 +41,7 @@ export const multipaxosGiven: GivenKit<MultiPaxosConfig> = {
   },
   form,
   read,
+  reach: (given, nodes, config) => logReachOf(statedServers(given, nodes), config),
   draw,
   fromDisks,
   describe: describeDisk,

@@ -100,7 +100,7 @@ function highestSafe(instance: Instance, limit: Ballot, value: string): Ballot {
   return safe;
 }
 
-export function nextBallot({ proposers }: Instance, { round, node }: Ballot): Ballot {
+function nextBallot({ proposers }: Instance, { round, node }: Ballot): Ballot {
   const next = proposers.find((one) => one > node);
   return next === undefined ? { round: round + 1, node: proposers[0]! } : { round, node: next };
 }
@@ -125,6 +125,6 @@ function nodesOf(acceptors: readonly Acceptor[]): NodeId[] {
   return acceptors.map(({ node }) => node);
 }
 
-export function voteText({ node, acceptedBallot, acceptedValue }: Acceptor): string {
+function voteText({ node, acceptedBallot, acceptedValue }: Acceptor): string {
   return `${nameOf(node)} accepted ${quote(acceptedValue)} in ballot ${formatBallot(acceptedBallot)}`;
 }

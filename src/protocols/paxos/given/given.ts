@@ -2,9 +2,11 @@ import { fieldsIn, GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serversIn, stateOf }
 import type { GivenKit, GivenServer, GivenStart, GivenState } from '../../../kit/given.ts';
 import { nodeList } from '../../../kit/face/listing.ts';
 import { nameOf, ProtocolError, TEXT_LENGTH_MAX, type NodeId, type Saved } from '../../../kit/protocol.ts';
+import type { Reachability } from '../../../kit/reachability.ts';
 import { formatBallot, isBallot, NO_BALLOT, type Ballot } from '../../paxos-family/ballot.ts';
 import { lastRoundOf, promiseSchema, promiseText, readBallot, readPromise } from '../../paxos-family/given/ballots.ts';
 import { lowestPromises } from '../../paxos-family/given/promises.ts';
+import { instancesOf, reachOf } from '../../paxos-family/given/reach.ts';
 import { rules, type Acceptor } from '../../paxos-family/given/rules.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import { quote } from '../machine/messages.ts';
@@ -39,12 +41,36 @@ export const paxosGiven: GivenKit<PaxosConfig> = {
   },
   form,
   read,
+  reach,
   draw,
   fromDisks,
   describe,
 };
 
 function read(given: unknown, nodes: readonly NodeId[], config: PaxosConfig): GivenStart {
+  const [stated, proposers] = [statedAcceptors(given, nodes, config), paxos.proposers(config, nodes)];
+  const promises = lowestPromises(
+    stated.map(({ promised }) => promised),
+    [{ acceptors: stated, proposers, quorum: config.quorum }],
+  );
+  const acceptors = stated.map((one, at) => ({ ...one, promised: promises[at]! }));
+  const disks = nodes.map((node) => [node, diskOf(node, acceptors)] as const);
+  return {
+    state: stateOf(stated, written),
+    complete: stateOf(acceptors, written),
+    disks: new Map(disks.filter(([, records]) => records.length > 0)),
+  };
+}
+
+function reach(given: unknown, nodes: readonly NodeId[], config: PaxosConfig): Reachability {
+  const acceptors = statedAcceptors(given, nodes, config);
+  const promises = acceptors.map(({ promised }) => promised);
+  return reachOf(
+    instancesOf(promises, [{ acceptors, proposers: paxos.proposers(config, nodes), quorum: config.quorum }]),
+  );
+}
+
+function statedAcceptors(given: unknown, nodes: readonly NodeId[], config: PaxosConfig): StatedAcceptor[] {
   const listed = serversIn(given, nodes, [
     ['promised', 'promise'],
     ['accepted', 'vote', 'voted'],
@@ -57,22 +83,11 @@ function read(given: unknown, nodes: readonly NodeId[], config: PaxosConfig): Gi
       `is not an acceptor: only ${nodeList(voters)} can promise and vote`,
     );
   }
-  const stated = voters.map((node): StatedAcceptor => {
+  return voters.map((node): StatedAcceptor => {
     const { promised, accepted = null } = listed.get(node) ?? {};
     const vote = { node, ...readVote(pathOf(node, 'accepted'), accepted, proposers) };
     return { ...vote, promised: readPromise(node, promised, proposers) };
   });
-  const promises = lowestPromises(
-    stated.map(({ promised }) => promised),
-    [{ acceptors: stated, proposers, quorum: config.quorum }],
-  );
-  const acceptors = stated.map((one, at) => ({ ...one, promised: promises[at]! }));
-  const disks = nodes.map((node) => [node, diskOf(node, acceptors)] as const);
-  return {
-    state: stateOf(stated, written),
-    complete: stateOf(acceptors, written),
-    disks: new Map(disks.filter(([, records]) => records.length > 0)),
-  };
 }
 
 /** Instances are independent, so the records of later ones are left out. */

@@ -1,12 +1,25 @@
-import { GIVEN_ROUND_MAX, isNone, mustBe, pathOf, serverNamed, serversIn, stateOf } from '../../../kit/given.ts';
+import {
+  BrokenRule,
+  GIVEN_ROUND_MAX,
+  isNone,
+  mustBe,
+  pathOf,
+  serverNamed,
+  serversIn,
+  stateOf,
+} from '../../../kit/given.ts';
 import type { GivenKit, GivenServer, GivenStart, GivenState } from '../../../kit/given.ts';
 import { nameOf, ProtocolError, type NodeId, type Saved } from '../../../kit/protocol.ts';
+import type { Reachability } from '../../../kit/reachability.ts';
 import { describeDisk, diskOf, serverOnDisk } from './disks.ts';
 import { draw } from './draw.ts';
 import { form } from './form.ts';
+import { isReachable, reachOf } from './reach.ts';
 import { checkRules, rules, type TermLog, type GivenRaftServer } from './rules.ts';
 
 const ENTRIES_MAX = 100;
+/** How far omitted terms are raised in search of a reachable state. */
+const RAISE_MAX = 3;
 
 type StatedServer = Omit<GivenRaftServer, 'term'> & { readonly term: number | undefined };
 
@@ -27,22 +40,14 @@ export const raftGiven: GivenKit = {
   },
   form,
   read,
+  reach,
   draw,
   fromDisks,
   describe: describeDisk,
 };
 
 function read(given: unknown, nodes: readonly NodeId[]): GivenStart {
-  const listed = serversIn(given, nodes, [['term', 'currentTerm'], ['vote', 'votedFor', 'voted'], ['log']]);
-  const stated = nodes.map((node): StatedServer => {
-    const { term, vote, log } = listed.get(node) ?? {};
-    return {
-      node,
-      term: term === undefined ? undefined : readTerm(pathOf(node, 'term'), term, 0),
-      vote: readVote(pathOf(node, 'vote'), vote, nodes),
-      log: readLog(pathOf(node, 'log'), log ?? []),
-    };
-  });
+  const stated = withRaisedTerms(statedServers(given, nodes));
   const servers = withCandidates(withTerms(stated));
   const elections = checkRules(servers);
   // Without these votes, a term that already has entries could elect a second leader.
@@ -55,6 +60,64 @@ function read(given: unknown, nodes: readonly NodeId[]): GivenStart {
     complete: stateOf(complete, written),
     disks: new Map(complete.map((server) => [server.node, diskOf(servers, elections, server)])),
   };
+}
+
+function statedServers(given: unknown, nodes: readonly NodeId[]): StatedServer[] {
+  const listed = serversIn(given, nodes, [['term', 'currentTerm'], ['vote', 'votedFor', 'voted'], ['log']]);
+  return nodes.map((node) => {
+    const { term, vote, log } = listed.get(node) ?? {};
+    return {
+      node,
+      term: term === undefined ? undefined : readTerm(pathOf(node, 'term'), term, 0),
+      vote: readVote(pathOf(node, 'vote'), vote, nodes),
+      log: readLog(pathOf(node, 'log'), log ?? []),
+    };
+  });
+}
+
+function reach(given: unknown, nodes: readonly NodeId[]): Reachability {
+  const stated = withRaisedTerms(statedServers(given, nodes));
+  const found = reachOf(withTerms(stated));
+  const term = found.type === 'unreachable' ? reachableTerm(stated) : null;
+  if (found.type !== 'unreachable' || term === null) return found;
+  return { ...found, why: `${found.why}. A later leader can explain the logs: set the omitted terms to ${term}` };
+}
+
+function obeysRules(stated: readonly StatedServer[]): boolean {
+  try {
+    checkRules(withCandidates(withTerms(stated)));
+    return true;
+  } catch (error) {
+    if (error instanceof BrokenRule) return false;
+    throw error;
+  }
+}
+
+/** A vote belongs to a term, so only a server without either is given a later term. */
+const isOpen = ({ term, vote }: StatedServer): boolean => term === undefined && vote === undefined;
+
+function inTerm(stated: readonly StatedServer[], term: number): StatedServer[] {
+  return stated.map((server) => (isOpen(server) ? { ...server, term } : server));
+}
+
+/** Returns the lowest term above all logs that makes the state reachable if the omitted terms are raised to it. */
+function reachableTerm(stated: readonly StatedServer[]): number | null {
+  if (!stated.some(isOpen)) return null;
+  const highest = Math.max(0, ...stated.flatMap(({ log }) => log));
+  for (let term = highest + 1; term <= Math.min(highest + RAISE_MAX, GIVEN_ROUND_MAX); term++) {
+    const raised = inTerm(stated, term);
+    if (obeysRules(raised) && isReachable(withTerms(raised)) === true) return term;
+  }
+  return null;
+}
+
+/**
+ * Some logs need a later leader that has left no entry (figure 8c). A state that obeys the rules keeps its terms, so
+ * that its runs keep their digests.
+ */
+function withRaisedTerms(stated: readonly StatedServer[]): readonly StatedServer[] {
+  const term = obeysRules(stated) ? null : reachableTerm(stated);
+  return term === null ? stated : inTerm(stated, term);
 }
 
 function fromDisks(disks: ReadonlyMap<NodeId, readonly Saved[]>): GivenState | null {

@@ -84,7 +84,7 @@ const lastTerm = (log: TermLog): number => log.at(-1) ?? 0;
 const startsWith = (log: TermLog, prefix: TermLog): boolean => prefix.every((term, at) => log[at] === term);
 const before = (log: TermLog, term: number): TermLog => log.filter((one) => one < term);
 const namesOf = (servers: readonly GivenRaftServer[]): string => nodeList(servers.map(({ node }) => node));
-const endText = (log: TermLog): string =>
+export const endText = (log: TermLog): string =>
   log.length === 0 ? 'an empty log' : `a log that ends with entry ${log.length} of term ${lastTerm(log)}`;
 
 /** Whether `log` is more up to date than `other` (Raft paper, section 5.4.1). */
@@ -138,7 +138,7 @@ function allowsVote({ term: own, vote }: GivenRaftServer, term: number, candidat
 }
 
 /** The log with which the leader of a term was elected; `null` if no entry of the term is left. */
-function baseOf(servers: GivenRaftCluster, term: number): TermLog | null {
+export function baseOf(servers: GivenRaftCluster, term: number): TermLog | null {
   const holder = servers.find(({ log }) => log.includes(term));
   return holder === undefined ? null : before(holder.log, term);
 }

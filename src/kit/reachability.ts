@@ -1,0 +1,41 @@
+/** The verdict on whether any run reaches a given state, and the limit on the searches that decide it. */
+
+export type Reachability =
+  | { readonly type: 'reachable' }
+  | { readonly type: 'unreachable'; readonly why: string }
+  /** The state is too large to decide. */
+  | { readonly type: 'undecided'; readonly why: string };
+
+export const REACHABLE: Reachability = { type: 'reachable' };
+
+export const TOO_LARGE: Reachability = { type: 'undecided', why: 'it has too many possible histories to try them all' };
+
+/** Counts steps instead of time, so that every machine gives the same verdict. */
+const STEPS_MAX = 300_000;
+
+class OutOfSteps extends Error {}
+
+/** Counts steps of a search, and ends the search at the limit. */
+export type Spend = (steps: number) => void;
+
+/** Returns the result of a search, or `null` if it needs too many steps. */
+export function withinLimit<Result>(search: (spend: Spend) => Result): Result | null {
+  let left = STEPS_MAX;
+  try {
+    return search((steps) => {
+      left -= steps;
+      if (left < 0) throw new OutOfSteps();
+    });
+  } catch (error) {
+    if (error instanceof OutOfSteps) return null;
+    throw error;
+  }
+}
+
+/** Yields every way to pick `count` of the items, in their order. */
+export function* combinations<Item>(items: readonly Item[], count: number): Generator<Item[]> {
+  if (count <= 0) yield [];
+  else
+    for (let first = 0; first + count <= items.length; first++)
+      for (const rest of combinations(items.slice(first + 1), count - 1)) yield [items[first]!, ...rest];
+}
