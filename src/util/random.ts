@@ -43,6 +43,14 @@ export function nextItem<T>(random: Random, items: readonly T[]): T {
   return item;
 }
 
+/** Returns the items in a random order. */
+export function shuffled<T>(random: Random, items: readonly T[]): T[] {
+  return items
+    .map((item) => ({ item, key: nextFloat(random) }))
+    .sort((a, b) => a.key - b.key)
+    .map(({ item }) => item);
+}
+
 /** Hashes several integers into a 32-bit seed, using the finaliser of MurmurHash3. */
 export function mix(...parts: number[]): number {
   let h = 0x2545f491;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kit/protocol.ts';
-import { nextFloat, nextInteger, type Random } from '../../util/random.ts';
+import { nextInteger, shuffled, type Random } from '../../util/random.ts';
 
 export function drawCore(
   random: Random,
@@ -13,11 +13,4 @@ export function drawCore(
     if (suffices(smaller)) core = smaller;
   }
   return core;
-}
-
-export function shuffled<T>(random: Random, items: readonly T[]): T[] {
-  return items
-    .map((item) => ({ item, key: nextFloat(random) }))
-    .sort((a, b) => a.key - b.key)
-    .map(({ item }) => item);
 }

@@ -6,9 +6,8 @@ import { isMember } from '../../../engine/cluster/members/membership.ts';
 import { directionsWhere } from '../../../engine/network/topology.ts';
 import type { AnyFuzzProfile } from '../../../kit/proofs/fuzz.ts';
 import { nameOf, type NodeId } from '../../../kit/protocol.ts';
-import { nextInteger } from '../../../util/random.ts';
+import { nextInteger, shuffled } from '../../../util/random.ts';
 import { JOIN_TIME, LIVENESS, MESSAGE_COST, RESPONSE_TIME } from '../checks.ts';
-import { shuffled } from '../core.ts';
 import type { Driver, Task } from './driver.ts';
 
 /**
