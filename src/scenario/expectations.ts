@@ -12,6 +12,7 @@ import {
   readCondition,
 } from './conditions.ts';
 import type { Occurrence, ConditionVocabulary } from './conditions.ts';
+import { looksExact } from './exact-expectations.ts';
 import { TIME_MAX_US, timeUs } from './quantity.ts';
 import { ambiguity } from '../util/spelling.ts';
 
@@ -139,6 +140,10 @@ function readInner(inner: string, text: string, vocabulary: ConditionVocabulary)
 }
 
 function unreadable(text: string): ConditionError {
+  if (looksExact(text))
+    return new ConditionError(
+      `${JSON.stringify(text)} is about every future, so one run cannot show it. Put it in a step of a lesson, or ask synod why`,
+    );
   const [, word, time] = / (within|before) (\d[^"]*?)(?: after .*)?$/.exec(text) ?? [];
   if (time !== undefined)
     return new ConditionError(

@@ -13,6 +13,7 @@ import type { AnyProtocol } from '../kit/protocol.ts';
 import { program } from '../protocols/program/machine.ts';
 import { assumedProgram } from './program.ts';
 import { conditionForms } from './conditions.ts';
+import { exactForms } from './exact-expectations.ts';
 import { expectationForms } from './expectations.ts';
 import { commandMeanings, fieldMeanings, timingMeanings } from './meanings.ts';
 import { nodesOf, scenarioSchema } from './schema.ts';
@@ -150,7 +151,8 @@ function stepsSchemaOf(steps: JsonSchema): JsonSchema {
     .filter((field) => field !== 'steps')
     .map((field) => [field, { $ref: `#/properties/${field}` }]);
   const start = { type: 'object', properties: Object.fromEntries(cluster), additionalProperties: false };
-  const special: { [field: string]: JsonSchema } = { commands, do: commands, start };
+  const expect = { ...shared(step.properties.expect!), examples: [...expectationForms, ...exactForms] };
+  const special: { [field: string]: JsonSchema } = { commands, do: commands, start, expect };
   const fields = Object.entries(stepMeanings).map(([field, description]) => [
     field,
     { ...(special[field] ?? shared(step.properties[field]!)), description },

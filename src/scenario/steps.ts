@@ -6,6 +6,7 @@ import { actorNamed } from '../kit/protocol.ts';
 import { protocolOf } from '../protocols/kits.ts';
 import { matchName } from '../util/spelling.ts';
 import { ConditionError, readCondition, type Occurrence } from './conditions.ts';
+import { looksExact, readExactExpectation, type ExactExpectation } from './exact-expectations.ts';
 import { readExpectation, type Expectation } from './expectations.ts';
 import { checkCommand, checkNodes, commandOf } from './file-commands.ts';
 import { timeUs } from './quantity.ts';
@@ -19,14 +20,19 @@ const JUDGED_AT_END = ['until', 'expect'];
 
 type StepFieldPath = readonly PropertyKey[];
 
-interface PredictionAnswer {
-  readonly text: string;
+/** The sentences of an `expect`, by what decides them: the step's run, or the exact analysis. */
+export interface StepExpectations {
   readonly expect: readonly Expectation[];
+  readonly exact: readonly ExactExpectation[];
+}
+
+interface PredictionAnswer extends StepExpectations {
+  readonly text: string;
   readonly right?: boolean | undefined;
   readonly why?: string | undefined;
 }
 
-export interface LessonStep extends Pick<WrittenStep, 'say' | 'hint' | 'explain' | 'skip' | 'for'> {
+export interface LessonStep extends StepExpectations, Pick<WrittenStep, 'say' | 'hint' | 'explain' | 'skip' | 'for'> {
   /** An `action` step is completed by the listed moves, a `goal` step by any run in which `until` becomes true. */
   readonly kind: 'read' | 'watch' | 'predict' | 'action' | 'goal';
   /** The cluster that starts with this step; `null` continues the previous one. */
@@ -36,7 +42,6 @@ export interface LessonStep extends Pick<WrittenStep, 'say' | 'hint' | 'explain'
   readonly moves: readonly Command[];
   readonly answers: readonly PredictionAnswer[];
   readonly until: Occurrence | null;
-  readonly expect: readonly Expectation[];
   problem(path: StepFieldPath, message: string): FileProblem;
 }
 
@@ -84,7 +89,8 @@ function checkShape(step: WrittenStep, refuse: Refuse): void {
   }
   if (step.answers !== undefined && step.do.length > 0)
     refuse(['do'], 'cannot be combined with "answers": ask for the action in a step of its own');
-  if (step.answers !== undefined && step.until === undefined && step.for === 0)
+  const needsRun = step.answers?.some(({ expect }) => !expect.every(looksExact)) ?? false;
+  if (needsRun && step.until === undefined && step.for === 0)
     refuse(['for'], 'is missing: a run answers the prediction, so give its length, such as "for: 5 s"');
   if (step.done !== undefined && step.do.length === 0)
     refuse(['do'], 'is missing: list commands that make "done" come true, for Show me');
@@ -123,8 +129,13 @@ function readStep(step: WrittenStep, cluster: Scenario, refuse: Refuse): Omit<Le
       return [];
     }
   }
-  const expectations = (path: StepFieldPath, texts: readonly string[] = []) =>
-    texts.flatMap((text, i) => read(texts.length > 1 ? [...path, i] : path, () => readExpectation(text, vocabulary)));
+  function expectations(path: StepFieldPath, texts: readonly string[] = []): StepExpectations {
+    const parsed = <T>(isExact: boolean, parse: (text: string, words: typeof vocabulary) => T) =>
+      texts.flatMap((text, i) =>
+        looksExact(text) === isExact ? read(texts.length > 1 ? [...path, i] : path, () => parse(text, vocabulary)) : [],
+      );
+    return { expect: parsed(false, readExpectation), exact: parsed(true, readExactExpectation) };
+  }
   const commands = (field: 'commands' | 'do') =>
     step[field].map((given, i) => {
       const timing = (['at', 'when', 'after', 'plus'] as const).find((name) => given[name] !== undefined);
@@ -161,9 +172,9 @@ function readStep(step: WrittenStep, cluster: Scenario, refuse: Refuse): Omit<Le
     moves: commands('do'),
     answers: (step.answers ?? []).map((one, i) => ({
       ...one,
-      expect: expectations(['answers', i, 'expect'], one.expect),
+      ...expectations(['answers', i, 'expect'], one.expect),
     })),
     until: condition('done') ?? condition('until') ?? null,
-    expect: expectations(['expect'], step.expect),
+    ...expectations(['expect'], step.expect),
   };
 }

@@ -38,7 +38,16 @@ const allowedImports: Record<string, readonly string[]> = {
   'src/experiments/compare': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/picture', 'zod'],
   'src/teaching/challenge': [...ENGINE, 'src/check', 'src/scenario', 'src/host'],
   'src/explore': [...ENGINE, 'src/check', 'src/scenario', 'src/host'],
-  'src/teaching/lesson': [...ENGINE, 'src/scenario', 'src/host'],
+  'src/teaching/practice': [
+    ...ENGINE,
+    'src/picture',
+    'src/scenario',
+    'src/host',
+    'src/explore',
+    'src/teaching/lesson',
+    'yaml',
+  ],
+  'src/teaching/lesson': [...ENGINE, 'src/scenario', 'src/host', 'src/explore'],
   'src/experiments/atlas': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/explore', 'src/picture'],
   'src/experiments/sweep': [
     ...ENGINE,

@@ -13,7 +13,8 @@ import type { Expectation } from '../../scenario/expectations.ts';
 import { ScenarioError } from '../../scenario/parse.ts';
 import { timeText } from '../../scenario/quantity.ts';
 import { scenarioRun } from '../../scenario/start.ts';
-import type { LessonStep } from '../../scenario/steps.ts';
+import type { LessonStep, StepExpectations } from '../../scenario/steps.ts';
+import { ExactJudge } from './exact-judge.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 import type { RunPosition } from './position.ts';
 
@@ -82,11 +83,15 @@ class StepRehearsal {
     this.#runFor('for', step.until === null ? step.for : Math.max(1, step.for));
     const [refused] = observed.cluster.scheduler.refused;
     if (refused !== undefined) this.#fail([], refusalText(refused).replace('. The run continues.', ''));
-    const unmet = (path: PropertyKey[], list: readonly Expectation[]) => this.#unmet(path, list, before.end.at, past);
-    const broken = unmet(['expect'], step.expect);
+    const after = observed.position;
+    const unmet = (path: PropertyKey[], { expect, exact }: StepExpectations, judge: ExactJudge) =>
+      this.#firstBroken(path, [...this.#judgeRun(expect, before.end.at, past), ...exact.map((one) => judge.of(one))]);
+    const broken = unmet(['expect'], step, new ExactJudge(after));
     if (broken !== null) this.#fail(['expect'], broken);
-    const right = this.#rightAnswer(step.answers.map(({ expect }, i) => unmet(['answers', i, 'expect'], expect)));
-    return { ...step, moves, before, moved, after: observed.position, right };
+    // An answer is about the state that the learner sees, whatever the run then makes of it.
+    const asked = new ExactJudge(before);
+    const right = this.#rightAnswer(step.answers.map((answer, i) => unmet(['answers', i, 'expect'], answer, asked)));
+    return { ...step, moves, before, moved, after, right };
   }
 
   /** Applies commands as the window does in a paused run. Returns them with "the leader" resolved to a node. */
@@ -134,12 +139,9 @@ class StepRehearsal {
     this.#fail([field], `the run has more than ${EVENTS_MAX.toLocaleString('en')} events by now: shorten it`);
   }
 
-  /**
-   * Returns why the expectations are not met, or null if they are. Only the part of the run from time `from` (µs) and
-   * event number `past` on is judged.
-   */
-  #unmet(path: PropertyKey[], list: readonly Expectation[], from: number, past: number): string | null {
-    if (list.length === 0) return null;
+  /** Judges the part of the run from time `from` (µs) and event number `past` on. */
+  #judgeRun(list: readonly Expectation[], from: number, past: number): ExpectationState[] {
+    if (list.length === 0) return [];
     const { cluster, events } = this.#observed;
     const { header, protocol } = cluster.scheduler;
     const shifted = list.map((one) =>
@@ -149,7 +151,12 @@ class StepRehearsal {
     const judge = new ExpectationJudge(expectedOf(shifted, until, header), protocol);
     events.forEach((event, i) => (i < past ? judge.recall(event) : judge.take(event)));
     judge.end(until);
-    const first = (wanted: ExpectationState['state']) => judge.states().find(({ state }) => state === wanted);
+    return judge.states();
+  }
+
+  /** Returns why the expectations are not met, or null if they are. Fails if one of them has no verdict. */
+  #firstBroken(path: PropertyKey[], states: readonly ExpectationState[]): string | null {
+    const first = (wanted: ExpectationState['state']) => states.find(({ state }) => state === wanted);
     const [unjudged, broken] = [first('not-evaluated'), first('broken')];
     if (unjudged !== undefined) this.#fail(path, `"${unjudged.text}" cannot be judged: ${unjudged.why}`);
     return broken === undefined ? null : `"${broken.text}" is not met: ${broken.why}`;

@@ -1,0 +1,105 @@
+/** Decides expectations about every future of one position, with the exact analysis. It never guesses. */
+import type { ExpectationState } from '../../engine/cluster/timeline.ts';
+import { looksSame } from '../../engine/cluster/world/same-text.ts';
+import { electable, exactOutcomes, type ExactOutcome } from '../../explore/exact/analysis.ts';
+import { exactWay } from '../../explore/exact/way.ts';
+import { RunMoment } from '../../explore/moment.ts';
+import { listText, nodeList } from '../../kit/face/listing.ts';
+import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { faceOf } from '../../protocols/kits.ts';
+import type { ExactExpectation, ExactSubject, NamedOutcome } from '../../scenario/exact-expectations.ts';
+import type { RunPosition } from './position.ts';
+
+/** `holds` is null without a verdict. `why` gives the facts, or the reason that there is no verdict. */
+interface Verdict {
+  readonly holds: boolean | null;
+  readonly why: string;
+}
+
+const NO_WAY = 'the analysis does not rule it out, but no way to it could be played';
+
+export class ExactJudge {
+  readonly #position: RunPosition;
+  readonly #played = new Map<string, boolean>();
+  #replayed: RunMoment | null = null;
+
+  constructor(position: RunPosition) {
+    this.#position = position;
+  }
+
+  of({ text, subject, holds }: ExactExpectation): ExpectationState {
+    const verdicts =
+      subject.type === 'electable' ? subject.nodes.map((node) => this.#election(node)) : [this.#slot(subject)];
+    const open = verdicts.find((one) => one.holds === null);
+    if (open !== undefined) return { text, state: 'not-evaluated', why: open.why };
+    return { text, state: verdicts.every((one) => one.holds === holds) ? 'met' : 'broken', why: verdicts[0]!.why };
+  }
+
+  /** Replayed on first use, because most steps have no such expectation. */
+  get #moment(): RunMoment {
+    return (this.#replayed ??= RunMoment.at({ ...this.#position.run, end: this.#position.end }));
+  }
+
+  #election(node: NodeId): Verdict {
+    if (!this.#moment.cluster.scheduler.servers.includes(node))
+      return { holds: null, why: `there is no server ${nameOf(node)}` };
+    const nodes = electable(this.#moment);
+    if ('outside' in nodes) return { holds: null, why: nodes.outside };
+    return { holds: nodes.includes(node), why: `${nodeList(nodes) || 'nobody'} can be elected` };
+  }
+
+  #slot(subject: Exclude<ExactSubject, { type: 'electable' }>): Verdict {
+    const moment = this.#moment;
+    const { slot } = subject;
+    const analysis = exactOutcomes(moment, slot);
+    if ('outside' in analysis) return { holds: null, why: analysis.outside };
+    const { outcomes } = analysis;
+    const why = `the ${outcomes.length === 1 ? 'only possible outcome is' : 'possible outcomes are'} ${listText(outcomes.map((one) => this.#nameOf(one)))}`;
+    /** The analysis proves that nothing else can happen. That one of these can, only a way that plays shows. */
+    const anyOf = (some: readonly ExactOutcome[], holds = true): Verdict => {
+      if (some.length === 0) return { holds: !holds, why };
+      return some.some((one) => this.#plays(slot, one)) ? { holds, why } : { holds: null, why: NO_WAY };
+    };
+    const free = outcomes.filter((one) => one.free);
+    if (subject.type === 'free') return anyOf(free);
+
+    const log = moment.world.votes?.log ?? null;
+    if (subject.entry !== null && log === null)
+      return { holds: null, why: 'this protocol tells outcomes apart by their values alone: name a value' };
+    const named = outcomes.filter((one) => !one.free && matches(one, subject));
+    if (subject.type === 'safe')
+      return named.length > 0 && outcomes.length === 1
+        ? { holds: true, why }
+        : anyOf(
+            outcomes.filter((one) => one !== named[0]),
+            false,
+          );
+    if (named.length > 0 || free.length === 0) return anyOf(named);
+    // Any value can be proposed directly, but only leaders and clients make the commands of a log.
+    if (moment.cluster.scheduler.protocol.clients === 0) return anyOf(free);
+    const isOld = log?.slots.get(slot)?.some(({ rank }) => subject.entry?.round === rank.round) ?? false;
+    return isOld ? { holds: false, why } : { holds: null, why: `${why}, and the analysis does not name what is new` };
+  }
+
+  #plays(slot: number, outcome: ExactOutcome): boolean {
+    const key = JSON.stringify([slot, outcome]);
+    if (!this.#played.has(key))
+      this.#played.set(key, this.#moment.decided(slot).length > 0 || exactWay(this.#moment, slot, outcome) !== null);
+    return this.#played.get(key)!;
+  }
+
+  #nameOf({ value, entry, free }: ExactOutcome): string {
+    if (free) return 'something new';
+    if (entry === null) return JSON.stringify(value);
+    const face = faceOf(this.#moment.cluster.scheduler.protocol);
+    return `the entry of ${face.words.rank} ${face.rank(entry).text}`;
+  }
+}
+
+function matches(outcome: ExactOutcome, { value, entry }: NamedOutcome): boolean {
+  if (value !== null && !looksSame(value, outcome.value)) return false;
+  return (
+    entry === null ||
+    (outcome.entry?.round === entry.round && (entry.node ?? outcome.entry.node) === outcome.entry.node)
+  );
+}
