@@ -1,7 +1,9 @@
 import type { AppInfo, WindowOutput } from '../../src/contract/contract.ts';
 import { exercises } from '../../src/scenario/exercises.ts';
 import { library } from '../../src/scenario/library.ts';
+import { practiceKits } from '../../src/protocols/practice.ts';
 import { Challenges } from './teaching/challenges.ts';
+import { practiceLesson } from './teaching/practice.ts';
 import type { ClusterService } from './run/cluster-service.ts';
 import type { Comparisons } from './experiments/comparisons.ts';
 import type { Files } from './files/files.ts';
@@ -103,6 +105,12 @@ export function requestHandlers({
     'learn:list': () => exercises(),
     'learn:open': ({ name }) => files.openPath(exerciseName(name), null),
     'lesson:act': (action) => files.lessons.act(action),
+    'practice:list': () => Object.keys(practiceKits),
+    'practice:open': async ({ protocol, seed }) => {
+      const lesson = await service.tasks.run('Drawing the questions', (task) => practiceLesson(protocol, seed, task));
+      await files.lessons.begin(lesson);
+      return service.info();
+    },
     'program:list': () => programs.consents.list(),
     'program:choose': () => programs.choose(),
     'program:choose-lab': () => programs.chooseLab(),

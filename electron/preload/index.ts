@@ -44,6 +44,8 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'learn:list': true,
   'learn:open': true,
   'lesson:act': true,
+  'practice:list': true,
+  'practice:open': true,
   'program:list': true,
   'program:choose': true,
   'program:choose-lab': true,

@@ -9,6 +9,7 @@ import { useLesson } from '../stores/lesson.ts';
 import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
+import PracticeForm from './PracticeForm.vue';
 
 const emit = defineEmits<{ close: [] }>();
 const bridge = useBridge();
@@ -29,10 +30,10 @@ const groups = computed(() =>
   }),
 );
 
-async function open(name: string): Promise<void> {
+async function start(opening: () => Promise<boolean>): Promise<void> {
   if (busy.value) return;
   busy.value = true;
-  if (await lesson.open(name)) emit('close');
+  if (await opening()) emit('close');
   busy.value = false;
 }
 
@@ -71,7 +72,7 @@ onMounted(async () => {
               class="entry"
               :class="{ finished: entry.finished }"
               :aria-disabled="busy"
-              @click="open(entry.name)"
+              @click="start(() => lesson.open(entry.name))"
             >
               <span class="number">
                 <Check v-if="entry.finished" class="icon" role="img" aria-label="Done" />
@@ -87,6 +88,7 @@ onMounted(async () => {
         </ol>
       </section>
     </div>
+    <PracticeForm :busy="busy" @start="(protocol, seed) => start(() => lesson.practise(protocol, seed))" />
     <template #buttons>
       <button type="button" class="button" @click="ui.open({ name: 'given' })">Enter an exam’s logs or votes…</button>
       <button type="button" class="button" @click="openFile">Open a file…</button>
@@ -100,7 +102,7 @@ onMounted(async () => {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(min(300px, 100%), 1fr));
   gap: var(--space-4);
-  height: max(160px, min(570px, 100vh - 260px));
+  height: max(160px, min(570px, 100vh - 350px));
   margin: 0 calc(-1 * var(--space-2));
   overflow-y: auto;
 }

@@ -29,6 +29,10 @@ export const useLesson = defineStore('lesson', () => {
     return run.switchRun('Open the exercise', bridge.request('learn:open', name === undefined ? {} : { name }));
   }
 
+  async function practise(protocol: string, seed: number): Promise<boolean> {
+    return run.switchRun('Draw the practice set', bridge.request('practice:open', { protocol, seed }));
+  }
+
   /** Ignores calls while busy, because a second click would apply to the next step. */
   async function act(action: WindowArgument<'lesson:act'>): Promise<void> {
     if (busy.value) return;
@@ -91,5 +95,5 @@ export const useLesson = defineStore('lesson', () => {
   );
   onScopeDispose(() => clearTimeout(timer));
 
-  return { view, shown, isPredicting, busy, open, act };
+  return { view, shown, isPredicting, busy, open, practise, act };
 });

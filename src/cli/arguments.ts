@@ -14,6 +14,7 @@ import { fuzzCommand } from './fuzz/options.ts';
 import { gradeCommand } from './grade/options.ts';
 import { libraryCommand } from './library/options.ts';
 import { newCommand } from './new/options.ts';
+import { practiceCommand } from './practice/options.ts';
 import { replayCommand } from './replay/options.ts';
 import { runCommand } from './run/options.ts';
 import { schemaCommand } from './schema/options.ts';
@@ -28,6 +29,7 @@ export const commands = [
   newCommand,
   testCommand,
   libraryCommand,
+  practiceCommand,
   gradeCommand,
   replayCommand,
   exportCommand,

@@ -16,6 +16,7 @@ import { exitCode, watchOutput, write } from './output.ts';
 import { guardOutputs } from './output-guard.ts';
 import { extensionWarnings } from './output-names.ts';
 import { printable } from '../util/printable.ts';
+import { practice } from './practice/practice.ts';
 import { replay } from './replay/replay.ts';
 import { run } from './run/run.ts';
 import { spec } from './spec/spec.ts';
@@ -55,6 +56,7 @@ async function executeCommand(request: CliRequest): Promise<number> {
   if (request.type === 'test') return test(request);
   if (request.type === 'replay') return replay(request);
   if (request.type === 'grade') return grade(request);
+  if (request.type === 'practice') return practice(request);
   if (request.type === 'why') return why(request);
   if (request.type === 'spec') return spec(request);
   if (request.type === 'check') return check(request);

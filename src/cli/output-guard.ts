@@ -33,7 +33,7 @@ const OTHER_FOLDERS: Record<string, FolderUse> = {
   stderr: { writes: LOG_NAME, replaces: LOG_NAME },
 };
 /** These commands print nothing when they have an `--out`. */
-const SILENT_WITH_OUT: readonly CliRequest['type'][] = ['export', 'grade', 'library'];
+const SILENT_WITH_OUT: readonly CliRequest['type'][] = ['export', 'grade', 'library', 'practice'];
 const INPUT_FIELDS = ['file', 'files', 'from', 'challenge'];
 const [STDIN, STDOUT] = [0, 1];
 

@@ -20,7 +20,7 @@ function namesFormat(path: string): boolean {
 }
 
 function outWarning(command: CliRequest['type'], out: string): string | null {
-  if (command === 'export') return null;
+  if (command === 'export' || command === 'practice') return null;
   if (command === 'library' || command === 'grade')
     return /\.(?:xlsx?|pdf|docx?)$/i.test(out) ? `--out writes plain text, whatever the extension of ${out}.` : null;
   const format = formatOf(extname(out));

@@ -27,6 +27,10 @@ export const learnRequests = {
   'learn:list': z.undefined(),
   /** Opens a lesson or a challenge; without a name, the first lesson. */
   'learn:open': z.strictObject({ name: z.string().max(100).optional() }),
+  /** Lists the protocols that have practice questions. */
+  'practice:list': z.undefined(),
+  /** Draws a practice set and opens it as a lesson. */
+  'practice:open': z.strictObject({ protocol: z.string().max(100), seed: z.uint32() }),
   /** Calls the `LessonPlayer` method that `type` names. `close` ends the lesson instead. */
   'lesson:act': z.discriminatedUnion('type', [
     z.strictObject({ type: z.enum(['look', 'leave', 'close']) }),
@@ -38,6 +42,8 @@ export const learnRequests = {
 export interface LearnResults {
   'learn:list': readonly LearnEntry[];
   'learn:open': SessionInfo | null;
+  'practice:list': readonly string[];
+  'practice:open': SessionInfo | null;
   /** `null` if no lesson is open. */
   'lesson:act': LessonView | null;
 }

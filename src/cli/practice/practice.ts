@@ -1,0 +1,16 @@
+import { randomInt } from 'node:crypto';
+import { finish } from '../../host/replay.ts';
+import { EXIT_OK } from '../../launch/exit-codes.ts';
+import { preparePractice } from '../../teaching/practice/prepare.ts';
+import { sheetOf } from '../../teaching/practice/sheet.ts';
+import { STDIO } from '../argument-values.ts';
+import { saveOutput } from '../files.ts';
+import type { PracticeRequest } from './options.ts';
+
+const SEED_COUNT = 2 ** 32;
+
+export async function practice({ protocol, seed, questions, out }: PracticeRequest): Promise<number> {
+  const { set, text } = finish(preparePractice({ protocol, questions, seed: seed ?? randomInt(SEED_COUNT) }));
+  await saveOutput(out ?? STDIO, /\.html?$/i.test(out ?? '') ? sheetOf(set) : text);
+  return EXIT_OK;
+}

@@ -1,0 +1,46 @@
+/** A slot to ask about, with the words and commands in which its protocol differs from the rest of the family. */
+import { nodeList } from '../../../kit/face/listing.ts';
+import type { PracticeCommand } from '../../../kit/practice.ts';
+import type { NodeId } from '../../../kit/protocol.ts';
+import { formatBallot } from '../ballot.ts';
+import { boundValueOf, GAP_FILLER, nodesOf, votesOf, type SlotAcceptor } from './votes.ts';
+
+export interface AskedSlot {
+  readonly slot: number;
+  /** The end of an expectation about the slot: ` in slot 3`, or nothing if there is only one. */
+  readonly place: string;
+  readonly acceptors: readonly SlotAcceptor[];
+  /** `value` or `command`, and `proposer` or `leader`. */
+  readonly noun: string;
+  readonly proposer: string;
+  /** The value of a proposer that is free, where the question can name it. */
+  readonly own: string | null;
+  readonly point: readonly string[];
+  /** The assumptions, as one sentence. */
+  readonly setting: string;
+  readonly whatCanBeChosen: string;
+  whatIsSent(proposer: NodeId, quorum: readonly NodeId[]): string;
+  /** The stages in which a member of the quorum gets the slot decided, with a new value if it is free. */
+  propose(proposer: NodeId, quorum: readonly NodeId[]): PracticeCommand[][];
+}
+
+export function valueName(value: string): string {
+  return value === GAP_FILLER ? 'a no-op' : value;
+}
+
+export function capitalized(text: string): string {
+  return text[0]!.toUpperCase() + text.slice(1);
+}
+
+/** Says what a proposer that hears from the quorum must send, and why. */
+export function reportText({ noun, proposer }: AskedSlot, quorum: readonly SlotAcceptor[]): string {
+  const [highest] = votesOf(quorum);
+  const names = nodeList(nodesOf(quorum));
+  if (highest !== undefined) {
+    const { value, ballot } = highest;
+    return `The highest vote that ${names} report is ${valueName(value)} in ballot ${formatBallot(ballot)}, so a ${proposer} that hears from them must send ${valueName(value)}.`;
+  }
+  return boundValueOf(quorum) === null
+    ? `${names} report no vote, so a ${proposer} that hears from them is free to send a new ${noun}.`
+    : `${names} report no vote in this slot but one in a later slot, so a ${proposer} that hears from them fills the gap with a no-op.`;
+}

@@ -1,0 +1,138 @@
+/** Which values can still be chosen? The exact analysis answers it. */
+import { listText } from '../../../kit/face/listing.ts';
+import { distinctFrom, type PracticeOption, type PracticeQuestion, type PracticeScene } from '../../../kit/practice.ts';
+import { majorityOf } from '../../../kit/votes/quorum.ts';
+import { reportText, valueName, type AskedSlot } from './slot.ts';
+import { boundValueOf, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn, quorumsOf } from './votes.ts';
+import { valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
+
+/** The values that can be chosen; null for any. */
+type Choice = readonly string[] | null;
+
+export function whatCanBeChosen(asked: AskedSlot, { exact, random, isNew }: PracticeScene): PracticeQuestion[] {
+  const { acceptors, slot, place } = asked;
+  const voted = valuesOf(acceptors);
+  const hasGap = acceptors.some(({ vote, hasLaterVote }) => vote === null && hasLaterVote);
+  const values = [...new Set([...voted, ...(hasGap ? [GAP_FILLER] : [])])];
+  const outcomes = values.length < 2 || !isNew(keyOf(acceptors)) ? null : exact.outcomes(slot);
+  if (outcomes === null) return [];
+  const possible = outcomes.known.map(({ value }) => value);
+  const truth = outcomes.isFree ? null : possible;
+  const quorums = quorumsOf(acceptors, random);
+  const quorumFor = (value: string | null) => quorums.find((quorum) => boundValueOf(quorum) === value)!;
+
+  /** A fact of this state that the choice contradicts. */
+  function counterexample(choice: Choice): string {
+    if (choice === null) return notFreeText(asked);
+    if (truth === null) return reportText(asked, quorumFor(null));
+    const missing = truth.find((value) => !choice.includes(value));
+    if (missing !== undefined) return reportText(asked, quorumFor(missing));
+    return ruledOutText(
+      choice.filter((value) => !truth.includes(value)),
+      voted,
+    );
+  }
+  const optionOf = (choice: Choice) => optionFor(choice, values, asked);
+  const right = optionOf(truth);
+  const wrong = misconceptionsOf(asked, values)
+    .filter(([choice]) => optionOf(choice).text !== right.text)
+    .map(([choice, correction]) => ({ ...optionOf(choice), why: `${correction} ${counterexample(choice)}` }));
+
+  // The least expected outcome is played. If only one is possible, the majority that knows least about it tries.
+  const played = truth === null ? null : values.findLast((value) => truth.includes(value))!;
+  const votesFor = (quorum: readonly SlotAcceptor[]) => quorum.filter(({ vote }) => vote?.value === played).length;
+  const [quorum] = quorums.filter((one) => boundValueOf(one) === played).sort((a, b) => votesFor(a) - votesFor(b));
+  const excluded = truth === null ? [] : voted.filter((value) => !truth.includes(value));
+  const others = possible.filter((value) => value !== played).map(valueName);
+  const commonest = commonestOf(acceptors);
+  return [
+    {
+      key: keyOf(acceptors),
+      interest: Number(commonest !== null && String(truth) !== commonest),
+      say: `${asked.setting} ${asked.whatCanBeChosen}`,
+      hint: 'Try different majorities for phase 1, and see what each one reports.',
+      point: asked.point,
+      right,
+      wrong: distinctFrom(right, wrong),
+      explain: [
+        reportText(asked, quorum!),
+        others.length > 0 ? `Other majorities lead to ${orList(others)}.` : '',
+        excluded.length > 0 ? ruledOutText(excluded, voted) : truth === null ? '' : notFreeText(asked),
+      ]
+        .filter((sentence) => sentence !== '')
+        .join(' '),
+      way: {
+        stages: [
+          [{ type: 'partition', groups: islandsOf(acceptors, quorum!) }],
+          ...asked.propose(proposerIn(quorum!), nodesOf(quorum!)),
+        ],
+        until: `${quorum!.length} nodes accept${place}`,
+        expect:
+          played === null
+            ? values.map((value) => `never a node accepts ${value}${place}`)
+            : [`${quorum!.length} nodes accept ${played}${place}`],
+      },
+    },
+  ];
+}
+
+/** What each misconception takes for possible, with its correction. */
+function misconceptionsOf(
+  { acceptors, noun, proposer }: AskedSlot,
+  values: readonly string[],
+): (readonly [Choice, string])[] {
+  const voted = valuesOf(acceptors);
+  const commonest = commonestOf(acceptors);
+  const count = acceptors.filter(({ vote }) => vote?.value === commonest).length;
+  const counting =
+    count >= majorityOf(acceptors.length)
+      ? `Votes in different ballots do not add up: only a majority in one ballot chooses a ${noun}.`
+      : 'Having the most votes decides nothing.';
+  return [
+    ...(commonest === null ? [] : [[[commonest], counting] as const]),
+    [voted.slice(0, 1), `The highest vote binds only a ${proposer} that hears of it.`],
+    [voted, `The possible ${noun}s are not simply those on the disks: it depends on what a majority reports.`],
+    [null, `A ${proposer} is not free just because nobody has learned a ${noun}.`],
+    [
+      [votesOf(acceptors).at(-1)!.value],
+      'The first vote does not bind an acceptor: it can vote again in a higher ballot.',
+    ],
+    [values, 'A leader cannot pick between a reported vote and a no-op: it depends on what its majority reports.'],
+  ];
+}
+
+function optionFor(choice: Choice, values: readonly string[], { place, noun }: AskedSlot): PracticeOption {
+  const chosen = `be chosen${place}`;
+  if (choice === null)
+    return { text: `Any ${noun}`, size: values.length + 1, form: 'any', expect: [`a new value can ${chosen}`] };
+  // Alphabetical order says nothing about the ballots.
+  const names = [
+    ...choice.filter((value) => value !== GAP_FILLER).sort(),
+    ...choice.filter((value) => value === GAP_FILLER),
+  ];
+  return {
+    text: `Only ${orList(names.map(valueName))}`,
+    size: choice.length,
+    form: `${choice.length}${choice.includes(GAP_FILLER) ? ' with a no-op' : ''}`,
+    expect: [
+      ...values.map((value) => `${value} ${choice.includes(value) ? 'can' : 'cannot'} ${chosen}`),
+      `no new value can ${chosen}`,
+    ],
+  };
+}
+
+function orList(names: readonly string[]): string {
+  return listText(names).replace(' and ', ' or ');
+}
+
+function ruledOutText(excluded: readonly string[], voted: readonly string[]): string {
+  const outvoted = excluded.filter((value) => voted.includes(value));
+  if (outvoted.length === 0) return 'Every majority reports a vote in this slot, so it is no gap.';
+  return `Every majority that reports ${orList(outvoted.map(valueName))} also reports a higher vote for something else.`;
+}
+
+function notFreeText({ acceptors, noun }: AskedSlot): string {
+  const unvoted = acceptors.filter(({ vote }) => vote === null).length;
+  const where = unvoted < majorityOf(acceptors.length) ? '' : ' in this slot or a later one';
+  return `Every majority reports a vote${where}, so no new ${noun} can be proposed.`;
+}

@@ -1,0 +1,80 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { parse } from 'yaml';
+import { practiceCommand } from '../../../../src/cli/practice/options.ts';
+import { practice } from '../../../../src/cli/practice/practice.ts';
+import { escaped } from '../../../../src/picture/svg.ts';
+import { writtenQuestions, type WrittenQuestion } from '../../../support/practice.ts';
+import { stepsOf } from '../../teaching/lesson/learner.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'synod-practice-'));
+
+afterEach(() => void vi.restoreAllMocks());
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function printed(args: string, ...more: string[]): Promise<string> {
+  let text = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => ((text += String(chunk)), true));
+  expect(await practice(practiceCommand.read([...args.split(' '), ...more]))).toBe(0);
+  return text;
+}
+
+async function saved(args: string, name: string): Promise<string> {
+  expect(await printed(args, '--out', join(folder, name))).toBe('');
+  return readFileSync(join(folder, name), 'utf8');
+}
+
+it('a seed gives the same bytes in a file and on standard output, and another seed other questions', async () => {
+  const text = await printed('Raft --seed 7 --questions 2');
+  expect(await saved('raft --seed 7 --questions 2', 'set.yaml')).toBe(text);
+  expect(writtenQuestions(await printed('raft --seed 8 --questions 2'))).not.toEqual(writtenQuestions(text));
+});
+
+it('a set without --seed names the seed that repeats it', async () => {
+  const text = await printed('paxos --questions 1');
+  expect(await printed(`paxos --questions 1 --seed ${/^title: .* seed (\d+)$/m.exec(text)![1]}`)).toBe(text);
+});
+
+it.each(['raft', 'paxos', 'multipaxos'])('a %s set fails if a wrong answer is marked right', async (protocol) => {
+  const lesson = parse(await printed(`${protocol} --seed 3 --questions 2`));
+  for (const step of lesson.steps as WrittenQuestion[]) {
+    for (const marked of step.answers.filter(({ right }) => !right)) {
+      const answers = step.answers.map((one) => ({ ...one, right: one === marked || undefined }));
+      expect(() => stepsOf(JSON.stringify({ ...lesson, steps: [{ ...step, answers }] }))).toThrow(
+        'is marked right, but',
+      );
+    }
+  }
+});
+
+it.each(['raft', 'paxos', 'multipaxos'])(
+  'the %s sheet has the lesson’s questions, and answers only in its key',
+  async (protocol) => {
+    const args = `${protocol} --seed 7 --questions 2`;
+    const [sheet, key] = (await saved(args, 'SET.HTML')).split('<section class="key">') as [string, string];
+    const articles = sheet.split('<article').slice(1);
+    writtenQuestions(await printed(args)).forEach(({ say, answers, explain, start }, i) => {
+      const right = answers.findIndex((one) => one.right);
+      const votes = JSON.stringify(start.given).match(protocol === 'raft' ? /[[,]\d+/g : /@|"value"/g)!;
+      expect(articles[i]).toContain(say);
+      expect(articles[i]!.match(/class="box"/g)).toHaveLength(votes.length);
+      answers.forEach(({ text }, place) => expect(articles[i]).toContain(`(${'abcd'[place]}) ${text}<`));
+      expect(key).toContain(`<b>(${'abcd'[right]}) ${answers[right]!.text}.</b> ${escaped(explain)}`);
+      expect(sheet).not.toContain(escaped(explain));
+    });
+    expect(sheet + key).not.toMatch(/<script|<link|src=|url\(/);
+  },
+);
+
+it.each([
+  ['zab', 'must be one of paxos, multipaxos, raft'],
+  ['--seed 1', 'PROTOCOL'],
+  ['raft --questions 0', 'from 1 to 30'],
+  ['raft --questions 31', 'from 1 to 30'],
+  ['raft --seed -1', '--seed'],
+  ['raft --out set.pdf', 'an .html sheet'],
+])('synod practice %s is refused', (args, message) => {
+  expect(() => practiceCommand.read(args.split(' '))).toThrow(message);
+});
