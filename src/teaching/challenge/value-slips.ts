@@ -17,7 +17,10 @@ const quoted = (text: string): string => JSON.stringify(text);
 /** Returns the rest of a sentence about the condition; `null` if the value can occur. */
 export function valueSlip({ kind, text }: NamedValue, header: ChallengeHeader, idle: IdleRun): string | null {
   const known = knownValues(header, kind);
-  const isGiven = JSON.stringify(header.given ?? null).includes(quoted(text));
+  // A given vote may be written as VALUE@RANK.
+  const isGiven = JSON.stringify(header.given ?? null)
+    .replaceAll(/@[\d.]+"/g, '"')
+    .includes(quoted(text));
   if (kind === 'result') {
     if (isGiven || /^(?:#\d+$|not swapped: |refused: )/.test(text)) return null;
     const results = { ...known, isOpen: known.isOpen || idle.hasLoad };

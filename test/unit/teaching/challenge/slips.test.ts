@@ -88,5 +88,8 @@ test.each([
   withGoal('two values chosen').replace('nodes: 3', 'nodes: 3\nmutant: promise-not-stored'),
   withGoal('blue chosen, nothing chosen before 5 s'),
   DOUBT.replace('"commit red"', '"abort red"'),
+  `${withGoal('green chosen, n2 crashes')}given: { n3: { promised: 1.3, accepted: { ballot: 1.3, value: green } } }`,
+  `{ synod: 1, title: Given, protocol: multipaxos, nodes: 3, until: 1 s, given: { n3: { accepted: [A@1.1] } },
+    challenge: { goal: [A chosen], moves: [fire], par: 1 } }`,
   READ.replace('answered old', 'answered nothing'),
 ])('a goal that a move can reach gets no warning: %#', (text) => expect(warningsOf(text)).toEqual([]));
