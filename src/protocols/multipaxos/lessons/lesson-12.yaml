@@ -78,7 +78,7 @@ steps:
       The prepare covers every slot that n2 does not know to be chosen, so one round is enough for its whole time as leader.
       Some textbooks report one slot at a time: that takes another round for each of those slots in which somebody has voted.
 
-  - say: With this promise, n2 leads. It hears of the request of c2 in slot 2, and of nothing in slot 1. What does it propose?
+  - say: This promise will make n2 the leader. It hears of the request of c2 in slot 2, and of nothing in slot 1. What does it propose?
     point: logs
     hint: n2 cannot tell whether slot 2 is chosen. What keeps it from being applied?
     answers:
@@ -190,7 +190,7 @@ steps:
       - text: ID 1, so that two transactions share it
         right: true
         expect: ['c2 answered #1', '"c2.1500#1 begin" chosen in slot 1']
-    for: 1.7 s
+    until: c2 answered
     explain: >
       One vote binds no later leader. IDs are unique only because a server answers after the slot, and every slot before
       it, is chosen.

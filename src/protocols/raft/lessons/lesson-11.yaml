@@ -135,7 +135,7 @@ steps:
       - text: n3 keeps two wrong entries under a right one
         right: true
         expect: [n3 accepts entry 5 of term 4, never n3 accepts entry 3, n3 applies slot 4]
-    for: 3 s
+    until: n3 applies slot 4
     expect: LogMatching violated
     explain: >
       n3 even applied its wrong entries. In a correct Raft these logs are impossible, because two logs with the same term

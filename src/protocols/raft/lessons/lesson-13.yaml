@@ -227,7 +227,7 @@ steps:
       - text: They elect a leader, which recovers the log
         expect: n4 applies slot 1
         why: Only a majority of those who voted in a slot can, and these two never did.
-      - text: They are stuck until an old server returns
+      - text: They are stuck, as every copy of the log is down
         right: true
         expect: [never a node leads, never n4 applies slot 1, never n5 applies slot 1, nothing chosen]
       - text: They go on from slot 5, without the old data

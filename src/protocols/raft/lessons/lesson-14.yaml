@@ -136,7 +136,7 @@ steps:
 
   - say: Get a leader elected, any way you like. The timers are under “Settings”.
     point: latency
-    hint: Open “Settings”, then “Elections”, and set the longest election timeout to 4 s and the shortest to 2 s. Then press Space.
+    hint: In “Settings”, scroll down and open “Elections”. Set the longest timeout to 4000 ms and the shortest to 2000 ms, then press Space.
     do:
       - { type: configure, config: { electionMin: 2 s, electionMax: 4 s } }
     done: a node leads
