@@ -152,7 +152,7 @@ steps:
       - text: It leads until entry 2 is committed, then hands over
         right: true
         expect: [entry 2 committed in term 1, 1 timeout-now from n1 sent after 2 appended to n1, leader changes]
-      - text: It goes on leading until its term is over
+      - text: It remains leader until its term is over
         expect: [n1 leaves, never leader changes]
         why: A term has no fixed end, so n1 would never leave.
       - text: It steps down at once, and leaves the others to time out
@@ -230,7 +230,7 @@ steps:
       - text: They are stuck, as every copy of the log is down
         right: true
         expect: [never a node leads, never n4 applies slot 1, never n5 applies slot 1, nothing chosen]
-      - text: They go on from slot 5, without the old data
+      - text: They resume at slot 5, without the old data
         expect: slot 5 chosen
         why: They do not even know that they are members, and could apply nothing without the slots before.
     for: 10 s
