@@ -101,7 +101,8 @@ export function isTrueStance(claim: ClaimFields['stance'], scene: AuditScene): b
       case 'grant under way':
         return grants.some(({ arrived, lost }) => (arrived ?? lost) === undefined);
       case 'refused':
-        if (stage === 'nomination') return prefersRival(claim, scene, node, requests[0]!.message);
+        if (stage === 'nomination')
+          return arrivals.length > 0 && prefersRival(claim, scene, node, requests[0]!.message);
         return arrivals.some((seq) => !scene.isSound || ruleApplies(claim, scene, node, seq));
       case 'silent':
         return arrivals.length > 0 && (stage === 'pre-vote' || !grants.some(({ seq }) => seq > since && seq < until));
@@ -109,13 +110,33 @@ export function isTrueStance(claim: ClaimFields['stance'], scene: AuditScene): b
         return arrivals.length > 0 && arrivals.every((seq) => seq >= until);
       case 'request under way':
         return requests.length > 0 && arrivals.length + causes.length === 0;
+      case 'cut off':
+        return (
+          arrivals.length === 0 &&
+          (causes.includes('cut') || (causes.includes('broken') && wereSeparated(scene, rank.node, node, until)))
+        );
       default:
         return (
           arrivals.length === 0 &&
-          causes.some((cause) => state === (cause === 'cut' ? 'cut off' : cause === 'dead' ? 'down' : 'request lost'))
+          causes.some((cause) => cause !== 'cut' && state === (cause === 'dead' ? 'down' : 'request lost'))
         );
     }
   });
+}
+
+/** Whether a partition or a cut has blocked the way from one node to another before an event. */
+function wereSeparated({ ledger }: AuditScene, from: NodeId, to: NodeId, before: number): boolean {
+  const { events } = ledger;
+  const blocked = new Set(
+    events.flatMap((one) => ('cause' in one && one.cause === 'cut' ? (one as RawFields).packet : [])),
+  );
+  return events
+    .slice(0, before)
+    .some(
+      (event) =>
+        (event.type === 'partition' && !event.groups.some((group) => group.includes(from) && group.includes(to))) ||
+        (event.type === 'send' && event.node === from && event.to === to && blocked.has(event.packet)),
+    );
 }
 
 /**

@@ -1,4 +1,11 @@
-import type { Flight, NodeId, Rank, VoterOutcome, TraceStep } from '../../../contract/index.ts';
+import {
+  connected,
+  type Flight,
+  type NodeId,
+  type Rank,
+  type VoterOutcome,
+  type TraceStep,
+} from '../../../contract/index.ts';
 import { faceIn } from '../cluster.ts';
 import { messageOf, type Campaign } from './campaigns.ts';
 import { flightFate, isSent, isStalled, type WhyContext } from './waiting.ts';
@@ -39,7 +46,9 @@ function responseOf(known: WhyContext, campaign: Campaign, node: NodeId): VoterR
   const grants = answers.filter(({ answer }) => answer === 'granted');
   // A vote is final, whereas a nomination can be withdrawn.
   const final = isNomination && campaign.outcome !== 'won' ? answers.at(-1) : (grants[0] ?? answers.at(-1));
-  if (final === undefined)
+  // A nomination is announced unasked, so it is a refusal only if the server has heard of this candidate.
+  const wasAsked = requests.some((flight) => flightFate(world, flight) === 'arrived');
+  if (final === undefined || (final.answer !== 'granted' && !wasAsked))
     return {
       node,
       stance: { state: silenceOf(known, requests, isNomination ? end : Infinity) },
@@ -87,13 +96,27 @@ function deliveryOf({ world }: WhyContext, grants: readonly Flight[], end: numbe
 }
 
 /** Returns why a server gave no answer. @param end the event after which answers are no longer read */
-function silenceOf({ world }: WhyContext, requests: readonly Flight[], end: number): VoterOutcome['state'] {
+function silenceOf({ trace, world }: WhyContext, requests: readonly Flight[], end: number): VoterOutcome['state'] {
   const arrived = requests.filter((flight) => flightFate(world, flight) === 'arrived');
   if (arrived.length > 0) return arrived.some(({ endSeq }) => endSeq! < end) ? 'silent' : 'request late';
   if (requests.some((flight) => isStalled(world, flight))) return 'request stalled';
-  const cause = requests.findLast((flight) => flightFate(world, flight) === 'lost')?.cause;
-  if (cause === undefined) return 'request under way';
-  return cause === 'cut' ? 'cut off' : cause === 'dead' ? 'down' : 'request lost';
+  const lost = requests.findLast((flight) => flightFate(world, flight) === 'lost');
+  if (lost === undefined) return 'request under way';
+  return isLostToCut(trace, lost) ? 'cut off' : lost.cause === 'dead' ? 'down' : 'request lost';
+}
+
+/** On a connection, only the first packet is lost at the cut itself. The later ones are lost with the connection. */
+function isLostToCut({ flights, partitions }: WhyContext['trace'], { from, to, cause, sentSeq }: Flight): boolean {
+  if (cause !== 'broken') return cause === 'cut';
+  const groups = partitions.findLast(({ seq }) => seq < sentSeq)?.groups;
+  if (groups !== undefined && !connected(groups, from, to)) return true;
+  const metCut = (flight: Flight): boolean =>
+    flight.cause === 'cut' ||
+    (flight.cause === 'broken' && flight.waits?.some((wait) => wait.cause === 'cut') === true);
+  const telling = flights.findLast(
+    (one) => one.from === from && one.to === to && one.sentSeq <= sentSeq && (one.cause !== 'broken' || metCut(one)),
+  );
+  return telling !== undefined && metCut(telling);
 }
 
 /**

@@ -1,0 +1,44 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { runCommand } from '../../../../src/cli/run/options.ts';
+import { run } from '../../../../src/cli/run/run.ts';
+import { whyCommand } from '../../../../src/cli/why/options.ts';
+import { why } from '../../../../src/cli/why/why.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'synod-elections-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => void vi.restoreAllMocks());
+
+const PARTITION = '{ at: 0 s, type: partition, groups: [[n1, n2], [n3]] }';
+const CUTS = '{ at: 0 s, type: cut, links: [{ from: n1, to: n3 }, { from: n2, to: n3 }] }';
+
+/** Returns the sentences in which the elections of a run give the stance of n3. */
+async function stancesOfN3(protocol: string, faults: readonly string[]): Promise<string[]> {
+  const [scenario, saved] = [join(folder, 'run.yaml'), join(folder, 'run.synod')];
+  const start = protocol === 'paxos' ? ['{ at: 0 s, type: propose, node: n1, value: red }'] : [];
+  writeFileSync(
+    scenario,
+    `{ synod: 1, title: Elections, protocol: ${protocol}, nodes: 3, seed: 1, network: { latency: 500 ms }, until: 20 s,
+       commands: [${[...faults, ...start].join(', ')}] }`,
+  );
+  rmSync(saved, { force: true });
+  let text = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => ((text += String(chunk)), true));
+  await run(runCommand.read([scenario, '--host', 'inline', '--out', saved]));
+  text = '';
+  await why(whyCommand.read([saved, '--elections']));
+  return text.match(/(?<=^ {2})(?:n\d and )?n3 (?:refused|was|were|did not|received).*/gm) ?? [];
+}
+
+it.each(['paxos', 'multipaxos', 'raft', 'zab'])('a %s server that nothing reaches was cut off', async (protocol) => {
+  for (const fault of [PARTITION, CUTS]) {
+    const stances = await stancesOfN3(protocol, [fault]);
+    expect(new Set(stances), fault).toEqual(new Set(['n3 was cut off, and did not receive the request.']));
+  }
+});
+
+it('a ZAB server that hears of a worse candidate refuses it', async () => {
+  expect(await stancesOfN3('zab', [])).toContainEqual(expect.stringMatching(/n3 refused\./));
+});
