@@ -125,7 +125,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
   const slot = slotWord(face, protocol);
   switch (event.type) {
     case 'start':
-      return `${nameOf(event.node)} ${startText(event.incarnation, event.disk)}`;
+      return `${nameOf(event.node)} ${startText(event.disk)}`;
     case 'request':
       return `${event.client} asked ${nameOf(event.node)}: ${protocol.describeRequest(JSON.parse(event.body))}`;
     case 'deliver':
@@ -268,14 +268,14 @@ export const waitText: Readonly<Record<WaitCause, string>> = {
 };
 
 const diskText = {
-  kept: 'with its disk',
+  kept: 'with its disk intact',
   'last-lost': 'without its last save: unsafe',
   'last-torn': 'with its last save torn: unsafe',
   erased: 'with an erased disk: unsafe',
 } as const;
 
-function startText(incarnation: number, disk: DiskAtStart): string {
-  return disk === 'new' ? 'started' : `restarted (${incarnation}) ${diskText[disk]}`;
+function startText(disk: DiskAtStart): string {
+  return disk === 'new' ? 'started' : `restarted ${diskText[disk]}`;
 }
 
 function linkList(links: readonly Direction[]): string {

@@ -114,10 +114,18 @@ describe('the headline', () => {
   });
 });
 
+it('the headline credits a committed entry to the leader’s own term and the voting rule', async () => {
+  const { run } = await playedTo('figure-8', 2);
+  expect(headlineOf(run.world!, 1, true).why).toMatch(
+    /a majority in the leader’s own term\. Each rejects any candidate whose log lacks it, so entry 1 is never replaced\.$/,
+  );
+});
+
 describe('the story', () => {
   it.each([
-    ['majority', 2, 'It is asked for red.'],
-    ['split-vote', 2, 'n2 is asked: start an election'],
+    ['majority', 2, 'It is asked to propose red.'],
+    ['split-vote', 2, 'n2 is asked to start an election'],
+    ['broken-memory', 7, 'restarted with its disk intact'],
     ['lost-promise', 1, 'Loss: 100 %.'],
     ['raft-deaf-leader', 21, 'CheckQuorum: on.'],
     ['stale-read', 20, 'It got a reply: old. That is stale: new was written before the read began.'],

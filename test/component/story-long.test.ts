@@ -76,7 +76,7 @@ describe('the story', () => {
     show(StoryPanel);
     await eventually(() => expect(texts('.story li:last-child .line')).toHaveLength(8));
     const [first, second] = document.querySelectorAll('.story li:last-child .line');
-    expect(first!.textContent).toContain('You ask it for red.');
+    expect(first!.textContent).toContain('You ask it to propose red.');
     expect(second!.classList).toContain('gap');
   });
 

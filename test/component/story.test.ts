@@ -277,7 +277,7 @@ describe('the story', () => {
     );
     expect(first).toEqual(
       expect.arrayContaining([
-        'You ask it for red.',
+        'You ask it to propose red.',
         'It asks for promises in ballot 1.1.',
         'It asks for votes for red in ballot 1.1.',
       ]),

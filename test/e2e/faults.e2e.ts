@@ -83,7 +83,7 @@ if (LONG) {
 
     await person.choose(5, /erased disk \(unsafe\)/);
     await person.expectUp(5, true);
-    await person.expectLogged('n5 restarted (2) with an erased disk: unsafe');
+    await person.expectLogged('n5 restarted with an erased disk: unsafe');
     await expect(app.node(5)).toHaveAccessibleName(/erased disk, unsafe/);
     await app.node(5).locator('.disc').click();
     await expect(page.getByText('with an erased disk: unsafe').last()).toBeVisible();

@@ -353,7 +353,7 @@ export class Story {
       return this.begin(
         row.event,
         isOpen
-          ? `${nameOf(node)} is asked: ${this.protocol.describeRequest(JSON.parse(body))}`
+          ? `${nameOf(node)} is asked to ${this.protocol.describeRequest(JSON.parse(body))}`
           : capital(sentence(this.protocol, row)),
         node,
         'node',
@@ -365,7 +365,7 @@ export class Story {
         `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`,
         node,
         'node',
-        `${who} for ${value}.`,
+        `${who} to propose ${value}.`,
       ),
     );
   }

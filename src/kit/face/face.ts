@@ -67,8 +67,8 @@ export interface EntryWords {
   readonly replacedMeaning: string;
   /** The past tense of the verb for replacing an entry: `overwrote`. */
   readonly replacedVerb: string;
-  /** A verb phrase for the election rule that protects a committed entry. @default `has it` */
-  readonly electionRule?: string;
+  /** A verb phrase for the election rule that protects a committed entry. */
+  readonly electionRule: string;
   /** Tooltip of a no-op entry. @default the protocol has no such entries */
   readonly noOpMeaning?: string;
 }

@@ -186,6 +186,7 @@ export const zabFace: Face = {
     replaced: 'removed',
     replacedVerb: 'removed',
     replacedMeaning: 'The server had an uncommitted transaction here until it adopted a new leader’s history.',
+    electionRule: 'rejects any leader whose history lacks it',
   },
   election,
   promises,

@@ -229,12 +229,16 @@ const isFinal = phrase(
     `${slotWord(protocol)} ${slot} ${faceOf(protocol).entries === undefined ? 'gets no other value' : 'is never replaced'}`,
 );
 
-/** Explains why the quorum suffices (`3 of 5 are enough`), citing overlapping majorities if the run uses them. */
+/** Explains why the quorum suffices (`3 of 5 are enough`) and, if the run uses majorities, why the decision is final. */
 function whyEnough(world: World, grounds: Grounds): Statement {
   const { slot, shares, nodes } = grounds;
   const isByMajority = world.breach === null && quorumsOf(world).type === 'majority' && shares.length === 1;
   if (!isByMajority || nodes.length === shares[0]!.members.length) return say`${shareIs(grounds)} enough`;
-  return say`${shareIs(grounds)} a majority. Any two majorities share a node, so ${isFinal({ slot }, protocolNamed(world.protocol))}`;
+  const final = isFinal({ slot }, protocolNamed(world.protocol));
+  const { entries, words } = faceIn(world);
+  if (entries === undefined) return say`${shareIs(grounds)} a majority. Any two majorities share a node, so ${final}`;
+  // Overlap alone does not protect a log entry: a majority can hold one that is overwritten (Raft paper, figure 8).
+  return say`${shareIs(grounds)} a majority in the leader’s own ${words.rank}. Each ${entries.electionRule}, so ${final}`;
 }
 
 function stuckLine(world: World, face: Face): HeadlineDraft | null {
