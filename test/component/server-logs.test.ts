@@ -81,6 +81,7 @@ it('a long command is wrapped before it is truncated', () => {
 
 it.each([
   ['the default window', 1080, 776, true],
+  ['a lesson at 1366 × 768', 1014, 626, true],
   ['a presentation at 16:10', 1130, 630, false],
   ['a presentation at 4:3', 1130, 770, false],
 ])('the logs are placed beside the cluster in %s', (_, width, height, hasHeader) => {

@@ -11,7 +11,7 @@ const STAGE_FULL_HEIGHT = 430;
  * Width limits for logs beside the stage. If less than `ample` is available, the logs go beside the stage only if they
  * would be cramped below it.
  */
-const BESIDE = { min: 290, ample: 400, max: 720, share: 0.43 };
+const BESIDE = { min: 290, ample: 360, max: 720, share: 0.43 };
 const ROW = { min: 12, readable: 22, below: 32, beside: 54 };
 /** The fraction of the height that logs below the stage take, unless their rows would become too short. */
 const BELOW_SHARE = 0.36;
