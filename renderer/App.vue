@@ -155,7 +155,7 @@ onUnmounted(() => {
     <div
       ref="whole"
       class="window"
-      :class="{ presenting: ui.presenting, scrolls, 'in-lesson': lesson.shown, predicting: lesson.isPredicting }"
+      :class="{ presenting: ui.presenting, scrolls, 'in-lesson': lesson.shown }"
       :inert="ui.covered"
       :style="{ '--columns': columns, '--lower': `${ui.logOpen ? logHeight : 0}px` }"
     >

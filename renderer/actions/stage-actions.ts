@@ -1,5 +1,6 @@
 import { CircleDashed, Hand, Slice } from '@lucide/vue';
 import { hasQuorums } from '../../src/contract/index.ts';
+import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
 import type { Action } from './action.ts';
 
 export const stageActions: readonly Action[] = [
@@ -13,7 +14,11 @@ export const stageActions: readonly Action[] = [
     looks: true,
     offered: (run) => hasQuorums(run.world?.config),
     blocked: ({ run }) =>
-      hasQuorums(run.world?.config) ? null : 'Quorums are shown only for protocols with configurable quorums.',
+      !hasQuorums(run.world?.config)
+        ? 'Quorums are shown only for protocols with configurable quorums.'
+        : run.withholds
+          ? ANSWER_FIRST
+          : null,
     perform: ({ quorums }) => quorums.toggle(),
   },
   {

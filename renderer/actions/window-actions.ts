@@ -21,6 +21,7 @@ import {
 import { unpartitioned } from '../../src/contract/index.ts';
 import { latestSlot, slotInFocus } from '../../src/view/model/slots.ts';
 import { isStuck } from '../../src/view/model/why/stuck.ts';
+import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
 import type { Action } from './action.ts';
 import { partition } from './partition.ts';
 
@@ -47,7 +48,9 @@ export const windowActions: readonly Action[] = [
         ? 'Synod does not know the rules of your program. Click an event in the diagram to see what led to it.'
         : run.world === null || (latestSlot(run.world) === 0 && run.world.terms.length === 0 && !isStuck(run.world))
           ? 'Nothing has been requested yet.'
-          : null,
+          : run.withholds
+            ? ANSWER_FIRST
+            : null,
     perform: ({ run, selection, why }) =>
       why.explain(slotInFocus(run.world!, selection.slot) || latestSlot(run.world!), selection.slot !== null),
   },

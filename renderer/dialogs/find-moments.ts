@@ -1,7 +1,7 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times. */
 import type { TimelineMark } from '../../src/contract/index.ts';
 import { capital, preciseTime } from '../../src/view/model/moment-text.ts';
-import { hasClickableTitle } from '../panels/story/groups.ts';
+import { hasClickableTitle, withoutVerdicts } from '../panels/story/groups.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useHistory } from '../stores/history.ts';
 import type { useRun } from '../stores/run.ts';
@@ -34,12 +34,11 @@ export function sentenceEntries(run: RunStore, history: HistoryStore): PaletteEn
   if (session === null || world === null) return [];
   const story = new Story(run.protocol, run.face, new Set(), session);
   for (let position = rows.start; position < rows.end; position++) story.addRow(rows.at(position)!, world);
-  const told = story
-    .latestGroups(world.chosen.values())
-    .flatMap((group) => [
-      ...(hasClickableTitle(group) ? [group] : []),
-      ...group.lines.map((line) => ({ ...line, title: `${group.title}: ${line.text}` })),
-    ]);
+  const groups = story.latestGroups(world.chosen.values());
+  const told = (run.withholds ? withoutVerdicts(groups) : groups).flatMap((group) => [
+    ...(hasClickableTitle(group) ? [group] : []),
+    ...group.lines.map((line) => ({ ...line, title: `${group.title}: ${line.text}` })),
+  ]);
   return told.reverse().map(({ seq, at, title }, i) => ({
     id: `sentence ${i}`,
     title,

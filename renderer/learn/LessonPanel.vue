@@ -2,7 +2,7 @@
 /** The current lesson step. It has a separate column, so that it never covers the elements it highlights. */
 import { ArrowLeft, ArrowRight, Check, Play, RotateCcw, X } from '@lucide/vue';
 import { computed, nextTick, onMounted, ref, watch } from 'vue';
-import type { LessonView } from '../../src/contract/index.ts';
+import { commandText, nameOf, type LessonView } from '../../src/contract/index.ts';
 import NodeText from '../components/NodeText.vue';
 import UiTip from '../components/UiTip.vue';
 import { useLesson } from '../stores/lesson.ts';
@@ -11,6 +11,9 @@ import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
 import { useLessonHighlight } from './use-lesson-highlight.ts';
 
+/** Answers with more letters than this in all are set smaller, so that they fit below the question. */
+const WORDY_LETTERS = 240;
+
 const props = defineProps<{ view: LessonView }>();
 const lesson = useLesson();
 const run = useRun();
@@ -18,9 +21,16 @@ const selection = useSelection();
 const ui = useUi();
 const card = ref<HTMLElement | null>(null);
 const hinted = ref(false);
+const showsWhys = ref(false);
 const labels = { read: '', watch: 'Watch', predict: 'Predict', action: 'Your move', goal: 'Find a way' };
 const isTask = computed(() => props.view.phase === 'task');
 const isWrong = computed(() => props.view.guess !== null && props.view.guess !== props.view.right);
+
+/** Why each wrong answer is wrong. The comment on the learner's own is part of the verdict. */
+const otherWhys = computed(() =>
+  props.view.whys.map((why, i) => (i === props.view.guess || i === props.view.right ? '' : why)),
+);
+const isWordy = computed(() => props.view.answers.join('').length > WORDY_LETTERS);
 
 useLessonHighlight(() => props.view.point);
 
@@ -30,13 +40,20 @@ const play = () => run.setTransport({ playing: true });
 
 /** A warning for when the stage does not match the step's text. */
 const notice = computed(() => {
-  const { drift, kind, restored } = props.view;
+  const { drift, restored, shortfall, missingMoves } = props.view;
   if (drift === 'strayed')
     return 'The run is no longer where this step expects it. The lesson restores it when you continue.';
   if (run.past !== null) return 'The stage shows an earlier moment than this step describes.';
-  if (drift === 'partly') return kind === 'goal' ? 'Not solved yet.' : 'Not there yet. Keep going, or reset the step.';
+  if (shortfall !== null) return shortfall.isFinal ? `${shortfall.text} Reset the step to try again.` : shortfall.text;
+  if (drift === 'partly') return `Still missing: ${missingMoves.map(moveText).join('; ')}.`;
   return restored ? 'The lesson restored the cluster before it ran this step.' : '';
 });
+
+function moveText(move: LessonView['missingMoves'][number]): string {
+  return move.type === 'propose' && move.value !== undefined
+    ? `proposal of ${move.value} at ${nameOf(move.node)}`
+    : commandText(move);
+}
 
 const verdict = computed(() => {
   const { kind, guess } = props.view;
@@ -52,6 +69,7 @@ const primary = computed(() => {
     if (next !== null) return { label: 'Next lesson', icon: ArrowRight, perform: () => lesson.open(next) };
     return { label: 'Finish', icon: Check, perform: finish };
   }
+  if (props.view.shortfall?.isFinal) return null;
   if (phase === 'running' && drift !== 'none') return { label: 'Run it again', icon: Play, perform: show };
   if (phase === 'task' && kind === 'watch') return { label: 'Run it', icon: Play, perform: show };
   if (run.playing || (phase === 'task' && kind !== 'goal')) return null;
@@ -115,12 +133,16 @@ watch(
 );
 onMounted(takeFocus);
 watch([() => props.view.id, () => props.view.index, () => props.view.phase], () => {
-  hinted.value = false;
+  hinted.value = showsWhys.value = false;
   void takeFocus();
 });
-watch([hinted, notice], () => card.value?.querySelector('.status')?.scrollIntoView({ block: 'nearest' }), {
-  flush: 'post',
-});
+watch(
+  [hinted, notice, showsWhys],
+  () => card.value?.querySelector(showsWhys.value ? '.whys' : '.status')?.scrollIntoView({ block: 'nearest' }),
+  {
+    flush: 'post',
+  },
+);
 </script>
 
 <template>
@@ -146,7 +168,7 @@ watch([hinted, notice], () => card.value?.querySelector('.status')?.scrollIntoVi
         <p class="count">Step {{ view.index + 1 }} of {{ view.count }} <b>{{ labels[view.kind] }}</b></p>
         <p class="say"><NodeText :text="view.say" /></p>
       </div>
-      <ol v-if="view.answers.length > 0" class="answers" aria-label="Answers">
+      <ol v-if="view.answers.length > 0" class="answers" :class="{ wordy: isWordy }" aria-label="Answers">
         <li v-for="(answer, i) in view.answers" :key="i">
           <button
             type="button"
@@ -175,9 +197,26 @@ watch([hinted, notice], () => card.value?.querySelector('.status')?.scrollIntoVi
             <b :class="isWrong ? 'wrong' : 'correct'">{{ verdict }}</b> <NodeText :text="view.why" />
           </p>
           <p v-if="view.explain !== ''"><NodeText :text="view.explain" /></p>
+          <button
+            v-if="otherWhys.some((why) => why !== '')"
+            type="button"
+            class="button others"
+            :aria-expanded="showsWhys"
+            @click="showsWhys = !showsWhys"
+          >
+            Why not the other answers?
+          </button>
+          <dl v-if="showsWhys" class="whys">
+            <template v-for="(why, i) in otherWhys" :key="i">
+              <template v-if="why !== ''">
+                <dt>{{ view.answers[i] }}</dt>
+                <dd><NodeText :text="why" /></dd>
+              </template>
+            </template>
+          </dl>
         </template>
-        <p v-if="notice !== ''" class="aside" :class="view.drift">
-          {{ notice }}
+        <p v-if="notice !== ''" class="aside" :class="{ strayed: view.drift === 'strayed' || view.shortfall?.isFinal }">
+          <span><NodeText :text="notice" /></span>
           <button v-if="view.drift !== 'none'" type="button" class="button" @click="go(0)">Reset step</button>
         </p>
       </div>
@@ -309,6 +348,40 @@ b {
   text-align: left;
 }
 
+.wordy {
+  gap: 4px;
+  font-size: 13px;
+  line-height: 17px;
+}
+
+.wordy .answer {
+  padding: 4px var(--space-2);
+  font: inherit;
+}
+
+.answer .icon {
+  flex: none;
+}
+
+.others,
+.whys dt {
+  margin-top: var(--space-3);
+}
+
+.whys {
+  font-size: var(--size-m);
+  line-height: 18px;
+}
+
+.whys dt {
+  color: var(--text-2);
+  font-style: italic;
+}
+
+.whys dd {
+  margin: 2px 0 0;
+}
+
 .answer:enabled:hover,
 .answer[aria-pressed='true'] {
   border-color: var(--accent);
@@ -375,23 +448,27 @@ b {
   outline-offset: 2px;
 }
 
+/* Smaller nodes have their label closer by. */
+.form-medium .disc[data-pointed] {
+  --ring-gap: 16px;
+}
+
+:is(.form-small, .form-tiny) .disc[data-pointed] {
+  --ring-gap: 12px;
+}
+
 /* A disc already uses its outline, so a pseudo-element draws the highlight. */
 .disc[data-pointed]::before {
   content: '';
   position: absolute;
-  inset: -18px;
+  inset: calc(-1 * var(--ring-gap, 18px));
   border: 3px dashed var(--warn);
   border-radius: inherit;
   pointer-events: none;
 }
 
-/* Hidden during a prediction, because these captions would reveal the answer. */
-.predicting :is(.caption[data-island], .headline .why) {
-  visibility: hidden;
-}
-
 /* Hide the idle stage's suggested move, which would compete with the lesson's. */
-.in-lesson .headline.alone .why {
+.in-lesson .headline.alone:not(.asking) .why {
   visibility: hidden;
 }
 </style>

@@ -6,6 +6,7 @@ import NodeText from '../components/NodeText.vue';
 import { breachText } from '../../src/view/model/disaster.ts';
 import { headlineOf, type HeadlineText } from '../../src/view/model/headline.ts';
 import { isStuck } from '../../src/view/model/why/stuck.ts';
+import { questionHeadline } from '../../src/view/model/withheld.ts';
 import { onDemand } from '../on-demand.ts';
 import { factsText } from '../panels/checks/violation-text.ts';
 import { useChecks } from '../stores/checks.ts';
@@ -41,6 +42,7 @@ const why = useWhy();
 const latest = shallowRef<HeadlineText | null>(null);
 /** A violation that paused the run takes precedence over the normal headline. */
 const shown = computed((): Omit<HeadlineText, 'claims'> | null => {
+  if (run.withholds) return questionHeadline;
   const [violation] = !run.playing && run.past === null && latest.value?.tone !== 'broken' ? checks.undismissed : [];
   const incident = run.playing || latest.value?.tone === 'broken' ? null : history.shownIncident;
   if (violation === undefined && incident !== null)
@@ -58,7 +60,9 @@ const shown = computed((): Omit<HeadlineText, 'claims'> | null => {
 const reasons = computed(() => shown.value?.why.replaceAll(/[\n\t]/g, ' ').split(/(?<=\.)(?= )/) ?? []);
 /** Whether *Why?* has something to explain: a slot, an election or a stuck cluster. */
 const explains = shallowRef(false);
-const asks = computed(() => (run.program !== null || (explains.value && !ui.presenting)) && !run.holding);
+const asks = computed(
+  () => (run.program !== null || (explains.value && !ui.presenting)) && !run.holding && !run.withholds,
+);
 const question = computed(() => {
   const value = shown.value?.value;
   return value === undefined || value.length > BUTTON_VALUE_LENGTH_MAX ? 'Why?' : `Why ${value}?`;
@@ -125,7 +129,11 @@ watch(
       <GitFork aria-hidden="true" /><span>Can it still change?</span>
     </button>
   </div>
-  <div v-if="shown !== null" class="headline" :class="{ alone: !asks, hall: ui.presenting, holding: run.holding }">
+  <div
+    v-if="shown !== null"
+    class="headline"
+    :class="{ alone: !asks, asking: run.withholds, hall: ui.presenting, holding: run.holding }"
+  >
     <p class="now" :style="{ '--letters': shown.lead.length + shown.rest.length + 1 }">
       <strong v-if="shown.lead !== ''" :class="shown.tone">{{ shown.lead }}</strong> <NodeText :text="shown.rest" />
     </p>

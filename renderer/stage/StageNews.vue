@@ -13,7 +13,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 
 function announce(): void {
   timer = undefined;
-  const news = run.world === null ? [] : announcer.changes(run.world, run.protocol.slotName);
+  const news = run.world === null ? [] : announcer.changes(run.world, run.protocol.slotName, run.withholds);
   if (news.length > 0) text.value = news.join(' ');
 }
 
@@ -29,6 +29,10 @@ watch(
     if (run.world !== null) announcer.changes(run.world, run.protocol.slotName);
   },
   { immediate: true },
+);
+watch(
+  () => run.withholds,
+  () => (text.value = ''),
 );
 onUnmounted(() => clearTimeout(timer));
 </script>

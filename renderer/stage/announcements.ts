@@ -33,16 +33,15 @@ export class Announcer {
   /**
    * Returns sentences for the changes since the last call, and none on the first call.
    * @param slotName the protocol's word for a slot
+   * @param withholds whether to leave out verdicts
    */
-  changes(world: World, slotName: string): string[] {
+  changes(world: World, slotName: string, withholds = false): string[] {
     const sentences = this.first
       ? []
       : [
-          ...this.failures(world),
-          ...this.decisions(world, slotName),
-          ...this.leaders(world),
+          ...(withholds ? [] : [...this.failures(world), ...this.decisions(world, slotName), ...this.leaders(world)]),
           ...this.nodes(world),
-          ...this.partitions(world),
+          ...this.partitions(world, withholds),
           ...this.links(world),
         ];
     this.first = false;
@@ -99,10 +98,12 @@ export class Announcer {
     return [...added, ...gone, ...crashes];
   }
 
-  private partitions(world: World): string[] {
+  private partitions(world: World, withholds: boolean): string[] {
     if (this.groups === world.groups || sameGroups(this.groups, world.groups)) return [];
     if (world.groups.length === 1) return ['The partition is healed.'];
-    const islands = world.groups.map((group) => `${nodeList(group)}: ${islandStatus(world, group).verdict}`);
+    const islands = world.groups.map((group) =>
+      withholds ? nodeList(group) : `${nodeList(group)}: ${islandStatus(world, group).verdict}`,
+    );
     return [`The network is partitioned. ${islands.join('; ')}.`];
   }
 

@@ -25,7 +25,7 @@ export const useChecks = defineStore('checks', () => {
   const marked = shallowRef<readonly number[]>([]);
   let header = '';
 
-  const revealed = computed(() => known.value.filter(({ seq }) => seq < run.horizon));
+  const revealed = computed(() => (run.withholds ? none : known.value.filter(({ seq }) => seq < run.horizon)));
   const now = computed(() => run.world?.violations ?? none);
   /** Whether a world exists. `states` depends on this instead of on the world, which changes on every frame. */
   const isThere = computed(() => run.world !== null);
@@ -38,7 +38,7 @@ export const useChecks = defineStore('checks', () => {
       known: of(revealed.value, check.name),
     }));
   });
-  const violated = computed(() => new Set(now.value.map(({ check }) => check)).size);
+  const violated = computed(() => (run.withholds ? 0 : new Set(now.value.map(({ check }) => check)).size));
   /** The undismissed violations by time, then by check importance. A scenario's minor violations come last. */
   const undismissed = computed(() => {
     const rank = new Map(states.value.map(({ name }, index) => [name, index]));

@@ -60,5 +60,7 @@ export const useDecisions = defineStore('decisions', () => {
   watch(wanted, scheduleSearch, { immediate: true });
   watch([() => run.session?.run, () => run.jumps], () => (known.value = new Map()));
 
-  return { known, of: (slot: number) => known.value.get(slot) ?? null };
+  const shown = computed<typeof known.value>(() => (run.withholds ? new Map() : known.value));
+
+  return { known: shown, of: (slot: number) => known.value.get(slot) ?? null };
 });

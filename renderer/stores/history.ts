@@ -30,6 +30,8 @@ const AROUND_SETTLED = { before: 3000, after: 1000 } as const;
 /** Scrubbing has settled after this long without a seek, wall ms. */
 const SETTLED_MS = 160;
 
+const VERDICTS: ReadonlySet<TimelineMark['kind']> = new Set(['chosen', 'learned', 'conflict', 'violation']);
+
 const unknown: Exactness = { state: 'checking', checked: 0, divergence: null };
 
 export const useHistory = defineStore('history', () => {
@@ -109,7 +111,7 @@ export const useHistory = defineStore('history', () => {
     { flush: 'sync' },
   );
 
-  watch([() => run.horizon, () => incident.value?.seq], () => version.value++);
+  watch([() => run.horizon, () => run.withholds, () => incident.value?.seq], () => version.value++);
 
   function allMarks(): readonly TimelineMark[] {
     if (incident.value === null) return marks;
@@ -335,7 +337,9 @@ export const useHistory = defineStore('history', () => {
     seekTarget,
     isPast,
     marks: (): readonly TimelineMark[] =>
-      run.horizon === Infinity ? allMarks() : allMarks().filter(({ seq }) => seq < run.horizon),
+      future.isHidden
+        ? allMarks().filter(({ seq, kind }) => seq < run.horizon && !(run.withholds && VERDICTS.has(kind)))
+        : allMarks(),
     scale: (): TimeScale => scale,
     seek,
     seekTime,

@@ -20,7 +20,9 @@ export const useLesson = defineStore('lesson', () => {
   const view = shallowRef<LessonView | null>(null);
   const shown = computed(() => view.value !== null && view.value.phase !== 'away');
   const isPredicting = computed(() => view.value?.kind === 'predict' && view.value.phase === 'task');
-  useFuture().hideWhile(() => isPredicting.value);
+  /** A question's run is on the stage before its card is. */
+  const isNearingQuestion = shallowRef(false);
+  useFuture().askWhile(() => isPredicting.value || isNearingQuestion.value);
   const busy = shallowRef(false);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -34,15 +36,16 @@ export const useLesson = defineStore('lesson', () => {
   }
 
   /** Ignores calls while busy, because a second click would apply to the next step. */
-  async function act(action: WindowArgument<'lesson:act'>): Promise<void> {
+  async function act(action: WindowArgument<'lesson:act'>, outline = view.value?.outline): Promise<void> {
     if (busy.value) return;
     busy.value = true;
     if (action.type === 'go' || action.type === 'show') {
       run.goLive(true);
       run.holding = false;
     }
+    isNearingQuestion.value = action.type === 'go' && outline?.[action.step]?.isQuestion === true;
     const answer = await run.withErrorToast('Continue the lesson', bridge.request('lesson:act', action));
-    busy.value = false;
+    busy.value = isNearingQuestion.value = false;
     if (answer.ok) setView(answer.value);
   }
 
@@ -55,12 +58,15 @@ export const useLesson = defineStore('lesson', () => {
   function setView(next: LessonView | null): void {
     const before = view.value;
     if (JSON.stringify(next) === JSON.stringify(before) || (before === null && next?.phase === 'away')) return;
-    const kept = next?.isNew === true ? progress.of(next.id).step : 0;
-    if (kept > 0) return void act({ type: 'go', step: kept });
+    const kept = next?.isNew === true ? progress.stepIn(next.id, next.outline) : 0;
+    if (kept > 0) return void act({ type: 'go', step: kept }, next!.outline);
     view.value = next;
     if (next === null || next.phase === 'away') return;
     const finished = next.phase === 'done' && next.index === next.count - 1;
-    progress.keep(next.id, { step: finished ? 0 : next.index, finished });
+    progress.keep(
+      next.id,
+      finished ? { step: 0, finished } : { step: next.index, key: next.outline[next.index]!.key, finished },
+    );
     // Pause explicitly when the step is done: a fast run can reach the step's end before any frame has confirmed that
     // it is playing.
     if (
@@ -95,5 +101,5 @@ export const useLesson = defineStore('lesson', () => {
   );
   onScopeDispose(() => clearTimeout(timer));
 
-  return { view, shown, isPredicting, busy, open, practise, act };
+  return { view, shown, busy, open, practise, act };
 });

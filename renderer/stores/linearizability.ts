@@ -194,7 +194,7 @@ export const useLinearizability = defineStore('linearizability', () => {
 
   /** Shows the violation toast, once per run. */
   function reportViolation(): void {
-    if (alarmed) return;
+    if (alarmed || run.withholds) return;
     alarmed = true;
     if (shown.value) return;
     ui.toast({

@@ -40,7 +40,8 @@ export const useNotes = defineStore('notes', () => {
   const tally = shallowRef<{ readonly question: RunNote; readonly votes: readonly number[] } | null>(null);
 
   // Hide later events while a question is open or a replay is approaching one, since they would reveal the answer.
-  useFuture().hideWhile(() => isAsking.value || (history.replaying && history.stops.some((at) => at > run.frameNow)));
+  useFuture().askWhile(() => isAsking.value);
+  useFuture().hideWhile(() => history.replaying && history.stops.some((at) => at > run.frameNow));
 
   function write(): void {
     const seq = history.position;

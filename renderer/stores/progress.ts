@@ -6,6 +6,8 @@ import { persistedRef } from './persisted-ref.ts';
 interface ExerciseProgress {
   /** The step to continue at, from 0. */
   readonly step: number;
+  /** The key of that step, by which it is found if the lesson has been edited. Absent in older progress. */
+  readonly key?: string;
   readonly finished: boolean;
   /** The fewest moves in which a challenge was solved. */
   readonly moves?: number;
@@ -26,13 +28,20 @@ export const useProgress = defineStore('progress', () => {
     return entries.value.find((entry) => entry.id === id) ?? { step: 0, finished: false };
   }
 
+  /** Returns the step at which to continue a lesson: the one that was left, wherever it is now, or else its place. */
+  function stepIn(id: string, outline: readonly { readonly key: string }[]): number {
+    const { step, key } = of(id);
+    const places = outline.flatMap((one, index) => (one.key === key ? [index] : []));
+    return places.toSorted((a, b) => Math.abs(a - step) - Math.abs(b - step))[0] ?? step;
+  }
+
   /** Saves progress. `finished` is never cleared. */
   function keep(id: string, { finished, ...rest }: ExerciseProgress): void {
     const others = entries.value.filter((entry) => entry.id !== id);
     entries.value = [...others, { id, ...rest, finished: finished || of(id).finished }];
   }
 
-  return { declined, isNewcomer, of, keep };
+  return { declined, isNewcomer, of, stepIn, keep };
 });
 
 function isEntry(given: Partial<ProgressEntry> | null): boolean {

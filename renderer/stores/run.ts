@@ -410,6 +410,8 @@ export const useRun = defineStore('run', () => {
       !playing.value ? 0 : isFast(transport.value) ? fastMs : ms,
     frameNow,
     horizon,
+    /** Whether a question is open, so that the window must show facts only (src/view/model/withheld.ts). */
+    withholds: computed(() => future.isQuestionOpen),
     liveSeq,
     liveChosen,
     frameRun,

@@ -9,6 +9,7 @@ import { whyLost } from '../../src/view/model/why/loss.ts';
 import type { Explanation } from '../../src/view/model/why/reason.ts';
 import { isStuck, whyStuck } from '../../src/view/model/why/stuck.ts';
 import { whyWaiting } from '../../src/view/model/why/waiting.ts';
+import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
 import { useCone } from './cone.ts';
 import { useFuture } from './future.ts';
 import { useHistory } from './history.ts';
@@ -47,7 +48,7 @@ export const useWhy = defineStore('why', () => {
   const cone = useCone();
   const ahead = useFuture();
   /** Why the search for possible outcomes is unavailable now, or `null`. */
-  const futureBlocked = computed(() => (ahead.isHidden ? 'Answer the question first: this would give it away.' : null));
+  const futureBlocked = computed(() => (ahead.isHidden ? ANSWER_FIRST : null));
   const question = shallowRef<WhyQuestion | null>(null);
   const future = shallowRef<Future | null>(null);
   /** Incremented to discard a pending reply. */
@@ -105,6 +106,7 @@ export const useWhy = defineStore('why', () => {
   function ask(next: WhyQuestion): void {
     // Decisions and elections are explained from votes, which a program does not report.
     if (run.program !== null && next.type !== 'lost') return;
+    if (run.withholds && next.type !== 'lost') return run.refuse('', ANSWER_FIRST);
     question.value = next;
     if (host === null && !ui.sideOpen) ui.sideOpen = true;
   }
@@ -211,6 +213,10 @@ export const useWhy = defineStore('why', () => {
   // A search result is valid only for the moment at which it was requested.
   watch([() => run.changes, () => run.past?.seq, () => run.playing, futureBlocked], cancelFutureSearch);
   watch(() => run.session?.run, close);
+  watch(
+    () => run.withholds,
+    (withholds) => withholds && close(),
+  );
   watch(
     () => ui.presenting,
     (presenting) => presenting && close(),

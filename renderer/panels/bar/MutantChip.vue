@@ -8,10 +8,12 @@ import { useRun } from '../../stores/run.ts';
 
 const run = useRun();
 const mutant = computed(() => (run.session === null ? null : mutantOf(run.session.header)));
+/** A mutant's description often names its consequence, which is what a question asks for. */
+const meaning = computed(() => (run.withholds ? '' : (mutant.value?.meaning ?? '')));
 const tip = computed(() =>
   mutant.value === null
     ? ''
-    : `${mutant.value.meaning} This run uses a modified ${run.protocol.title} (${mutant.value.name}) to test the checks.`,
+    : `${meaning.value} This run uses a modified ${run.protocol.title} (${mutant.value.name}) to test the checks.`.trim(),
 );
 </script>
 
@@ -20,7 +22,7 @@ const tip = computed(() =>
     <p class="bar-chip mutant" tabindex="0">
       <Unplug aria-hidden="true" /><span class="truncate"
         ><strong>{{ mutant.control === true ? 'Changed' : 'Broken' }} on purpose</strong
-        ><span class="meaning">: {{ mutant.meaning }}</span></span
+        ><span v-if="meaning !== ''" class="meaning">: {{ meaning }}</span></span
       >
     </p>
   </UiTip>

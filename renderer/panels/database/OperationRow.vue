@@ -38,7 +38,9 @@ const times = computed(() => {
     props.wait?.server == null ? '' : ` · ${nameOf(props.wait.server)} asked${attemptText(props.wait.attempts)}`;
   return `${preciseTime(from)} – …${asked}`;
 });
+const isStale = computed(() => props.missed !== null && !run.withholds);
 const why = computed(() => {
+  if (run.withholds) return '';
   if (props.asked.lost)
     return `The client ${fate.value} before it got a reply. Whether the operation took effect is unknown.`;
   if (props.missed !== null) return `Stale: ${props.missed} had been written and confirmed before this read began.`;
@@ -63,8 +65,8 @@ function attemptText(attempts: number): string {
       waits,
       lost: asked.lost,
       refused: asked.result?.type === 'refused',
-      old: missed !== null,
-      stuck: wait?.stuck,
+      old: isStale,
+      stuck: wait?.stuck && !run.withholds,
     }"
   >
     <div class="line">
@@ -73,7 +75,7 @@ function attemptText(attempts: number): string {
         describeOperation(asked.operation)
       }}</span>
       <span class="answer truncate selectable" :title="answer"
-        ><span v-if="missed !== null" class="tag">stale</span>{{ answer }}</span
+        ><span v-if="isStale" class="tag">stale</span>{{ answer }}</span
       >
     </div>
     <p class="times truncate" :title="times">{{ times }}</p>

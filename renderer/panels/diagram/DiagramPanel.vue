@@ -200,7 +200,8 @@ function shapes() {
     view: view.value,
     messages: run.protocol.messages,
     hidden: kinds.hidden,
-    chosen: [...(run.world?.chosen.values() ?? [])],
+    chosen: run.withholds ? [] : [...(run.world?.chosen.values() ?? [])],
+    hidesAlarms: run.withholds,
     chosenWord: run.face.words.chosen,
     readable: run.face.readableValue,
     lit: cone.highlighted,
@@ -264,6 +265,7 @@ watch(
     () => selection.node,
     () => run.playing,
     () => run.past,
+    () => run.withholds,
   ],
   paintSoon,
 );

@@ -2,6 +2,7 @@
 import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Ellipsis, Hand, Hourglass, Users } from '@lucide/vue';
 import { computed, type Component } from 'vue';
 import { clockText, type EventType, type LogRow } from '../../../src/contract/index.ts';
+import { ANSWER_FIRST, shownText } from '../../../src/view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';
 import { sentenceParts } from './sentences.ts';
@@ -33,7 +34,10 @@ const eventIcons: Partial<Record<EventType, Component>> = {
 const flying: readonly EventType[] = ['send', 'duplicate', 'held', 'retimed', 'waiting', 'resent'];
 const inFlight = computed(() => flying.includes(props.row.event.type));
 const icon = computed(() => eventIcons[props.row.event.type] ?? logGroupStyles[props.row.group].icon);
-const parts = computed(() => sentenceParts(run.face, props.text));
+const isWithheld = computed(() => run.withholds && props.row.event.type === 'violation');
+const parts = computed(() =>
+  sentenceParts(run.face, isWithheld.value ? ANSWER_FIRST : shownText(props.text, run.withholds)),
+);
 const tone = computed(() => {
   const { type } = props.row.event;
   if (type === 'lost' || type === 'crash' || type === 'powerCut') return 'bad';

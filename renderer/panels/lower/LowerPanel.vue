@@ -2,8 +2,10 @@
 import { ChevronsDown, ChevronsUp, X } from '@lucide/vue';
 import { computed, provide, reactive, ref, watch, type Component } from 'vue';
 import UiTip from '../../components/UiTip.vue';
+import WithheldNote from '../../components/WithheldNote.vue';
 import { useFindable } from '../../findable.ts';
 import { onDemand } from '../../on-demand.ts';
+import { useRun } from '../../stores/run.ts';
 import { useUi, type LowerTab } from '../../stores/ui.ts';
 import { lowerToolbarKey } from './toolbar-key.ts';
 import { labelOfView } from './views.ts';
@@ -22,6 +24,7 @@ interface LowerView {
   readonly kept: boolean;
 }
 
+const run = useRun();
 const ui = useUi();
 const tools = ref<HTMLElement | null>(null);
 provide(lowerToolbarKey, tools);
@@ -34,6 +37,8 @@ const views: readonly LowerView[] = [
   { value: 'service', panel: ServicePanel, kept: false },
   { value: 'stderr', panel: StderrPanel, kept: false },
 ];
+/** Views that judge the run, or count what is chosen. */
+const verdicts: readonly LowerTab[] = ['history', 'service'];
 const title = computed(() => labelOfView(ui.lowerTab));
 const isShown = (view: LowerTab): boolean => ui.logOpen && ui.lowerTab === view;
 const seen = reactive(new Set<LowerTab>());
@@ -79,9 +84,10 @@ useFindable(() => [
     </header>
     <div class="body">
       <div v-for="view in views" v-show="isShown(view.value)" :key="view.value" class="content">
+        <WithheldNote v-if="run.withholds && isShown(view.value) && verdicts.includes(view.value)" />
         <component
           :is="view.panel"
-          v-if="isShown(view.value) || (view.kept && seen.has(view.value))"
+          v-else-if="isShown(view.value) || (view.kept && seen.has(view.value))"
           :shown="isShown(view.value)"
         />
       </div>

@@ -3,9 +3,12 @@
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import type { NodeId, QuorumSystem } from '../../../src/contract/index.ts';
+import { ANSWER_FIRST } from '../../../src/view/model/withheld.ts';
+import { useRun } from '../../stores/run.ts';
 import { explainQuorumSystem } from './quorum-kinds.ts';
 
 const props = defineProps<{ system: QuorumSystem; voters: readonly NodeId[] }>();
+const run = useRun();
 const meaning = computed(() => explainQuorumSystem(props.system, props.voters));
 </script>
 
@@ -13,9 +16,10 @@ const meaning = computed(() => explainQuorumSystem(props.system, props.voters));
   <div class="meaning" role="status">
     <p v-for="{ phase, quorum, survives } in meaning.phases" :key="phase" class="phase" :class="`phase${phase}`">
       <svg viewBox="0 0 18 10" aria-hidden="true"><path d="M1 5h16" /></svg>
-      <span>Phase {{ phase }}: {{ quorum }}<i>{{ survives }}</i></span>
+      <span>Phase {{ phase }}: {{ quorum }}<i v-if="!run.withholds">{{ survives }}</i></span>
     </p>
-    <p v-if="meaning.safe" class="verdict">{{ meaning.verdict }}</p>
+    <p v-if="run.withholds" class="verdict">{{ ANSWER_FIRST }}</p>
+    <p v-else-if="meaning.safe" class="verdict">{{ meaning.verdict }}</p>
     <p v-else class="verdict unsafe">
       <TriangleAlert class="icon" aria-hidden="true" /><span><b>Unsafe.</b> {{ meaning.verdict }}</span>
     </p>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import WithheldNote from '../../components/WithheldNote.vue';
 import { useRun } from '../../stores/run.ts';
 import ChosenPanel from './ChosenPanel.vue';
 import LeaderLine from './LeaderLine.vue';
@@ -10,7 +11,7 @@ const run = useRun();
 <template>
   <div class="decisions">
     <div v-if="run.hasLeaders" class="leads"><LeaderLine /></div>
-    <div class="all"><ChosenPanel /></div>
+    <div class="all"><WithheldNote v-if="run.withholds" /><ChosenPanel v-else /></div>
     <div class="one"><SlotPanel /></div>
   </div>
 </template>

@@ -9,6 +9,7 @@ import SplitAction from '../../components/SplitAction.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { hasRoles, rolesOf } from '../../../src/view/model/voters.ts';
 import { stableObject } from '../../stable.ts';
+import { shownText } from '../../../src/view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { stderrOf } from '../program/stderr.ts';
@@ -63,7 +64,7 @@ const unsafe = computed(() => node.value !== null && node.value.disk !== 'new' &
 
 const diskTexts = {
   new: 'with a new disk',
-  kept: 'with its disk',
+  kept: 'with its disk intact',
   'last-lost': 'without its last save: unsafe',
   'last-torn': 'with its last save torn: unsafe',
   erased: 'with an erased disk: unsafe',
@@ -114,7 +115,7 @@ const diskTexts = {
       </div>
 
       <div class="facts">
-        <span :class="{ unsafe }">{{ startText }}</span>
+        <span :class="{ unsafe }">{{ shownText(startText, run.withholds) }}</span>
         <span v-if="!isOpaque" class="truncate" :title="timers">{{
           timers === '' ? 'no timer is set' : `timers: ${timers}`
         }}</span>

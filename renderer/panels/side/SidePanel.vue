@@ -2,6 +2,7 @@
 import { ArrowRightLeft, GitFork } from '@lucide/vue';
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
 import { computed } from 'vue';
+import WithheldNote from '../../components/WithheldNote.vue';
 import { onDemand } from '../../on-demand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useLesson } from '../../stores/lesson.ts';
@@ -32,8 +33,14 @@ const panels = {
   checks: ChecksPanel,
   branches: BranchesPanel,
 };
+/** Panels that say what is chosen or broken. */
+const verdicts: readonly string[] = ['messages', 'checks'];
 const tabs = computed(() =>
-  ui.panels.map((value) => ({ value, label: labelOfPanel(value, run.protocol), panel: panels[value] })),
+  ui.panels.map((value) => ({
+    value,
+    label: labelOfPanel(value, run.protocol),
+    panel: run.withholds && verdicts.includes(value) ? WithheldNote : panels[value],
+  })),
 );
 </script>
 

@@ -23,7 +23,7 @@ const slotName = computed(() => slotWord(run.protocol));
 const title = computed(() => capital(slotName.value));
 const latest = computed(() => (run.world === null ? 0 : latestSlot(run.world)));
 const slot = computed(() => selection.slot ?? latest.value);
-const chosen = computed(() => run.world?.chosen.get(slot.value) ?? null);
+const chosen = computed(() => (run.withholds ? null : (run.world?.chosen.get(slot.value) ?? null)));
 const columns = computed(() => run.face.table.columns);
 /** The term or epoch in which the chosen entry was appended, for protocols whose entries record it. */
 const own = computed(() =>
@@ -201,7 +201,7 @@ const attempts = stableList<Pick<LabelledValue, 'rank' | 'text'> & { readonly no
           </tr>
         </tbody>
       </table>
-      <p class="outcome">
+      <p v-if="!run.withholds" class="outcome">
         <span v-if="chosen !== null && own !== null">
           {{ capital(run.face.words.held) }} {{ beforeRank(own, 'in') }}<RankTag :rank="own" />,
           {{ run.face.words.chosen }} {{ beforeRank(rankOf(run.face, chosen.rank)!, 'in')

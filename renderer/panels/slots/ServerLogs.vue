@@ -9,7 +9,7 @@ import { faceIn } from '../../../src/view/model/cluster.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 import { logExtent, serverRows } from '../../../src/view/model/server-rows.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
-import { logsOf } from '../../../src/view/stage/logs/logs.ts';
+import { logsOf, withoutVerdicts } from '../../../src/view/stage/logs/logs.ts';
 import { columnsFor } from '../../../src/view/stage/logs/range.ts';
 import { AXIS_HEIGHT, cellsWidth, logsHeight, NAMES_WIDTH } from '../../../src/view/stage/logs/size.ts';
 import { drawLogs } from '../../../src/view/stage/svg/draw-logs.ts';
@@ -63,9 +63,11 @@ const slots = useSlotsView({
   width: () => cellsWidth(place),
 });
 const { first, columns, column, latest, following, showsAll } = slots;
-const logs = computed(
-  () => shown.value.world && logsOf(shown.value.world, rows.value, { first: first.value, columns: columns.value }),
-);
+const logs = computed(() => {
+  const all =
+    shown.value.world && logsOf(shown.value.world, rows.value, { first: first.value, columns: columns.value });
+  return all !== null && run.withholds ? withoutVerdicts(all) : all;
+});
 const layers = computed(() =>
   logs.value === null ? [] : [...drawLogs(faceIn(shown.value.world!), logs.value, place)],
 );
@@ -91,10 +93,10 @@ const tip = computed(() => {
   const row = rows.value[pointed.value.row];
   return {
     face: faceIn(world),
-    facts: slotTipFactsOf(world, rows.value, slot, row),
+    facts: slotTipFactsOf(world, rows.value, slot, row, run.withholds),
     row,
-    state: stateAt(world, row, slot),
-    entries: entryFacts(world, row, slot),
+    state: stateAt(world, row, slot, run.withholds),
+    entries: entryFacts(world, row, slot, run.withholds),
     slotName: capital(slotName.value),
     servers: rows.value.map(({ node }) => node),
   };

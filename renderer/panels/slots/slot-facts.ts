@@ -44,11 +44,13 @@ export function stateText({ words, entries }: Face, state: ServerSlotState): str
 
 type HeldVote = NonNullable<ReturnType<Face['held']>>;
 
+/** @param withholds whether to call the value chosen only if the server has applied it */
 export function slotTipFactsOf(
   world: World,
   rows: readonly ServerRow[],
   slot: number,
   pointed?: ServerRow,
+  withholds = false,
 ): SlotTipFacts {
   const face = faceIn(world);
   const known = world.chosen.get(slot);
@@ -70,7 +72,9 @@ export function slotTipFactsOf(
   const hasLearned =
     face.entries === undefined && known !== undefined && pointed?.slots.get(slot)?.chosen?.value === known.value;
   const own = hasLearned ? undefined : votes.find(({ node }) => node === pointed?.node);
-  const chosen = own === undefined ? known !== undefined || applied.length > 0 : isChosen(own);
+  const isKnown = hasLearned || (own === undefined ? applied.length > 0 : applied.includes(own.node));
+  const chosen =
+    (isKnown || !withholds) && (own === undefined ? known !== undefined || applied.length > 0 : isChosen(own));
   if (!chosen) {
     const vote = own ?? votes.toSorted((a, b) => (a.rank && b.rank ? compareRanks(b.rank, a.rank) : 0))[0];
     const rank = rankOf(face, vote?.rank ?? null);
@@ -82,7 +86,7 @@ export function slotTipFactsOf(
       own: face.entries === undefined ? null : rank,
       chosen,
       voters: votes.filter((other) => isSameVote(other, vote!)).map(({ node }) => node),
-      applied: [],
+      applied: withholds ? applied : [],
     };
   }
   const holders = votes.filter(isChosen);
@@ -117,14 +121,19 @@ export interface EntryFacts {
   readonly value: string;
 }
 
-export function entryFacts(world: World, row: ServerRow | undefined, slot: number): readonly EntryFacts[] {
+export function entryFacts(
+  world: World,
+  row: ServerRow | undefined,
+  slot: number,
+  withholds = false,
+): readonly EntryFacts[] {
   const face = faceIn(world);
   if (row === undefined || face.entries === undefined) return [];
   const view = row.slots.get(slot);
   const own = view === undefined ? null : face.held(view);
   const before = replacedAt(world, row, slot);
   const known = world.chosen.get(slot);
-  const isDoomed = own !== null && known !== undefined && !isChosenEntry(world, own.rank, slot);
+  const isDoomed = !withholds && own !== null && known !== undefined && !isChosenEntry(world, own.rank, slot);
   const other = isDoomed ? { rank: chosenEntry(world, slot), value: known.value } : null;
   const factsFor = (label: string, entry: typeof own): EntryFacts[] =>
     entry?.rank == null ? [] : [{ label, rank: face.rank(entry.rank), value: readable(face, entry.value) }];
@@ -167,6 +176,8 @@ export function marksText({ match, next }: Pick<ServerLogRow, 'match' | 'next'>)
   return (match === undefined ? '' : `; match index ${match}`) + (next === undefined ? '' : `, next index ${next}`);
 }
 
-export function stateAt(world: World, row: ServerRow | undefined, slot: number): ServerSlotState {
-  return row === undefined ? 'unknown' : stateOf(world, row, slot);
+export function stateAt(world: World, row: ServerRow | undefined, slot: number, withholds = false): ServerSlotState {
+  if (row === undefined) return 'unknown';
+  const state = stateOf(world, row, slot);
+  return withholds && state === 'chosen' && row.slots.get(slot)?.chosen === null ? 'held' : state;
 }

@@ -15,7 +15,7 @@ import { throttledTogether } from '../../throttle.ts';
 import LessonOffer from '../../learn/LessonOffer.vue';
 import { useLesson } from '../../stores/lesson.ts';
 import ScenarioCard from './ScenarioCard.vue';
-import { hasClickableTitle, latestGroupsToFill, withIncident, type StoryGroup } from './groups.ts';
+import { hasClickableTitle, latestGroupsToFill, withIncident, withoutVerdicts, type StoryGroup } from './groups.ts';
 import PrimerCard from './PrimerCard.vue';
 import { Story } from './story.ts';
 
@@ -69,10 +69,11 @@ function update(): void {
     story.addRow(row, world);
   }
   count(world.seq);
-  const told = withIncident(
+  const all = withIncident(
     story.latestGroups(world.chosen.values(), (one) => carrierOf(world, one)),
     history.shownIncident,
-  ).map((group) => ({ ...group, written: memoKeyOf(group) }));
+  );
+  const told = (run.withholds ? withoutVerdicts(all) : all).map((group) => ({ ...group, written: memoKeyOf(group) }));
   if (told.length === groups.value.length && told.every(({ written }, i) => written === groups.value[i]!.written))
     return;
   groups.value = told;
@@ -94,6 +95,7 @@ const updateThrottled = throttledTogether<null>(
   () => (run.fast ? inOwnFrame(update) : update()),
 );
 watch([() => run.world?.seq, () => run.playing, () => history.shownIncident], () => updateThrottled(null));
+watch(() => run.withholds, update);
 watch([() => run.session?.run, () => run.past, () => run.backfills, () => kinds.hidden], rebuild);
 // A removed list fires no `pointerleave` or `focusout`.
 watch(

@@ -1,4 +1,5 @@
 import type { Incident, NodeId } from '../../../src/contract/index.ts';
+import { shownText } from '../../../src/view/model/withheld.ts';
 
 export interface StoryLine {
   /** The number of the described event. `at` is its virtual time, µs. */
@@ -67,4 +68,16 @@ export function withIncident(groups: readonly StoryGroup[], incident: Incident |
   const { seq, at, headline: title, steps: lines } = incident;
   const index = groups.findLastIndex((group) => group.seq <= lines.at(-1)!.seq) + 1;
   return groups.toSpliced(index, 0, { seq, at, title, node: null, tone: 'broken', lines });
+}
+
+/** Leaves out the decisions and violations, and the remarks on what is unsafe or stale. */
+export function withoutVerdicts(groups: readonly StoryGroup[]): readonly StoryGroup[] {
+  const plain = (text: string): string => shownText(text, true);
+  return groups
+    .filter(({ tone }) => tone !== 'chosen' && tone !== 'broken')
+    .map((group) => ({
+      ...group,
+      title: plain(group.title),
+      lines: group.lines.map((line) => ({ ...line, text: plain(line.text) })),
+    }));
 }

@@ -39,7 +39,7 @@ export function usePreview(drag: Ref<Drag>, shown: Ref<Groups>) {
       return addText(run.world, members.membership, grip.node);
     }
     if (target.type === 'bin') return removeText(run.world, members.membership, grip.nodes);
-    return changes.value ? dropText(run.world, shown.value, now.preview) : '';
+    return changes.value ? dropText(run.world, shown.value, now.preview, run.withholds) : '';
   });
   const onBin = computed(() => binned.value.length > 0);
   return { groups, cuts, heals, changes, text, onBin };

@@ -10,7 +10,7 @@ const props = defineProps<{ island: IslandView }>();
 
 const name = computed(() => {
   const { nodes, status } = props.island;
-  return `Island of ${nodeList(nodes)}: ${countTexts(status)[0]}, ${status.verdict}`;
+  return `Island of ${nodeList(nodes)}: ${[countTexts(status)[0], status.verdict].filter(Boolean).join(', ')}`;
 });
 
 /** Average character width, px. */

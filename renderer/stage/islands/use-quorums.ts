@@ -16,7 +16,7 @@ export function useQuorumsOnStage(draw: (phase1: readonly NodeId[], phase2: read
   /** The selected node counts only while the inspector shows it. Otherwise the cluster's quorums are drawn. */
   const from = computed(() => (ui.tab === 'node' ? selection.node : null));
   const facts = stableObject(() =>
-    quorums.shown && run.world !== null ? quorumFacts(run.world, from.value, selection.slot) : null,
+    quorums.shown && run.world !== null && !run.withholds ? quorumFacts(run.world, from.value, selection.slot) : null,
   );
   const shown = computed(() => (facts.value === null ? null : quorumsShown(facts.value, quorums.steps)));
 

@@ -18,6 +18,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
   const slot = computed(() => (run.world === null ? 0 : slotInFocus(run.world, selection.slot)));
 
   let shownSlot = 0;
+  let withheld = run.withholds;
   let shownRun = run.session?.run;
 
   function focus(): Focus {
@@ -25,6 +26,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
       slot: slot.value,
       picked: selection.slot !== null,
       fast: run.fast,
+      withholds: run.withholds,
       now: run.frameNow,
       leaving: leaving(),
     };
@@ -45,8 +47,11 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
       changed = true;
       return card;
     });
-    if (shownSlot === slot.value) for (const node of newlyDecided(before, next)) decided(node);
+    // A decision that is only revealed is not new.
+    if (shownSlot === slot.value && withheld === run.withholds)
+      for (const node of newlyDecided(before, next)) decided(node);
     shownSlot = slot.value;
+    withheld = run.withholds;
     shownRun = run.session?.run;
     if (changed) cards.value = next;
   }
@@ -57,7 +62,16 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
   );
 
   watch(
-    [() => run.session?.run, () => run.world?.seq, slot, () => selection.slot, () => run.fast, leaving, thawed],
+    [
+      () => run.session?.run,
+      () => run.world?.seq,
+      slot,
+      () => selection.slot,
+      () => run.fast,
+      () => run.withholds,
+      leaving,
+      thawed,
+    ],
     update,
     { immediate: true },
   );

@@ -40,7 +40,7 @@ export function drawDiagram(drawn: DiagramDrawing): Shape[] {
   const arrows =
     detail === 'density' ? flights.filter((flight) => isHighlighted(drawn, flight)).slice(0, LIMITS.heads) : flights;
   shapes.push(...drawFlights(drawn, arrows, detail, signs.flatMap(pointsUnder)), ...signs);
-  for (const alarm of trace.alarms) {
+  for (const alarm of drawn.hidesAlarms ? [] : trace.alarms) {
     const x = xOf(view, alarm.at);
     if (x < NAMES || x > view.width) continue;
     shapes.push({

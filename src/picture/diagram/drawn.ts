@@ -17,6 +17,8 @@ export interface DiagramDrawing {
   readonly hidden: ReadonlySet<number>;
   readonly chosen: readonly ChosenWorld[];
   readonly chosenWord: string;
+  /** Leaves out the marks of violated checks. */
+  readonly hidesAlarms?: boolean;
   /** Formats a value for display. @default unchanged */
   readonly readable?: (value: string) => string;
   /** The highlighted packets and steps; the rest is dimmed. `null` for no highlight. */

@@ -17,8 +17,11 @@ export class ObservedCluster {
   #occurred = 0;
   /** A key that identifies the current `watchFor` call. The observer uses it to count each node only once per call. */
   #waiter = '';
+  readonly #onEvent: ((event: RunEvent) => void) | undefined;
 
-  constructor(header: RunHeader) {
+  /** @param onEvent called for each event, once the observer has taken it */
+  constructor(header: RunHeader, onEvent?: (event: RunEvent) => void) {
+    this.#onEvent = onEvent;
     this.cluster = new InlineCluster(header);
     this.observer = new Observer(this.cluster.scheduler.protocol, header);
     this.#mark = this.cluster.scheduler.log.mark();
@@ -44,14 +47,18 @@ export class ObservedCluster {
     for (const event of readEvents(log.since(this.#mark)!)) {
       this.events.push(event);
       this.observer.take(event);
+      this.#onEvent?.(event);
       if (this.#awaited !== null) this.#occurred += this.observer.countIn(this.#awaited.pattern, event, this.#waiter);
     }
     this.#mark = log.mark();
   }
 
-  /** Replays up to a later position of the same run. */
-  follow({ run, end }: RunPosition): void {
-    for (const _ of replayTo(this.cluster, run.journal, end)) this.read();
+  /** Replays up to a later position of the same run, or until `isEnough` holds. */
+  follow({ run, end }: RunPosition, isEnough = () => false): void {
+    for (const _ of replayTo(this.cluster, run.journal, end)) {
+      this.read();
+      if (isEnough()) return;
+    }
     this.read();
   }
 }

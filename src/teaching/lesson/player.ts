@@ -7,13 +7,11 @@ import type { Command } from '../../engine/cluster/commands/commands.ts';
 import type { RunNote } from '../../engine/cluster/run-file/notes.ts';
 import { protocolNamed } from '../../protocols/kits.ts';
 import { sameJson } from '../../util/json.ts';
-import { ObservedCluster } from './observed-cluster.ts';
+import { GoalAttempt } from './goal.ts';
+import { outlineOf } from './outline.ts';
 import { achieves, continues, isAt, movesSince, type RunPosition } from './position.ts';
 import type { RehearsedStep } from './rehearsal.ts';
-import type { StepView } from './view.ts';
-
-/** The learner's attempt at a `goal` step is tracked for at most this many events. */
-const GOAL_EVENTS_MAX = 30_000;
+import type { StepOutline, StepView } from './view.ts';
 
 /** Each pair gives a step length in virtual seconds, and the playback speed for steps up to that length. */
 const SPEEDS = [
@@ -44,17 +42,20 @@ export interface LessonHost {
 
 export class LessonPlayer {
   readonly #steps: readonly RehearsedStep[];
+  readonly #outline: readonly StepOutline[];
   readonly #host: LessonHost;
   #index = 0;
   #phase: StepView['phase'] = 'away';
   #drift: StepView['drift'] = 'none';
   #guess: number | null = null;
   #restored = false;
-  #attempt: ObservedCluster | null = null;
+  #attempt: GoalAttempt | null = null;
+  #missingMoves: readonly Command[] = [];
   #solved: RunPosition | null = null;
 
   constructor(steps: readonly RehearsedStep[], host: LessonHost) {
     this.#steps = steps;
+    this.#outline = steps.map(outlineOf);
     this.#host = host;
   }
 
@@ -65,12 +66,16 @@ export class LessonPlayer {
   get view(): StepView {
     const { kind, say, hint = '', point, answers, right, explain = '' } = this.#step;
     const isDone = this.#phase === 'done';
+    const isPartly = this.#drift === 'partly';
     return {
       index: this.#index,
       count: this.#steps.length,
+      outline: this.#outline,
       kind,
       phase: this.#phase,
       drift: this.#drift,
+      shortfall: isPartly ? (this.#attempt?.shortfall ?? null) : null,
+      missingMoves: isPartly && kind === 'action' ? this.#missingMoves : [],
       say,
       hint,
       point,
@@ -78,6 +83,7 @@ export class LessonPlayer {
       guess: this.#guess,
       right: isDone ? right : null,
       why: isDone && this.#guess !== null ? (answers[this.#guess]!.why ?? '') : '',
+      whys: answers.map(({ why = '' }) => (isDone ? why : '')),
       explain: isDone ? explain : '',
       restored: this.#restored,
     };
@@ -169,7 +175,8 @@ export class LessonPlayer {
     const protocol = protocolNamed(now.run.header.protocol);
     const lastPartition = moves.findLast(({ type }) => type === 'partition');
     const wanted = moves.filter((move) => move.type !== 'partition' || move === lastPartition);
-    if (!wanted.every((move) => achieves(made, move, protocol))) return;
+    this.#missingMoves = wanted.filter((move) => !achieves(made, move, protocol));
+    if (this.#missingMoves.length > 0) return;
     // Only extra commands that name a node count as departing from the lesson, because the learner may need several
     // commands to make one partition or cut.
     const count = (list: readonly Command[]) => list.filter((command) => 'node' in command).length;
@@ -179,15 +186,10 @@ export class LessonPlayer {
 
   async #noticeGoal(now: RunPosition): Promise<void> {
     const step = this.#step;
-    if (now.end.seq - step.before.end.seq > GOAL_EVENTS_MAX) return;
     this.#drift = 'partly';
-    if (this.#attempt === null || !continues(now, this.#attempt.position)) {
-      this.#attempt = new ObservedCluster(now.run.header);
-      this.#attempt.follow(step.before);
-      this.#attempt.watchFor(step.until);
-    }
+    if (this.#attempt?.canFollow(now) !== true) this.#attempt = new GoalAttempt(step);
     this.#attempt.follow(now);
-    if (!this.#attempt.hasOccurred) return;
+    if (!this.#attempt.isSolved) return;
     this.#solved = now;
     this.#phase = 'done';
     this.#drift = 'none';

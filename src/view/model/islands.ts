@@ -99,11 +99,12 @@ export function leaderObstacle(world: World): { readonly brief: string; readonly
 }
 
 /** Describes a change of partition: `cuts 4 links · leaves 4 of 5 servers together`. */
-export function dropText(world: World, before: Groups, after: Groups): string {
+export function dropText(world: World, before: Groups, after: Groups, withholds = false): string {
   const cuts = linksIn(cutLinks(before, after));
   const heals = linksIn(healedLinks(before, after));
   if (cuts === 0 && heals === 0) return 'changes no link';
   const changes = [...(cuts > 0 ? [`cuts ${links(cuts)}`] : []), ...(heals > 0 ? [`heals ${links(heals)}`] : [])];
+  if (withholds) return changes.join(' · ');
   const statuses = after.map((group) => islandStatus(world, group));
   const largest = statuses.reduce((best, status) => (status.strength > best.strength ? status : best));
   changes.push(

@@ -5,6 +5,7 @@
 import type { IslandStatus, World } from '../../contract/index.ts';
 import { headlineOf, type HeadlineText } from '../model/headline.ts';
 import { islandStatus } from '../model/islands.ts';
+import { questionHeadline, withoutVerdict } from '../model/withheld.ts';
 import type { Island, StageLayout } from './layout/layout.ts';
 import { cardsOf, type Focus, type NodeCard } from './nodes/cards.ts';
 import { regionStatuses, type RegionStatus } from '../model/regions.ts';
@@ -26,9 +27,14 @@ export function sceneOf(world: World, layout: StageLayout, focus: Focus, previou
     world,
     focus,
     layout,
-    headline: headlineOf(world, focus.slot, focus.picked, true, focus.fast, cards[0]?.values?.split('\n')),
+    headline: focus.withholds
+      ? questionHeadline
+      : headlineOf(world, focus.slot, focus.picked, true, focus.fast, cards[0]?.values?.split('\n')),
     regions: regionStatuses(world),
-    islands: layout.islands.map((island) => ({ ...island, status: islandStatus(world, island.nodes) })),
+    islands: layout.islands.map((island) => {
+      const status = islandStatus(world, island.nodes);
+      return { ...island, status: focus.withholds ? withoutVerdict(status) : status };
+    }),
     cards,
   };
 }

@@ -12,8 +12,11 @@ export interface LogRange {
 
 export interface LogCell {
   readonly slot: number;
-  /** `chosen` applies even if the server does not know it yet. `removed` means truncated and not yet replaced. */
-  readonly state: 'chosen' | 'held' | 'hole' | 'removed';
+  /**
+   * `chosen` applies even if the server does not know it yet. `removed` means truncated and not yet replaced. `stored`
+   * stands for both `chosen` and `held` while verdicts are withheld.
+   */
+  readonly state: 'chosen' | 'held' | 'stored' | 'hole' | 'removed';
   readonly rank: Rank | null;
   /** Empty if it is not known. */
   readonly value: string;
@@ -37,6 +40,19 @@ export interface ServerLogRow extends ServerRow {
 export interface Logs extends LogRange {
   readonly leader: NodeId | null;
   readonly rows: readonly ServerLogRow[];
+  readonly withholds?: boolean;
+}
+
+/** Returns the logs without a sign of which entries are chosen, or of which leader is deposed. */
+export function withoutVerdicts(logs: Logs): Logs {
+  const rows = logs.rows.map((row): ServerLogRow => ({
+    ...row,
+    leading: row.leading && 'leader',
+    cells: row.cells.map((cell) =>
+      cell.state === 'chosen' || cell.state === 'held' ? { ...cell, state: 'stored' } : cell,
+    ),
+  }));
+  return { ...logs, rows, withholds: true };
 }
 
 export function logsOf(world: World, servers: readonly ServerRow[], { first, columns }: LogRange): Logs {

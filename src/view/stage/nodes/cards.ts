@@ -21,6 +21,7 @@ import { islandText } from '../../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts';
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
+import { shownText } from '../../model/withheld.ts';
 import { fateOf, isMembershipChange, rankPhrase, readable, withoutClient } from '../../model/words.ts';
 
 /** With more servers than this, only leaders, candidates and proposers are coloured. */
@@ -137,6 +138,8 @@ export interface Focus {
   readonly picked: boolean;
   /** The run plays too fast to follow single slots of a log. */
   readonly fast?: boolean;
+  /** A question is open, so only facts are shown (model/withheld.ts). */
+  readonly withholds?: boolean;
   /** Virtual time, µs. */
   readonly now: number;
   /** The departing servers, each with what it waits for. */
@@ -150,13 +153,14 @@ export function cardsOf(world: World, focus: Focus, previous: readonly NodeCard[
   return withValues(cards, previous[0]?.values);
 }
 
-export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now, leaving }: Focus): NodeCard {
+export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
+  const { slot, picked, fast, withholds = false, now, leaving } = focus;
   const view = node.view?.slots.find((candidate) => candidate.slot === slot);
   const face = faceIn(world);
   const roles = rolesOf(world, node.node);
   const replica = node.view?.replica;
   const term = node.up ? termOf(world, node.node) : null;
-  const showsSlot = replica === undefined || picked || (fast !== true && isSlotRecent(world, slot));
+  const showsSlot = replica === undefined || picked || withholds || (fast !== true && isSlotRecent(world, slot));
   const isWhole = replica !== undefined && face.logRows !== undefined;
   const tally = showsSlot && replica !== undefined ? tallyAt(world, node, slot) : null;
   const election = electionOf(world, face, node);
@@ -173,7 +177,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     starting: !node.up && node.incarnation === 0 && node.view === null,
     leading: leadingOf(world, node.node) !== null,
     term: term === null ? '' : face.rank(term.rank).text,
-    outdated: term === null ? '' : outdatedText(world, term),
+    outdated: term === null || withholds ? '' : outdatedText(world, term),
     standing: standingOf(node, leaving),
     leaving: leaving.get(node.node) ?? '',
     waits: waitsOf(node),
@@ -192,7 +196,7 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
     ),
     ...election,
     ...(tally !== null && { have: tally.have, goal: tally.goal, wishText: `has ${tally.text}` }),
-    decider: showsSlot && world.chosen.get(slot)?.quorum.includes(node.node) === true,
+    decider: showsSlot && !withholds && world.chosen.get(slot)?.quorum.includes(node.node) === true,
     calm:
       !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
     showsRows: isClient(node.node) || replica !== undefined || (face.pendingProposal === undefined && !face.isOpaque),
@@ -203,17 +207,17 @@ export function cardOf(world: World, node: NodeWorld, { slot, picked, fast, now,
         ? badgeText(world, known)
         : chosen.slice(0, chosen.length - face.outcome(chosen).value.length).trim(),
     values: '',
-    mistaken: isMistaken(world.chosen.get(slot)),
+    mistaken: !withholds && isMistaken(world.chosen.get(slot)),
     incarnation: node.incarnation,
     error: node.error ?? '',
-    diskText: diskTexts[node.disk],
+    diskText: shownText(diskTexts[node.disk], withholds),
     frozen: isFrozen(node, now),
     saving,
     faults: activeFaults(node, now)
       .filter(({ fault }) => fault.freeze === undefined)
       .map(
         ({ fault, settings }) =>
-          `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe ? ': unsafe' : ''}`,
+          `${badgeOf(fault, settings)} ${fault.describe(settings)}${fault.unsafe && !withholds ? ': unsafe' : ''}`,
       )
       .join('\n'),
   };

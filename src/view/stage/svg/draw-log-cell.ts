@@ -32,6 +32,7 @@ export function drawBox(state: LogCell['state'], colour: string, width: number, 
   const looks: Record<LogCell['state'], Attributes> = {
     chosen: { fill: colour },
     held: { fill: colour, 'fill-opacity': 0.28, stroke: '--text-2', ...dashed },
+    stored: { fill: colour, 'fill-opacity': 0.5 },
     hole: { fill: 'none', stroke: '--danger', ...dashed },
     removed: { fill: 'none', stroke: '--line-strong', ...dashed },
   };

@@ -12,18 +12,18 @@ type Item = readonly [label: string, sign: string, meaning: string];
 const swatch = (state: Parameters<typeof drawBox>[0]): string =>
   translated(-6, -6, drawBox(state, '--rank-none', 12, 12));
 
-export function legendOf({ words, isOpaque, entries }: Face, { rows }: Logs): Item[] {
+export function legendOf({ words, isOpaque, entries }: Face, { rows, withholds = false }: Logs): Item[] {
   const cells = rows.flatMap((row) => row.cells);
   const items: (Item | false)[] = [
     [words.rank, line(0, 0, TYPE, { ...BOLD, ...CENTRED }, '1'), `A cell’s number and colour are its ${words.rank}.`],
-    [
+    !withholds && [
       words.chosen,
       swatch('chosen'),
       isOpaque
         ? 'The server reports that the entry is committed.'
         : (entries?.chosen ?? `The value is ${words.chosen}, whether or not the server knows.`),
     ],
-    [`not ${words.chosen}`, swatch('held'), words.holding],
+    !withholds && [`not ${words.chosen}`, swatch('held'), words.holding],
     [
       isOpaque ? 'commit index' : 'applied',
       element('rect', { x: -6, y: -1, width: 12, height: 2.5, fill: '--chosen' }),

@@ -1,0 +1,203 @@
+/** Follows the learner's attempt at an open task: whether it has reached the goal and, if not, what is missing. */
+import type { RunEvent } from '../../engine/cluster/events/events.ts';
+import { patternText } from '../../engine/cluster/script/pattern-text.ts';
+import type { Pattern } from '../../engine/cluster/script/patterns.ts';
+import { readerOf } from '../../engine/cluster/world/votes.ts';
+import type { World } from '../../engine/cluster/world/world-types.ts';
+import { applyEvent, createWorld } from '../../engine/cluster/world/world.ts';
+import { slotWord } from '../../kit/face/face.ts';
+import { nameOf, type AnyProtocol } from '../../kit/protocol.ts';
+import { isQuorum } from '../../kit/votes/quorum.ts';
+import { faceOf } from '../../protocols/kits.ts';
+import type { Occurrence } from '../../scenario/conditions.ts';
+import { nearMissesOf, type NearMiss } from './near-misses.ts';
+import { ObservedCluster } from './observed-cluster.ts';
+import { continues, movesSince, type RunPosition } from './position.ts';
+import type { RehearsedStep } from './rehearsal.ts';
+import type { Shortfall } from './view.ts';
+
+/** An attempt is followed for this many events, because the window waits for the replay. */
+const EVENTS_MAX = 30_000;
+
+export class GoalAttempt {
+  readonly #step: RehearsedStep;
+  readonly #goal: Occurrence;
+  readonly #observed: ObservedCluster;
+  readonly #protocol: AnyProtocol;
+  readonly #world: World;
+  /** The goal's pattern, and the same with each other capitalization of its value that the learner has typed. */
+  #patterns: readonly Pattern[];
+  readonly #nearMisses: readonly NearMiss[];
+  readonly #seen = new Set<NearMiss>();
+  #count = 0;
+  /** The latest position that was asked for. The replay stops earlier once the attempt is decided. */
+  #position: RunPosition;
+  #isRehearsalSound: boolean | undefined;
+
+  /** @param step a step of the kind `goal` */
+  constructor(step: RehearsedStep) {
+    const { header } = step.before.run;
+    this.#step = step;
+    this.#goal = step.until!;
+    this.#patterns = [this.#goal.pattern];
+    this.#position = step.before;
+    this.#world = createWorld(header);
+    this.#observed = new ObservedCluster(header, (event) => this.#take(event));
+    this.#protocol = this.#observed.cluster.scheduler.protocol;
+    this.#nearMisses = nearMissesOf(this.#goal.pattern, this.#protocol);
+    this.#observed.follow(step.before);
+  }
+
+  get isSolved(): boolean {
+    return this.#count >= this.#goal.count;
+  }
+
+  get #isTooLong(): boolean {
+    return this.#world.seq - this.#step.before.end.seq > EVENTS_MAX;
+  }
+
+  /** Whether `now` is a later position of the run that this attempt has followed. */
+  canFollow(now: RunPosition): boolean {
+    return continues(now, this.#position);
+  }
+
+  follow(now: RunPosition): void {
+    const { pattern } = this.#goal;
+    const typed = movesSince(now, this.#step.before).flatMap((move) => (move.type === 'propose' && move.value) || []);
+    if ('value' in pattern && pattern.value !== null) {
+      const { value: wanted } = pattern;
+      const spellings = typed.filter((value) => value.toLowerCase() === wanted.toLowerCase());
+      this.#patterns = [...new Set([wanted, ...spellings])].map((value) => ({ ...pattern, value }));
+    }
+    this.#position = now;
+    const isDecided = () => this.isSolved || this.#isTooLong;
+    if (!isDecided()) this.#observed.follow(now, isDecided);
+  }
+
+  /** Why the attempt has not reached the goal. */
+  get shortfall(): Shortfall {
+    const { pattern, count } = this.#goal;
+    const goal = this.#textOf(pattern, count);
+    const rival = this.#rivalDecision();
+    if (rival !== null)
+      return { isFinal: true, text: `${rival}, and that is final. The goal is out of reach: ${goal}.` };
+    if (this.#isTooLong)
+      return { isFinal: true, text: `This attempt is too long to be checked. The goal is: ${goal}.` };
+    return { isFinal: false, text: `Still missing: ${goal}. ${this.#missingPart()}`.trimEnd() };
+  }
+
+  #take(event: RunEvent): void {
+    applyEvent(this.#world, event);
+    if (event.seq < this.#step.before.end.seq) return;
+    this.#count += Math.max(...this.#patterns.map((pattern) => this.#countIn(pattern, event)));
+    for (const miss of this.#nearMisses) if (this.#countIn(miss.pattern, event) > 0) this.#seen.add(miss);
+  }
+
+  #countIn(pattern: Pattern, event: RunEvent): number {
+    // A script waits for a different leader, but a learner may as well have the last one elected again.
+    const isElected =
+      pattern.type === 'leads' &&
+      pattern.rank === undefined &&
+      event.type === 'lead' &&
+      event.on &&
+      (pattern.node ?? event.node) === event.node;
+    return isElected ? 1 : this.#observed.observer.countIn(pattern, event);
+  }
+
+  /** Describes a decision that rules the goal out; `null` unless the protocol's safety makes that certain. */
+  #rivalDecision(): string | null {
+    const rival =
+      this.#world.breach === null ? (this.#rivalValue() ?? this.#rivalEntry() ?? this.#rivalLeader()) : null;
+    if (rival === null) return null;
+    // If the lesson's own solution breaks the protocol, the learner is meant to undo a decision.
+    if (this.#isRehearsalSound === undefined) {
+      const { after } = this.#step;
+      const world = createWorld(after.run.header);
+      new ObservedCluster(after.run.header, (event) => void applyEvent(world, event)).follow(after);
+      this.#isRehearsalSound = world.breach === null;
+    }
+    return this.#isRehearsalSound ? rival : null;
+  }
+
+  #rivalValue(): string | null {
+    const { pattern } = this.#goal;
+    if ((pattern.type !== 'chosen' && pattern.type !== 'learns') || pattern.slot === null) return null;
+    const chosen = this.#world.chosen.get(pattern.slot);
+    if (chosen === undefined || chosen.quorum.length === 0) return null;
+    const face = faceOf(this.#protocol);
+    const place = `${slotWord(face, this.#protocol)} ${pattern.slot}`;
+    const { same } = this.#observed.observer;
+    if (pattern.value === null || same(pattern.value.toLowerCase(), chosen.value.toLowerCase())) return null;
+    return `“${face.readableValue?.(chosen.value) ?? chosen.value}” is ${face.words.chosen} in ${place}`;
+  }
+
+  #rivalEntry(): string | null {
+    const { pattern } = this.#goal;
+    if (pattern.type !== 'chosen' || pattern.slot === null || pattern.entry === undefined) return null;
+    const face = faceOf(this.#protocol);
+    const { round } = pattern.entry;
+    for (const [slot, entries] of this.#world.votes?.log?.slots ?? []) {
+      const other = entries.find(({ decided }) => decided)?.rank.round ?? round;
+      // Terms never fall along a log, so an earlier entry of a later term rules the wanted one out as well.
+      if (slot === pattern.slot ? other === round : slot > pattern.slot || other <= round) continue;
+      const name = slotWord(face, this.#protocol).replace(/^./, (letter) => letter.toUpperCase());
+      return `${name} ${slot} of ${face.words.rank} ${other} is ${face.words.chosen}`;
+    }
+    return null;
+  }
+
+  #rivalLeader(): string | null {
+    const { pattern } = this.#goal;
+    if (pattern.type !== 'leads' || pattern.node === null || pattern.rank === undefined) return null;
+    const face = faceOf(this.#protocol);
+    // Without numbered terms, several nodes can lead in one round.
+    if (face.entries === undefined) return null;
+    const { round } = pattern.rank;
+    const other = this.#world.terms.find(({ node, rank }) => rank.round === round && node !== pattern.node);
+    return other === undefined ? null : `${nameOf(other.node)} has won ${face.words.rank} ${round}`;
+  }
+
+  /** Returns a sentence on how close the attempt has come, or on what stands in its way; empty if nothing is known. */
+  #missingPart(): string {
+    const { pattern, count } = this.#goal;
+    if (this.#count > 0) return `You have ${this.#count} of ${count}.`;
+    const miss = this.#nearMisses.find((one) => this.#seen.has(one));
+    if (miss !== undefined) return `So far: ${this.#textOf(miss.pattern, 1)}, but ${miss.lacks}.`;
+    if (this.#position.end.at === this.#step.before.end.at) return 'Run the cluster when you are ready.';
+    const node = 'node' in pattern && pattern.type !== 'restarts' ? pattern.node : null;
+    if (node !== null && this.#world.nodes.get(node)?.up === false) return `${nameOf(node)} is down.`;
+    if ((pattern.type === 'chosen' || pattern.type === 'leads') && this.#lacksQuorum())
+      return 'No island has enough running servers for a quorum.';
+    const { run } = this.#position;
+    const proposed = run.journal.flatMap(({ command }) => (command.type === 'propose' && command.value) || []);
+    const value = this.#step.moves.find((move) => move.type === 'propose')?.value;
+    const isNeeded = value !== undefined && 'value' in pattern && pattern.value === value;
+    if (isNeeded && !proposed.some((one) => one.toLowerCase() === value.toLowerCase()))
+      return `You have not proposed ${value} yet.`;
+    return '';
+  }
+
+  /** False after a change of members, when servers can disagree on what a quorum is. */
+  #lacksQuorum(): boolean {
+    const { config, founders, groups, members, nodes } = this.#world;
+    const reader = readerOf(this.#protocol.name);
+    if (reader === null || members !== null) return false;
+    const [quorums, voters] = [reader.quorums(config), reader.voters(config, founders)];
+    return groups.every((group) => {
+      const running = voters.filter((node) => group.includes(node) && nodes.get(node)?.up === true);
+      return !isQuorum(quorums, 1, voters, running) && !isQuorum(quorums, 2, voters, running);
+    });
+  }
+
+  #textOf(pattern: Pattern, count: number): string {
+    const face = faceOf(this.#protocol);
+    if ('value' in pattern && pattern.value !== null)
+      return patternText(
+        { ...pattern, value: face.readableValue?.(pattern.value) ?? pattern.value },
+        this.#protocol,
+        count,
+      );
+    const text = patternText(pattern, this.#protocol, count);
+    return text.startsWith(face.words.chosen) ? `${face.entries === undefined ? 'a value' : 'an entry'} ${text}` : text;
+  }
+}

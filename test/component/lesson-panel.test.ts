@@ -1,0 +1,176 @@
+/** A lesson in the whole window: what it shows while a question is open, after the answer, and when it is reopened. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { h } from 'vue';
+import App from '../../renderer/App.vue';
+import { placeLogs } from '../../renderer/panels/slots/logs-placement.ts';
+import ServerLogs from '../../renderer/panels/slots/ServerLogs.vue';
+import { useLesson } from '../../renderer/stores/lesson.ts';
+import { useProgress } from '../../renderer/stores/progress.ts';
+import { useQuorums } from '../../renderer/stores/quorums.ts';
+import { useWhy } from '../../renderer/stores/why.ts';
+import { lessonTexts } from '../../src/protocols/lessons.ts';
+import { headlineOf } from '../../src/view/model/headline.ts';
+import { slotInFocus } from '../../src/view/model/slots.ts';
+import { LONG, sample } from '../support/breadth.ts';
+import { advanceClock, one, play, scene, settled, show, type TestScene } from './mounting.ts';
+import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
+
+const TEXT_ATTRIBUTES = ['aria-label', 'aria-description', 'title', 'data-explain'];
+
+/** The ways in which the window says what is decided, who can decide, or what is broken. */
+const VERDICT =
+  /\b(?:is|are|be|not|stays) (?:not )?(?:chosen|committed)\b|\bcan(?:not)? (?:choose|commit|decide|elect|reach)|would do|\bneeded\b|\bmajority\b|no quorum|\bunsafe\b|\bviolat|rule is broken|\bblocked\b|\boutdated\b|\bdeposed\b|\bstale\b/i;
+/** What a node knows or says is a fact, and so is a definition. */
+const FACT =
+  /\b(?:knows|learned|answered|says)\b|→|\bgot\b|Until it is committed|^Proposer: |It can be committed in a later/;
+/** The lesson's own words, and the legend's definitions of the messages. */
+const EXEMPT = '.lesson-panel, #stage .legend';
+const MARKS =
+  '.decider, .outdated, .island:not(.able), [data-state="chosen"], [data-state="held"], .violated, .decision, .hulls, .value.chosen, li.chosen, li.broken';
+
+beforeEach(stubStageLayout);
+afterEach(clearStage);
+
+function verdictsShown(): string[] {
+  const elements = [...document.querySelectorAll('body *')].filter((element) => !element.closest(EXEMPT));
+  const texts = elements.flatMap((element) => [
+    [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE) ? element.textContent.trim() : '',
+    ...TEXT_ATTRIBUTES.map((name) => element.getAttribute(name) ?? ''),
+  ]);
+  const marks = [...document.querySelectorAll(MARKS)].map(
+    (element) => `<${element.getAttribute('class') ?? element.getAttribute('data-state')}>`,
+  );
+  return [
+    ...new Set([
+      ...texts.filter((text) => VERDICT.test(text.replace(useLesson().view!.title, '')) && !FACT.test(text)),
+      ...marks,
+    ]),
+  ];
+}
+
+/** Nothing is laid out here, so the window finds no room for the logs by itself. */
+async function windowWithLogs(): Promise<TestScene> {
+  const on = await scene();
+  const place = placeLogs({ width: 1080, height: 780 }, 5, true)!;
+  show(App);
+  show(() => (on.run.hasLogs ? h(ServerLogs, { place, key: on.run.protocol.name }) : null));
+  return on;
+}
+
+async function go(step: number): Promise<void> {
+  await useLesson().act({ type: 'go', step });
+  await advanceClock(700);
+}
+
+async function answer(on: TestScene, guess: number): Promise<void> {
+  await useLesson().act({ type: 'show', guess });
+  await play(on, 1_000_000);
+  await advanceClock(700);
+}
+
+async function openOwn(on: TestScene, steps: readonly string[], fields = 'protocol: paxos, nodes: 3'): Promise<void> {
+  writeFileSync(
+    join(on.bridge.folder, (on.bridge.picked = 'own.yaml')),
+    `{ synod: 1, title: Own, ${fields}, steps: [${steps.join(', ')}] }`,
+  );
+  await on.files.open();
+  await advanceClock(700);
+}
+
+describe('while a question is open', () => {
+  it.each(sample(Object.keys(lessonTexts), 0, 7))('the window states no verdict in %s', async (name) => {
+    const on = await windowWithLogs();
+    const lesson = useLesson();
+    await lesson.open(name);
+    await settled();
+    const found: Record<string, string> = {};
+    const questions = lesson.view!.outline.flatMap(({ isQuestion }, step) => (isQuestion ? [step] : []));
+    expect(questions).not.toEqual([]);
+    for (const step of questions) {
+      const look = async (where: string) => {
+        await advanceClock(300);
+        for (const text of verdictsShown()) found[text] ??= `step ${step + 1}, ${where}`;
+      };
+      await go(step);
+      useWhy().explain(1, true);
+      await look('the stage');
+      expect(one('.headline .now').textContent).toContain('What do you think?');
+      if (!LONG && step !== questions.at(-1)) continue;
+      on.selection.selectNode(2);
+      on.selection.selectSlot(1);
+      useQuorums().toggle();
+      for (on.ui.tab of on.ui.panels) await look(on.ui.tab);
+      on.ui.logOpen = true;
+      for (on.ui.lowerTab of on.ui.views) await look(on.ui.lowerTab);
+      useQuorums().toggle();
+      on.selection.selectSlot(null);
+      Object.assign(on.ui, { tab: 'story', logOpen: false });
+    }
+    expect(found).toEqual({});
+  });
+
+  it('given logs show their entries but not which are committed, until the answer', async () => {
+    const on = await windowWithLogs();
+    const given = 'given: { n1: { term: 2, log: [1, 2] }, n2: { term: 2, log: [1, 2] }, n3: { term: 1, log: [1] } }';
+    const answers = '[{ text: It can, expect: n3 leads }, { text: It cannot, expect: never n3 leads }]';
+    await openOwn(on, [`{ say: Can n3 win?, answers: ${answers}, for: 100 ms }`], `protocol: raft, nodes: 3, ${given}`);
+    expect(verdictsShown()).toEqual([]);
+    expect(document.querySelectorAll('[data-state="stored"]')).toHaveLength(5);
+    expect(one('.caption').textContent).toContain('3 of 3 members');
+
+    await answer(on, 1);
+    expect(verdictsShown()).toContain('<chosen>');
+    expect(one('.headline .now').textContent).toContain(
+      headlineOf(on.run.world!, slotInFocus(on.run.world!, null), false).rest,
+    );
+    useWhy().explain(1, true);
+    expect(useWhy().question).not.toBeNull();
+  });
+});
+
+it('the card says why the picked answer is wrong, and on request why the others are', async () => {
+  const on = await scene();
+  show(App);
+  const answers = [
+    '{ text: Red, expect: red chosen, why: Nobody wants red. }',
+    '{ text: Nothing, expect: nothing chosen }',
+    '{ text: Blue, expect: blue chosen, why: Nobody wants blue. }',
+  ];
+  await openOwn(on, [`{ say: What is chosen?, answers: [${answers.join(', ')}], for: 100 ms }`]);
+  const text = () => one('.lesson-panel').textContent;
+  expect(JSON.stringify(useLesson().view)).not.toContain('Nobody wants');
+  await answer(on, 0);
+  expect(text()).toContain('Nobody wants red.');
+  expect(text()).not.toContain('Nobody wants blue.');
+  one('button', 'Why not the other answers?').click();
+  await settled();
+  expect(one('.whys').textContent).toBe('BlueNobody wants blue.');
+});
+
+describe('saved progress', () => {
+  const [a, b, c] = ['{ say: First. }', '{ say: Second. }', '{ say: Third. }'];
+
+  it.each([
+    ['follows its step when one is added before it', ['{ say: New. }', a, b, c], 'Second.'],
+    ['follows its step when one is removed before it', [b, c], 'Second.'],
+    ['keeps its place when the step is reworded', [a, '{ say: Reworded. }', c], 'Reworded.'],
+  ])('%s', async (_, edited, say) => {
+    const on = await scene();
+    useLesson();
+    await openOwn(on, [a, b, c]);
+    await go(1);
+    await openOwn(on, edited);
+    expect(useLesson().view).toMatchObject({ say });
+  });
+
+  it('of a released version, which has no key, opens at its step', async () => {
+    await scene();
+    localStorage.setItem('synod.progress', '[{"id":"lesson-2","step":2,"finished":false}]');
+    expect(useProgress().of('lesson-2').step).toBe(2);
+    await useLesson().open('lesson-2');
+    await advanceClock(700);
+    expect(useLesson().view).toMatchObject({ index: 2, kind: 'action' });
+  });
+});
