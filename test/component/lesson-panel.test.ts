@@ -24,7 +24,7 @@ const VERDICT =
   /\b(?:is|are|be|not|stays) (?:not )?(?:chosen|committed)\b|\bcan(?:not)? (?:choose|commit|decide|elect|reach)|would do|\bneeded\b|\bmajority\b|no quorum|\bunsafe\b|\bviolat|rule is broken|\bblocked\b|\boutdated\b|\bdeposed\b|\bstale\b/i;
 /** What a node knows or says is a fact, and so is a definition. */
 const FACT =
-  /\b(?:knows|learned|answered|says)\b|→|\bgot\b|Until it is committed|^Proposer: |It can be committed in a later/;
+  /\b(?:knows|learned|answered|says)\b|→|may be chosen already|(?:everybody|n\d) can commit|^ ?can commit |\bgot\b|Until it is committed|^Proposer: |It can be committed in a later/;
 /** The lesson's own words, and the legend's definitions of the messages. */
 const EXEMPT = '.lesson-panel, #stage .legend';
 const MARKS =
@@ -36,7 +36,9 @@ afterEach(clearStage);
 function verdictsShown(): string[] {
   const elements = [...document.querySelectorAll('body *')].filter((element) => !element.closest(EXEMPT));
   const texts = elements.flatMap((element) => [
-    [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE) ? element.textContent.trim() : '',
+    [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent!.trim() !== '')
+      ? element.textContent.trim()
+      : '',
     ...TEXT_ATTRIBUTES.map((name) => element.getAttribute(name) ?? ''),
   ]);
   const marks = [...document.querySelectorAll(MARKS)].map(
@@ -54,6 +56,7 @@ function verdictsShown(): string[] {
 async function windowWithLogs(): Promise<TestScene> {
   const on = await scene();
   const place = placeLogs({ width: 1080, height: 780 }, 5, true)!;
+  on.ui.sideOpen = true;
   show(App);
   show(() => (on.run.hasLogs ? h(ServerLogs, { place, key: on.run.protocol.name }) : null));
   return on;
@@ -97,6 +100,7 @@ describe('while a question is open', () => {
       useWhy().explain(1, true);
       await look('the stage');
       expect(one('.headline .now').textContent).toContain('What do you think?');
+      expect(one('.side h2').textContent).toBe('Story');
       if (!LONG && step !== questions.at(-1)) continue;
       on.selection.selectNode(2);
       on.selection.selectSlot(1);

@@ -18,9 +18,9 @@ const tables = shallowRef<DatabaseTables>(NO_TABLES);
 /** JSON of the previous tables. Most frames change nothing, so comparing avoids a re-render. */
 let previousJson = '';
 watch(
-  () => run.world?.seq,
+  [() => run.world?.seq, () => run.withholds],
   () => {
-    const next = run.world === null ? NO_TABLES : tablesOf(run.world);
+    const next = run.world === null ? NO_TABLES : tablesOf(run.world, run.withholds);
     const text = JSON.stringify(next);
     if (text !== previousJson) tables.value = next;
     previousJson = text;

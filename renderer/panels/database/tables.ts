@@ -72,7 +72,7 @@ function appliedOf({ view }: NodeWorld): number {
   return view?.replica?.applied ?? 0;
 }
 
-export function tablesOf(world: World): DatabaseTables {
+export function tablesOf(world: World, withholds = false): DatabaseTables {
   const servers = serversOf(world);
   const reference = mostAdvancedServer(world);
   const top = reference === undefined ? 0 : appliedOf(reference);
@@ -85,8 +85,8 @@ export function tablesOf(world: World): DatabaseTables {
       node,
       up,
       seen: view?.replica !== undefined,
-      leads: leading === 'leader',
-      deposed: leading === 'deposed',
+      leads: withholds ? leading !== null : leading === 'leader',
+      deposed: !withholds && leading === 'deposed',
       standing: view?.replica?.standing ?? 'member',
       applied: appliedOf(server),
       lag: Math.max(0, top - appliedOf(server)),
