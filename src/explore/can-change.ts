@@ -24,6 +24,8 @@ export const OUTLOOK_STATES_MAX = 50_000;
  */
 const ENOUGH_STATES = 5_000;
 
+const UNPLAYED = 'the quorums allow an outcome that could not be played, such as a request without a client';
+
 const WORKING: JobUpdate = { type: 'progress', progress: { done: null, counts: [] } };
 
 /**
@@ -67,7 +69,7 @@ export function* canChangeJob(request: OutlookRequest): Job {
     outcomes: [...decided, ...ways.all.map(({ outcome }) => outcome)],
     bounds,
     argument: 'outcomes' in exact && (isComplete || isFinal) ? exact.argument + leftOut(exact, moment) : null,
-    inexact: 'outside' in exact && breach === null ? exact.outside : null,
+    inexact: bounds === null || breach !== null ? null : 'outside' in exact ? exact.outside : UNPLAYED,
   });
 }
 

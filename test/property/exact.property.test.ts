@@ -8,7 +8,7 @@ const SIZES = [3, 5, 4, 3, 2];
 describe.each(['paxos', 'multipaxos', 'raft'])('%s', (protocol) => {
   it('an outcome that was ruled out never becomes possible again', () => {
     const audit = emptyAudit();
-    for (let seed = 0; seed < breadth(7, 40); seed++) auditRun(protocol, SIZES[seed % SIZES.length]!, seed, audit);
+    for (let seed = 0; seed < breadth(7, 50); seed++) auditRun(protocol, SIZES[seed % SIZES.length]!, seed, audit);
     expect(audit.errors).toEqual([]);
     expect(audit.final).toBeGreaterThan(0);
   });

@@ -1,8 +1,11 @@
 /** Holds the exact analysis against what runs really do, and against the exhaustive search. */
 import { witnessOf } from '../../src/explore/can-change.ts';
 import { exactOutcomes, isSameOutcome, type ExactOutcome } from '../../src/explore/exact/analysis.ts';
+import { messagesOf } from '../../src/explore/exact/scenes.ts';
 import type { RunMoment } from '../../src/explore/moment.ts';
 import { searchOutcomes } from '../../src/explore/outlook.ts';
+import { deliverablePackets } from '../../src/explore/search/replay-path.ts';
+import { textOf } from '../../src/service/command.ts';
 import { Refusal } from '../../src/util/refusal.ts';
 import { answerAt, opened } from './futures.ts';
 import { handRun, openSlots, prefixOf } from './hand-run.ts';
@@ -24,7 +27,14 @@ export function emptyAudit(): Audit {
   return { answers: 0, final: 0, unanswered: 0, exhausted: 0, errors: [] };
 }
 
-/** A free outcome stands only for what no disk holds yet. */
+/** The values of the accepts in flight. */
+function sentIn({ cluster }: RunMoment, slot: number): ExactOutcome[] {
+  return messagesOf(deliverablePackets(cluster), cluster.scheduler.protocol)
+    .filter(({ message }) => message.type === 'accept' && (message.slot ?? message.instance) === slot)
+    .map(({ message }) => ({ value: message.value ?? textOf(message.command), entry: null, free: false }));
+}
+
+/** A free outcome stands only for what no disk holds, and no accept carries. */
 function allows(moment: RunMoment, slot: number, outcomes: readonly ExactOutcome[]): (one: ExactOutcome) => boolean {
   const { protocol, servers } = moment.cluster.scheduler;
   const reader = protocol.votes!;
@@ -32,6 +42,7 @@ function allows(moment: RunMoment, slot: number, outcomes: readonly ExactOutcome
     .flatMap((node) => moment.cluster.stored(node))
     .flatMap((record) => (reader.slotOf(record) === slot && reader.voteOf(record)) || [])
     .map(({ rank, command }) => ({ value: reader.valueOf(command), entry: reader.log ? rank : null, free: false }))
+    .concat(sentIn(moment, slot))
     // Multi-Paxos does not tell a new no-op from an old one.
     .filter(({ value, entry }) => value !== 'no-op' || entry !== null);
   return (one) =>

@@ -43,6 +43,8 @@ export function* handRun(protocol: string, nodes: number, seed: number, steps: n
   if (chance(0.2)) act({ type: 'fault', node: 1, fault: 'slow-disk', settings: { sync: 5 * STEP_US } });
   // Votes are rare, or every slot would be decided at once.
   const voting = nextItem(random, [0.1, 0.25, 0.5]);
+  // One server hears little, so that its election is still under way when others have moved on.
+  const slow = nextItem(random, servers);
   const isVoting = (kind: number): boolean => ['accept', 'append-entries'].includes(machine.messages[kind]!.name);
 
   function next(step: number): Command {
@@ -53,13 +55,14 @@ export function* handRun(protocol: string, nodes: number, seed: number, steps: n
     );
     if (!cluster.scheduler.stateOf(node).up) return { type: 'restart', node, disk: 'kept' };
     if (packets.length > 0 && chance(0.75)) {
-      const { packet } = nextItem(random, chance(0.7) ? packets.slice(-nodes) : packets);
-      return { type: 'packet', packet, action: chance(0.1) ? 'drop' : 'deliver', by: 1 };
+      const prompt = packets.filter(({ to }) => (to === slow) === step > steps * 0.7);
+      const { packet } = nextItem(random, prompt.length > 0 && chance(0.8) ? prompt.slice(-2 * nodes) : packets);
+      return { type: 'packet', packet, action: 'deliver', by: 1 };
     }
-    if (chance(0.15)) return { type: 'crash', node, point: 'now' };
+    if (chance(0.1)) return { type: 'crash', node, point: 'now' };
     const timers = [...moment.world.nodes.get(node)!.timers.keys()];
     if (timers.length > 0 && chance(0.3)) return { type: 'fire', node, timer: nextItem(random, timers) };
-    if (protocol === 'paxos') return { type: 'propose', node, value: `v${step}`, slot: chance(0.5) ? 1 : 2 };
+    if (protocol === 'paxos') return { type: 'propose', node, value: `v${step}`, slot: chance(0.8) ? 1 : 2 };
     const server = moment.world.terms.at(-1)?.node;
     if (server === undefined || chance(0.4)) return { type: 'request', node, request: { type: 'campaign' } };
     const operation = { type: 'put', key: 'x', value: `v${step}` };

@@ -32,6 +32,11 @@ const vote = (ballot: string, value: string) => ({ accepted: { ballot, value } }
 const campaign = (at: string, node: string) => ({ at, type: 'request', node, request: { type: 'campaign' } });
 const split = (at: string, ...groups: string[][]) => ({ at, type: 'partition', groups });
 
+const cut = (at: string, from: string, to: string) => ({ at, type: 'cut', links: [{ from, to }] });
+const slow = (from: string, to: string) => ({ at: '0 s', type: 'link', from, to, settings: { latency: '9 s' } });
+/** n3's promise to n2 is slow. n3 then adopts n1's vote in a higher ballot, and at 2.6 s the promise is lost. */
+const overtaken = [slow('n3', 'n2'), cut('0 s', 'n2', 'n1'), cut('2.2 s', 'n3', 'n1'), cut('2.6 s', 'n3', 'n2')];
+
 describe('Raft', () => {
   const copied = {
     ...logs([1], [1], [], [], []),
@@ -90,11 +95,28 @@ describe('Paxos', () => {
     });
   });
 
-  it('a proposer that holds older promises keeps the value open', () => {
-    const propose = (at: string, node: string, value: string) => ({ at, type: 'propose', node, value, slot: 1 });
-    const given = { n1: vote('1.1', 'red'), n2: { promised: '1.1' } };
-    const commands = [split('0 s', ['n1'], ['n2', 'n3']), propose('0 s', 'n3', 'blue')];
-    expect(ask('paxos', 3, { given, commands }, 0.7, 1).values).toEqual(['anything', 'blue', 'red']);
+  const propose = (at: string, node: string, value: string) => ({ at, type: 'propose', node, value, slot: 1 });
+
+  it('one old promise in flight keeps a value open that the disks alone would make final', () => {
+    const given = { n1: vote('1.1', 'red'), n3: { promised: '1.1' } };
+    const commands = [...overtaken, propose('0 s', 'n2', 'blue'), propose('1 s', 'n3', 'green')];
+    expect(ask('paxos', 3, { given, commands }, 2.5, 1).values).toEqual(['blue', 'red']);
+    expect(ask('paxos', 3, { given, commands }, 2.7, 1)).toMatchObject({ canChange: false, values: ['red'] });
+  });
+
+  it('a value that no disk holds can win through an accept in flight', () => {
+    const commands = [
+      slow('n1', 'n2'),
+      propose('0 s', 'n1', 'red'),
+      ...['n3', 'n4', 'n5'].map((to) => cut('1.1 s', 'n1', to)),
+      ...['n2', 'n1'].map((to) => cut('1.1 s', 'n3', to)),
+      propose('1.1 s', 'n3', 'blue'),
+      { at: '2 s', type: 'mend', links: [{ from: 'n3', to: 'n1' }] },
+      ...['n4', 'n5'].map((to) => cut('2.2 s', 'n3', to)),
+      cut('2.8 s', 'n1', 'n2'),
+    ];
+    expect(ask('paxos', 5, { commands }, 2.7, 1).values).toEqual(['anything', 'blue', 'red']);
+    expect(ask('paxos', 5, { commands }, 2.9, 1).values).toEqual(['anything', 'blue']);
   });
 
   it('a cluster of fifteen gets an exact answer', () => {
@@ -116,6 +138,25 @@ describe('Multi-Paxos', () => {
   it('a command that only the old leader holds can be chosen or replaced', () => {
     const { values } = ask('multipaxos', 3, { clients: 1, commands }, 4.5, 1);
     expect(values).toEqual(['anything', 'c1.1500#1 put x = 1']);
+  });
+
+  const gapped = (later: object) => ({ given: { n1: { accepted: { 2: { ballot: '1.1', value: 'B' } } }, n2: later } });
+
+  it('a gap can only become a no-op if every quorum has a vote in a later slot', () => {
+    const state = gapped({ accepted: { 2: { ballot: '1.1', value: 'B' } } });
+    expect(ask('multipaxos', 3, state, 0, 1)).toMatchObject({ canChange: false, values: ['no-op'] });
+  });
+
+  it('a gap can take a new command if some quorum has no later vote', () => {
+    const state = gapped({ promised: '1.1' });
+    expect(ask('multipaxos', 3, state, 0, 1)).toMatchObject({ canChange: true, values: ['anything', 'no-op'] });
+  });
+
+  it('a candidate with an old promise in flight can still put a new command into the slot', () => {
+    const given = { n1: { accepted: ['A@1.1'] }, n3: { promised: '1.1' } };
+    const rivals = { given, commands: [...overtaken, campaign('0 s', 'n2'), campaign('1 s', 'n3')] };
+    expect(ask('multipaxos', 3, rivals, 2.5, 1).values).toEqual(['A', 'anything']);
+    expect(ask('multipaxos', 3, rivals, 2.7, 1)).toMatchObject({ canChange: false, values: ['A'] });
   });
 
   it('a slot beyond the window is reached by filling the slots before it', () => {
