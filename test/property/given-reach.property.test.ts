@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { givenKitOf } from '../../src/engine/cluster/given.ts';
 import { BrokenRule, type GivenServer } from '../../src/kit/given.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
-import { LONG } from '../support/breadth.ts';
+import { LONG, sample } from '../support/breadth.ts';
 import {
   multisets,
   paxosDisks,
@@ -50,6 +50,7 @@ function tally<Disk>(
     return [];
   });
   expect(wrong.slice(0, 5)).toEqual([]);
+  if (LONG) console.info(protocol, counts);
   return counts;
 }
 
@@ -78,17 +79,23 @@ describe('Raft', () => {
     expect(counts).toEqual({ reachable: 1439, unreachable: 53, refused: 6278 });
   });
 
-  if (LONG)
-    it.each([
-      [3, 6, 3],
-      [4, 5, 2],
-      [5, 4, 2],
-    ])('the verdict on the logs of %i servers in term %i with up to %i entries is exact', (count, term, entries) => {
+  const sizes = [
+    [3, 4, 2],
+    [3, 6, 3],
+    [4, 5, 2],
+    [5, 4, 2],
+  ] as const;
+
+  it.each(sample(sizes, 0))(
+    'the verdict on the logs of %i servers in term %i with up to %i entries is exact',
+    (count, term, entries) => {
       const real = raftLogsByTerm(count, term, entries + 1)[term]!;
       const states = multisets(raftLogs(term, entries), count);
       const isReal = (logs: readonly string[]): boolean => real.has(logs.toSorted().join());
-      expect(tally('raft', {}, states, (log) => ({ term, log: termsOf(log) }), isReal).unreachable).toBeGreaterThan(0);
-    });
+      const counts = tally('raft', {}, states, (log) => ({ term, log: termsOf(log) }), isReal);
+      expect(counts.unreachable).toBeGreaterThan(0);
+    },
+  );
 
   it.each(
     LONG
@@ -111,7 +118,6 @@ describe('Raft', () => {
       (state) => real.has(JSON.stringify(state)),
     );
     expect(counts.unreachable).toBeGreaterThan(0);
-    if (LONG) console.info(`Raft, ${terms} terms, ${entries} entries:`, counts);
   });
 });
 

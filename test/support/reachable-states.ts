@@ -79,7 +79,7 @@ export function raftLogsByTerm(count: number, terms: number, entries: number): S
   for (const term of range(terms, 1)) {
     const found = new Set(byTerm.at(-1));
     for (const logs of [...found].map((text) => text.split(','))) {
-      for (const [leader, base] of logs.entries()) {
+      for (const base of logs) {
         if (logs.filter((log) => recency(log) <= recency(base)).length * 2 <= count) continue;
         const sent = prefixesOf(base.padEnd(entries, String(term)));
         const choices = logs.map((log) => [log, ...sent.filter((prefix) => !log.startsWith(prefix))]);
