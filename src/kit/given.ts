@@ -22,8 +22,8 @@ export interface GivenStart {
 export interface GivenForm {
   readonly help: string;
   readonly columns: readonly { readonly title: string; readonly field: string; readonly isWide?: true }[];
-  /** What errors call one of the numbered items of a server's list: `Entry`. */
-  readonly item: string;
+  /** Set if a server has a log: what errors call one of its items (`Entry`), and whether a cell shows a name. */
+  readonly log?: { readonly item: string; readonly isNamed: boolean };
   toRow(server: GivenServer): string[];
   /** Converts a table row to a server's state without validating it; `read` reports any errors. */
   fromRow(row: readonly string[]): GivenServer;

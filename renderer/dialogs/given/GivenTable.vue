@@ -13,8 +13,6 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ edit: [row: number, column: number, text: string] }>();
 
-const CELLS_MAX = 15;
-
 const form = computed(() => givenKitOf(props.protocol).form);
 const face = computed(() => faceOf({ name: props.protocol }));
 const rows = computed(() =>
@@ -25,8 +23,9 @@ const rows = computed(() =>
     cells: form.value.cells(texts.map((text) => text.trim())),
   })),
 );
-const isLog = computed(() => face.value.entries !== undefined);
-const longest = computed(() => Math.min(CELLS_MAX, Math.max(...rows.value.map(({ cells }) => cells.length))));
+const isLog = computed(() => form.value.log !== undefined);
+const cellsMax = computed(() => (form.value.log?.isNamed ? 8 : 15));
+const longest = computed(() => Math.min(cellsMax.value, Math.max(...rows.value.map(({ cells }) => cells.length))));
 
 function edit(row: number, column: number, event: Event): void {
   emit('edit', row, column, (event.target as HTMLInputElement).value);
@@ -34,7 +33,7 @@ function edit(row: number, column: number, event: Event): void {
 </script>
 
 <template>
-  <div class="given-table" :class="{ logs: isLog }">
+  <div class="given-table" :class="{ logs: isLog, named: form.log?.isNamed }">
     <div class="server titles" aria-hidden="true">
       <span class="who" />
       <span v-for="{ title, isWide } in form.columns" :key="title" :class="isWide ? 'long' : 'short'">{{ title }}</span>
@@ -59,13 +58,13 @@ function edit(row: number, column: number, event: Event): void {
       />
       <span class="cells" aria-hidden="true">
         <span
-          v-for="({ text, rank }, at) in cells.slice(0, CELLS_MAX)"
+          v-for="({ text, rank }, at) in cells.slice(0, cellsMax)"
           :key="at"
           class="cell"
           :style="{ '--rank': `var(${rankColour(face, rank)})` }"
           >{{ text }}</span
         >
-        <span v-if="cells.length > CELLS_MAX" class="index">+{{ cells.length - CELLS_MAX }}</span>
+        <span v-if="cells.length > cellsMax" class="index more">+{{ cells.length - cellsMax }}</span>
       </span>
     </div>
   </div>
@@ -139,5 +138,19 @@ function edit(row: number, column: number, event: Event): void {
   padding: 0;
   text-align: center;
   text-overflow: clip;
+}
+
+.named .long {
+  width: 290px;
+}
+
+.named .short {
+  width: 64px;
+}
+
+.named .cell,
+.named .index:not(.more) {
+  flex-basis: 44px;
+  text-overflow: ellipsis;
 }
 </style>

@@ -55,7 +55,7 @@ export function validateDraft(
     if (error instanceof BrokenRule)
       return { ...place, title: `Impossible, by the rule ${error.rule}`, text: `${capital(error.why)}.` };
     const title = path === '' ? `Check ${name}` : `Check “${form.columns[columns[0]!]!.title}” of ${name}`;
-    const subject = /\.\d+$/.test(path) ? `${form.item} ${Number(rest.at(-1)) + 1}` : 'It';
+    const subject = form.log && /\.\d+$/.test(path) ? `${form.log.item} ${Number(rest.at(-1)) + 1}` : 'It';
     return { ...place, title, text: `${error.message.replace(`${error.field}:`, subject)}.` };
   }
 }

@@ -10,7 +10,7 @@ export const form: GivenForm = {
     { title: 'Promised', field: 'promised' },
     { title: 'Accepted', field: 'accepted', isWide: true },
   ],
-  item: 'Slot',
+  log: { item: 'Slot', isNamed: true },
   toRow: ({ promised = '', accepted = [] }) => [
     String(promised),
     (accepted as readonly string[]).map((vote) => (isNone(vote) ? '-' : vote)).join(' '),

@@ -8,7 +8,6 @@ export const form: GivenForm = {
     { title: 'Accepted in', field: 'accepted.ballot' },
     { title: 'Value', field: 'accepted.value', isWide: true },
   ],
-  item: 'Instance',
   toRow({ promised = '', accepted = {} }) {
     const { ballot = '', value = '' } = accepted as GivenServer;
     return [promised, ballot, value].map(String);

@@ -11,7 +11,7 @@ export const form: GivenForm = {
     { title: 'Vote', field: 'vote' },
     { title: 'Log', field: 'log', isWide: true },
   ],
-  item: 'Entry',
+  log: { item: 'Entry', isNamed: false },
   toRow: ({ term = '', vote = '', log = [] }) => [String(term), String(vote), (log as readonly number[]).join(' ')],
   fromRow: ([term = '', vote = '', log = '']) => ({
     ...(term !== '' && { term: numberIn(term) }),
