@@ -1,5 +1,5 @@
 import type { AnyChecker, AnyShortcut, Check } from '../kit/proofs/checker.ts';
-import type { ExactKit } from '../kit/proofs/exact.ts';
+import type { AnyExactKit } from '../kit/proofs/exact.ts';
 import type { AnyFuzzProfile } from '../kit/proofs/fuzz.ts';
 import type { Outlook } from '../kit/proofs/outlook.ts';
 import type { GroupedCheck, Missing, Proofs, ProofSummary, Searchable } from '../kit/proofs/proofs.ts';
@@ -88,7 +88,7 @@ export function outlookOf(protocol: string): Outlook {
   return found;
 }
 
-export function exactKitOf(protocol: string): ExactKit | null {
+export function exactKitOf(protocol: string): AnyExactKit | null {
   return proofs[protocol]?.exact ?? null;
 }
 

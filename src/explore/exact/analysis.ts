@@ -1,5 +1,5 @@
 /** Decides which outcomes a slot can still have, from the quorums that could still form (docs/guide/search.md). */
-import { MEMBERS_CHANGE, type ExactKit, type Outside, type PossibleOutcome } from '../../kit/proofs/exact.ts';
+import { MEMBERS_CHANGE, type AnyExactKit, type Outside, type PossibleOutcome } from '../../kit/proofs/exact.ts';
 import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
 import { exactKitOf } from '../../protocols/proofs.ts';
 import type { RunMoment } from '../moment.ts';
@@ -69,7 +69,7 @@ export function isSameOutcome(one: ExactOutcome, other: ExactOutcome): boolean {
 /** Returns the protocol's analysis and its input, if the run meets their assumptions. */
 export function subjectOf(
   moment: RunMoment,
-): { readonly kit: ExactKit; readonly scenes: readonly AnyScene[] } | Outside {
+): { readonly kit: AnyExactKit; readonly scenes: readonly AnyScene[] } | Outside {
   const { header, protocol, servers, journal } = moment.cluster.scheduler;
   const kit = exactKitOf(header.protocol);
   if (kit === null) return { outside: `${protocol.title} has no exact analysis` };

@@ -70,11 +70,13 @@ export interface SlotAnalysis<State = never, Message = never> {
   readonly isStricterThanPaper?: boolean;
 }
 
-export interface ExactKit<State = unknown, Message = unknown> {
+export interface ExactKit<State, Message> {
   analyse(scene: Scene<State, Message>, slot: number): SlotAnalysis<State, Message> | Outside;
   /** The servers that can win a new election with the logs as they are. @default any server can */
   electable?(scene: Scene<State, Message>): readonly NodeId[] | Outside;
 }
+
+export type AnyExactKit = ExactKit<any, any>;
 
 /** Delivers matching packets, including the replies that they cause, until none is left. */
 export function deliverAll<Message>(director: Director<unknown, Message>, filter: PacketFilter<Message>): void {

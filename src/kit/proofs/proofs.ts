@@ -1,6 +1,6 @@
 /** A protocol's verification tools: live checks, exhaustive search and fuzzing. protocols/proofs.ts lists them all. */
 import type { AnyChecker, AnyShortcut, Check } from './checker.ts';
-import type { ExactKit } from './exact.ts';
+import type { AnyExactKit } from './exact.ts';
 import type { AnyFuzzProfile } from './fuzz.ts';
 import type { SearchModel, CheckFilter } from './model.ts';
 import type { Outlook } from './outlook.ts';
@@ -72,7 +72,7 @@ export interface Proofs {
   /** How to search the possible outcomes of a slot. @default not supported */
   readonly outlook?: Outlook;
   /** How to decide the possible outcomes of a slot exactly. @default they are searched */
-  readonly exact?: ExactKit;
+  readonly exact?: AnyExactKit;
   readonly search: Searchable | Missing;
   readonly fuzz: AnyFuzzProfile | Missing;
 }

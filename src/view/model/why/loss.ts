@@ -52,8 +52,8 @@ export function whyLost(
     const down = trace.spans.findLast((span) => span.type === 'down' && span.node === to && span.from <= until);
     const remedies: Remedy[] = world.nodes.get(to)?.up === false ? [{ action: 'restart', node: to }] : [];
     const claim = { node: to, before: endSeq!, hasCrashed: down !== undefined };
-    // A packet that waits at a frozen or saving node is lost when the node crashes.
-    const wasWaiting = down?.from === until && flight.due < until;
+    // A packet that waits at a frozen or saving node is lost at the moment of the crash.
+    const wasWaiting = down?.from === until;
     return {
       title,
       summary: stopped(claim, wasWaiting ? 'crashed before it had handled the packet' : 'was down when it arrived'),
