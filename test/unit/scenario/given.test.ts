@@ -190,11 +190,17 @@ it('a new server that reuses a given server’s ID starts empty', () => {
   expect(played(run).scheduler.violations).toEqual([]);
 });
 
-describe.each([
-  ['raft', logs('11112 1111 111'), 'committed'],
-  ['paxos', RED_CHOSEN, 'learned'],
-])('a run of %s with a given state', (protocol, servers, reached) => {
-  it('a run with a given state replays exactly from a run file and from an exported scenario', () => {
+describe('a run with a given state', () => {
+  const searchable = [
+    ['raft', logs('11112 1111 111'), 'committed'],
+    ['paxos', RED_CHOSEN, 'learned'],
+  ] as const;
+  const all = [
+    ...searchable.map(([protocol, servers]) => ({ protocol, servers })),
+    { protocol: 'multipaxos', servers: OPEN_SLOTS },
+  ];
+
+  it.each(all)('$protocol replays exactly from a run file and from an exported scenario', ({ protocol, servers }) => {
     const run = given(protocol, servers, 'commands: [{ at: 0, type: crash, node: 3 }]');
     const cluster = played(run);
     const { log, now } = cluster.scheduler;
@@ -213,7 +219,7 @@ describe.each([
     expect(played(runOf(toScenario(cluster.run(), { title: 'Again', until: now }))).digest).toBe(log.digest);
   });
 
-  it('a run with a given state can be searched from its start', () => {
+  it.each(searchable)('%s can be searched from its start', (protocol, servers, reached) => {
     const config = protocol === 'raft' ? 'config: { preVote: false, load: { sessions: 0 } }' : '';
     const from = momentOf(given(protocol, servers, config).header, 0);
     const scope = { nodes: 3, proposers: 2, values: 2, rounds: 2, crashes: 0, statesMax: 3000 };
