@@ -32,7 +32,11 @@ export const useLesson = defineStore('lesson', () => {
   }
 
   async function practise(protocol: string, seed: number): Promise<boolean> {
-    return run.switchRun('Draw the practice set', bridge.request('practice:open', { protocol, seed }));
+    // A set begins with a question. The first view of it ends this state.
+    isNearingQuestion.value = true;
+    const isOpen = await run.switchRun('Draw the practice set', bridge.request('practice:open', { protocol, seed }));
+    if (!isOpen) isNearingQuestion.value = false;
+    return isOpen;
   }
 
   /** Ignores calls while busy, because a second click would apply to the next step. */
@@ -52,6 +56,7 @@ export const useLesson = defineStore('lesson', () => {
   async function evaluate(): Promise<void> {
     // A failure is harmless: the run was replaced, and the new run triggers another request.
     const answer = await bridge.request('lesson:act', { type: 'look' });
+    if (!busy.value) isNearingQuestion.value = false;
     if (answer.ok) setView(answer.value);
   }
 

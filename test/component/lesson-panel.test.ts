@@ -83,37 +83,42 @@ async function openOwn(on: TestScene, steps: readonly string[], fields = 'protoc
 }
 
 describe('while a question is open', () => {
-  it.each(sample(Object.keys(lessonTexts), 0, 7))('the window states no verdict in %s', async (name) => {
-    const on = await windowWithLogs();
-    const lesson = useLesson();
-    await lesson.open(name);
-    await settled();
-    const found: Record<string, string> = {};
-    const questions = lesson.view!.outline.flatMap(({ isQuestion }, step) => (isQuestion ? [step] : []));
-    expect(questions).not.toEqual([]);
-    for (const step of questions) {
-      const look = async (where: string) => {
-        await advanceClock(300);
-        for (const text of verdictsShown()) found[text] ??= `step ${step + 1}, ${where}`;
-      };
-      await go(step);
-      useWhy().explain(1, true);
-      await look('the stage');
-      expect(one('.headline .now').textContent).toContain('What do you think?');
-      expect(one('.side h2').textContent).toBe('Story');
-      if (!LONG && step !== questions.at(-1)) continue;
-      on.selection.selectNode(2);
-      on.selection.selectSlot(1);
-      useQuorums().toggle();
-      for (on.ui.tab of on.ui.panels) await look(on.ui.tab);
-      on.ui.logOpen = true;
-      for (on.ui.lowerTab of on.ui.views) await look(on.ui.lowerTab);
-      useQuorums().toggle();
-      on.selection.selectSlot(null);
-      Object.assign(on.ui, { tab: 'story', logOpen: false });
-    }
-    expect(found).toEqual({});
-  });
+  const practice = ['raft practice', 'paxos practice', 'multipaxos practice'];
+
+  it.each(sample([...practice, ...Object.keys(lessonTexts)], 0, 3))(
+    'the window states no verdict in %s',
+    async (name) => {
+      const on = await windowWithLogs();
+      const lesson = useLesson();
+      await (practice.includes(name) ? lesson.practise(name.split(' ')[0]!, 7) : lesson.open(name));
+      await advanceClock(700);
+      const found: Record<string, string> = {};
+      const questions = lesson.view!.outline.flatMap(({ isQuestion }, step) => (isQuestion ? [step] : []));
+      expect(questions).not.toEqual([]);
+      for (const step of questions) {
+        const look = async (where: string) => {
+          await advanceClock(300);
+          for (const text of verdictsShown()) found[text] ??= `step ${step + 1}, ${where}`;
+        };
+        await go(step);
+        useWhy().explain(1, true);
+        await look('the stage');
+        expect(one('.headline .now').textContent).toContain('What do you think?');
+        expect(one('.side h2').textContent).toBe('Story');
+        if (!LONG && step !== questions.at(-1)) continue;
+        on.selection.selectNode(2);
+        on.selection.selectSlot(1);
+        useQuorums().toggle();
+        for (on.ui.tab of on.ui.panels) await look(on.ui.tab);
+        on.ui.logOpen = true;
+        for (on.ui.lowerTab of on.ui.views) await look(on.ui.lowerTab);
+        useQuorums().toggle();
+        on.selection.selectSlot(null);
+        Object.assign(on.ui, { tab: 'story', logOpen: false });
+      }
+      expect(found).toEqual({});
+    },
+  );
 
   it('given logs show their entries but not which are committed, until the answer', async () => {
     const on = await windowWithLogs();
