@@ -237,7 +237,7 @@ function whyEnough(world: World, grounds: Grounds): Statement {
   const final = isFinal({ slot }, protocolNamed(world.protocol));
   const { entries, words } = faceIn(world);
   if (entries === undefined) return say`${shareIs(grounds)} a majority. Any two majorities share a node, so ${final}`;
-  // Overlap alone does not protect a log entry: a majority can hold one that is overwritten (Raft paper, figure 8).
+  // Overlap alone does not protect a log entry: one that a majority holds can still be overwritten.
   return say`${shareIs(grounds)} a majority in the leader’s own ${words.rank}. Each ${entries.electionRule}, so ${final}`;
 }
 
