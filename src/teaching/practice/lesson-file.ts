@@ -10,10 +10,10 @@ const LATENCY_US = 200_000;
 /** The time between two stages of a way: a round trip, and a pause. */
 const STAGE_US = 3 * LATENCY_US;
 
-export function lessonFileOf({ title, rules, cluster, questions }: PracticeSet): string {
+export function lessonFileOf({ title, seed, rules, cluster, questions }: PracticeSet): string {
   const network = { latency: timeText(LATENCY_US) };
   const document = new Document(
-    { synod: 1, title, about: rules, ...cluster, seed: 1, network, steps: questions.map(stepOf) },
+    { synod: 1, title, about: rules, ...cluster, seed, network, steps: questions.map(stepOf) },
     // Scenarios do not allow YAML aliases.
     { schema: 'core', aliasDuplicateObjects: false },
   );

@@ -37,7 +37,8 @@ li::before { content: ''; display: inline-block; width: 3mm; height: 3mm; margin
 `;
 
 export function sheetOf(set: PracticeSet): string {
-  const title = escaped(set.title);
+  // The seed would let students generate the key, so only the key shows it. Browsers print the title on every page.
+  const title = `${escaped(protocolNamed(set.protocol).title)} practice`;
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -48,12 +49,12 @@ export function sheetOf(set: PracticeSet): string {
 </head>
 <body>
 <main>
-<header><h1>${escaped(protocolNamed(set.protocol).title)} practice</h1><span>Name: ______________________________</span></header>
+<header><h1>${title}</h1><span>Name: ______________________________</span></header>
 <p>Tick one answer for each question. ${escaped(set.rules)}</p>
 ${set.questions.map((question, i) => questionHtml(question, i + 1, set.protocol)).join('\n')}
 </main>
 <section class="key">
-<header><h1>Answer key: ${title}</h1></header>
+<header><h1>Answer key: ${escaped(set.title)}</h1></header>
 <p>To see the cluster play each answer: <code>synod practice ${set.protocol} --seed ${set.seed} --questions ${set.questions.length} --out set.yaml</code>, then <code>synod app set.yaml</code>.</p>
 ${set.questions.map((question, i) => answerHtml(question, i + 1)).join('\n')}
 </section>

@@ -61,7 +61,7 @@ function instanceOf({ state, nodes, random }: PracticeScene): AskedSlot {
     own,
     point: [],
     setting:
-      'The acceptors have promised and voted as shown, all earlier proposers have stopped, and no packet is in flight.',
+      'The acceptors have promised and voted as shown, all earlier proposers have stopped, and none of their packets is in flight.',
     whatCanBeChosen: 'Any server may now propose any value. Which values can still be chosen, or already are?',
     whatIsSent: (proposer, quorum) =>
       `${nameOf(proposer)} wants ${own}, starts a new ballot, and gets promises from ${nodeList(quorum)} only. Which value must it ask the acceptors to accept?`,

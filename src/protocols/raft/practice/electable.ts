@@ -149,7 +149,7 @@ function aboutPair(election: Election, pair: readonly ServerLog[]): PracticeQues
   ];
 }
 
-/** @param shown the servers whose elections are explained. The losers among them campaign, and then one winner. */
+/** @param shown the servers whose elections are played: the losers among them campaign, and then one winner */
 function questionOf({ servers, winners }: Election, shown: readonly ServerLog[]) {
   const losers = shown.filter((one) => !winners.includes(one));
   const winner = newestFirst(shown).findLast((one) => winners.includes(one));
@@ -159,7 +159,7 @@ function questionOf({ servers, winners }: Election, shown: readonly ServerLog[])
     key: keyOf(servers),
     hint: `A candidate needs ${majorityOf(servers.length)} votes. Work out who would refuse it.`,
     point: ['logs'],
-    explain: [rule, ...shown.map((one) => resultText(servers, one))].join(' '),
+    explain: `${rule} A candidate needs ${majorityOf(servers.length)} votes, its own included, so ${nodeList(nodesOf(winners))} can win.`,
     way: {
       stages: candidates.map(({ node }) => [campaignOf(node)]),
       until: winner === undefined ? refusedText(servers, losers.at(-1)!) : `${nameOf(winner.node)} leads`,

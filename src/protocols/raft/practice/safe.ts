@@ -23,7 +23,7 @@ const misconceptions: readonly (readonly [Belief, string])[] = [
   [
     (log, servers) =>
       prefixOf(log, (index) => servers.every((one) => (one.log[index - 1] ?? log[index - 1]) === log[index - 1])),
-    'Whether another log has a different entry at that index does not decide it. What counts is who can be elected.',
+    'A conflicting entry in another log, or the lack of one, decides nothing. What counts is who can be elected.',
   ],
   [
     (log, servers) => (servers.some((one) => isAhead(one.log, log)) ? null : log.length),
@@ -34,9 +34,9 @@ const misconceptions: readonly (readonly [Belief, string])[] = [
     'The server with the longest log need not be the next leader.',
   ],
   [
-    (log, servers) => {
-      const held = onMajority(log, servers);
-      return servers.some((one) => (one.log.at(-1) ?? 0) > (log[held - 1] ?? 0)) ? 0 : held;
+    (_log, servers) => {
+      const latest = Math.max(...servers.map((one) => one.log.at(-1) ?? 0));
+      return servers.some((one) => one.log[onMajority(one.log, servers) - 1] === latest) ? null : 0;
     },
     'An entry can be safe although no entry of the latest term is on a majority.',
   ],
@@ -50,7 +50,7 @@ const misconceptions: readonly (readonly [Belief, string])[] = [
   ],
   [
     (log) => (new Set(log).size < 2 ? null : log.indexOf(log.at(-1)!)),
-    'Whether an entry of a later term follows it in one log does not decide it.',
+    'It does not matter whether entries of a later term follow in this log. What counts is who can be elected.',
   ],
 ];
 
@@ -74,6 +74,9 @@ function questionAbout(asked: ServerLog, servers: readonly ServerLog[], exact: E
   const winners = exact.electable();
   if (safe === null || winners === null) return null;
   const lacking = (index: number) => servers.filter((one) => one.log[index - 1] !== log[index - 1]);
+  const isTrap = onMajority(log, servers) !== safe;
+  // There is nothing to work out if the safe entries are on every server, and the next is only on a minority.
+  if (!isTrap && (safe === 0 || lacking(safe).length === 0)) return null;
   const isWhole = safe === log.length;
   const [rival] = (isWhole ? lacking(safe) : lacking(safe + 1).filter(({ node }) => winners.includes(node))).sort(
     (a, b) => supportersOf(servers, b).length - supportersOf(servers, a).length,
@@ -85,17 +88,19 @@ function questionAbout(asked: ServerLog, servers: readonly ServerLog[], exact: E
   const voters = nodeList(nodesOf(supportersOf(servers, rival).filter((one) => one !== rival)));
   const unsafe = `${name} can win with the votes of ${voters}, and then replaces entry ${safe + 1}.`;
   const kept = safe === 0 ? '' : keptText(safe, servers, lacking(safe));
+  const tooMany = `${name} can be elected without entry ${safe + 1}.`;
+  const tooFew = `Every server that can be elected has entry ${safe}.`;
   const right = optionOf(log, safe);
   const wrong = beliefs.map(({ count, correction }) => ({
     ...optionOf(log, count),
-    why: `${correction} ${count > safe ? unsafe : kept}`,
+    why: `${correction} ${count > safe ? tooMany : tooFew}`,
   }));
   // A new leader that has no entry at the index puts its no-op there.
   const replacement = `${nameOf(asked.node)} accepts entry ${safe + 1} of term ${rival.log[safe] ?? rival.term + 1}`;
   return {
     key: keyOf(servers),
-    interest: Number(onMajority(log, servers) !== safe),
-    say: `The servers have these logs, there is no leader, and no packet is in flight. An entry is safe if no later leader can replace it, whatever crashes and elections follow. Which entries in the log of ${nameOf(asked.node)} are safe?`,
+    interest: Number(isTrap),
+    say: `The servers have these logs, there is no leader, and no packet is in flight. An entry is safe if no later leader can replace it, whatever crashes and elections follow. Exactly which entries in the log of ${nameOf(asked.node)} are safe?`,
     hint: 'Find the servers that can be elected, and look at what their logs lack.',
     point: ['logs', nameOf(asked.node)],
     right,

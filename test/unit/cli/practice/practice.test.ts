@@ -64,6 +64,7 @@ it.each(['raft', 'paxos', 'multipaxos'])(
       expect(key).toContain(`<b>(${'abcd'[right]}) ${answers[right]!.text}.</b> ${escaped(explain)}`);
       expect(sheet).not.toContain(escaped(explain));
     });
+    expect(sheet).not.toContain('seed');
     expect(sheet + key).not.toMatch(/<script|<link|src=|url\(/);
   },
 );
