@@ -48,7 +48,7 @@ export interface FutureAnswer {
   readonly bounds: FutureBounds | null;
   /** Why an undecided slot can have no other outcome than those listed; null if that is not known. */
   readonly argument: string | null;
-  /** A clause saying why the outcomes of an undecided slot had to be searched; null if not, or if `breach` says why. */
+  /** A clause saying why the slot had to be searched; null if the protocol always is, or `breach` says why. */
   readonly inexact: string | null;
 }
 
@@ -60,6 +60,8 @@ export function futureVerdict(face: Face, answer: FutureAnswer): string {
   const decided = outcomes.filter(({ id }) => id === null).length;
   if (canChange === false && decided === 0) return `No. Nothing is ${chosen} here yet, but only ${names[0]} can be.`;
   if (canChange === false) return `No. In every future, ${names[0]} is ${chosen}.`;
+  if (canChange === null && answer.inexact !== null)
+    return `Synod cannot tell. ${names.length === 0 ? 'No outcome' : `No outcome other than ${names[0]}`} was found.`;
   if (canChange === null)
     return names.length === 0
       ? `No future was found in which anything is ${chosen} here.`
@@ -104,8 +106,9 @@ export function basisText(face: Face, answer: FutureAnswer): string {
   const { schedules, stepsMax, states } = bounds!;
   const why = inexact === null ? '' : ` There is no exact answer, because ${inexact}.`;
   const orders = states === 0 ? '' : `, and ${states.toLocaleString('en')} states with other message orders`;
-  const none = outcomes.length === 0 ? ' The cluster may be blocked, or need more steps to get this far.' : '';
-  return `This is not a proof. The search covered ${schedules} schedules of up to ${stepsMax} steps${orders}.${none}${why}${unsafe}`;
+  const none =
+    outcomes.length === 0 && inexact === null ? ' The cluster may be blocked, or need more steps to get this far.' : '';
+  return `This is not a proof.${why} The search covered ${schedules} schedules of up to ${stepsMax} steps${orders}.${none}${unsafe}`;
 }
 
 function disksText(erased: readonly NodeId[] = []): string {

@@ -3,13 +3,15 @@
  * from futures that were played. Where the analysis does not apply, a bounded search looks for those futures.
  */
 import { slotWord } from '../kit/face/face.ts';
+import type { Outside } from '../kit/proofs/exact.ts';
 import { TEXT_LENGTH_MAX } from '../kit/protocol.ts';
 import { sameRank } from '../kit/votes/rank.ts';
 import { Refusal } from '../util/refusal.ts';
 import { faceOf } from '../protocols/kits.ts';
+import { exactKitOf } from '../protocols/proofs.ts';
 import type { FutureAnswer, FutureBounds, FutureOutcome } from './answer.ts';
 import { exactOutcomes, isSameOutcome, type ExactOutcome, type ExactOutcomes } from './exact/analysis.ts';
-import { Ways } from './exact/way.ts';
+import { Ways, whyUnplayed } from './exact/way.ts';
 import { futureFinding, stepsOf } from './future-finding.ts';
 import type { Finding, Job, JobUpdate, JobResult, OutlookRequest } from './job.ts';
 import { RunMoment } from './moment.ts';
@@ -23,8 +25,6 @@ export const OUTLOOK_STATES_MAX = 50_000;
  * paths and further outcomes.
  */
 const ENOUGH_STATES = 5_000;
-
-const UNPLAYED = 'the quorums allow an outcome that could not be played, such as a request without a client';
 
 const WORKING: JobUpdate = { type: 'progress', progress: { done: null, counts: [] } };
 
@@ -69,7 +69,7 @@ export function* canChangeJob(request: OutlookRequest): Job {
     outcomes: [...decided, ...ways.all.map(({ outcome }) => outcome)],
     bounds,
     argument: 'outcomes' in exact && (isComplete || isFinal) ? exact.argument + leftOut(exact, moment) : null,
-    inexact: bounds === null || breach !== null ? null : 'outside' in exact ? exact.outside : UNPLAYED,
+    inexact: bounds === null ? null : whyInexact(exact, moment),
   });
 }
 
@@ -85,6 +85,13 @@ function* playOutcomes({ outcomes }: ExactOutcomes, paths: OutcomePaths, ways: W
     yield WORKING;
   }
   return isComplete;
+}
+
+function whyInexact(exact: ExactOutcomes | Outside, moment: RunMoment): string | null {
+  const { header } = moment.cluster.scheduler;
+  if (moment.breach !== null || exactKitOf(header.protocol) === null) return null;
+  if ('outside' in exact) return exact.outside;
+  return whyUnplayed(moment, exact.outcomes.at(-1));
 }
 
 function leftOut({ outcomes }: ExactOutcomes, { cluster }: RunMoment): string {

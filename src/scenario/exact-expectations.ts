@@ -79,7 +79,7 @@ function readSubject(text: string, vocabulary: ConditionVocabulary): Omit<ExactE
   }
   const possible = match(POSSIBLE);
   if (possible !== null) {
-    const outcome = outcomeOf(`${possible[1]} chosen${possible[3] ?? ''}`, vocabulary);
+    const outcome = outcomeOf(`${possible[1]!.replace(/^a (?=no-op$)/i, '')} chosen${possible[3] ?? ''}`, vocabulary);
     if (outcome === null || (outcome.value === null && outcome.entry === null)) return null;
     return { subject: { type: 'possible', ...outcome }, holds: isCan(possible[2]!) };
   }

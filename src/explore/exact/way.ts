@@ -15,6 +15,14 @@ export function exactWay(moment: RunMoment, slot: number, outcome: ExactOutcome)
   return new Ways(moment, slot).to(outcome)[0] ?? null;
 }
 
+/** A clause that says why no way to an outcome played. */
+export function whyUnplayed({ cluster }: RunMoment, outcome: ExactOutcome | undefined): string {
+  const { protocol, actors } = cluster.scheduler;
+  return outcome?.free === true && protocol.propose === null && !actors.some(isClient)
+    ? 'a new command could win here, but the run has no client to request one; start it with "clients: 1"'
+    : 'the quorums allow an outcome to which no way could be played';
+}
+
 export class Ways {
   readonly #moment: RunMoment;
   readonly #slot: number;

@@ -5,6 +5,8 @@ import type { RunEvent } from '../../engine/cluster/events/events.ts';
 import { Observer } from '../../engine/cluster/script/conditions.ts';
 import type { Pattern } from '../../engine/cluster/script/patterns.ts';
 import { looksSame } from '../../engine/cluster/world/same-text.ts';
+import { exactOutcomes, type ExactOutcome } from '../../explore/exact/analysis.ts';
+import { RunMoment } from '../../explore/moment.ts';
 import { nameOf, type NodeId } from '../../kit/protocol.ts';
 import { faceOf, protocolNamed } from '../../protocols/kits.ts';
 import type { Expectation } from '../../scenario/expectations.ts';
@@ -32,6 +34,17 @@ export function keepsAgreement(header: ChallengeHeader): boolean {
     ([name, setting]) =>
       ('unit' in setting && setting.unit === 'µs') || sameJson((header.config as SettingsTree)[name], usual[name]),
   );
+}
+
+/** Whether the exact analysis of the given disks excludes an outcome, and no allowed move can undo that. */
+export function isRuledOutByGiven(pattern: Extract<Pattern, { type: 'chosen' }>, header: ChallengeHeader): boolean {
+  const { slot, value, entry } = pattern;
+  const moves = possibleMoves(header);
+  if (header.given === undefined || slot === null || UNSAFE_MOVES.some((move) => moves.has(move))) return false;
+  const exact = exactOutcomes(RunMoment.at({ header, journal: [], end: { at: 0, seq: 0 } }), slot);
+  const fits = (one: ExactOutcome): boolean =>
+    looksSame(value ?? one.value, one.value) && (entry === undefined || entry.round === (one.entry ?? entry).round);
+  return 'outcomes' in exact && !exact.outcomes.some((one) => one.free || fits(one));
 }
 
 export class Reach {

@@ -3,6 +3,7 @@ import type { ChallengeMove } from '../../engine/cluster/commands/moves.ts';
 import { fieldText } from '../../engine/cluster/commands/schema-problems.ts';
 import { fileProblemText, PROBLEMS_MAX } from '../../engine/cluster/run-file/error.ts';
 import type { Pattern } from '../../engine/cluster/script/patterns.ts';
+import { isClient, nameOf } from '../../kit/protocol.ts';
 import { protocolNamed } from '../../protocols/kits.ts';
 import { CHALLENGE_SEED_DEFAULT } from '../../scenario/challenge.ts';
 import type { Expectation } from '../../scenario/expectations.ts';
@@ -13,7 +14,7 @@ import { scenarioRun } from '../../scenario/start.ts';
 import { sameJson } from '../../util/json.ts';
 import { playIdle, type IdleRun } from './idle-run.ts';
 import { challengePlayed } from './library.ts';
-import { keepsAgreement } from './reach.ts';
+import { isRuledOutByGiven, keepsAgreement } from './reach.ts';
 import { isChallenge, type ChallengeHeader } from './setup.ts';
 import { valueSlip } from './value-slips.ts';
 import { knownValues, meantGoals, meantValue, patternOf, possibleMoves, valueIn, writtenGoals } from './values.ts';
@@ -114,6 +115,11 @@ function whyNever(pattern: Pattern, count: number, deadline: number, header: Cha
   // A flawed server can crash by itself.
   if (causes !== undefined && mutant === undefined && !causes.some((move) => moves.has(move)))
     return `no allowed move and no command leads to it. Add "${causes[0]}" to "moves"`;
+  const actor = 'node' in pattern ? pattern.node : null;
+  if (actor !== null && !isClient(actor) && !nodes.includes(actor) && !moves.has('members'))
+    return `there is no ${nameOf(actor)}, and no allowed move adds a server`;
+  if (pattern.type === 'chosen' && isRuledOutByGiven(pattern, header))
+    return 'in the given state, no quorum can lead to it any more';
   const isPledge = pattern.type === 'accepts' || pattern.type === 'promises' || pattern.type === 'votes';
   if (isPledge && count > nodes.length && !moves.has('members')) return `there are only ${nodes.length} nodes`;
   const isConflict = pattern.type === 'conflict' || (pattern.type === 'violated' && pattern.check === 'Agreement');

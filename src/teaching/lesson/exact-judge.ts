@@ -2,12 +2,13 @@
 import type { ExpectationState } from '../../engine/cluster/timeline.ts';
 import { looksSame } from '../../engine/cluster/world/same-text.ts';
 import { electable, exactOutcomes, type ExactOutcome } from '../../explore/exact/analysis.ts';
-import { exactWay } from '../../explore/exact/way.ts';
+import { exactWay, whyUnplayed } from '../../explore/exact/way.ts';
 import { RunMoment } from '../../explore/moment.ts';
 import { listText, nodeList } from '../../kit/face/listing.ts';
 import { nameOf, type NodeId } from '../../kit/protocol.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { ExactExpectation, ExactSubject, NamedOutcome } from '../../scenario/exact-expectations.ts';
+import { closestName } from '../../util/spelling.ts';
 import type { RunPosition } from './position.ts';
 
 /** `holds` is null without a verdict. `why` gives the facts, or the reason that there is no verdict. */
@@ -15,8 +16,6 @@ interface Verdict {
   readonly holds: boolean | null;
   readonly why: string;
 }
-
-const NO_WAY = 'the analysis does not rule it out, but no way to it could be played';
 
 export class ExactJudge {
   readonly #position: RunPosition;
@@ -58,7 +57,9 @@ export class ExactJudge {
     /** The analysis proves that nothing else can happen. That one of these can, only a way that plays shows. */
     const anyOf = (some: readonly ExactOutcome[], holds = true): Verdict => {
       if (some.length === 0) return { holds: !holds, why };
-      return some.some((one) => this.#plays(slot, one)) ? { holds, why } : { holds: null, why: NO_WAY };
+      return some.some((one) => this.#plays(slot, one))
+        ? { holds, why }
+        : { holds: null, why: whyUnplayed(moment, some.at(-1)) };
     };
     const free = outcomes.filter((one) => one.free);
     if (subject.type === 'free') return anyOf(free);
@@ -66,6 +67,12 @@ export class ExactJudge {
     const log = moment.world.votes?.log ?? null;
     if (subject.entry !== null && log === null)
       return { holds: null, why: 'this protocol tells outcomes apart by their values alone: name a value' };
+    const meant = subject.value === null ? undefined : this.#meantValue(subject.value, outcomes);
+    if (meant !== undefined)
+      return {
+        holds: null,
+        why: `no server has ${JSON.stringify(subject.value)}. Did you mean ${JSON.stringify(meant)}?`,
+      };
     const named = outcomes.filter((one) => !one.free && matches(one, subject));
     if (subject.type === 'safe')
       return named.length > 0 && outcomes.length === 1
@@ -79,6 +86,19 @@ export class ExactJudge {
     if (moment.cluster.scheduler.protocol.clients === 0) return anyOf(free);
     const isOld = log?.slots.get(slot)?.some(({ rank }) => subject.entry?.round === rank.round) ?? false;
     return isOld ? { holds: false, why } : { holds: null, why: `${why}, and the analysis does not name what is new` };
+  }
+
+  /** A value of the run that `written` probably misspells. Otherwise a slip would pass as "cannot be chosen". */
+  #meantValue(written: string, outcomes: readonly ExactOutcome[]): string | undefined {
+    const { cluster } = this.#moment;
+    const { protocol, servers } = cluster.scheduler;
+    const reader = protocol.votes!;
+    const voted = servers
+      .flatMap((node) => cluster.stored(node))
+      .flatMap((record) => (reader.slotOf(record) === 0 ? null : reader.voteOf(record)) ?? [])
+      .map(({ command }) => reader.valueOf(command));
+    const known = [...voted, ...outcomes.flatMap(({ value, free }) => (free ? [] : value))];
+    return known.some((value) => looksSame(value, written)) ? undefined : closestName(written, known);
   }
 
   #plays(slot: number, outcome: ExactOutcome): boolean {

@@ -159,6 +159,15 @@ describe('Multi-Paxos', () => {
     expect(ask('multipaxos', 3, rivals, 2.7, 1)).toMatchObject({ canChange: false, values: ['A'] });
   });
 
+  it('without a client, the answer says what would make the slot change', () => {
+    expect(
+      ask('multipaxos', 3, { clients: 0, given: { n1: { accepted: ['A@1.1'] }, n2: { promised: '1.1' } } }, 0, 1),
+    ).toMatchObject({
+      canChange: null,
+      basis: expect.stringContaining('a new command could win here, but the run has no client'),
+    });
+  });
+
   it('a slot beyond the window is reached by filling the slots before it', () => {
     expect(ask('multipaxos', 3, { clients: 1, commands }, 4.5, 20)).toMatchObject({
       values: ['anything'],

@@ -33,7 +33,7 @@ export function capitalized(text: string): string {
 }
 
 /** Says what a proposer that hears from the quorum must send, and why. */
-export function reportText({ noun, proposer }: AskedSlot, quorum: readonly SlotAcceptor[]): string {
+export function reportText({ noun, proposer, place }: AskedSlot, quorum: readonly SlotAcceptor[]): string {
   const [highest] = votesOf(quorum);
   const names = nodeList(nodesOf(quorum));
   if (highest !== undefined) {
@@ -41,6 +41,6 @@ export function reportText({ noun, proposer }: AskedSlot, quorum: readonly SlotA
     return `The highest vote that ${names} report is ${valueName(value)} in ballot ${formatBallot(ballot)}, so a ${proposer} that hears from them must send ${valueName(value)}.`;
   }
   return boundValueOf(quorum) === null
-    ? `${names} report no vote, so a ${proposer} that hears from them is free to send a new ${noun}.`
+    ? `${names} report no vote${place === '' ? '' : ' in this slot or a later one'}, so a ${proposer} that hears from them is free to send a new ${noun}.`
     : `${names} report no vote in this slot but one in a later slot, so a ${proposer} that hears from them fills the gap with a no-op.`;
 }

@@ -1,7 +1,8 @@
 /** Which values can still be chosen? The exact analysis answers it. */
-import { listText } from '../../../kit/face/listing.ts';
+import { listText, nodeList } from '../../../kit/face/listing.ts';
 import { distinctFrom, type PracticeOption, type PracticeQuestion, type PracticeScene } from '../../../kit/practice.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
+import { formatBallot, sameBallot } from '../ballot.ts';
 import { reportText, valueName, type AskedSlot } from './slot.ts';
 import { boundValueOf, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn, quorumsOf } from './votes.ts';
 import { valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
@@ -56,7 +57,7 @@ export function whatCanBeChosen(asked: AskedSlot, { exact, random, isNew }: Prac
       wrong: distinctFrom(right, wrong),
       explain: [
         reportText(asked, quorum!),
-        others.length > 0 ? `Other majorities lead to ${orList(others)}.` : '',
+        others.length > 0 ? `Other majorities lead to ${orList(others)}.` : chosenText(acceptors),
         excluded.length > 0 ? ruledOutText(excluded, voted) : truth === null ? '' : notFreeText(asked),
       ]
         .filter((sentence) => sentence !== '')
@@ -97,7 +98,7 @@ function misconceptionsOf(
       [votesOf(acceptors).at(-1)!.value],
       'The first vote does not bind an acceptor: it can vote again in a higher ballot.',
     ],
-    [values, 'A leader cannot pick between a reported vote and a no-op: it depends on what its majority reports.'],
+    [values, 'The votes and gaps on the disks do not settle it: it depends on what a whole majority reports.'],
   ];
 }
 
@@ -123,6 +124,16 @@ function optionFor(choice: Choice, values: readonly string[], { place, noun }: A
 
 function orList(names: readonly string[]): string {
   return listText(names).replace(' and ', ' or ');
+}
+
+/** Empty unless a majority holds one ballot's vote. */
+function chosenText(acceptors: readonly SlotAcceptor[]): string {
+  for (const { ballot } of votesOf(acceptors)) {
+    const holders = acceptors.filter(({ vote }) => vote !== null && sameBallot(vote.ballot, ballot));
+    if (holders.length >= majorityOf(acceptors.length))
+      return `It is chosen already: ${nodeList(nodesOf(holders))} accepted it in ballot ${formatBallot(ballot)}.`;
+  }
+  return '';
 }
 
 function ruledOutText(excluded: readonly string[], voted: readonly string[]): string {

@@ -93,3 +93,16 @@ test.each([
     challenge: { goal: [A chosen], moves: [fire], par: 1 } }`,
   READ.replace('answered old', 'answered nothing'),
 ])('a goal that a move can reach gets no warning: %#', (text) => expect(warningsOf(text)).toEqual([]));
+
+test.each([
+  ['n6 leads', 'there is no n6'],
+  ['entry 1 of term 3 committed', 'no quorum can lead to it'],
+  ['entry 2 of term 3 committed', null],
+  ['entry 3 of term 7 committed', null],
+])('from figure 8c, the goal "%s" is called impossible only if it is', (goal, reason) => {
+  const logs = [[1, 2, 4], [1, 2], [1, 2], [1], [1, 3]];
+  const given = Object.fromEntries(logs.map((log, i) => [`n${i + 1}`, { log }]));
+  const challenge = { goal: [goal], moves: ['crash', 'request'], par: 2 };
+  const text = JSON.stringify({ synod: 1, title: 'Eight', protocol: 'raft', nodes: 5, given, until: '2 s', challenge });
+  expect(warningsOf(text)).toEqual(reason === null ? [] : [expect.stringContaining(reason)]);
+});

@@ -55,7 +55,7 @@ describe('expectations that the exact analysis decides', () => {
     ['two votes', 'green can be chosen in instance 2', 'instance 1 is safe'],
     ['a stale vote', 'red cannot be chosen', 'red can be chosen'],
     ['a stale vote', 'instance 1 is safe', 'blue cannot be chosen'],
-    ['a gap', 'no-op can be chosen in slot 1', 'a new command can be chosen in slot 1'],
+    ['a gap', 'a no-op can be chosen in slot 1', 'a new command can be chosen in slot 1'],
     ['a gap', 'slot 2 is safe', 'slot 1 is safe'],
   ])('%s: "%s" is met, and "%s" is not', (name, met, broken) => {
     expect(stepsOf(lessonWith(clusters[name], { expect: met }))).toHaveLength(1);
@@ -64,6 +64,7 @@ describe('expectations that the exact analysis decides', () => {
 
   it.each([
     [{ protocol: 'zab', nodes: 3 }, 'slot 1 is safe', 'slot 1 is not safe'],
+    [clusters['two votes'], 'Red can be chosen', 'bleu cannot be chosen'],
     [clusters['two votes'], 'n1 can be elected', 'n1 cannot be elected'],
     [clusters['figure 8c'], 'entry 3 of term 9 can be committed', 'entry 3 of term 9 cannot be committed'],
     [
