@@ -453,6 +453,10 @@ b {
   --ring-gap: 16px;
 }
 
+.stage.form-medium .node:has(> [data-pointed]) .plate {
+  --gap: 19px;
+}
+
 :is(.form-small, .form-tiny) .disc[data-pointed] {
   --ring-gap: 12px;
 }
