@@ -16,6 +16,8 @@ const FORM_WEIGHT = 2;
 const NOISE = 1;
 /** How far a place may get ahead of its share. A strict rotation would let a student predict the next place. */
 const PLACE_LEAD_MAX = 1;
+/** In a long set, the limit grows to this share of the questions, or places would be at it most of the time. */
+const PLACE_LEAD_SHARE = 0.1;
 
 /** The lead of each rule over chance, in questions. */
 type Leads = Map<string, number>;
@@ -109,10 +111,11 @@ export class OfferBalance {
 /** Balances the places of the right options in a set. */
 export class PlaceBalance {
   readonly #leads = Array.from({ length: OPTIONS_MAX }, () => 0);
+  #arranged = 0;
 
   arrange({ question, wrong }: Offer, random: Random): (PracticeOption | WrongOption)[] {
     const leads = this.#leads.slice(0, wrong.length + 1);
-    const limit = Math.max(PLACE_LEAD_MAX, Math.min(...leads));
+    const limit = Math.max(PLACE_LEAD_MAX, PLACE_LEAD_SHARE * this.#arranged++, Math.min(...leads));
     const place = nextItem(
       random,
       leads.flatMap((lead, i) => (lead <= limit ? i : [])),
