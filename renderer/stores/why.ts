@@ -14,6 +14,7 @@ import { useCone } from './cone.ts';
 import { useFuture } from './future.ts';
 import { useHistory } from './history.ts';
 import { useRun } from './run.ts';
+import { useSelection } from './selection.ts';
 import { useTrace } from './trace.ts';
 import { useUi } from './ui.ts';
 import { campaignsOf, currentCampaign, type Campaign } from '../../src/view/model/why/campaigns.ts';
@@ -46,6 +47,7 @@ export const useWhy = defineStore('why', () => {
   const history = useHistory();
   const kept = useTrace();
   const cone = useCone();
+  const selection = useSelection();
   const ahead = useFuture();
   /** Why the search for possible outcomes is unavailable now, or `null`. */
   const futureBlocked = computed(() => (ahead.isHidden ? ANSWER_FIRST : null));
@@ -155,6 +157,7 @@ export const useWhy = defineStore('why', () => {
    */
   async function play(value: string, from = history.position, cluster?: number): Promise<void> {
     if (host !== null) return host.play(value, from);
+    const slot = future.value?.answer?.outcomes.some(({ id }) => id === value) ? future.value.slot : null;
     if (
       !(await run.switchRun(
         'Open the future',
@@ -163,6 +166,8 @@ export const useWhy = defineStore('why', () => {
     )
       return;
     const marks = await stepsToShow(from);
+    // In a log, later entries are decided on the way, and would take the focus.
+    if (run.protocol.propose === null) selection.selectSlot(slot);
     const every = Math.max(1, Math.ceil(marks.length / STEPS_SHOWN));
     const opened = run.session?.run;
     for (const [i, seq] of marks.entries()) {

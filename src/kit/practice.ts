@@ -6,7 +6,7 @@ import type { Rank } from './votes/rank.ts';
 
 /** The commands of the engine that practice needs. */
 export type PracticeCommand =
-  | { readonly type: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
+  | { readonly type: 'partition'; readonly groups: NodeId[][] }
   | { readonly type: 'propose'; readonly node: NodeId; readonly value: string; readonly slot: number }
   | { readonly type: 'request'; readonly node: NodeId; readonly request: { readonly [field: string]: Json } };
 

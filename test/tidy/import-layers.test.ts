@@ -36,7 +36,7 @@ const allowedImports: Record<string, readonly string[]> = {
   'src/scenario': [...ENGINE, 'src/check', 'yaml', 'zod'],
   'src/host': [...ENGINE, 'src/check', 'node', 'classic-level', 'cross-spawn', 'which'],
   'src/experiments/compare': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/picture', 'zod'],
-  'src/teaching/challenge': [...ENGINE, 'src/check', 'src/scenario', 'src/host'],
+  'src/teaching/challenge': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/explore'],
   'src/explore': [...ENGINE, 'src/check', 'src/scenario', 'src/host'],
   'src/teaching/practice': [
     ...ENGINE,

@@ -212,7 +212,7 @@ const attempts = stableList<Pick<LabelledValue, 'rank' | 'text'> & { readonly no
           <RankTag v-if="chosen.rank !== null" :rank="rankOf(run.face, chosen.rank)"
         /></template>
         <template v-else-if="!isShown">The servers no longer show {{ slotName }} {{ slot }}.</template>
-        <template v-else>Nothing is {{ run.face.words.chosen }} yet.</template>
+        <template v-else>Nothing is {{ run.face.words.chosen }} here yet.</template>
       </p>
       <ul v-if="attempts.length > 0" class="attempts" :aria-label="`Active ${pluralOf(run.face.words.proposer)}`">
         <li v-for="{ node, rank, text } in attempts" :key="node">

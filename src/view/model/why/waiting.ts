@@ -81,7 +81,8 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
     : face.entries === undefined
       ? `No proposal is pending in this ${slotWord(protocol)}.`
       : `No ${slotWord(protocol)} is pending at this index.`;
-  const pending = reasons.length > 0 ? nothingYet({ slot }, face) : idle;
+  const isInSomeLog = world.votes?.log?.slots.get(slot)?.some(({ holders }) => holders !== 0) ?? false;
+  const pending = reasons.length > 0 || isInSomeLog ? nothingYet({ slot }, face) : idle;
   const summary = rule === null ? pending : say`${rule.what} ${rule.why}`;
   if (reasons.length === 0) reasons.push(...clientsWait(known, remedies));
   const down = serversDown(known);

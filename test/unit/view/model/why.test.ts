@@ -9,7 +9,8 @@ import { readEvents } from '../../../../src/engine/cluster/events/event-log.ts';
 import { FIRST_LOG_MARK } from '../../../../src/explore/search/replay-path.ts';
 import { Trace } from '../../../../src/picture/diagram/trace.ts';
 import { faceOf } from '../../../../src/protocols/kits.ts';
-import { traced } from '../../../support/traced.ts';
+import { played, runOf } from '../../../support/scenarios.ts';
+import { replayed, traced } from '../../../support/traced.ts';
 
 const SECOND = 1_000_000;
 const propose = (node: number, value: string): Command => ({ type: 'propose', node, value, slot: 1 });
@@ -229,6 +230,17 @@ describe('the explanation of a pending slot or a lost packet', () => {
       1,
     );
     expect(texts(explanation)).toEqual(['n1 has 1 of 3 promises. n2, n3, n4 and n5 have answers on their way.']);
+  });
+
+  it('an index at which leaderless logs hold entries is not called empty', () => {
+    const { header } = runOf(
+      'synod: 1\ntitle: Held\nprotocol: raft\nnodes: 3\ngiven: { n1: { log: [1] } }\nuntil: 1 ms',
+    );
+    const run = replayed(header, played({ header, until: 1000 }));
+    expect([1, 2].map((slot) => whyWaiting(run, slot).summary.text)).toEqual([
+      'Nothing is committed in it yet.',
+      'No entry is pending at this index.',
+    ]);
   });
 
   it('the Why explanation says when no proposal is pending', () => {
