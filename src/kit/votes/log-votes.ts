@@ -191,6 +191,11 @@ function recordElectorate(log: LogVotes, reader: VoteReader<unknown>, slot: numb
   if (groups !== null) log.electorates = [...log.electorates, { slot, rank, groups }].sort((a, b) => a.slot - b.slot);
 }
 
+/** Returns the voter groups of the latest membership that is chosen or in a node's log. Each group needs a quorum. */
+export function latestVotersOf(log: LogVotes, node: NodeId): NodeId[][] {
+  return electorateAt(log, Infinity, 1 << node).groups.map(nodesOf);
+}
+
 /** Returns the voters of a slot according to the log of the node whose mask is `bit`. */
 function electorateAt({ electorates, slots }: LogVotes, slot: number, bit: number): LogMembership {
   const found = electorates.findLast((one) => {

@@ -6,7 +6,8 @@ import { readerOf } from '../../engine/cluster/world/votes.ts';
 import type { World } from '../../engine/cluster/world/world-types.ts';
 import { applyEvent, createWorld } from '../../engine/cluster/world/world.ts';
 import { slotWord } from '../../kit/face/face.ts';
-import { nameOf, type AnyProtocol } from '../../kit/protocol.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
+import { latestVotersOf } from '../../kit/votes/log-votes.ts';
 import { isQuorum } from '../../kit/votes/quorum.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { Occurrence } from '../../scenario/conditions.ts';
@@ -164,9 +165,11 @@ export class GoalAttempt {
     const miss = this.#nearMisses.find((one) => this.#seen.has(one));
     if (miss !== undefined) return `So far: ${this.#textOf(miss.pattern, 1)}, but ${miss.lacks}.`;
     if (this.#position.end.at === this.#step.before.end.at) return 'Run the cluster when you are ready.';
-    const node = 'node' in pattern && pattern.type !== 'restarts' ? pattern.node : null;
+    // The members decide a change of members, whether or not the server that it concerns is up.
+    const isChange = pattern.type === 'joins' || pattern.type === 'leaves';
+    const node = 'node' in pattern && pattern.type !== 'restarts' && !isChange ? pattern.node : null;
     if (node !== null && this.#world.nodes.get(node)?.up === false) return `${nameOf(node)} is down.`;
-    if ((pattern.type === 'chosen' || pattern.type === 'leads') && this.#lacksQuorum())
+    if ((isChange || pattern.type === 'chosen' || pattern.type === 'leads') && this.#lacksQuorum())
       return 'No island has enough running servers for a quorum.';
     const { run } = this.#position;
     const proposed = run.journal.flatMap(({ command }) => (command.type === 'propose' && command.value) || []);
@@ -177,15 +180,23 @@ export class GoalAttempt {
     return '';
   }
 
-  /** False after a change of members, when servers can disagree on what a quorum is. */
+  /** Whether no running server has a quorum on its island. Outside a log, false after a change of members. */
   #lacksQuorum(): boolean {
-    const { config, founders, groups, members, nodes } = this.#world;
+    const { config, founders, groups, members, nodes, votes } = this.#world;
     const reader = readerOf(this.#protocol.name);
-    if (reader === null || members !== null) return false;
-    const [quorums, voters] = [reader.quorums(config), reader.voters(config, founders)];
+    const log = votes?.log ?? null;
+    if (reader === null || (log === null && members !== null)) return false;
+    const quorums = reader.quorums(config);
+    // In a log, each server counts by the latest membership that it holds, committed or not.
+    const votersOf = (node: NodeId): readonly (readonly NodeId[])[] =>
+      log === null ? [reader.voters(config, founders)] : latestVotersOf(log, node);
     return groups.every((group) => {
-      const running = voters.filter((node) => group.includes(node) && nodes.get(node)?.up === true);
-      return !isQuorum(quorums, 1, voters, running) && !isQuorum(quorums, 2, voters, running);
+      const running = group.filter((node) => !isClient(node) && nodes.get(node)?.up === true);
+      const hasQuorum = (voters: readonly NodeId[]): boolean => {
+        const present = voters.filter((node) => running.includes(node));
+        return isQuorum(quorums, 1, voters, present) || isQuorum(quorums, 2, voters, present);
+      };
+      return !running.some((node) => votersOf(node).every(hasQuorum));
     });
   }
 

@@ -82,7 +82,12 @@ it.each<[string, Move[], RegExp]>([
   ['lesson-12', [restart(1), crash(3), elect(2), 10], /^solved$/],
   ['lesson-12', [elect(2), 10], /^Still missing: "c1: begin" chosen in slot 1\.$/],
   ['lesson-13', [restart(3), { type: 'retire', node: 3, replace: false, cancel: false }, 30], /^solved$/],
-  ['lesson-13', [10], /^Still missing: n3 leaves\./],
+  [
+    'lesson-13',
+    [{ type: 'retire', node: 3, replace: false, cancel: false }, 10],
+    /^Still missing: n3 leaves\. No island has enough running servers for a quorum\.$/,
+  ],
+  ['lesson-13', [split([1, 2, 3, 4, C1]), 10], /^Still missing: n3 leaves\.$/],
   ['lesson-14', [{ type: 'network', settings: { latency: { min: 5000, max: 5000 } } }, 10], /^solved$/],
   ['lesson-14', [3], /^Still missing: a node leads\.$/],
 ])('the open task of %s judges attempt %#', async (name, moves, expected) => {
