@@ -236,7 +236,8 @@ describe('the explanation of a pending slot or a lost packet', () => {
     const { header } = runOf(
       'synod: 1\ntitle: Held\nprotocol: raft\nnodes: 3\ngiven: { n1: { log: [1] } }\nuntil: 1 ms',
     );
-    const run = replayed(header, played({ header, until: 1000 }));
+    const cluster = played({ header, until: 1000 });
+    const run = { ...replayed(header, cluster), protocol: cluster.scheduler.protocol };
     expect([1, 2].map((slot) => whyWaiting(run, slot).summary.text)).toEqual([
       'Nothing is committed in it yet.',
       'No entry is pending at this index.',
