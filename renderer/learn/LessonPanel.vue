@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The current lesson step. It has a separate column, so that it never covers the elements it highlights. */
 import { ArrowLeft, ArrowRight, Check, Play, RotateCcw, X } from '@lucide/vue';
-import { computed, nextTick, onMounted, ref, watch } from 'vue';
+import { computed, nextTick, onMounted, onUnmounted, ref, watch } from 'vue';
 import { commandText, nameOf, type LessonView } from '../../src/contract/index.ts';
 import NodeText from '../components/NodeText.vue';
 import UiTip from '../components/UiTip.vue';
@@ -59,6 +59,7 @@ const verdict = computed(() => {
   const { kind, guess } = props.view;
   if (kind === 'action' || kind === 'goal') return 'Done.';
   if (guess === null) return '';
+  if (props.view.isAboutState) return isWrong.value ? 'Not quite.' : 'That is right.';
   return isWrong.value ? 'The run went another way.' : 'You predicted it.';
 });
 
@@ -120,6 +121,16 @@ watch(
     if (ui.sideOpen && ui.tab === 'node') ui.tab = 'story';
   },
 );
+// Loading a step's run clears the selected slot, so this comes after it.
+watch(
+  [() => props.view.slot, () => props.view.index, () => run.session?.run],
+  ([slot], [before]) => {
+    if (slot !== null || selection.slot === before) selection.selectSlot(slot);
+  },
+  { flush: 'post' },
+);
+onMounted(() => props.view.slot !== null && selection.selectSlot(props.view.slot));
+onUnmounted(() => selection.slot === props.view.slot && selection.selectSlot(null));
 watch(
   () => props.view.point.includes('logs'),
   (needed) => needed && (ui.logsShown = true),
@@ -179,12 +190,17 @@ watch(
             @click="lesson.act({ type: 'show', guess: i })"
           >
             {{ answer }}
-            <Check v-if="i === view.right" class="icon" role="img" aria-label="This happened" />
+            <Check
+              v-if="i === view.right"
+              class="icon"
+              role="img"
+              :aria-label="view.isAboutState ? 'Right' : 'This happened'"
+            />
             <X
               v-else-if="view.right !== null && i === view.guess"
               class="icon"
               role="img"
-              aria-label="This did not happen"
+              :aria-label="view.isAboutState ? 'Wrong' : 'This did not happen'"
             />
           </button>
         </li>

@@ -3,6 +3,10 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { persistedRef } from './persisted-ref.ts';
 
+/** There is no end to practice sets, so only the most recently used are remembered. */
+const PRACTICE_SETS_MAX = 50;
+const PRACTICE_ID = /^practice \S+ \d+$/;
+
 interface ExerciseProgress {
   /** The step to continue at, from 0. */
   readonly step: number;
@@ -38,7 +42,9 @@ export const useProgress = defineStore('progress', () => {
   /** Saves progress. `finished` is never cleared. */
   function keep(id: string, { finished, ...rest }: ExerciseProgress): void {
     const others = entries.value.filter((entry) => entry.id !== id);
-    entries.value = [...others, { id, ...rest, finished: finished || of(id).finished }];
+    const all = [...others, { id, ...rest, finished: finished || of(id).finished }];
+    const forgotten = all.filter((entry) => PRACTICE_ID.test(entry.id)).slice(0, -PRACTICE_SETS_MAX);
+    entries.value = all.filter((entry) => !forgotten.includes(entry));
   }
 
   return { declined, isNewcomer, of, stepIn, keep };

@@ -17,6 +17,7 @@ import type { Plain } from './units.ts';
 const SENTENCES_MAX = 3;
 /** Top-level fields that a lesson rejects, because they would never be evaluated there. They belong in a step. */
 const JUDGED_AT_END = ['until', 'expect'];
+const SLOT_POINT = /^(?:slot|entry|instance) ([1-9]\d{0,8})( after the answer)?$/i;
 
 type StepFieldPath = readonly PropertyKey[];
 
@@ -38,6 +39,8 @@ export interface LessonStep extends StepExpectations, Pick<WrittenStep, 'say' | 
   /** The cluster that starts with this step; `null` continues the previous one. */
   readonly start: Scenario | null;
   readonly point: readonly string[];
+  /** The slot that the stage shows. One that would give the answer away is shown only after the answer. */
+  readonly focus: { readonly slot: number; readonly isAfterAnswer: boolean } | null;
   readonly commands: readonly Command[];
   readonly moves: readonly Command[];
   readonly answers: readonly PredictionAnswer[];
@@ -150,12 +153,24 @@ function readStep(step: WrittenStep, cluster: Scenario, refuse: Refuse): Omit<Le
     if (timeUs(text) === null) return read([field], () => readCondition(text, vocabulary))[0];
     return void refuse([field], `must be a condition: for a length of time, write "for: ${text}"`);
   };
-  const point = (step.point ?? []).map((given) => {
+  const pointed = step.point ?? [];
+  const [focus = null, ...otherSlots] = pointed.flatMap((given) => {
+    const match = SLOT_POINT.exec(given);
+    return match === null ? [] : [{ slot: Number(match[1]), isAfterAnswer: match[2] !== undefined }];
+  });
+  if (otherSlots.length > 0) refuse(['point'], 'names several slots, but the stage shows one: keep one');
+  if (focus?.isAfterAnswer && step.answers === undefined)
+    refuse(['point'], 'this step has no answers: leave out "after the answer"');
+  const highlighted = pointed.filter((given) => !SLOT_POINT.test(given));
+  const point = highlighted.map((given) => {
     const node = actorNamed(given.toLowerCase());
     const part = matchName(given, windowParts);
     if (node != null) checkNodes(context, ['point'], node, scope);
     else if (part === undefined)
-      refuse(['point'], `must be a node or one of ${windowParts.join(', ')}, not ${JSON.stringify(given)}`);
+      refuse(
+        ['point'],
+        `must be a node or one of ${windowParts.join(', ')}, or a slot such as "slot 2", not ${JSON.stringify(given)}`,
+      );
     return part ?? given.toLowerCase();
   });
 
@@ -166,6 +181,7 @@ function readStep(step: WrittenStep, cluster: Scenario, refuse: Refuse): Omit<Le
     explain,
     skip,
     point,
+    focus,
     for: step.for,
     kind: kindOf(step),
     commands: commands('commands'),

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { h } from 'vue';
+import { h, watch } from 'vue';
 import App from '../../renderer/App.vue';
 import { placeLogs } from '../../renderer/panels/slots/logs-placement.ts';
 import ServerLogs from '../../renderer/panels/slots/ServerLogs.vue';
@@ -158,6 +158,34 @@ it('the card says why the picked answer is wrong, and on request why the others 
   expect(one('.whys').textContent).toBe('BlueNobody wants blue.');
 });
 
+describe('a question about a given state', () => {
+  const cluster = 'protocol: raft, nodes: 3, given: { n1: { log: [1, 2] }, n2: { log: [1, 2] }, n3: { log: [1] } }';
+  const question = (point: string) =>
+    `{ say: Can n3 win?, point: ${point}, answers: [{ text: It can, expect: n3 can be elected }, { text: It cannot, expect: n3 cannot be elected }] }`;
+
+  it('keeps the stage on its slot, also when its run is loaded again, and no longer', async () => {
+    const on = await windowWithLogs();
+    await openOwn(on, [question('entry 1'), '{ say: Done. }'], cluster);
+    expect(one('.footer .slot').textContent).toContain('Entry 1');
+    await play(on, 100_000);
+    await go(0);
+    expect(on.selection.slot).toBe(1);
+    await answer(on, 1);
+    expect(on.selection.slot).toBe(1);
+    await go(1);
+    expect(on.selection.slot).toBeNull();
+  });
+
+  it('can withhold its slot until the answer, and does not blame the run for a wrong one', async () => {
+    const on = await windowWithLogs();
+    await openOwn(on, [question('entry 1 after the answer')], cluster);
+    expect(on.selection.slot).toBeNull();
+    await answer(on, 0);
+    expect(on.selection.slot).toBe(1);
+    expect(one('.lesson-panel .wrong').textContent).toBe('Not quite.');
+  });
+});
+
 describe('saved progress', () => {
   const [a, b, c] = ['{ say: First. }', '{ say: Second. }', '{ say: Third. }'];
 
@@ -172,6 +200,37 @@ describe('saved progress', () => {
     await go(1);
     await openOwn(on, edited);
     expect(useLesson().view).toMatchObject({ say });
+  });
+
+  it('of a practice set outlasts another set, and the first question is not shown on the way back', async () => {
+    const on = await scene();
+    show(App);
+    const lesson = useLesson();
+    const practise = async (seed: number) => {
+      await lesson.practise('paxos', seed);
+      await advanceClock(700);
+    };
+    await practise(5);
+    await go(3);
+    await practise(6);
+    expect(lesson.view).toMatchObject({ id: 'practice paxos 6', index: 0 });
+    const shown: unknown[] = [];
+    watch(
+      () => lesson.view,
+      (view) => view?.id === 'practice paxos 5' && shown.push(view.index),
+      { flush: 'sync' },
+    );
+    await practise(5);
+    expect(new Set(shown)).toEqual(new Set([3]));
+    expect(on.run.session?.title).toContain('seed 5');
+  });
+
+  it('is kept for the last 50 practice sets, and for every lesson', async () => {
+    await scene();
+    const progress = useProgress();
+    const ids = ['lesson-2', ...Array.from({ length: 51 }, (_, seed) => `practice raft ${seed}`)];
+    for (const id of ids) progress.keep(id, { step: 2, finished: false });
+    expect(ids.filter((id) => progress.of(id).step === 0)).toEqual(['practice raft 0']);
   });
 
   it('of a released version, which has no key, opens at its step', async () => {

@@ -25,6 +25,13 @@ describe.each(protocols)('practice for %s', (protocol) => {
       expect(answers.filter(({ why }) => why !== undefined)).toHaveLength(answers.length - 1);
       expect(new Set(answers.map((one) => one.text)).size).toBeGreaterThanOrEqual(Math.max(3, answers.length));
       expect(JSON.stringify(question)).not.toMatch(/undefined|null|NaN|  /);
+      // The explanation stands beside the state after the way, and below the comment on the learner's answer.
+      expect(question.explain).toMatch(/in the question’s state/i);
+      for (const { why = '' } of answers)
+        expect(why.split('. ').filter((one) => one !== '' && question.explain.includes(one.slice(1)))).toEqual([]);
+      const slot = /in slot (\d+)/.exec(question.say)?.[1];
+      if (slot !== undefined) expect(steps[i]!.focus).toEqual({ slot: Number(slot), isAfterAnswer: false });
+      if (kindOf(question) === 'safe') expect(steps[i]!.focus?.isAfterAnswer).toBe(true);
     });
   });
 });

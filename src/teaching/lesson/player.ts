@@ -64,7 +64,7 @@ export class LessonPlayer {
   }
 
   get view(): StepView {
-    const { kind, say, hint = '', point, answers, right, explain = '' } = this.#step;
+    const { kind, say, hint = '', point, focus, answers, right, explain = '' } = this.#step;
     const isDone = this.#phase === 'done';
     const isPartly = this.#drift === 'partly';
     return {
@@ -79,7 +79,9 @@ export class LessonPlayer {
       say,
       hint,
       point,
+      slot: focus === null || (focus.isAfterAnswer && this.#phase === 'task') ? null : focus.slot,
       answers: answers.map(({ text }) => text),
+      isAboutState: answers.some(({ exact }) => exact.length > 0),
       guess: this.#guess,
       right: isDone ? right : null,
       why: isDone && this.#guess !== null ? (answers[this.#guess]!.why ?? '') : '',

@@ -30,7 +30,11 @@ export interface StepView {
   readonly say: string;
   readonly hint: string;
   readonly point: readonly string[];
+  /** The slot that the stage is to show; `null` leaves that to the stage. */
+  readonly slot: number | null;
   readonly answers: readonly string[];
+  /** Whether the exact analysis of the question's state decides the answer, rather than the run that follows. */
+  readonly isAboutState: boolean;
   readonly guess: number | null;
   readonly right: number | null;
   /** The comment on the guess, and that on each answer. They are empty where the lesson has none. */

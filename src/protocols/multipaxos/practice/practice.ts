@@ -79,7 +79,7 @@ function slotsOf({ state, nodes }: PracticeScene): AskedSlot[] {
       noun: 'command',
       proposer: 'leader',
       own: null,
-      point: ['logs'],
+      point: ['logs', `slot ${slot}`],
       setting: 'The servers have voted as shown, there is no leader, and no packet is in flight.',
       whatCanBeChosen: `Any server may lead next, and a new leader fills gaps with no-ops. Which commands can still be chosen in slot ${slot}, or already are?`,
       whatIsSent: (leader, quorum) =>

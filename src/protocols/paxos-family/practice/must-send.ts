@@ -3,7 +3,7 @@ import { nodeList } from '../../../kit/face/listing.ts';
 import type { PracticeOption, PracticeQuestion, PracticeScene } from '../../../kit/practice.ts';
 import { nameOf } from '../../../kit/protocol.ts';
 import { compareBallots, formatBallot } from '../ballot.ts';
-import { capitalized, reportText, valueName, type AskedSlot } from './slot.ts';
+import { capitalized, inQuestionState, reportText, valueName, type AskedSlot } from './slot.ts';
 import { boundValueOf, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn, quorumsOf } from './votes.ts';
 import { valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
 
@@ -44,7 +44,7 @@ export function whatMustBeSent(asked: AskedSlot, { random, isNew }: PracticeScen
       wrong: values
         .filter((value) => value !== bound)
         .map((value) => ({ ...optionOf(value), why: correctionOf(value, asked, quorum) })),
-      explain: `${report} What the other servers hold does not matter, because ${nameOf(proposer)} cannot know it.`,
+      explain: `${inQuestionState(report)} What the other servers held did not matter, because ${nameOf(proposer)} could not know it.`,
       way: {
         islands: islandsOf(acceptors, quorum),
         stages: asked.propose(proposer, nodesOf(quorum)),
@@ -70,12 +70,12 @@ function correctionOf(value: string | null, asked: AskedSlot, quorum: readonly S
   if (vote === undefined) {
     const holders = nodesOf(acceptors.filter((one) => one.vote?.value === value));
     if (holders.length > 0)
-      return `A vote binds only a ${proposer} that hears of it, and no promise comes from ${nodeList(holders).replace(' and ', ' or ')}.`;
+      return `A vote binds only a ${proposer} that hears of it, and no promise came from ${nodeList(holders).replace(' and ', ' or ')}.`;
     return isReported
       ? 'A no-op only fills a slot in which no vote is reported. A reported vote may be part of a majority.'
-      : `No later slot is reported, so there is no gap to fill, and the slot is free for a new ${noun}.`;
+      : `No later slot was reported, so there was no gap to fill, and the slot was free for a new ${noun}.`;
   }
-  const older = `The vote for ${valueName(value)} is from ballot ${formatBallot(vote.ballot)}, and a higher one is reported.`;
+  const older = `The vote for ${valueName(value)} was from ballot ${formatBallot(vote.ballot)}, and a higher one was reported.`;
   if (commonestOf(quorum) === value) return `The number of votes does not count, only their ballots. ${older}`;
   if (highestPromiser(quorum).vote?.value === value)
     return `The ballot in which an acceptor voted counts, not the one that it has promised since. ${older}`;

@@ -32,15 +32,20 @@ export function capitalized(text: string): string {
   return text[0]!.toUpperCase() + text.slice(1);
 }
 
-/** Says what a proposer that hears from the quorum must send, and why. */
+/** Opens an explanation. It is read beside a later state, so it names its own and is in the past tense. */
+export function inQuestionState(sentence: string): string {
+  return `In the question’s state, ${sentence[0]!.toLowerCase()}${sentence.slice(1)}`;
+}
+
+/** Says what a proposer that heard from the quorum had to send, and why. */
 export function reportText({ noun, proposer, place }: AskedSlot, quorum: readonly SlotAcceptor[]): string {
   const [highest] = votesOf(quorum);
   const names = nodeList(nodesOf(quorum));
   if (highest !== undefined) {
     const { value, ballot } = highest;
-    return `The highest vote that ${names} report is ${valueName(value)} in ballot ${formatBallot(ballot)}, so a ${proposer} that hears from them must send ${valueName(value)}.`;
+    return `The highest vote that ${names} held was ${valueName(value)} in ballot ${formatBallot(ballot)}, so a ${proposer} that heard from them had to send ${valueName(value)}.`;
   }
   return boundValueOf(quorum) === null
-    ? `${names} report no vote${place === '' ? '' : ' in this slot or a later one'}, so a ${proposer} that hears from them is free to send a new ${noun}.`
-    : `${names} report no vote in this slot but one in a later slot, so a ${proposer} that hears from them fills the gap with a no-op.`;
+    ? `${names} held no vote${place === '' ? '' : ' in this slot or a later one'}, so a ${proposer} that heard from them was free to send a new ${noun}.`
+    : `${names} held no vote in this slot but one in a later slot, so a ${proposer} that heard from them had to fill the gap with a no-op.`;
 }

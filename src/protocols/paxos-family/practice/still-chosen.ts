@@ -3,7 +3,7 @@ import { listText, nodeList } from '../../../kit/face/listing.ts';
 import { distinctFrom, type PracticeOption, type PracticeQuestion, type PracticeScene } from '../../../kit/practice.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
 import { formatBallot, sameBallot } from '../ballot.ts';
-import { reportText, valueName, type AskedSlot } from './slot.ts';
+import { inQuestionState, reportText, valueName, type AskedSlot } from './slot.ts';
 import { boundValueOf, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn, quorumsOf } from './votes.ts';
 import { valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
 
@@ -21,17 +21,21 @@ export function whatCanBeChosen(asked: AskedSlot, { exact, random, isNew }: Prac
   const truth = outcomes.isFree ? null : possible;
   const quorums = quorumsOf(acceptors, random);
   const quorumFor = (value: string | null) => quorums.find((quorum) => boundValueOf(quorum) === value)!;
+  // The least expected outcome is played. If only one is possible, the majority that knows least about it tries.
+  const played = truth === null ? null : values.findLast((value) => truth.includes(value))!;
+  const excluded = truth === null ? [] : voted.filter((value) => !truth.includes(value));
 
-  /** A fact of this state that the choice contradicts. */
+  /** A fact of this state that the choice contradicts. It is brief where the explanation gives the reason. */
   function counterexample(choice: Choice): string {
-    if (choice === null) return notFreeText(asked);
-    if (truth === null) return reportText(asked, quorumFor(null));
+    if (choice === null) return excluded.length > 0 ? notFreeText(asked) : `Here no new ${asked.noun} could be chosen.`;
+    if (truth === null) return `Here a new ${asked.noun} could still be chosen.`;
     const missing = truth.find((value) => !choice.includes(value));
+    if (missing === played) return `This answer leaves out ${valueName(missing!)}.`;
     if (missing !== undefined) return reportText(asked, quorumFor(missing));
-    return ruledOutText(
-      choice.filter((value) => !truth.includes(value)),
-      voted,
-    );
+    const extra = choice.filter((value) => !truth.includes(value));
+    if (!extra.some((value) => voted.includes(value)))
+      return 'Every majority held a vote in this slot, so it was no gap.';
+    return `Here ${orList(extra.map(valueName))} could no longer be chosen.`;
   }
   const optionOf = (choice: Choice) => optionFor(choice, values, asked);
   const right = optionOf(truth);
@@ -39,11 +43,8 @@ export function whatCanBeChosen(asked: AskedSlot, { exact, random, isNew }: Prac
     .filter(([choice]) => optionOf(choice).text !== right.text)
     .map(([choice, correction]) => ({ ...optionOf(choice), why: `${correction} ${counterexample(choice)}` }));
 
-  // The least expected outcome is played. If only one is possible, the majority that knows least about it tries.
-  const played = truth === null ? null : values.findLast((value) => truth.includes(value))!;
   const votesFor = (quorum: readonly SlotAcceptor[]) => quorum.filter(({ vote }) => vote?.value === played).length;
   const [quorum] = quorums.filter((one) => boundValueOf(one) === played).sort((a, b) => votesFor(a) - votesFor(b));
-  const excluded = truth === null ? [] : voted.filter((value) => !truth.includes(value));
   const others = possible.filter((value) => value !== played).map(valueName);
   const commonest = commonestOf(acceptors);
   return [
@@ -56,9 +57,9 @@ export function whatCanBeChosen(asked: AskedSlot, { exact, random, isNew }: Prac
       right,
       wrong: distinctFrom(right, wrong),
       explain: [
-        reportText(asked, quorum!),
-        others.length > 0 ? `Other majorities lead to ${orList(others)}.` : chosenText(acceptors),
-        excluded.length > 0 ? ruledOutText(excluded, voted) : truth === null ? '' : notFreeText(asked),
+        inQuestionState(reportText(asked, quorum!)),
+        others.length > 0 ? `Other majorities led to ${orList(others)}.` : chosenText(acceptors),
+        excluded.length > 0 ? ruledOutText(excluded) : truth === null ? '' : notFreeText(asked),
       ]
         .filter((sentence) => sentence !== '')
         .join(' '),
@@ -131,19 +132,17 @@ function chosenText(acceptors: readonly SlotAcceptor[]): string {
   for (const { ballot } of votesOf(acceptors)) {
     const holders = acceptors.filter(({ vote }) => vote !== null && sameBallot(vote.ballot, ballot));
     if (holders.length >= majorityOf(acceptors.length))
-      return `It is chosen already: ${nodeList(nodesOf(holders))} accepted it in ballot ${formatBallot(ballot)}.`;
+      return `It was chosen already: ${nodeList(nodesOf(holders))} had accepted it in ballot ${formatBallot(ballot)}.`;
   }
   return '';
 }
 
-function ruledOutText(excluded: readonly string[], voted: readonly string[]): string {
-  const outvoted = excluded.filter((value) => voted.includes(value));
-  if (outvoted.length === 0) return 'Every majority reports a vote in this slot, so it is no gap.';
-  return `Every majority that reports ${orList(outvoted.map(valueName))} also reports a higher vote for something else.`;
+function ruledOutText(excluded: readonly string[]): string {
+  return `Every majority that held ${orList(excluded.map(valueName))} also held a higher vote for something else.`;
 }
 
 function notFreeText({ acceptors, noun }: AskedSlot): string {
   const unvoted = acceptors.filter(({ vote }) => vote === null).length;
   const where = unvoted < majorityOf(acceptors.length) ? '' : ' in this slot or a later one';
-  return `Every majority reports a vote${where}, so no new ${noun} can be proposed.`;
+  return `Every majority held a vote${where}, so no new ${noun} could be proposed.`;
 }

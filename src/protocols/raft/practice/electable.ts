@@ -154,12 +154,12 @@ function questionOf({ servers, winners }: Election, shown: readonly ServerLog[])
   const losers = shown.filter((one) => !winners.includes(one));
   const winner = newestFirst(shown).findLast((one) => winners.includes(one));
   const candidates = winner === undefined ? losers : [...losers, winner];
-  const rule = `Voters compare last entries, first by term and then by index: from newest to oldest, the logs are ${orderText(newestFirst(servers))}.`;
+  const rule = `Voters compare last entries, first by term and then by index: in the question’s state, the logs from newest to oldest were ${orderText(newestFirst(servers))}.`;
   return {
     key: keyOf(servers),
     hint: `A candidate needs ${majorityOf(servers.length)} votes. Work out who would refuse it.`,
     point: ['logs'],
-    explain: `${rule} A candidate needs ${majorityOf(servers.length)} votes, its own included, so ${nodeList(nodesOf(winners))} can win.`,
+    explain: `${rule} A candidate needs ${majorityOf(servers.length)} votes, its own included, so ${nodeList(nodesOf(winners))} could win.`,
     way: {
       stages: candidates.map(({ node }) => [campaignOf(node)]),
       until: winner === undefined ? refusedText(servers, losers.at(-1)!) : `${nameOf(winner.node)} leads`,
@@ -188,8 +188,8 @@ function resultText(servers: readonly ServerLog[], candidate: ServerLog): string
   const supporters = supportersOf(servers, candidate);
   const name = nameOf(candidate.node);
   if (!isMajorityOf(servers, supporters))
-    return `${name} loses, because ${nodeList(nodesOf(servers.filter((one) => !supporters.includes(one))))} refuse it.`;
-  return `${name} wins with its own vote and those of ${nodeList(nodesOf(supporters.filter((one) => one !== candidate)))}.`;
+    return `${name} could not win, because ${nodeList(nodesOf(servers.filter((one) => !supporters.includes(one))))} had newer logs.`;
+  return `${name} could win with its own vote and those of ${nodeList(nodesOf(supporters.filter((one) => one !== candidate)))}.`;
 }
 
 /** Writes `n1 > n5 > n2 = n3`. */

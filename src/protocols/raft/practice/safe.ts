@@ -86,10 +86,10 @@ function questionAbout(asked: ServerLog, servers: readonly ServerLog[], exact: E
 
   const name = nameOf(rival.node);
   const voters = nodeList(nodesOf(supportersOf(servers, rival).filter((one) => one !== rival)));
-  const unsafe = `${name} can win with the votes of ${voters}, and then replaces entry ${safe + 1}.`;
-  const kept = safe === 0 ? '' : keptText(safe, servers, lacking(safe));
-  const tooMany = `${name} can be elected without entry ${safe + 1}.`;
-  const tooFew = `Every server that can be elected has entry ${safe}.`;
+  const unsafe = `${name} could win with the votes of ${voters}, and then replace entry ${safe + 1}.`;
+  const kept = safe === 0 ? '' : `${keptText(safe, servers, lacking(safe))} `;
+  const tooMany = `${name} could be elected without entry ${safe + 1}.`;
+  const tooFew = `Every server that could be elected had entry ${safe}.`;
   const right = optionOf(log, safe);
   const wrong = beliefs.map(({ count, correction }) => ({
     ...optionOf(log, count),
@@ -102,10 +102,11 @@ function questionAbout(asked: ServerLog, servers: readonly ServerLog[], exact: E
     interest: Number(isTrap),
     say: `The servers have these logs, there is no leader, and no packet is in flight. An entry is safe if no later leader can replace it, whatever crashes and elections follow. Exactly which entries in the log of ${nameOf(asked.node)} are safe?`,
     hint: 'Find the servers that can be elected, and look at what their logs lack.',
-    point: ['logs', nameOf(asked.node)],
+    // The entry at which the answer is decided would give the answer away.
+    point: ['logs', nameOf(asked.node), `entry ${isWhole ? safe : safe + 1} after the answer`],
     right,
     wrong: distinctFrom(right, wrong),
-    explain: `${kept} ${isWhole ? `If ${name} campaigns, a majority refuses it.` : unsafe}`.trim(),
+    explain: `In the question’s state, ${kept}${isWhole ? `A majority had to refuse ${name}.` : unsafe}`,
     way: {
       stages: [[campaignOf(rival.node)]],
       until: isWhole ? refusedText(servers, rival) : replacement,
@@ -125,10 +126,10 @@ function safePrefix(log: TermLog, exact: ExactAnswers): number | null {
 }
 
 function keptText(index: number, servers: readonly ServerLog[], lacking: readonly ServerLog[]): string {
-  if (lacking.length === 0) return `Entry ${index} is safe, because every server has it.`;
+  if (lacking.length === 0) return `entry ${index} was safe, because every server had it.`;
   const names = nodeList(nodesOf(lacking));
   const refusers = servers.filter(({ log }) => lacking.every((one) => isAhead(log, one.log)));
-  return `Entry ${index} is safe: only ${names} ${lacking.length === 1 ? 'lacks' : 'lack'} it, and ${nodeList(nodesOf(refusers))} have newer logs, so no leader will lack it.`;
+  return `entry ${index} was safe: only ${names} lacked it, and ${nodeList(nodesOf(refusers))} had newer logs, so no later leader could lack it.`;
 }
 
 function optionOf(log: TermLog, count: number): PracticeOption {
