@@ -189,7 +189,7 @@ export type {
 } from '../engine/network/faults/fault.ts';
 export { chosenValues, isDecided, knownTo, votersFor } from '../engine/cluster/world/credits.ts';
 export { hasUnknownDisk } from '../kit/votes/log-votes.ts';
-export { acceptedBy } from '../engine/cluster/world/votes.ts';
+export { acceptedBy, rankVotedBy } from '../engine/cluster/world/votes.ts';
 export { createSaves, savedBy } from '../engine/cluster/scheduler/saves.ts';
 export * from '../engine/cluster/world/world.ts';
 export {

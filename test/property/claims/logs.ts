@@ -47,9 +47,15 @@ function checkVotes(scene: AuditScene, { node, up, cells }: ServerLogRow, disk: 
     const { slot, rank, value, state } = cell;
     const own = disk.find((vote) => vote.slot === slot);
     const decided = scene.ledger.decision(slot)?.entry;
-    const shows = (vote?: LedgerVote): boolean => vote?.value === value && sameRank(vote.rank, rank!);
-    const hasLearned = up && shows(decided) && scene.ledger.knowers(slot, value).includes(node);
-    const isRight = state === 'hole' ? own === undefined : shows(own) || hasLearned;
+    const shows = (vote: LedgerVote): boolean => vote.value === value && rank !== null && sameRank(vote.rank, rank);
+    const wasCast = scene.ledger.votes.some((vote) => vote.node === node && vote.slot === slot && shows(vote));
+    const hasLearned = up && decided?.value === value && scene.ledger.knowers(slot, value).includes(node);
+    const isRight =
+      state === 'hole'
+        ? own === undefined
+        : own?.value === value
+          ? shows(own)
+          : hasLearned && (rank === null || wasCast);
     scene.recordClaim('logs: cells', isRight && (state === 'chosen') === (decided?.value === value), {
       node,
       cell,

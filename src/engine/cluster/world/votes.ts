@@ -3,7 +3,7 @@
  * term), even if no node knows. A vote counts forever once the disk reports it saved, even if the disk lied or is lost,
  * because others may have acted on it. The Agreement check counts the same way.
  */
-import type { Rank } from '../../../kit/votes/rank.ts';
+import { compareRanks, type Rank } from '../../../kit/votes/rank.ts';
 import { sameJson } from '../../../util/json.ts';
 import {
   acceptedInLog,
@@ -170,6 +170,17 @@ function votersAt({ electorates }: VoteCounts, slot: number): readonly NodeId[] 
   let i = electorates.length - 1;
   while (i > 0 && electorates[i]!.from > slot) i--;
   return electorates[i]!.nodes;
+}
+
+/** Returns the rank (such as a ballot) of a node's highest remembered vote for the value, or `null`. Not for logs. */
+export function rankVotedBy(votes: VoteCounts, slot: number, value: string, node: NodeId): Rank | null {
+  const reader = readerOf(votes.protocol)!;
+  let highest: Rank | null = null;
+  for (let tally = votes.slots.get(slot) ?? null; tally !== null; tally = tally.next) {
+    if ((tally.voters & (1 << node)) === 0 || reader.valueOf(tally.command) !== value) continue;
+    if (highest === null || compareRanks(tally.rank, highest) > 0) highest = tally.rank;
+  }
+  return highest;
 }
 
 /** Returns the nodes that accepted the value in any remembered rank (such as a term), ascending. */

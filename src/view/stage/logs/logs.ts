@@ -1,5 +1,5 @@
 /** The logs of all servers, as the window and the exports show them: a row for each server, a cell for each entry. */
-import { chosenValues, sameRank, type NodeId, type Rank, type World } from '../../../contract/index.ts';
+import { chosenValues, rankVotedBy, sameRank, type NodeId, type Rank, type World } from '../../../contract/index.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { isChosenEntry, replacedAt } from '../../model/entries.ts';
 import { leaderOf } from '../../model/leader.ts';
@@ -106,16 +106,20 @@ function reportedCell(world: World, row: ServerRow, slot: number): LogCell {
   return { slot, state: isCommitted ? 'chosen' : 'held', rank: held?.rank ?? null, value };
 }
 
-/** Returns a cell with the value that the server has learned, or else with the server's vote. */
+/**
+ * Returns a cell with the value that the server has learned, or else with the server's vote. The rank is always that of
+ * the server's own vote, so a value that it learned without voting for it has none.
+ */
 function voteCell(world: World, row: ServerRow, slot: number): LogCell | null {
   const view = row.slots.get(slot);
   const chosen = world.chosen.get(slot);
   const applied = chosen?.conflict?.nodes.includes(row.node) ? chosen.conflict : chosen;
   const learned = (view?.chosen ?? (slot <= row.applied ? applied : undefined))?.value;
-  const shown =
-    learned === undefined
-      ? view && faceIn(world).held(view)
-      : { value: learned, rank: learned === chosen?.value ? chosen.rank : null };
+  const held = view && faceIn(world).held(view);
+  // A server's view has only its recent slots; its older votes come from `world.votes`.
+  const olderRank = (value: string): Rank | null =>
+    view === undefined && world.votes ? rankVotedBy(world.votes, slot, value, row.node) : null;
+  const shown = learned === undefined || learned === held?.value ? held : { value: learned, rank: olderRank(learned) };
   if (!shown) return view !== undefined && slot < row.highest ? { slot, state: 'hole', rank: null, value: '' } : null;
   const isChosen = chosen !== undefined && chosenValues(chosen).includes(shown.value);
   return { slot, state: isChosen ? 'chosen' : 'held', rank: shown.rank, value: shown.value };

@@ -14,8 +14,12 @@ const swatch = (state: Parameters<typeof drawBox>[0]): string =>
 
 export function legendOf({ words, isOpaque, entries }: Face, { rows, withholds = false }: Logs): Item[] {
   const cells = rows.flatMap((row) => row.cells);
+  const numbering =
+    isOpaque || entries !== undefined
+      ? `A cell’s number and colour are its ${words.rank}.`
+      : `A cell’s number and colour are the ${words.rank} of the server’s own vote. A value that it only learned has none.`;
   const items: (Item | false)[] = [
-    [words.rank, line(0, 0, TYPE, { ...BOLD, ...CENTRED }, '1'), `A cell’s number and colour are its ${words.rank}.`],
+    [words.rank, line(0, 0, TYPE, { ...BOLD, ...CENTRED }, '1'), numbering],
     !withholds && [
       words.chosen,
       swatch('chosen'),
