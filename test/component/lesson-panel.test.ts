@@ -82,6 +82,19 @@ async function openOwn(on: TestScene, steps: readonly string[], fields = 'protoc
   await advanceClock(700);
 }
 
+it('after an answer, a Multi-Paxos cell shows the ballot of its server’s own vote', async () => {
+  const on = await windowWithLogs();
+  const given = 'given: { n1: { accepted: [A@1.1] }, n2: { accepted: [A@1.1] }, n3: {} }';
+  const commands = '[{ type: crash, node: n1 }, { type: request, node: n3, request: { type: campaign } }]';
+  const answers =
+    '[{ text: It does, expect: n3 applies slot 1 }, { text: It does not, expect: never n3 applies slot 1 }]';
+  const step = `{ say: Does n3 apply A?, commands: ${commands}, answers: ${answers}, for: 2 s }`;
+  await openOwn(on, [step], `protocol: multipaxos, nodes: 3, network: { latency: 100 ms }, ${given}`);
+  await answer(on, 0);
+  const ballots = [1, 2, 3].map((node) => one(`[data-log-cell="${node}:1"]`).getAttribute('data-rank'));
+  expect(ballots).toEqual(['1.1', expect.stringMatching(/\.3$/), expect.stringMatching(/\.3$/)]);
+});
+
 describe('while a question is open', () => {
   const practice = ['raft practice', 'paxos practice', 'multipaxos practice'];
 
@@ -120,6 +133,22 @@ describe('while a question is open', () => {
     },
   );
 
+  it.each([
+    ['lesson-12', 9, ['1 server up', '2 servers up']],
+    ['lesson-13', 4, ['1 server up', '2 servers up']],
+    ['lesson-13', 6, ['2 servers up', '3 servers up']],
+    ['lesson-13', 12, ['2 servers up']],
+  ])('the islands of %s, step %i, count against no membership', async (name, step, expected) => {
+    await windowWithLogs();
+    await useLesson().open(name);
+    await advanceClock(700);
+    await go(step - 1);
+    await advanceClock(700);
+    const captions = [...document.querySelectorAll('.caption[data-island]')];
+    expect(captions.map(({ textContent }) => textContent!.trim()).sort()).toEqual(expected);
+    for (const caption of captions) expect(caption.getAttribute('aria-label')).not.toMatch(/\d of \d/);
+  });
+
   it('given logs show their entries but not which are committed, until the answer', async () => {
     const on = await windowWithLogs();
     const given = 'given: { n1: { term: 2, log: [1, 2] }, n2: { term: 2, log: [1, 2] }, n3: { term: 1, log: [1] } }';
@@ -127,7 +156,7 @@ describe('while a question is open', () => {
     await openOwn(on, [`{ say: Can n3 win?, answers: ${answers}, for: 100 ms }`], `protocol: raft, nodes: 3, ${given}`);
     expect(verdictsShown()).toEqual([]);
     expect(document.querySelectorAll('[data-state="stored"]')).toHaveLength(5);
-    expect(one('.caption').textContent).toContain('3 of 3 members');
+    expect(one('.caption').textContent).toContain('3 servers up');
 
     await answer(on, 1);
     expect(verdictsShown()).toContain('<chosen>');

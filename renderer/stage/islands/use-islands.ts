@@ -3,7 +3,7 @@ import type { Groups, NodeId } from '../../../src/contract/index.ts';
 import { stableList } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { islandStatus } from '../../../src/view/model/islands.ts';
-import { withoutVerdict } from '../../../src/view/model/withheld.ts';
+import { withheldStatus } from '../../../src/view/model/withheld.ts';
 import { islandKey, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
 import { captionInPreview } from '../../../src/view/stage/layout/look.ts';
 import type { IslandView } from '../scene.ts';
@@ -28,11 +28,10 @@ export function useIslands({ shown, layout, preview, held, regroup }: IslandOpti
         const place = layout.value?.islands.find((candidate) => islandKey(candidate.nodes) === key);
         const before = layout.value?.islands.find(({ nodes }) => nodes.includes(island.nodes[0]!));
         const caption = captionInPreview(island.nodes.length, layout.value?.look.form ?? 'full', before?.captionForm);
-        const status = islandStatus(run.world!, island.nodes);
         return {
           ...island,
           key,
-          status: run.withholds ? withoutVerdict(status) : status,
+          status: (run.withholds ? withheldStatus : islandStatus)(run.world!, island.nodes),
           captionForm: place?.captionForm ?? caption.form,
           captionWidth: Math.round(place === undefined ? caption.width : place.caption.right - place.caption.left),
           receives: preview.changes.value && held.value.some((node) => island.nodes.includes(node)),

@@ -2,7 +2,7 @@
  * What the window shows in place of its verdicts while a question is open. A verdict is what only an observer of the
  * whole cluster can say: what is chosen, who can decide, which rule is broken. What a node holds or knows is a fact.
  */
-import type { IslandStatus } from '../../contract/index.ts';
+import { isClient, type IslandStatus, type NodeId, type World } from '../../contract/index.ts';
 import type { HeadlineText } from './headline.ts';
 
 export const ANSWER_FIRST = 'Answer the question first: this could give it away.';
@@ -15,9 +15,14 @@ export const questionHeadline: HeadlineText = {
   claims: [],
 };
 
-/** Reduces an island's status to the number of its servers. Every island looks able, so that none stands out. */
-export function withoutVerdict({ shares, count, share = '' }: IslandStatus): IslandStatus {
-  return { shares, strength: 0, able: true, needed: '', count: '', countShort: share, verdict: count };
+/**
+ * Returns an island's status with only the number of its servers that are up. It names no membership, because which one
+ * counts may be the question. Every island looks able, so that none stands out.
+ */
+export function withheldStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
+  const up = nodes.filter((node) => !isClient(node) && world.nodes.get(node)?.up === true).length;
+  const verdict = `${up === 0 ? 'no' : up} ${up > 1 ? 'servers' : 'server'} up`;
+  return { shares: [], strength: 0, able: true, needed: '', count: '', countShort: '', verdict };
 }
 
 /** Returns a sentence about a fault or a reply, without its remark on safety if verdicts are withheld. */

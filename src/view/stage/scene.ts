@@ -5,7 +5,7 @@
 import type { IslandStatus, World } from '../../contract/index.ts';
 import { headlineOf, type HeadlineText } from '../model/headline.ts';
 import { islandStatus } from '../model/islands.ts';
-import { questionHeadline, withoutVerdict } from '../model/withheld.ts';
+import { questionHeadline, withheldStatus } from '../model/withheld.ts';
 import type { Island, StageLayout } from './layout/layout.ts';
 import { cardsOf, type Focus, type NodeCard } from './nodes/cards.ts';
 import { regionStatuses, type RegionStatus } from '../model/regions.ts';
@@ -31,10 +31,10 @@ export function sceneOf(world: World, layout: StageLayout, focus: Focus, previou
       ? questionHeadline
       : headlineOf(world, focus.slot, focus.picked, true, focus.fast, cards[0]?.values?.split('\n')),
     regions: regionStatuses(world),
-    islands: layout.islands.map((island) => {
-      const status = islandStatus(world, island.nodes);
-      return { ...island, status: focus.withholds ? withoutVerdict(status) : status };
-    }),
+    islands: layout.islands.map((island) => ({
+      ...island,
+      status: (focus.withholds ? withheldStatus : islandStatus)(world, island.nodes),
+    })),
     cards,
   };
 }
