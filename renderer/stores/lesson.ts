@@ -56,7 +56,9 @@ export const useLesson = defineStore('lesson', () => {
   async function evaluate(): Promise<void> {
     // A failure is harmless: the run was replaced, and the new run triggers another request.
     const answer = await bridge.request('lesson:act', { type: 'look' });
-    if (!busy.value) isNearingQuestion.value = false;
+    // The reply describes the step that is being left. Showing it would also overwrite the saved place.
+    if (busy.value) return;
+    isNearingQuestion.value = false;
     if (answer.ok) setView(answer.value);
   }
 

@@ -1,7 +1,7 @@
 /** A lesson in the whole window: what it shows while a question is open, after the answer, and when it is reopened. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { h, watch } from 'vue';
 import App from '../../renderer/App.vue';
 import { placeLogs } from '../../renderer/panels/slots/logs-placement.ts';
@@ -249,7 +249,15 @@ describe('saved progress', () => {
       (view) => view?.id === 'practice paxos 5' && shown.push(view.index),
       { flush: 'sync' },
     );
+    // With slow replies, a second look at the first question is under way when the window asks for the saved one.
+    const request = on.bridge.request.bind(on.bridge);
+    vi.spyOn(on.bridge, 'request').mockImplementation((async (...given: Parameters<typeof request>) => {
+      const reply = await request(...given);
+      if (given[0] === 'lesson:act') await new Promise((resolve) => setTimeout(resolve, 200));
+      return reply;
+    }) as never);
     await practise(5);
+    for (let i = 0; i < 3; i++) await advanceClock(700);
     expect(new Set(shown)).toEqual(new Set([3]));
     expect(on.run.session?.title).toContain('seed 5');
   });
