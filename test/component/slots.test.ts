@@ -12,7 +12,8 @@ import { clear, one, play, press, scene, settled, show, flushThrottled, type Tes
 const SECOND = 1_000_000;
 /** Eight concurrent sessions without think time. */
 const BUSY = { load: { sessions: 4, pause: 0 } };
-const place = placeLogs({ width: 1030, height: 780 }, 5, true);
+/** Below the stage, where the chart is wide enough to show the followers' lag. */
+const place = placeLogs({ width: 990, height: 780 }, 5, true);
 
 afterEach(clear);
 
