@@ -12,8 +12,7 @@ import { clear, one, play, press, scene, settled, show, flushThrottled, type Tes
 const SECOND = 1_000_000;
 /** Eight concurrent sessions without think time. */
 const BUSY = { load: { sessions: 4, pause: 0 } };
-/** Below the stage, where the chart is wide enough to show the followers' lag. */
-const place = placeLogs({ width: 990, height: 780 }, 5, true);
+const place = placeLogs({ width: 1030, height: 780 }, 5, true);
 
 afterEach(clear);
 
@@ -128,7 +127,8 @@ describe('panel of slots', () => {
     const before = document.querySelectorAll('*').length;
     await play(on, 300 * SECOND);
     await flushThrottled();
-    expect(document.querySelectorAll('*').length).toBeLessThan(1.3 * before);
+    // The log is six times as long now. How full the visible columns are depends on the followers' lag.
+    expect(document.querySelectorAll('*').length).toBeLessThan(2 * before);
     expect(one('[data-log-row="2"]').textContent).toMatch(/down← ends at \d+/);
     one('[aria-label="Fit the whole log"]').click();
     await settled();

@@ -50,7 +50,7 @@ function stepOf({ say, hint, point, nodes, given, options, explain, way }: SetQu
 /** The question is shown at time 0, so the stages, which come later, wait for the answer. */
 function scriptOf({ islands, stages }: PracticeWay): object[] {
   return [
-    ...(islands === undefined ? [] : [written(0, { type: 'partition', groups: islands })]),
+    ...(islands === undefined ? [] : [written(0, { type: 'partition', groups: islands.map((island) => [...island]) })]),
     ...stages.flatMap((stage, i) => stage.map((command) => written(LATENCY_US + i * STAGE_US, command))),
   ];
 }

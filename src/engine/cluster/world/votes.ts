@@ -172,7 +172,7 @@ function votersAt({ electorates }: VoteCounts, slot: number): readonly NodeId[] 
   return electorates[i]!.nodes;
 }
 
-/** Returns the rank (such as a ballot) of a node's highest remembered vote for the value, or `null`. Not for logs. */
+/** Returns the rank (such as a term) of a node's highest remembered vote for the value, or `null`. Not for logs. */
 export function rankVotedBy(votes: VoteCounts, slot: number, value: string, node: NodeId): Rank | null {
   const reader = readerOf(votes.protocol)!;
   let highest: Rank | null = null;
