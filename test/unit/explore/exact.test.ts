@@ -161,7 +161,7 @@ describe('Multi-Paxos', () => {
 
   it('without a client, the answer says what would make the slot change', () => {
     expect(
-      ask('multipaxos', 3, { clients: 0, given: { n1: { accepted: ['A@1.1'] }, n2: { promised: '1.1' } } }, 0, 1),
+      ask('multipaxos', 3, { clients: 0, given: { n1: { accepted: 'A@1.1' }, n2: { promised: '1.1' } } }, 0, 1),
     ).toMatchObject({
       canChange: null,
       basis: expect.stringContaining('a new command could win here, but the run has no client'),

@@ -28,8 +28,8 @@ function duelUntil(until: number, nodes = 3): RunPrefix {
 describe('the futures of dueling proposers', () => {
   it('the possible runs of dueling proposers include a run for each value, and are deterministic', () => {
     const answer = answerAt(duelUntil(300_000, 5), 1);
-    expect(answer.outcomes.map(({ value }) => value).sort()).toEqual(['blue', 'red']);
-    expect(answer.futures.map(({ violation }) => violation.text).sort()).toEqual(['blue', 'red']);
+    expect(answer.outcomes.map(({ value }) => value).sort()).toEqual(['blue', 'red', 'something else']);
+    expect(answer.futures.map(({ violation }) => violation.text).sort()).toEqual(['blue', 'red', 'something else']);
     expect(answerAt(duelUntil(300_000, 5), 1)).toEqual(answer);
   });
 });

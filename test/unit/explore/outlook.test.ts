@@ -152,10 +152,11 @@ describe('the decision point', () => {
     expect(world.chosen.get(1)!.at - count(result, 'at')).toBeGreaterThan(3 * SECOND);
   });
 
-  it('the decision point falls back to the deciding vote, marked incomplete, if the search is too large', () => {
-    const from = begun(9 * SECOND, { nodes: 5 });
+  it('the decision point falls back to the deciding vote, marked incomplete, if the search cannot decide', () => {
+    // With a server added, neither the exact analysis nor the state search applies.
+    const from = begun(16 * SECOND, { protocol: 'raft', nodes: 4, commands: [[1000, { type: 'add' }]] });
     const { result, findings } = runJobInline(
-      jobOf({ type: 'decision', protocol: 'paxos', from, slot: 1, statesMax: 1000 }),
+      jobOf({ type: 'decision', protocol: 'raft', from, slot: 1, statesMax: 1000 }),
     );
     const { world } = replayed(from.header, startFrom(from.header, from));
     expect([result.complete, findings, count(result, 'seq')]).toEqual([false, [], world.chosen.get(1)!.seq + 1]);

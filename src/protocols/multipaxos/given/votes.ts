@@ -20,7 +20,7 @@ export type GivenVotes = readonly (GivenVote | null)[];
 /** Reads a list with an item for each slot, or an object whose keys are slots. */
 export function readVotes(path: string, given: unknown, nodes: readonly NodeId[]): GivenVotes {
   if (given === undefined || isNone(given)) return [];
-  const items = Array.isArray(given) ? given : itemsBySlot(path, given);
+  const items = Array.isArray(given) ? given : typeof given === 'string' ? [given] : itemsBySlot(path, given);
   if (items.length > SLOTS_MAX) throw new ProtocolError(path, `has ${items.length} slots: the limit is ${SLOTS_MAX}`);
   const votes = items.map((item: unknown, at) => readVote(`${path}.${at}`, item, nodes));
   return votes.slice(0, votes.findLastIndex((vote) => vote !== null) + 1);

@@ -10,7 +10,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 test.each([
   ['scenario', 'protocol: paxos'],
   ['lesson', 'protocol: paxos\nsteps: { say: Look. }'],
-  ['challenge', 'protocol: paxos\nuntil: 1 s\nchallenge: { goal: nothing chosen, moves: cut, par: 1 }'],
+  ['challenge', 'protocol: paxos\nuntil: 1 s\nchallenge: { goal: n1 crashes, moves: crash, par: 1 }'],
   ['comparison', 'compare: [raft, zab]'],
   ['sweep', 'protocol: raft\nsweep: { vary: { loss: 1 % } }'],
 ])('the window gets one warning about a # in the title of a %s', async (kind, rest) => {
