@@ -1,5 +1,5 @@
 /** Collects the questions that the states of seeded runs allow, and plays more runs when they run low. */
-import { givenKitOf } from '../../engine/cluster/given.ts';
+import { givenKitOf, givenReach } from '../../engine/cluster/given.ts';
 import { electable, exactOutcomes } from '../../explore/exact/analysis.ts';
 import { RunMoment } from '../../explore/moment.ts';
 import type { GivenState } from '../../kit/given.ts';
@@ -77,6 +77,11 @@ export class QuestionPool {
     this.#askedRuns.add(run);
     for (const kind of this.#kinds)
       kind.candidates = kind.candidates.filter((one) => one.run !== run && one.offer.question.key !== question.key);
+  }
+
+  /** Every state comes from a run, but a file cannot show that. If the search cannot either, loading gives a warning. */
+  isKnownReachable({ nodes, given }: Candidate): boolean {
+    return givenReach(scenarioRun({ ...this.#scenario, nodes, given }, 1).header).type === 'reachable';
   }
 
   *#drawStates(): Generator<DrawnState, never> {

@@ -49,6 +49,7 @@ export function* drawSet({ protocol, seed, questions: count }: PracticeOrder): G
     for (const _ of pool.fill(kind)) yield questions.length / count;
     const picked = balances[kind]!.pick(pool.candidates(kind), random);
     pool.take(picked);
+    if (!pool.isKnownReachable(picked)) continue;
     const { right: _right, wrong: _wrong, ...question } = picked.offer.question;
     questions.push({
       ...question,
