@@ -95,6 +95,8 @@ export type {
   NodeView,
 } from '../kit/protocol.ts';
 export type { Choice, Flag, NumberRange, Setting, SettingGroup } from '../kit/settings.ts';
+export type { UserRequest } from '../engine/cluster/world/world-types.ts';
+export { concerns } from '../engine/cluster/world/user-request.ts';
 export { PLAIN_WRITES, type LoadConfig } from '../service/client/config.ts';
 export { correctionOf, faceOf, mutantsOf, protocolNamed, protocols } from '../protocols/kits.ts';
 export {

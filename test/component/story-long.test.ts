@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import ScenarioCard from '../../renderer/panels/story/ScenarioCard.vue';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '../../src/view/stage/nodes/cards.ts';
 import { eventually } from '../support/eventually.ts';
@@ -82,7 +83,7 @@ describe('the story', () => {
 
   it('the story lists a conditional command of a scenario as next until it has run', async () => {
     const on = await opened('coordinator-gone');
-    show(StoryPanel);
+    show(ScenarioCard);
     const next = () => texts('.lesson ul:first-of-type li');
     await play(on, 0.7 * SECOND);
     await eventually(() =>
@@ -124,7 +125,7 @@ describe('the order of the story', () => {
 
   it('the story lists an upcoming partition before its healing', async () => {
     await play(await opened('zab-truncated'), 4.7 * SECOND);
-    show(StoryPanel);
+    show(ScenarioCard);
     await eventually(() => expect(texts('.lesson ul:first-of-type li')[0]).toMatch(/^Partition/));
   });
 });

@@ -10,7 +10,6 @@ import { cardOf } from '../../src/view/stage/nodes/cards.ts';
 import StageHeadline from '../../renderer/stage/StageHeadline.vue';
 import { faceOf } from '../../src/protocols/kits.ts';
 import { sentencesOf } from '../../src/protocols/paxos/machine/sentences.ts';
-import { library } from '../../src/scenario/library.ts';
 import { eventually } from '../support/eventually.ts';
 import { one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 import { opened, fullHeadline } from './headline.ts';
@@ -324,34 +323,6 @@ describe('a long story', () => {
     one('.story').dispatchEvent(new Event('scroll'));
     await settled();
     expect(parts()).toBe(told());
-  });
-});
-
-describe('the text of a scenario', () => {
-  const asked = (on: TestScene) => on.bridge.requests.filter(({ channel }) => channel === 'library:list');
-
-  it('no scenario text is requested for a run without a title', async () => {
-    const on = await scene();
-    show(StoryPanel);
-    await settled();
-    expect(asked(on)).toEqual([]);
-  });
-
-  it('a run with only a title gets its scenario text from the library', async () => {
-    const on = await scene();
-    show(StoryPanel);
-    await on.files.openFromLibrary(library()[0]!);
-    await eventually(() => expect(one('.lesson p').textContent).toBe(library()[0]!.description));
-  });
-
-  it("a run's own scenario text wins over a library story with the same title", async () => {
-    const on = await scene();
-    await on.files.openFromLibrary(library()[0]!);
-    on.bridge.emit('session', { ...on.run.session, run: on.bridge.run + 1, about: 'As I tell it.' });
-    show(StoryPanel);
-    await settled();
-    expect(one('.lesson p').textContent).toBe('As I tell it.');
-    expect(asked(on)).toEqual([]);
   });
 });
 

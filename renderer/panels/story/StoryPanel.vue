@@ -12,11 +12,7 @@ import { usePacketKinds } from '../../stores/packet-kinds.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { throttledTogether } from '../../throttle.ts';
-import LessonOffer from '../../learn/LessonOffer.vue';
-import { useLesson } from '../../stores/lesson.ts';
-import ScenarioCard from './ScenarioCard.vue';
 import { hasClickableTitle, latestGroupsToFill, withIncident, withoutVerdicts, type StoryGroup } from './groups.ts';
-import PrimerCard from './PrimerCard.vue';
 import { Story } from './story.ts';
 
 /** The story's update interval, wall ms. It is longer at speeds too fast to read along. */
@@ -31,7 +27,6 @@ const run = useRun();
 const history = useHistory();
 const kinds = usePacketKinds();
 const ui = useUi();
-const lesson = useLesson();
 /** `written` is the group's `v-memo` key: a group re-renders only if it changes. */
 const groups = shallowRef<readonly (StoryGroup & { readonly written: string })[]>([]);
 let story: Story | null = null;
@@ -108,10 +103,6 @@ onMounted(rebuild);
 <template>
   <div ref="panel" class="panel" :class="{ low: size.height > 0 && size.height < SHORT_PANEL_PX }">
     <h2 class="sr-only">Story</h2>
-    <LessonOffer v-if="run.session?.title === '' && !ui.compared && run.program === null" />
-    <ScenarioCard v-if="!lesson.shown && run.session?.header.challenge === undefined"
-      ><PrimerCard v-if="ui.primerOpen && run.session !== null"
-    /></ScenarioCard>
     <div class="head" :data-parts="groups.length">
       <span>{{ countText(events) }} {{ events === 1 ? 'event' : 'events' }}</span>
       <button type="button" class="button ghost" @click="ui.showBelow('log')">Show everything</button>

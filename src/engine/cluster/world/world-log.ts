@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../kit/protocol.ts';
 import { takeSlotPackets } from './slot-packets.ts';
+import { concerns } from './user-request.ts';
 import { protocolNamed } from '../../../protocols/kits.ts';
 import type { EventPlace, RunEvent } from '../events/events.ts';
 import type { LogDecision } from '../../../kit/votes/log-votes.ts';
@@ -199,6 +200,8 @@ function evictChosen(world: World): void {
   if (world.chosen.size < CHOSEN_KEPT_MAX) return;
   for (const chosen of world.chosen.values()) {
     if (chosen.conflict !== null) continue;
+    const own = world.userRequest;
+    if (own?.evicted === null && concerns(own, chosen)) world.userRequest = { ...own, evicted: chosen };
     world.chosen.delete(chosen.slot);
     world.chosenLetGo = Math.max(world.chosenLetGo, chosen.slot);
     return;

@@ -2,7 +2,7 @@ import type { Rank } from '../../../kit/votes/rank.ts';
 import type { Violation } from '../../../kit/proofs/checker.ts';
 import type { SlotPacket } from '../../../kit/face/face.ts';
 import type { QuorumBasis } from '../../../kit/votes/log-votes.ts';
-import type { NodeId, ValueSort, NodeView } from '../../../kit/protocol.ts';
+import type { NodeId, Reply, ValueSort, NodeView } from '../../../kit/protocol.ts';
 import type { FaultSettings } from '../../network/faults/fault.ts';
 import type { WaitCause } from '../../network/tcp/events.ts';
 import type { Transport } from '../deployment.ts';
@@ -13,6 +13,7 @@ import type { DiskAtStart, EventPlace, LossCause } from '../events/events.ts';
 import type { MemberChange } from '../members/membership.ts';
 import type { NodeDisk } from './node-disk.ts';
 import type { PendingSaves } from '../scheduler/saves.ts';
+import type { Operation } from '../../../service/operation.ts';
 import type { VoteCounts } from './votes.ts';
 import type { Region } from '../../network/regions.ts';
 
@@ -136,6 +137,21 @@ export interface ViolationWorld extends Violation {
 /** The earliest violations are kept, because later ones usually follow from them. */
 export const VIOLATIONS_KEPT_MAX = 100;
 
+/** Immutable, so that worlds at different moments can share it. */
+export interface UserRequest {
+  readonly node: NodeId;
+  readonly request: number;
+  /** A proposed value, or a client's operation. */
+  readonly wanted: string | Operation;
+  /** The slot of a proposal; `null` for an operation, which the leader places. */
+  readonly slot: number | null;
+  /** The start of the operation's text in a log (`textOf`), once the client has sent it. */
+  readonly prefix: string | null;
+  readonly reply: Reply | null;
+  /** The decision of its slot, saved when the world evicts that slot. */
+  readonly evicted: ChosenWorld | null;
+}
+
 export interface WorldCounters {
   sent: number;
   delivered: number;
@@ -210,6 +226,8 @@ export interface World {
     number,
     { readonly node: NodeId; readonly client: string; readonly body: string; readonly at: number }
   >;
+  /** The latest value or write that the user or a script asked for. */
+  userRequest: UserRequest | null;
   readonly counters: WorldCounters;
   /** The violations in order of occurrence. The array is replaced rather than mutated. */
   violations: readonly ViolationWorld[];

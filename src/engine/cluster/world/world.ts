@@ -12,6 +12,7 @@ import type { RunEvent } from '../events/events.ts';
 import { actorsOf, type RunHeader } from '../run.ts';
 import { createNodeDisk, forkNodeDisk, durableRecordsOf, restartNodeDisk, writeNodeDisk } from './node-disk.ts';
 import { createSlotPackets, trackSlotPackets } from './slot-packets.ts';
+import { trackUserRequest } from './user-request.ts';
 import { viewOfDisk } from './disk-view.ts';
 import { createSaves, forkSaves, savedBy } from '../scheduler/saves.ts';
 import {
@@ -78,6 +79,7 @@ export function createWorld(header: RunHeader, counts: 'votes' | 'learners' = 'v
     operations: new Map(),
     settled: new Set(),
     requests: new Map(),
+    userRequest: null,
     counters: {
       sent: 0,
       delivered: 0,
@@ -136,6 +138,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
     }
     case 'request':
       world.requests.set(event.request, { node: event.node, client: event.client, body: event.body, at: event.at });
+      trackUserRequest(world, event);
       break;
     case 'deliver':
       world.packets.delete(event.packet);
@@ -189,6 +192,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       break;
     case 'reply':
       world.requests.delete(event.request);
+      trackUserRequest(world, event);
       break;
     case 'chosen':
       learn(world, event);
@@ -220,6 +224,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       break;
     case 'invoke':
       invoke(world, event);
+      trackUserRequest(world, event);
       break;
     case 'return':
       respond(world, event);
