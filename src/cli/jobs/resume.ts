@@ -74,7 +74,10 @@ export function startForResume<Start extends Pick<ComparedStart, 'header'> & Par
   const { presets, ...released } = header;
   const { settingTable } = protocolNamed(header.protocol);
   const isOlder = engine < ENGINE_PRESETS;
-  if (isOlder && (header.transport === 'tcp' || presets?.like || hasSettingsAfter(settingTable, header.config, newest)))
+  if (
+    (isOlder && (header.transport === 'tcp' || presets?.like)) ||
+    hasSettingsAfter(settingTable, header.config, newest)
+  )
     throw new Refusal(
       `${folder} keeps engine ${engine}, which lacks this transport or these settings. Choose another folder.`,
     );

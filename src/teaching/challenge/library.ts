@@ -55,8 +55,8 @@ export function challengePlayed(header: ChallengeHeader): PlayedChallenge {
   const own = { header, stated: {} };
   if (match === null) return { ...identify(header), setup: own, added: 0 };
   const { name, setup, added } = match;
-  // A teacher's copy with a former par is graded against that par.
-  const isCopy = added === 0 && header.engine === setup.header.engine;
+  // A teacher's copy with a former par is graded against that par. In the first engine, it was the library's own par.
+  const isCopy = added === 0 && header.engine > ENGINE_CHALLENGES;
   return { id: name, proof: parProofs[name] ?? null, setup: isCopy ? own : setup, added };
 }
 

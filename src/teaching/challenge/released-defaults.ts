@@ -12,27 +12,27 @@ export interface ReleasedDefaults {
   readonly client: Partial<ClientSettings>;
 }
 
-export const releasedDefaults: { readonly [engine: number]: ReleasedDefaults } = {
-  5: {
-    protocols: ENGINE_5_DEFAULTS,
-    network: {
-      loss: { probability: 0 },
-      latency: {
-        distribution: 'uniform',
-        min: 400_000,
-        max: 700_000,
-        mean: 150_000,
-        median: 150_000,
-        sigma: 0.5,
-        trace: [400_000, 700_000],
-      },
-      jitter: { max: 0 },
-      duplication: { probability: 0 },
-      bandwidth: { rate: 0, queue: 100 },
-      order: { ordering: 'free' },
-      corruption: { share: 0 },
-      flapping: { down: 0, period: 4_000_000, phase: 0 },
+const SINCE_5: ReleasedDefaults = {
+  protocols: ENGINE_5_DEFAULTS,
+  network: {
+    loss: { probability: 0 },
+    latency: {
+      distribution: 'uniform',
+      min: 400_000,
+      max: 700_000,
+      mean: 150_000,
+      median: 150_000,
+      sigma: 0.5,
+      trace: [400_000, 700_000],
     },
-    client: { interval: 5_000_000, proposers: [] },
+    jitter: { max: 0 },
+    duplication: { probability: 0 },
+    bandwidth: { rate: 0, queue: 100 },
+    order: { ordering: 'free' },
+    corruption: { share: 0 },
+    flapping: { down: 0, period: 4_000_000, phase: 0 },
   },
+  client: { interval: 5_000_000, proposers: [] },
 };
+
+export const releasedDefaults: { readonly [engine: number]: ReleasedDefaults } = { 5: SINCE_5, 6: SINCE_5 };

@@ -77,6 +77,41 @@ const golden: { readonly [engine: number]: Readonly<Record<string, string>> } = 
     'zab, regions': 'd532092413cd4687',
     'raft, given': '4861069875b10d8e',
   },
+  6: {
+    'network classroom': 'd1b6403a1b239071',
+    'network lan': 'b756a2f3d0ff5551',
+    'network wan': '6534b3fdec9eb680',
+    'network terrible': '917028c59b86dded',
+    'every command': '7a8bad3d27f4e5da',
+    'every command of a log': 'e251c1255d781702',
+    'multipaxos, network classroom': 'aaa4526b0e5dc09f',
+    'multipaxos, network lan': 'e13f0db224404e5d',
+    'multipaxos, network wan': 'a118e304376f421b',
+    'multipaxos, network terrible': '17e85f314deae8b9',
+    'raft, network classroom': '6d7342cd834d1e8b',
+    'raft, network lan': 'b10eb38d5c04b821',
+    'raft, network wan': 'c6515ccc3dcb3420',
+    'raft, network terrible': '635e9b56513227a5',
+    'zab, network classroom': '598c623a894e8826',
+    'zab, network lan': '4363215394e7b02b',
+    'zab, network wan': '152893a5654b2269',
+    'zab, network terrible': 'bc552149c5ccc565',
+    'twophase, network classroom': 'ac4f8a20e077ab23',
+    'twophase, network lan': '68881ff02141f06b',
+    'twophase, network wan': '31e50835feff4eeb',
+    'twophase, network terrible': '006468c7f0a610b0',
+    'multipaxos, every command': '0c168f75bf4c5361',
+    'raft, every command': '0c3c6668d2186017',
+    'zab, every command': 'e08c1db534faac9d',
+    'multipaxos, regions': 'f8009f0d131a4a39',
+    'raft, regions': 'cf558118789a0af2',
+    'zab, regions': 'd532092413cd4687',
+    'raft, given': '4861069875b10d8e',
+    'multipaxos, tcp': 'c98963c0a9a9539d',
+    'raft, tcp': '5defb0f8fa47f051',
+    'zab, tcp': 'f30415e5ccfcd5d5',
+    'raft, pipelining': 'e46c134ef047e606',
+  },
 };
 
 /** Every kind of command, and every fault with settings that make it take effect. */
@@ -181,7 +216,12 @@ function digests(engine: number): Record<string, string> {
   expect(cluster.scheduler.refused).toEqual([]);
   found['every command'] = cluster.digest;
   found['every command of a log'] = digestOfLog(engine, 'multipaxos', ofLog);
-  return { ...found, ...(engine >= 4 && sinceEngine4(engine)), ...(engine >= 5 && sinceEngine5(engine)) };
+  return {
+    ...found,
+    ...(engine >= 4 && sinceEngine4(engine)),
+    ...(engine >= 5 && sinceEngine5(engine)),
+    ...(engine >= 6 && sinceEngine6(engine)),
+  };
 }
 
 /** The protocols, commands, settings and faults that came with engine 4. */
@@ -226,6 +266,22 @@ function sinceEngine5(engine: number): Record<string, string> {
   for (const name of ['multipaxos', 'raft', 'zab'])
     found[`${name}, regions`] = digestOfLog(engine, name, commands, { regions, nonVoting: [2] });
   found['raft, given'] = digestOfLog(engine, 'raft', [], { given: { n1: { log: [1, 2] }, n2: { log: [1] } } });
+  return found;
+}
+
+/** TCP, power cuts and pipelining, which came with engine 6. */
+function sinceEngine6(engine: number): Record<string, string> {
+  const commands = [
+    { type: 'network', settings: { loss: { probability: 0.05 } } },
+    { type: 'crash', node: 2, power: true },
+    { type: 'cut', links: [{ from: 1, to: 3 }] },
+    { type: 'restart', node: 2, disk: 'kept' },
+    { type: 'mend' },
+  ];
+  const found: Record<string, string> = {};
+  for (const name of ['multipaxos', 'raft', 'zab'])
+    found[`${name}, tcp`] = digestOfLog(engine, name, commands, { transport: 'tcp' });
+  found['raft, pipelining'] = digestOfLog(engine, 'raft', commands, { config: { maxInflight: 8 } });
   return found;
 }
 
