@@ -33,7 +33,7 @@ const TARGETS = Object.fromEntries(
   }]),
 );
 TARGETS.renderer = {
-  inputs: [...COMMON_INPUTS, 'build/vite.renderer.mjs', 'renderer'],
+  inputs: [...COMMON_INPUTS, 'build/vite.renderer.mjs', 'renderer', 'docs'],
   output: join(outDir, 'renderer', 'index.html'),
   make: page,
 };

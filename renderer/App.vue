@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The window's layout: top bar, stage, timeline and side panels. Settings and wide panels load on demand. */
+/** The window's frame: the stage above, the servers' rows below it, the story at the right, and two bars. */
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
 import { computed, nextTick, onMounted, onUnmounted, shallowRef, watch } from 'vue';
@@ -10,26 +10,20 @@ import { painted } from './animation-frames.ts';
 import { useKeyboard } from './keyboard.ts';
 import { menuOverrideFor } from './menu.ts';
 import { onDemand } from './on-demand.ts';
-import { placeLogs } from './panels/slots/logs-placement.ts';
-import { stableObject } from './stable.ts';
+import { preferredRowsHeight } from './panels/rows/size.ts';
 import StageView from './stage/StageView.vue';
 import { useChecks } from './stores/checks.ts';
+import { useColumn } from './stores/column.ts';
 import { useFiles } from './stores/files.ts';
-import { useLesson } from './stores/lesson.ts';
-import { useNotes } from './stores/notes.ts';
 import { useRun } from './stores/run.ts';
 import { mediaQuery } from './stores/persisted-ref.ts';
 import { useStage } from './stores/stage.ts';
-import { defaultPaneSizes, LEFT_MIN, RIGHT_MIN, useUi } from './stores/ui.ts';
-import { useWhy } from './stores/why.ts';
+import { useUi } from './stores/ui.ts';
 import { monoLoaded } from './tokens.ts';
 import { useSize } from './use-size.ts';
 
-const ChallengeCard = onDemand(() => import('./learn/ChallengeCard.vue'));
-const LessonPanel = onDemand(() => import('./learn/LessonPanel.vue'));
 const PresentLayer = onDemand(() => import('./stage/PresentLayer.vue'));
 const RecoveryCard = onDemand(() => import('./dialogs/RecoveryCard.vue'));
-const ServerLogs = onDemand(() => import('./panels/slots/ServerLogs.vue'));
 const SettingsColumn = onDemand(() => import('./panels/settings/SettingsColumn.vue'));
 
 const props = defineProps<{
@@ -44,58 +38,51 @@ const ui = useUi();
 const stage = useStage();
 const files = useFiles();
 const checks = useChecks();
-const why = useWhy();
-const lesson = useLesson();
+const column = useColumn();
 const actions = useActions();
-const notes = useNotes();
 
-/** Height of the lower panel in a short window, px, until the user resizes it. */
-const LOG_LOW = 160;
-const LOG_MIN = 120;
-const logHeight = computed({
-  get: () => (ui.low && ui.logHeight === defaultPaneSizes.log ? LOG_LOW : ui.logHeight),
-  set: (height) => (ui.logHeight = height),
-});
+/** Sizes, px. */
+const LEFT_WIDTH = 264;
+const RIGHT_MIN = 300;
+const TABS_HEIGHT = 36;
+const LOWER_MIN = 120;
+
+const whole = shallowRef<HTMLElement | null>(null);
+const size = useSize(whole);
 const hasLeft = computed(() => ui.settingsOpen && !ui.presenting);
-const hasRight = computed(() => (ui.presenting ? why.question !== null : ui.sideOpen));
-const challenge = computed(() => run.session?.header.challenge);
-const hasExercise = computed(() => lesson.shown || challenge.value !== undefined);
-const hasLesson = computed(() => !ui.presenting && ui.lessonWidth > 0 && Boolean(run.session?.about));
-const rightColumn = computed(() =>
-  hasRight.value || hasExercise.value ? ` ${ui.rightWidth}px` : hasLesson.value ? ` ${ui.lessonWidth}px` : '',
-);
-const columns = computed(
-  () => `${hasLeft.value ? `min(${ui.leftWidth}px, 34%) ` : ''}minmax(0, 1fr)${rightColumn.value}`,
-);
-/** The lower panel shrinks to give the islands this height, px. If that is not enough, the column scrolls. */
-const stageMinHeight = computed(() => (ui.presenting || (ui.logOpen && ui.lowerFull) ? 0 : stage.leastHeight));
-const timeRow = shallowRef<HTMLElement | null>(null);
-const timeSize = useSize(timeRow);
-const centre = shallowRef<HTMLElement | null>(null);
-const centreSize = useSize(centre);
-const logs = stableObject(() => {
-  const hasLower = ui.logOpen && !ui.presenting;
-  if (!run.hasLogs || !ui.logsShown || run.nodes.length === 0 || (hasLower && ui.lowerFull)) return null;
-  const { width, height } = centreSize.value;
-  const lower = hasLower ? Math.min(logHeight.value, 0.6 * height) : 0;
-  // `offsetWidth` includes the scrollbar, so the width does not depend on where the logs are placed.
-  const room = { width: centre.value?.offsetWidth || width, height: height - timeSize.value.height - lower };
-  return placeLogs(room, run.nodes.length, !ui.presenting, notes.shown !== null);
+const leftWidth = computed(() => ui.leftWidth || LEFT_WIDTH);
+const rightWidth = computed(() => {
+  const share = column.card === null ? 0.22 : 0.26;
+  const width = size.value.width || window.innerWidth;
+  return ui.rightWidth || Math.round(Math.min(380, Math.max(RIGHT_MIN, share * width)));
 });
-const logsBelow = computed(() => (logs.value?.side === 'below' ? logs.value.height : 0));
-const logsBeside = computed(() => (logs.value?.side === 'right' ? logs.value.width : 0));
-const rows = computed(
-  () =>
-    `auto minmax(${stageMinHeight.value + logsBelow.value}px, 1fr) ${ui.logOpen && !ui.presenting ? `1px minmax(${LOG_MIN}px, min(${logHeight.value}px, 60%)) ` : ''}max-content`,
+const columns = computed(() =>
+  [hasLeft.value && `min(${leftWidth.value}px, 34%)`, 'minmax(0, 1fr)', column.shown && `${rightWidth.value}px`]
+    .filter(Boolean)
+    .join(' '),
 );
+
+const tabsHeight = computed(() => (ui.presenting ? 0 : TABS_HEIGHT));
+/** Every view gets the same height, so that the stage keeps its size. Few rows would leave the others too little. */
+const lowerHeight = computed(() => {
+  const rows = preferredRowsHeight(Math.max(ui.presenting ? 1 : 5, run.nodes.length));
+  const height = size.value.height || window.innerHeight;
+  return ui.lowerHeight || Math.max(tabsHeight.value + rows, ui.presenting ? 0 : Math.round(0.3 * height));
+});
+const isStageCovered = computed(() => ui.lowerOpen && ui.lowerFull && !ui.presenting);
+/** The lower part shrinks to give the islands this height, px. If that is not enough, the column scrolls. */
+const stageMinHeight = computed(() => (ui.presenting || isStageCovered.value ? 0 : stage.leastHeight));
+const rows = computed(() => {
+  const most = `min(${lowerHeight.value}px, ${ui.lowerHeight > 0 ? 65 : 46}%)`;
+  const lower = ui.lowerOpen ? `minmax(${LOWER_MIN}px, ${most})` : `${tabsHeight.value}px`;
+  return `auto minmax(${stageMinHeight.value}px, 1fr) 1px ${lower}`;
+});
 
 /** On a small screen at a large zoom, the stage keeps its minimum size and the window scrolls. */
-const isTiny = mediaQuery('(max-width: 739px), (max-height: 429px)');
-const isTinyWithPanel = mediaQuery('(max-height: 529px)');
-const scrolls = computed(() => !ui.presenting && (isTiny.value || (isTinyWithPanel.value && ui.logOpen)));
-const whole = shallowRef<HTMLElement | null>(null);
+const isTiny = mediaQuery('(max-width: 739px), (max-height: 499px)');
+const scrolls = computed(() => !ui.presenting && isTiny.value);
 watch(
-  () => ui.logOpen && ui.lowerTab,
+  () => ui.lowerOpen && ui.lowerTab,
   (open) => open !== false && void scrollPanelIntoView('.lower'),
 );
 watch(
@@ -127,11 +114,6 @@ onMounted(async () => {
 
 useKeyboard();
 
-watch(
-  () => checks.undismissed.length > 0,
-  (violated) => violated && !lesson.shown && !ui.sideOpen && (ui.sideOpen = true),
-);
-
 function focusStage(): void {
   document.querySelector<HTMLElement>('[data-node][tabindex="0"]')?.focus();
 }
@@ -155,9 +137,9 @@ onUnmounted(() => {
     <div
       ref="whole"
       class="window"
-      :class="{ presenting: ui.presenting, scrolls, 'in-lesson': lesson.shown }"
+      :class="{ presenting: ui.presenting, scrolls, 'in-lesson': column.card === 'lesson' }"
       :inert="ui.covered"
-      :style="{ '--columns': columns, '--lower': `${ui.logOpen ? logHeight : 0}px` }"
+      :style="{ '--columns': columns }"
     >
       <component :is="deferred.TopBar" v-if="deferred !== null && !ui.presenting" class="top" />
       <div v-else-if="!ui.presenting" class="top blank" />
@@ -165,16 +147,16 @@ onUnmounted(() => {
       <aside v-if="hasLeft" class="left" aria-label="Settings">
         <div class="settings blank"><SettingsColumn v-if="deferred !== null" /></div>
         <PaneHandle
-          v-model="ui.leftWidth"
+          :size="leftWidth"
           label="Width of the settings"
           pane="left"
-          :min="LEFT_MIN"
+          :min="232"
           :max="360"
-          :first="defaultPaneSizes.left"
+          @resize="ui.leftWidth = $event"
         />
       </aside>
 
-      <main ref="centre" class="centre" :class="{ tight: stageMinHeight > 0 }" :style="{ gridTemplateRows: rows }">
+      <main class="centre" :class="{ tight: stageMinHeight > 0 }" :style="{ gridTemplateRows: rows }">
         <h1 v-if="ui.presenting" class="sr-only">Presentation</h1>
         <p v-if="run.session?.readOnly" class="read-only" role="status">
           <Eye class="icon" aria-hidden="true" /><span><strong>Read only.</strong> {{ run.session.readOnly }}</span>
@@ -183,62 +165,43 @@ onUnmounted(() => {
         <div
           id="stage"
           class="stage"
-          :style="{ margin: `0 ${logsBeside}px ${logsBelow}px 0` }"
           :class="{
             violated: checks.undismissed.length > 0,
             past: run.past !== null,
-            covered: ui.lowerFull && ui.logOpen && !ui.presenting,
+            covered: isStageCovered,
           }"
         >
           <StageView />
           <component :is="deferred.NoteCard" v-if="deferred !== null" />
         </div>
-        <div
-          v-if="logs !== null"
-          class="logs blank"
-          :style="logsBelow > 0 ? { height: `${logsBelow}px` } : { width: `${logsBeside}px` }"
-        >
-          <ServerLogs v-if="deferred !== null" :key="run.protocol.name" :place="logs" />
-        </div>
         <PaneHandle
-          v-if="ui.logOpen && !ui.presenting && !ui.lowerFull"
-          v-model="logHeight"
+          v-if="ui.lowerOpen && !isStageCovered"
           class="resize"
+          :size="lowerHeight"
           label="Height of the lower panel"
           pane="below"
-          :min="LOG_MIN"
+          :min="LOWER_MIN"
           :max="640"
-          :first="defaultPaneSizes.log"
+          @resize="ui.lowerHeight = $event"
         />
-        <component
-          :is="deferred.LowerPanel"
-          v-if="deferred !== null"
-          v-show="ui.logOpen && !ui.presenting"
-          class="lower"
-          :class="{ full: ui.lowerFull }"
-        />
-        <div ref="timeRow" class="time-row" />
-        <component :is="deferred.TimelineStrip" v-if="deferred !== null" class="time" />
-        <div v-else class="time blank" />
+        <component :is="deferred.LowerPanel" v-if="deferred !== null" class="lower" :class="{ full: isStageCovered }" />
+        <div v-else class="lower blank" />
       </main>
 
-      <aside v-if="hasRight || hasExercise" class="right" :class="{ taught: hasExercise }" aria-label="Cluster state">
+      <aside v-if="column.shown" class="right blank" aria-label="Cluster state">
         <PaneHandle
-          v-model="ui.rightWidth"
+          :size="rightWidth"
           label="Width of the panels"
           pane="right"
           :min="RIGHT_MIN"
           :max="520"
-          :first="defaultPaneSizes.right"
+          @resize="ui.rightWidth = $event"
         />
-        <LessonPanel v-if="lesson.shown && lesson.view !== null" :view="lesson.view" />
-        <ChallengeCard v-else-if="challenge !== undefined" :challenge="challenge" />
-        <component :is="deferred.SidePanel" v-if="deferred !== null && hasRight" />
-        <div v-else class="blank" />
+        <component :is="deferred.SidePanel" v-if="deferred !== null" />
       </aside>
-      <aside v-else-if="hasLesson" class="right scenario blank" aria-label="Scenario">
-        <component :is="deferred.ScenarioCard" v-if="deferred !== null" alone />
-      </aside>
+
+      <component :is="deferred.TimelineStrip" v-if="deferred !== null" class="time" />
+      <div v-else class="time blank" />
     </div>
 
     <component :is="deferred.OpenDialog" v-if="deferred !== null && ui.dialog !== null" />
@@ -266,7 +229,7 @@ onUnmounted(() => {
 
 .window {
   display: grid;
-  grid-template: minmax(48px, auto) minmax(0, 1fr) / var(--columns);
+  grid-template: minmax(44px, auto) minmax(0, 1fr) auto / var(--columns);
   height: 100%;
 }
 
@@ -274,10 +237,11 @@ onUnmounted(() => {
   --size-s: 13px;
   --size-xs: 13px;
 
-  grid-template-rows: minmax(0, 1fr);
+  grid-template-rows: minmax(0, 1fr) auto;
 }
 
-.top {
+.top,
+.time {
   grid-column: 1 / -1;
 }
 
@@ -297,26 +261,6 @@ onUnmounted(() => {
   grid-template-columns: 1px minmax(0, 1fr);
 }
 
-/* A lesson takes the height that it needs, above the panels. */
-.right.taught {
-  grid-template-rows: minmax(0, max-content) 1fr;
-}
-
-.taught > [role='separator'] {
-  grid-row: 1 / -1;
-}
-
-.taught > .side {
-  min-height: min(200px, 30vh);
-  border-top: 1px solid var(--line-strong);
-  overflow: hidden auto;
-}
-
-.scenario {
-  grid-template-columns: minmax(0, 1fr);
-  border-left: 1px solid var(--line);
-}
-
 .settings {
   display: grid;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr);
@@ -328,7 +272,7 @@ onUnmounted(() => {
 
 /* Reserves the timeline's height, so the stage does not move when the timeline loads. */
 .time.blank {
-  height: 73px;
+  height: 56px;
   border-top: 1px solid var(--line);
 }
 
@@ -352,16 +296,6 @@ onUnmounted(() => {
   grid-column: 1;
 }
 
-.logs {
-  display: grid;
-  grid-row: 2;
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-  place-self: end;
-  width: 100%;
-  height: 100%;
-  contain: size;
-}
-
 .resize {
   grid-row: 3;
 }
@@ -381,17 +315,12 @@ onUnmounted(() => {
 
 .full {
   z-index: 3;
-  grid-row: 2 / -2;
+  grid-row: 2 / -1;
 }
 
 /* Each packet is a compositor layer, which costs time on every frame even while covered. */
 .covered :deep(:is(.air, .crowd, .ground)) {
   display: none;
-}
-
-.time,
-.time-row {
-  grid-row: -2;
 }
 
 .stage {
@@ -432,7 +361,7 @@ onUnmounted(() => {
 
 .window.scrolls {
   position: relative;
-  grid-template-rows: max-content minmax(calc(500px + var(--lower)), 1fr);
+  grid-template-rows: max-content minmax(600px, 1fr) max-content;
   overflow: hidden auto;
 }
 
@@ -452,40 +381,5 @@ onUnmounted(() => {
   :is(.left, .right) > [role='separator'] {
     display: none;
   }
-}
-</style>
-
-<style>
-.presenting .node:not(.down) .roles {
-  display: none;
-}
-
-.presenting .stage .node :is(.badge, .standing, .fault, .chip) {
-  height: auto;
-  font-size: 13px;
-  line-height: 18px;
-}
-
-.presenting .stage .node :is(.how, .plate:not(.wish), .quorums i),
-.presenting .stage:not(.form-full) .node .wanted {
-  font-size: 13px;
-  line-height: 16px;
-}
-
-.presenting .stage.form-small .node .row {
-  max-width: 68px;
-}
-
-.presenting .stage.form-medium .node .how {
-  max-width: 104px;
-}
-
-.presenting .stage .node .worn,
-.presenting .stage .node.client .label {
-  font-size: 13px;
-}
-
-.presenting .stage .node .label {
-  font-size: clamp(13px, calc(var(--r) * 0.5), 19px);
 }
 </style>

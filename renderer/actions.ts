@@ -11,6 +11,7 @@ import { packetActions } from './actions/packet-actions.ts';
 import { programActions } from './actions/program-actions.ts';
 import { runActions } from './actions/run-actions.ts';
 import { stageActions } from './actions/stage-actions.ts';
+import { statusActions } from './actions/status-actions.ts';
 import { timeActions } from './actions/time-actions.ts';
 import { transportActions } from './actions/transport-actions.ts';
 import { windowActions } from './actions/window-actions.ts';
@@ -43,6 +44,7 @@ export const actions: readonly Action[] = [
   ...linkActions,
   ...packetActions,
   ...runActions,
+  ...statusActions,
   ...programActions,
   ...labActions,
   ...databaseActions,

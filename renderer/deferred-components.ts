@@ -6,6 +6,5 @@ export { default as OpenDialog } from './dialogs/OpenDialog.vue';
 export { default as TopBar } from './panels/bar/TopBar.vue';
 export { default as LowerPanel } from './panels/lower/LowerPanel.vue';
 export { default as SidePanel } from './panels/side/SidePanel.vue';
-export { default as ScenarioCard } from './panels/story/ScenarioCard.vue';
 export { default as TimelineStrip } from './panels/timeline/TimelineStrip.vue';
 export { default as NoteCard } from './stage/NoteCard.vue';

@@ -104,6 +104,7 @@ export function menuTemplate(
     {
       role: 'help',
       submenu: [
+        item('Manual', 'manual', 'F1'),
         item('Shortcuts', 'show-shortcuts', '?'),
         item('Report a Problem…', 'report-problem'),
         item('About Synod', 'about'),

@@ -1,4 +1,4 @@
-import { CircleDashed, Hand, Slice } from '@lucide/vue';
+import { CircleDashed, Hand, Slice, Users } from '@lucide/vue';
 import { hasQuorums } from '../../src/contract/index.ts';
 import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
 import type { Action } from './action.ts';
@@ -30,6 +30,16 @@ export const stageActions: readonly Action[] = [
     needs: 'pause',
     chords: ['H'],
     perform: ({ run, hold }) => (run.holding ? hold.release() : hold.hold()),
+  },
+  {
+    id: 'show-members',
+    group: 'Network',
+    title: 'Members',
+    meaning: 'Shows or hides a spare server and a bin, for adding and removing servers by dragging.',
+    icon: Users,
+    looks: true,
+    blocked: ({ members }) => (members.supportsChanges ? null : 'The members of this cluster cannot change.'),
+    perform: ({ ui }) => (ui.membersShown = !ui.membersShown),
   },
   {
     id: 'knife',

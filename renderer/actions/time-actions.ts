@@ -1,4 +1,4 @@
-import { ChevronsRight, GitFork, Redo2, SkipBack, SkipForward, StepBack, Undo2 } from '@lucide/vue';
+import { ChevronsRight, GitFork, ListTree, Redo2, SkipBack, SkipForward, StepBack, Undo2 } from '@lucide/vue';
 import type { Action, ActionContext } from './action.ts';
 
 function undoTitle(verb: string, deed = ''): string {
@@ -104,7 +104,7 @@ export const timeActions: readonly Action[] = [
     group: 'Time',
     title: 'Branches',
     meaning: 'Shows the tree of forks.',
-    icon: GitFork,
+    icon: ListTree,
     needs: 'fork',
     chords: ['B'],
     perform: ({ ui }) => ui.showBeside('branches'),

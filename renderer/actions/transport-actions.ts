@@ -88,6 +88,7 @@ export const transportActions: readonly Action[] = [
       if (history.isPast) return history.goLive();
       selection.selectNode(null);
       why.close();
+      if (!ui.compared && ui.tab === 'node') ui.tab = 'story';
       if (ui.narrow) ui.settingsOpen = false;
     },
   },

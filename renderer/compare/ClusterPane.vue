@@ -18,7 +18,7 @@ import { useComparison } from './store.ts';
 
 /** Minimum interval between updates of the leader and vote text, wall ms. */
 const TEXT_THROTTLE_MS = 150;
-const WINDOW_DIALOGS: readonly string[] = ['new-run', 'library', 'learn', 'shortcuts'];
+const WINDOW_DIALOGS: readonly string[] = ['new-run', 'library', 'learn', 'shortcuts', 'manual'];
 
 const props = defineProps<{ info: ComparisonInfo; cluster: number; side: HTMLElement | null }>();
 
@@ -132,7 +132,7 @@ watch(
     else suggestOpeningAlone();
   },
 );
-watch([() => scope.ui.lowerTab, () => scope.ui.logOpen], suggestOpeningAlone);
+watch([() => scope.ui.lowerTab, () => scope.ui.lowerOpen], suggestOpeningAlone);
 watch(
   () => ui.theme,
   (theme) => (scope.ui.theme = theme),

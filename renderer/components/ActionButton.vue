@@ -11,6 +11,8 @@ const props = withDefaults(
     node?: NodeId | null;
     /** Shows only the icon; the title goes to the tooltip and screen readers. */
     square?: boolean;
+    /** Shows only the title. */
+    word?: boolean;
     look?: 'plain' | 'ghost' | 'primary';
     side?: 'top' | 'right' | 'bottom' | 'left';
     /** The state of a toggle action. */
@@ -37,14 +39,14 @@ const tip = computed(() => {
     <button
       type="button"
       class="button"
-      :class="[look === 'plain' ? '' : look, { square, danger: action.tone === 'danger' }]"
+      :class="[look === 'plain' ? '' : look, { square, word, danger: action.tone === 'danger' }]"
       :aria-label="square ? title : undefined"
       :aria-disabled="blocked !== null"
       :aria-pressed="pressed"
       :data-action="action.id"
       @click="bound.perform()"
     >
-      <slot name="icon"><component :is="action.icon" aria-hidden="true" /></slot>
+      <slot v-if="!word" name="icon"><component :is="action.icon" aria-hidden="true" /></slot>
       <slot v-if="!square">{{ title }}</slot>
     </button>
   </UiTip>

@@ -8,12 +8,13 @@ import { ref } from 'vue';
 const props = defineProps<{
   label: string;
   pane: 'left' | 'right' | 'below';
-  /** Sizes in px; `first` is the default size. */
+  /** Sizes in px. */
+  size: number;
   min: number;
   max: number;
-  first: number;
 }>();
-const size = defineModel<number>({ required: true });
+/** A size of 0 asks for the default. */
+const emit = defineEmits<{ resize: [size: number] }>();
 
 /** Pixels for one press of an arrow key. */
 const KEY_STEP = 16;
@@ -21,7 +22,7 @@ const dragging = ref(false);
 let grabbed = { at: 0, size: 0 };
 
 function set(next: number): void {
-  size.value = Math.round(Math.min(props.max, Math.max(props.min, next)));
+  emit('resize', Math.round(Math.min(props.max, Math.max(props.min, next))));
 }
 
 /** Returns the rendered size, which can be less than the requested size. */
@@ -31,7 +32,7 @@ function shownSize({ currentTarget }: Event): number {
     props.pane === 'below'
       ? (handle.nextElementSibling as HTMLElement | null)?.offsetHeight
       : handle.parentElement?.offsetWidth;
-  return Math.min(size.value, shown || Infinity);
+  return Math.min(props.size, shown || Infinity);
 }
 
 function along(event: PointerEvent): number {
@@ -56,7 +57,7 @@ function key(event: KeyboardEvent): void {
   const shrink = { left: 'ArrowLeft', right: 'ArrowRight', below: 'ArrowDown' }[props.pane];
   if (event.key === grow) set(shownSize(event) + KEY_STEP);
   else if (event.key === shrink) set(shownSize(event) - KEY_STEP);
-  else if (event.key === 'Home') set(props.first);
+  else if (event.key === 'Home') emit('resize', 0);
   else return;
   event.preventDefault();
 }
@@ -77,7 +78,7 @@ function key(event: KeyboardEvent): void {
     @pointermove="drag"
     @pointerup="dragging = false"
     @lostpointercapture="dragging = false"
-    @dblclick="set(first)"
+    @dblclick="emit('resize', 0)"
     @keydown="key"
   />
 </template>

@@ -49,13 +49,7 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
 </script>
 
 <template>
-  <div
-    ref="root"
-    class="toasts"
-    :class="{ raised: !ui.sideOpen || ui.presenting || ui.covered }"
-    role="region"
-    aria-label="Messages"
-  >
+  <div ref="root" class="toasts" role="region" aria-label="Messages">
     <TaskCard v-for="task in files.tasks" :key="task.id" :task="task" @cancel="files.cancel(task)" />
     <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">
       Close all {{ ui.toasts.length }} messages
@@ -89,18 +83,14 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
   position: fixed;
   z-index: var(--layer-toast);
   right: var(--space-2);
-  bottom: var(--space-2);
+  /* Clears the value field, the sliders and a lesson's buttons. */
+  bottom: 236px;
   display: grid;
   gap: var(--space-2);
-  width: min(344px, calc(100vw - 16px));
-  max-height: calc(100vh - 200px);
+  width: min(288px, calc(100vw - 16px));
+  max-height: calc(100vh - 244px);
   overflow-y: auto;
   pointer-events: none;
-}
-
-/* Without the side panel, the timeline and the stage's tools occupy this corner. */
-.raised {
-  bottom: 144px;
 }
 
 .all {

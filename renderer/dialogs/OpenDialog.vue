@@ -10,12 +10,14 @@ import ProposeDialog from './ProposeDialog.vue';
 const AboutDialog = onDemand(() => import('./AboutDialog.vue'));
 const CompareDialog = onDemand(() => import('./CompareDialog.vue'));
 const ExactnessDialog = onDemand(() => import('./ExactnessDialog.vue'));
+const ExpectationsDialog = onDemand(() => import('./ExpectationsDialog.vue'));
 const ExportDialog = onDemand(() => import('./ExportDialog.vue'));
 const GivenDialog = onDemand(() => import('./given/GivenDialog.vue'));
 const HistoryDialog = onDemand(() => import('../panels/history/HistoryDialog.vue'));
 const LabDialog = onDemand(() => import('../panels/lab/LabDialog.vue'));
 const LearnDialog = onDemand(() => import('../learn/LearnDialog.vue'));
 const LibraryDialog = onDemand(() => import('./LibraryDialog.vue'));
+const ManualDialog = onDemand(() => import('./manual/ManualDialog.vue'));
 const NewRunDialog = onDemand(() => import('./NewRunDialog.vue'));
 const ScenarioDialog = onDemand(() => import('./ScenarioDialog.vue'));
 const ShortcutsDialog = onDemand(() => import('./ShortcutsDialog.vue'));
@@ -33,6 +35,8 @@ const ui = useUi();
   <LearnDialog v-else-if="ui.dialog?.name === 'learn'" @close="ui.closeDialog" />
   <LibraryDialog v-else-if="ui.dialog?.name === 'library'" @close="ui.closeDialog" />
   <ExactnessDialog v-else-if="ui.dialog?.name === 'exactness'" @close="ui.closeDialog" />
+  <ExpectationsDialog v-else-if="ui.dialog?.name === 'expectations'" @close="ui.closeDialog" />
+  <ManualDialog v-else-if="ui.dialog?.name === 'manual'" :first="ui.dialog.page" @close="ui.closeDialog" />
   <CompareDialog v-else-if="ui.dialog?.name === 'compare'" :a="ui.dialog.a" :b="ui.dialog.b" @close="ui.closeDialog" />
   <FindDialog v-else-if="ui.dialog?.name === 'find'" @close="ui.closeDialog" />
   <NoteDialog v-else-if="ui.dialog?.name === 'note'" :notes="notes" @close="ui.closeDialog" />

@@ -14,6 +14,7 @@ import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';
 import { findableEntries } from '../findable.ts';
 import { activeFaults } from '../../src/view/model/freeze.ts';
+import { slotWord } from '../../src/view/model/words.ts';
 import { labelOfPanel, labelOfView } from '../panels/lower/views.ts';
 import { settingNames } from '../panels/settings/setting-names.ts';
 import { speedText } from '../panels/timeline/speed-text.ts';
@@ -175,8 +176,9 @@ function packetKindEntries({ protocol }: PaletteSources['run'], kinds: PaletteSo
 function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): PaletteEntry[] {
   const below = ui.views.map((tab): PaletteEntry => ({
     id: `view ${tab}`,
-    title: labelOfView(tab),
+    title: labelOfView(tab, run.protocol),
     kind: 'View',
+    ...(tab === 'rows' && { about: `rows ${run.face.words.chosen} ${slotWord(run.protocol, 2)}` }),
     ...(tab === 'log' && { about: 'Show everything' }),
     ...(tab === 'stderr' && { about: 'standard error output log' }),
     perform: () => ui.showBelow(tab),
@@ -189,23 +191,18 @@ function viewEntries(run: PaletteSources['run'], ui: PaletteSources['ui']): Pale
     ...(tab === 'node' && { about: 'inspector memory disk' }),
     perform: () => ui.showBeside(tab),
   }));
-  const primer: PaletteEntry = {
-    id: 'view primer',
-    title: 'How to read the stage',
+  const legend: PaletteEntry = {
+    id: 'view legend',
+    title: 'Legend',
     kind: 'View',
-    about: 'key to the stage',
-    blocked: run.session?.about ? 'The scenario’s description is shown there instead.' : null,
+    about: 'How to read the stage, key, lost packets',
     perform() {
-      ui.primerOpen = true;
-      ui.showBeside('story');
+      if (ui.isPresentation) ui.present(false);
+      ui.lowerFull = false;
+      ui.legendOpen = true;
     },
   };
-  return [
-    { id: 'view stage', title: 'Stage', kind: 'View', perform: () => (ui.logOpen = false) },
-    ...below,
-    ...beside,
-    primer,
-  ];
+  return [{ id: 'view stage', title: 'Stage', kind: 'View', perform: ui.showFrame }, ...below, ...beside, legend];
 }
 
 function fileEntries(files: PaletteSources['files']): PaletteEntry[] {

@@ -2,13 +2,11 @@
 /** Top bar buttons that list the lessons, return to the current lesson, or start the first one. */
 import { computed } from 'vue';
 import ActionButton from '../components/ActionButton.vue';
+import { useFindable } from '../findable.ts';
 import { useLesson } from '../stores/lesson.ts';
 import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
-
-/** `bare`: show icons without labels. */
-defineProps<{ bare: boolean }>();
 
 const lesson = useLesson();
 const progress = useProgress();
@@ -17,20 +15,18 @@ const ui = useUi();
 const leftAt = computed(() => (lesson.view?.phase === 'away' ? lesson.view.index : null));
 /** Whether to offer the first lesson. While a panel is open, the story panel offers it instead. */
 const offers = computed(() => progress.isNewcomer && !ui.sideOpen && !ui.settingsOpen && run.session?.title === '');
+const resume = () => lesson.act({ type: 'go', step: leftAt.value ?? 0 });
+useFindable(() => [
+  { title: 'Take lesson 1', about: 'learn first', perform: () => lesson.open() },
+  ...(leftAt.value === null ? [] : [{ title: 'Return to lesson', about: 'learn', perform: resume }]),
+]);
 </script>
 
 <template>
   <div class="learn">
-    <button
-      v-if="leftAt !== null"
-      type="button"
-      class="button primary"
-      @click="lesson.act({ type: 'go', step: leftAt })"
-    >
-      Return to lesson
-    </button>
+    <button v-if="leftAt !== null" type="button" class="button primary" @click="resume">Return to lesson</button>
     <button v-else-if="offers" type="button" class="button primary" @click="lesson.open()">Take lesson 1</button>
-    <ActionButton name="learn" look="ghost" :square="bare || offers || leftAt !== null" />
+    <ActionButton name="learn" look="ghost" word />
   </div>
 </template>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { GraduationCap } from '@lucide/vue';
+import { X } from '@lucide/vue';
 import { useLesson } from '../stores/lesson.ts';
 import { useProgress } from '../stores/progress.ts';
 
@@ -9,11 +9,11 @@ const progress = useProgress();
 
 <template>
   <section v-if="progress.isNewcomer" class="offer" aria-label="First lesson">
-    <p><b>New to consensus?</b> Split this cluster and see which side can still decide, in ten minutes.</p>
-    <button type="button" class="button primary" @click="lesson.open()">
-      <GraduationCap aria-hidden="true" />Take lesson 1
+    New here?
+    <button type="button" class="button ghost word take" @click="lesson.open()">Take lesson 1</button>
+    <button type="button" class="button ghost square" aria-label="No thanks" @click="progress.declined = true">
+      <X aria-hidden="true" />
     </button>
-    <button type="button" class="button ghost" @click="progress.declined = true">No thanks</button>
   </section>
 </template>
 
@@ -21,20 +21,18 @@ const progress = useProgress();
 .offer {
   display: flex;
   flex: none;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  padding: var(--space-3) var(--space-5);
+  align-items: center;
+  padding: var(--space-1) var(--space-3) var(--space-1) var(--space-5);
   border-bottom: 1px solid var(--line);
-}
-
-p {
-  width: 100%;
   color: var(--text-2);
-  line-height: 19px;
+  font-size: var(--size-frame);
 }
 
-b {
+.offer .take {
+  margin-right: auto;
+  padding: 0 6px;
   color: var(--text);
-  font-weight: 650;
+  text-decoration: underline;
+  text-underline-offset: 3px;
 }
 </style>

@@ -30,6 +30,9 @@ const isWrong = computed(() => props.view.guess !== null && props.view.guess !==
 const otherWhys = computed(() =>
   props.view.whys.map((why, i) => (i === props.view.guess || i === props.view.right ? '' : why)),
 );
+/** After the verdict, the other answers make room for the explanation. */
+const isListed = (answer: number): boolean =>
+  props.view.phase !== 'done' || otherWhys.value[answer] === undefined || otherWhys.value[answer] === '';
 const isWordy = computed(() => props.view.answers.join('').length > WORDY_LETTERS);
 
 useLessonHighlight(() => props.view.point);
@@ -118,7 +121,7 @@ watch(
   () => props.view.index,
   () => {
     selection.selectNode(null);
-    if (ui.sideOpen && ui.tab === 'node') ui.tab = 'story';
+    ui.tab = 'story';
   },
 );
 // Loading a step's run clears the selected slot, so this comes after it.
@@ -131,15 +134,17 @@ watch(
 );
 onMounted(() => props.view.slot !== null && selection.selectSlot(props.view.slot));
 onUnmounted(() => selection.slot === props.view.slot && selection.selectSlot(null));
+watch(() => props.view.id, ui.showFrame, { immediate: true });
 watch(
-  () => props.view.point.includes('logs'),
-  (needed) => needed && (ui.logsShown = true),
-  { immediate: true },
+  () => props.view.index,
+  () => {
+    ui.lowerFull = false;
+    if (props.view.point.includes('logs') || props.view.slot !== null) ui.showBelow('rows');
+  },
 );
-// Each lesson starts with the lower panel closed.
 watch(
-  () => props.view.id,
-  () => (ui.logOpen = false),
+  () => props.view.point.includes('legend'),
+  (isPointed) => (ui.legendOpen = isPointed),
   { immediate: true },
 );
 onMounted(takeFocus);
@@ -180,7 +185,7 @@ watch(
         <p class="say"><NodeText :text="view.say" /></p>
       </div>
       <ol v-if="view.answers.length > 0" class="answers" :class="{ wordy: isWordy }" aria-label="Answers">
-        <li v-for="(answer, i) in view.answers" :key="i">
+        <li v-for="(answer, i) in view.answers" v-show="isListed(i)" :key="i">
           <button
             type="button"
             class="answer"
@@ -205,7 +210,7 @@ watch(
           </button>
         </li>
       </ol>
-      <div class="status" aria-live="polite">
+      <div class="status" aria-live="polite" :tabindex="view.phase === 'done' ? 0 : undefined">
         <p v-if="hinted" class="aside"><NodeText :text="view.hint" /></p>
         <p v-if="view.phase === 'running' && view.drift === 'none' && run.playing" class="count">Watch the cluster…</p>
         <template v-if="view.phase === 'done'">
@@ -318,7 +323,9 @@ h2 {
 }
 
 .text {
+  display: flex;
   flex: 0 1 auto;
+  flex-direction: column;
   padding: var(--space-3) var(--space-4) var(--space-1);
   font-size: 14px;
   line-height: 20px;
@@ -412,6 +419,13 @@ b {
 .answer.missed {
   border-color: var(--warn);
   background: var(--warn-soft);
+}
+
+/* The explanation scrolls by itself, so that the question stays in sight. */
+[data-phase='done'] .status:has(p) {
+  min-height: 72px;
+  outline-offset: -2px;
+  overflow-y: auto;
 }
 
 .status p {

@@ -6,8 +6,8 @@ const selectors: Readonly<Record<string, string>> = {
   headline: '#stage .headline .now',
   islands: '#stage .caption[data-island]',
   legend: '#stage .legend',
-  logs: '.centre > .logs',
-  timeline: '.centre > .time',
+  logs: '#lower-view > .rows',
+  timeline: '.window > .time',
 };
 
 /** Islands and panels can appear during a step, so the targets are looked up periodically. */

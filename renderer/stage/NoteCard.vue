@@ -45,7 +45,7 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
     :class="{
       asking: notes.isAsking,
       presenting: ui.presenting,
-      docked: members.supportsChanges && !ui.presenting,
+      docked: members.supportsChanges && ui.membersShown && !ui.presenting,
       holding: run.holding,
     }"
     :style="{ marginBottom: `${raised}px` }"

@@ -75,7 +75,7 @@ const regions = stableList(
   () => (run.world === null ? [] : regionStatuses(run.world)),
   (a, b) => JSON.stringify(a) === JSON.stringify(b),
 );
-const hasDock = computed(() => members.supportsChanges && !ui.presenting);
+const hasDock = computed(() => members.supportsChanges && ui.membersShown && !ui.presenting);
 const dockWidth = computed(() => (hasDock.value ? DOCK_WIDTH : 0));
 const edgeWidth = computed(() => dockWidth.value + (run.holding ? HOLD_WIDTH : 0));
 const room = computed(() =>
@@ -445,9 +445,6 @@ function showMenuFor(event: MouseEvent): void {
         <StageFooter
           v-if="hasRun && !ui.presenting"
           :class="{ away: previewText !== '' || knife.isOut.value }"
-          :parted="isParted"
-          :islands="shown.length"
-          :slot-number="slot"
           :held="held"
         />
         <StageQuorums v-if="quorums !== null" :quorums="quorums" :size="size" :top="room.top" />

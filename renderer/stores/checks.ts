@@ -86,7 +86,7 @@ export const useChecks = defineStore('checks', () => {
   });
 
   function show(check: string | null): void {
-    ui.tab = 'checks';
+    ui.showBeside('checks');
     if (check !== null) open.value = check;
   }
 

@@ -125,7 +125,7 @@ export const useFiles = defineStore('files', () => {
   /** Opens a scenario and shows its description, even if the side panel was closed. */
   async function openFromLibrary(entry: LibraryListing): Promise<boolean> {
     const opened = await run.switchRun(`Open “${entry.title}”`, bridge.request('library:open', { name: entry.name }));
-    if (opened) ui.showLesson();
+    if (opened) ui.showFrame();
     return opened;
   }
 

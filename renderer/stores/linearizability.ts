@@ -173,14 +173,15 @@ export const useLinearizability = defineStore('linearizability', () => {
     if (alarm.value) reportViolation();
   }
 
-  /** Shows standard error if a program's run opens paused at a failure, as a finding does. */
+  /** Shows the evidence if a program's run opens paused at a failure, as a finding does. */
   function presentFailure(): void {
     const { world } = run;
     if (!isJustOpened || world === null) return;
     isJustOpened = false;
     if (run.program === null || run.playing) return;
-    const hasFailed = world.violations.length > 0 || [...world.nodes.values()].some(({ error }) => error !== null);
-    if (hasFailed || history.incident !== null) ui.showBelow('stderr');
+    const hasExited = [...world.nodes.values()].some(({ error }) => error !== null);
+    if (hasExited || world.violations.length > 0 || history.incident !== null)
+      ui.showBelow(run.hasLogs && !hasExited ? 'rows' : 'stderr');
     // The headline already names the wrong reply.
     alarmed ||= history.incident?.kind === 'wrong-reply';
   }

@@ -13,7 +13,7 @@ export function persistedRef<T extends string | boolean | number | object[]>(
   first: T,
   valid: (given: unknown) => boolean,
 ): Ref<T> {
-  const value = ref(read(key, first, valid)) as Ref<T>;
+  const value = ref(readPreference(key, first, valid)) as Ref<T>;
   watch(value, (next) => localStorage.setItem(PREFIX + key, JSON.stringify(next)), { flush: 'sync' });
   return value;
 }
@@ -25,7 +25,7 @@ export function mediaQuery(query: string): Readonly<Ref<boolean>> {
   return readonly(matches);
 }
 
-function read<T>(key: string, first: T, valid: (given: unknown) => boolean): T {
+export function readPreference<T>(key: string, first: T, valid: (given: unknown) => boolean): T {
   const kept = localStorage.getItem(PREFIX + key);
   if (kept === null) return first;
   try {

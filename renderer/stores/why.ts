@@ -110,7 +110,6 @@ export const useWhy = defineStore('why', () => {
     if (run.program !== null && next.type !== 'lost') return;
     if (run.withholds && next.type !== 'lost') return run.refuse('', ANSWER_FIRST);
     question.value = next;
-    if (host === null && !ui.sideOpen) ui.sideOpen = true;
   }
 
   /**

@@ -326,6 +326,7 @@ export const menuActions = [
   'fork',
   'hold-mode',
   'toggle-theme',
+  'manual',
   'show-shortcuts',
   'reset-layout',
   'report-problem',

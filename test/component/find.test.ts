@@ -61,7 +61,7 @@ it('Find runs an action on a typed node, and finds views', async () => {
   }
   await type('diagram');
   await enter();
-  expect([on.ui.logOpen, on.ui.lowerTab]).toEqual([true, 'diagram']);
+  expect([on.ui.lowerOpen, on.ui.lowerTab]).toEqual([true, 'diagram']);
   await type('no such thing');
   expect(document.body.textContent).toContain('No matches.');
 });
@@ -172,7 +172,7 @@ it.each([
 });
 
 it.each([
-  ['diagram', { presenting: false, logOpen: true }],
+  ['diagram', { presenting: false, lowerOpen: true }],
   ['latency', { presenting: false, settingsOpen: true }],
   ['checks', { presenting: false, sideOpen: true, tab: 'checks' }],
   ['n3', { presenting: true }],

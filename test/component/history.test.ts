@@ -70,7 +70,7 @@ describe('the History panel', () => {
 
   it('the History panel does not flash "No requests yet" when opened after a verdict', async () => {
     const on = await scene({ protocol: 'multipaxos', seed: 3, config: { load: { sessions: 1 } }, us: 20 * SECOND });
-    on.ui.logOpen = true;
+    on.ui.lowerOpen = true;
     on.ui.lowerTab = 'log';
     show(LowerPanel);
     await judged(on);

@@ -123,11 +123,11 @@ describe('while a question is open', () => {
         on.selection.selectSlot(1);
         useQuorums().toggle();
         for (on.ui.tab of on.ui.panels) await look(on.ui.tab);
-        on.ui.logOpen = true;
+        on.ui.lowerOpen = true;
         for (on.ui.lowerTab of on.ui.views) await look(on.ui.lowerTab);
         useQuorums().toggle();
         on.selection.selectSlot(null);
-        Object.assign(on.ui, { tab: 'story', logOpen: false });
+        Object.assign(on.ui, { tab: 'story', lowerOpen: false });
       }
       expect(found).toEqual({});
     },

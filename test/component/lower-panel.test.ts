@@ -17,13 +17,13 @@ describe('lower panel', () => {
     expect(one('[role="tab"][aria-selected="true"]').textContent).toContain('Stage');
     one('[role="tab"]', 'Events').click();
     await settled();
-    expect(on.ui.logOpen).toBe(true);
+    expect(on.ui.lowerOpen).toBe(true);
     expect(one('[role="tabpanel"] h2').textContent).toBe('Events');
     expect(one('header').querySelector('.chips')).not.toBeNull();
     expect(document.querySelectorAll('.row .sentence').length).toBeGreaterThan(3);
     one<HTMLButtonElement>('button[aria-label="Hide the lower panel"]').click();
     await settled();
-    expect(on.ui.logOpen).toBe(false);
+    expect(on.ui.lowerOpen).toBe(false);
     expect(one('[role="tab"][aria-selected="true"]').textContent).toContain('Stage');
   });
 
@@ -63,6 +63,6 @@ describe('lower panel', () => {
       await settled();
       expect(one('[role="tab"][aria-selected="true"]').textContent).toContain(name);
     }
-    expect(on.ui.logOpen).toBe(false);
+    expect(on.ui.lowerOpen).toBe(false);
   });
 });

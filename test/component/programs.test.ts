@@ -185,5 +185,5 @@ it('a finding without clients shows standard error, and awaits no verdict on a h
   show(ChecksPanel);
   await advanceClock(1500);
   expect(document.querySelector('.program-verdict')).toBeNull();
-  expect([ui.lowerTab, ui.logOpen]).toEqual(['stderr', true]);
+  expect([ui.lowerTab, ui.lowerOpen]).toEqual(['stderr', true]);
 });

@@ -86,7 +86,7 @@ describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
         await look(tab);
       }
     }
-    on.ui.logOpen = true;
+    on.ui.lowerOpen = true;
     for (const tab of on.ui.views) {
       on.ui.lowerTab = tab;
       await look(`the lower view ${tab}`);

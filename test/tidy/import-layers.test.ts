@@ -96,6 +96,7 @@ const allowedImports: Record<string, readonly string[]> = {
     'renderer',
     'vue',
     'pinia',
+    'marked',
     'reka-ui',
     'zod',
     '@lucide/vue',

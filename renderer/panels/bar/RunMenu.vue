@@ -2,16 +2,18 @@
 import { ChevronDown } from '@lucide/vue';
 import {
   DropdownMenuContent,
-  DropdownMenuItem,
+  DropdownMenuLabel,
   DropdownMenuPortal,
   DropdownMenuRoot,
   DropdownMenuSeparator,
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { useActions } from '../../actions.ts';
-import UiKeys from '../../components/UiKeys.vue';
+import { systemOf } from '../../../src/contract/index.ts';
+import { countText } from '../../../src/view/model/moment-text.ts';
+import ActionItem from '../../components/ActionItem.vue';
 import { useFiles } from '../../stores/files.ts';
+import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import RecentRuns from './RecentRuns.vue';
@@ -19,17 +21,16 @@ import RecentRuns from './RecentRuns.vue';
 const run = useRun();
 const files = useFiles();
 const ui = useUi();
-const { bind } = useActions();
+const history = useHistory();
 
 const groups = [
   ['new-run', 'given', 'run-again', 'rerun-program', 'stop-program', 'compare-protocols', 'experiment'],
   ['library', 'open'],
   ['save', 'save-as', 'save-scenario', 'export'],
   ['test-program', 'lab', 'explore-here'],
-] as const;
-const entries = computed(() =>
-  groups.map((names) => names.map((name) => bind(name)).filter(({ action }) => action.offered?.(run) ?? true)),
-);
+  ['copy-seed', 'exactness'],
+];
+const like = computed(() => (run.session ? systemOf(run.session.header)?.title : undefined));
 const title = computed(() => {
   const session = run.session;
   if (session === null) return '';
@@ -48,6 +49,7 @@ const title = computed(() => {
         :title="[title, files.name, files.edited && 'edited'].filter(Boolean).join(', ')"
       >
         <span v-if="!ui.narrow || files.name === ''" class="truncate">{{ title }}</span>
+        <span v-if="like !== undefined" class="bar-chip">like {{ like }}</span>
         <span v-if="files.name !== ''" class="file truncate">{{ files.name }}</span>
         <span v-if="files.edited" class="edited" role="img" aria-label="edited" />
         <ChevronDown aria-hidden="true" />
@@ -55,21 +57,13 @@ const title = computed(() => {
     </h1>
     <DropdownMenuPortal>
       <DropdownMenuContent class="menu" align="start" :side-offset="4" :collision-padding="8">
-        <template v-for="(group, i) in entries" :key="i">
+        <template v-for="(group, i) in groups" :key="i">
           <DropdownMenuSeparator v-if="i > 0" class="menu-line" />
-          <DropdownMenuItem
-            v-for="entry in group"
-            :key="entry.action.id"
-            class="menu-item"
-            :title="entry.blocked ?? entry.action.meaning"
-            :disabled="entry.blocked !== null"
-            @select="entry.perform()"
-          >
-            <component :is="entry.action.icon" aria-hidden="true" />{{ entry.title }}
-            <span v-if="entry.action.chords" class="hint"><UiKeys :chord="entry.action.chords[0]!" /></span>
-          </DropdownMenuItem>
-          <RecentRuns v-if="group.some(({ action }) => action.id === 'open')" />
+          <ActionItem v-for="name in group" :key="name" :name="name" />
+          <RecentRuns v-if="group.includes('open')" />
         </template>
+        <ActionItem v-if="history.expectations.length > 0" name="expectations" />
+        <DropdownMenuLabel class="menu-label">{{ countText(history.total) }} events</DropdownMenuLabel>
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>
@@ -84,7 +78,7 @@ const title = computed(() => {
   max-width: 100%;
   padding: 0 8px;
   color: var(--text);
-  font-size: var(--size-m);
+  font-size: var(--size-frame);
 }
 
 .title .truncate {

@@ -1,14 +1,13 @@
 <script setup lang="ts">
-import { ChevronsDown, ChevronsUp, X } from '@lucide/vue';
-import { computed, provide, reactive, ref, watch, type Component } from 'vue';
-import UiTip from '../../components/UiTip.vue';
+import { provide, reactive, ref, watch, type Component } from 'vue';
 import WithheldNote from '../../components/WithheldNote.vue';
-import { useFindable } from '../../findable.ts';
 import { onDemand } from '../../on-demand.ts';
+import type { LowerTab } from '../../stores/panes.ts';
 import { useRun } from '../../stores/run.ts';
-import { useUi, type LowerTab } from '../../stores/ui.ts';
+import { useUi } from '../../stores/ui.ts';
+import ServerRows from '../rows/ServerRows.vue';
+import LowerTabs from './LowerTabs.vue';
 import { lowerToolbarKey } from './toolbar-key.ts';
-import { labelOfView } from './views.ts';
 
 const DatabasePanel = onDemand(() => import('../database/DatabasePanel.vue'));
 const DiagramPanel = onDemand(() => import('../diagram/DiagramPanel.vue'));
@@ -39,50 +38,19 @@ const views: readonly LowerView[] = [
 ];
 /** Views that judge the run, or count what is chosen. */
 const verdicts: readonly LowerTab[] = ['history', 'service'];
-const title = computed(() => labelOfView(ui.lowerTab));
-const isShown = (view: LowerTab): boolean => ui.logOpen && ui.lowerTab === view;
+const isShown = (view: LowerTab): boolean => ui.lowerOpen && ui.lowerTab === view;
 const seen = reactive(new Set<LowerTab>());
-watch([() => ui.logOpen, () => ui.lowerTab], () => ui.logOpen && seen.add(ui.lowerTab), { immediate: true });
-useFindable(() => [
-  {
-    title: `${ui.logOpen && ui.lowerFull ? 'Normal' : 'Full'} height for ${title.value}`,
-    about: 'lower panel, room of the stage',
-    perform() {
-      ui.lowerFull = !(ui.logOpen && ui.lowerFull);
-      ui.showBelow();
-    },
-  },
-]);
+watch([() => ui.lowerOpen, () => ui.lowerTab], () => ui.lowerOpen && seen.add(ui.lowerTab), { immediate: true });
 </script>
 
 <template>
-  <section id="lower" class="lower" role="tabpanel" :aria-labelledby="`view-${ui.lowerTab}`">
-    <header>
-      <h2>{{ title }}</h2>
-      <div ref="tools" class="tools" />
-      <UiTip :text="ui.lowerFull ? 'Show the stage again' : 'Expand this panel over the stage'" side="top">
-        <button
-          type="button"
-          class="button ghost square"
-          aria-label="Full height"
-          :aria-pressed="ui.lowerFull"
-          @click="ui.lowerFull = !ui.lowerFull"
-        >
-          <ChevronsDown v-if="ui.lowerFull" aria-hidden="true" /><ChevronsUp v-else aria-hidden="true" />
-        </button>
-      </UiTip>
-      <UiTip text="Hide this panel" chord="L" side="top">
-        <button
-          type="button"
-          class="button ghost square close"
-          aria-label="Hide the lower panel"
-          @click="ui.logOpen = false"
-        >
-          <X aria-hidden="true" />
-        </button>
-      </UiTip>
+  <section id="lower" class="lower">
+    <header v-show="!ui.presenting">
+      <LowerTabs />
+      <div ref="tools" class="tools" :class="{ wide: ui.lowerOpen && ui.lowerTab !== 'rows' }" />
     </header>
-    <div class="body">
+    <div v-show="ui.lowerOpen" id="lower-view" class="body" role="tabpanel" :aria-labelledby="`view-${ui.lowerTab}`">
+      <div v-if="isShown('rows')" class="content rows"><ServerRows /></div>
       <div v-for="view in views" v-show="isShown(view.value)" :key="view.value" class="content">
         <WithheldNote v-if="run.withholds && isShown(view.value) && verdicts.includes(view.value)" />
         <component
@@ -108,28 +76,30 @@ useFindable(() => [
 header {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   align-items: center;
-  gap: var(--space-4);
-  height: 40px;
-  padding: 0 var(--space-2) 0 var(--space-4);
-  border-bottom: 1px solid var(--line);
-}
-
-h2 {
-  flex: none;
-  font-size: var(--size-m);
-  font-weight: 600;
+  gap: 2px var(--space-2);
+  min-height: 36px;
+  padding: 3px var(--space-3) 3px 22px;
 }
 
 .tools {
+  container-type: inline-size;
   display: flex;
-  flex: 1;
+  flex: 1 1 0;
   align-items: center;
+  justify-content: flex-end;
   min-width: 0;
 }
 
-header > .button {
-  flex: none;
+/* A toolbar gets its own line if it does not fit beside the tabs. */
+.wide:has(*) {
+  flex-basis: 520px;
+}
+
+.rows {
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
 }
 
 .body {
@@ -146,23 +116,5 @@ header > .button {
 .content :deep(.empty) {
   max-width: 640px;
   padding-block: var(--space-2);
-}
-
-@container (max-width: 559px) {
-  header {
-    flex-wrap: wrap;
-    gap: 0 var(--space-2);
-    height: auto;
-    padding-block: var(--space-1);
-  }
-
-  h2 {
-    flex: 1;
-  }
-
-  .tools {
-    flex-basis: 100%;
-    order: 1;
-  }
 }
 </style>

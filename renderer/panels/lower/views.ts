@@ -1,10 +1,12 @@
-import { faceOf, type AnyProtocol } from '../../../src/contract/index.ts';
+import type { AnyProtocol } from '../../../src/contract/index.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
-import type { LowerTab, SideTab } from '../../stores/ui.ts';
+import type { LowerTab, SideTab } from '../../stores/panes.ts';
+import { rowsTitle } from '../rows/title.ts';
 
-export function labelOfView(view: LowerTab): string {
+export function labelOfView(view: LowerTab, protocol: AnyProtocol): string {
   return {
+    rows: rowsTitle(protocol),
     diagram: 'Diagram',
     log: 'Events',
     database: 'Database',
@@ -15,6 +17,5 @@ export function labelOfView(view: LowerTab): string {
 }
 
 export function labelOfPanel(tab: SideTab, protocol: AnyProtocol): string {
-  if (tab !== 'chosen') return capital(tab);
-  return capital(protocol.leaders ? slotWord(protocol, 2) : faceOf(protocol).words.chosen);
+  return capital(tab === 'chosen' ? slotWord(protocol) : tab);
 }

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /** Sliders for network-wide loss and latency. The displayed range also covers links with custom settings. */
-import { computed } from 'vue';
+import { computed, reactive } from 'vue';
 import { linkFaults, type FaultSettings, type NumberRange } from '../../../src/contract/index.ts';
 import UiSlider from '../../components/UiSlider.vue';
 import { useRun } from '../../stores/run.ts';
+import { parseFieldValue } from '../settings/fault-fields.ts';
 import { useDraft } from '../settings/use-draft.ts';
 import {
   linkOverridesOf,
@@ -11,10 +12,16 @@ import {
   latencyRange,
   latencyStop,
   lossRange,
+  parseLatency,
   scaledLatency,
 } from './network-summary.ts';
 
-const LONGEST_US = (linkFaults.find(({ name }) => name === 'latency')!.fields.max as NumberRange).max;
+/** `stacked` puts each slider below its label, for a column. */
+defineProps<{ stacked?: boolean }>();
+
+const fieldOf = (fault: string, field: string) =>
+  linkFaults.find(({ name }) => name === fault)!.fields[field] as NumberRange;
+const LATENCY = fieldOf('latency', 'max');
 
 const run = useRun();
 
@@ -54,9 +61,31 @@ let scaling: { readonly from: FaultSettings; readonly to: string } | null = null
 function setLatency(stop: number): void {
   const now = latency.settings.value;
   const from = scaling?.to === JSON.stringify(now) ? scaling.from : now;
-  const next = scaledLatency(from, LATENCY_STOPS[stop]!, LONGEST_US);
+  const next = scaledLatency(from, LATENCY_STOPS[stop]!, LATENCY.max);
   scaling = { from, to: JSON.stringify(next) };
   latency.settings.value = next;
+}
+
+function enterLoss(text: string): void {
+  const probability = parseFieldValue(fieldOf('loss', 'probability'), text);
+  if (probability === null) run.refuse('Change loss', `“${text}” is not a percentage. Type a number from 0 to 100.`);
+  else loss.settings.value = { probability };
+}
+
+function enterLatency(text: string): void {
+  const next = parseLatency(LATENCY, text);
+  if (next === null) run.refuse('Change latency', `“${text}” is not a latency. Type 50 ms, or a range such as 1–2 s.`);
+  else latency.settings.value = { ...latency.settings.value, ...next };
+}
+
+/** Text that is being typed, by label. */
+const drafts = reactive(new Map<string, string>());
+const inputOf = (event: Event) => event.target as HTMLInputElement;
+
+function commit(label: string, enter: (text: string) => void): void {
+  const text = drafts.get(label)?.trim();
+  drafts.delete(label);
+  if (text) enter(text);
 }
 
 const sliders = computed(() => [
@@ -68,6 +97,7 @@ const sliders = computed(() => [
     position: Math.round((loss.settings.value.probability as number) * 100),
     max: 100,
     step: 5,
+    enter: enterLoss,
     set: (percent: number) => void (loss.settings.value = { probability: percent / 100 }),
   },
   {
@@ -82,18 +112,23 @@ const sliders = computed(() => [
     position: latencyStop(latency.settings.value),
     max: LATENCY_STOPS.length - 1,
     step: 1,
+    enter: enterLatency,
     set: setLatency,
   },
 ]);
 </script>
 
 <template>
-  <div class="sliders" :class="{ locked: run.locked !== null }" role="group" aria-label="Quick controls">
-    <template v-for="{ label, meaning, text, caveat, position, max, step, set } in sliders" :key="label">
+  <div class="sliders" :class="{ stacked, locked: run.locked !== null }" role="group" aria-label="Quick controls">
+    <div
+      v-for="{ label, meaning, text, caveat, position, max, step, set, enter } in sliders"
+      :key="label"
+      class="fault"
+      :data-point="label.toLowerCase()"
+    >
       <span :title="run.locked ?? meaning" aria-hidden="true">{{ label }}</span>
       <UiSlider
         :model-value="position"
-        :data-point="label.toLowerCase()"
         :label="label"
         :min="0"
         :max="max"
@@ -102,31 +137,52 @@ const sliders = computed(() => [
         :disabled="run.locked !== null"
         @update:model-value="set"
       />
-      <span class="amount" :class="{ uneven: caveat !== '' }" :title="caveat || meaning" aria-hidden="true">{{
-        text
-      }}</span>
-    </template>
+      <input
+        class="field quiet amount"
+        :class="{ uneven: caveat !== '' }"
+        :value="drafts.get(label) ?? text"
+        :aria-label="`${label} as a number`"
+        :title="caveat || meaning"
+        :disabled="run.locked !== null"
+        autocomplete="off"
+        spellcheck="false"
+        @focus="inputOf($event).select()"
+        @input="drafts.set(label, inputOf($event).value)"
+        @blur="commit(label, enter)"
+        @keydown.enter="inputOf($event).blur()"
+        @keydown.esc="(drafts.delete(label), inputOf($event).blur())"
+      />
+    </div>
   </div>
 </template>
 
 <style scoped>
-/* The values have fixed columns, so that a slider does not move under the pointer. */
 .sliders {
-  display: grid;
-  grid-template-columns: auto minmax(36px, 1fr) minmax(40px, max-content) auto minmax(36px, 1fr) minmax(
-      76px,
-      max-content
-    );
-  align-items: center;
-  gap: 6px;
-  max-width: 460px;
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-3);
   color: var(--text-2);
-  font-size: var(--size-s);
   white-space: nowrap;
 }
 
+/* The value has a fixed column, so that the slider does not move under the pointer. */
+.fault {
+  display: grid;
+  flex: 1 1 310px;
+  grid-template-columns: 3.8em minmax(36px, 1fr) 7.4em;
+  gap: 0 var(--space-1);
+  align-items: center;
+}
+
+.stacked .slider {
+  grid-area: 2 / 1 / 3 / -1;
+}
+
 .amount {
+  grid-area: 1 / 3;
+  min-width: 0;
   color: var(--text);
+  font-size: inherit;
 }
 
 .uneven {

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 /** A field in which the user proposes a value. With a replicated log, a client writes the value. */
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, toRef, useTemplateRef } from 'vue';
 import { nameOf, TEXT_LENGTH_MAX } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { canSendOperation } from '../../stores/can-send-operation.ts';
+import { useColumn } from '../../stores/column.ts';
+import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { pickProposalSender, parseWriteText } from './proposal.ts';
@@ -11,7 +13,8 @@ import { pickProposalSender, parseWriteText } from './proposal.ts';
 const run = useRun();
 const selection = useSelection();
 const field = useTemplateRef<HTMLInputElement>('field');
-const typed = ref('');
+const own = useOwnValue();
+const typed = toRef(useColumn(), 'typedValue');
 const isWrite = computed(() => run.protocol.propose === null);
 /** The default key for a write. A user's program accepts only numeric keys. */
 const usualKey = computed(() => (run.program === null ? 'x' : '1'));
@@ -45,7 +48,10 @@ async function submit(): Promise<void> {
     `${verb.value} the value through ${nameOf(node)}`,
   );
   isSending = false;
-  if (place !== null && typed.value.trim() === value) typed.value = '';
+  if (place === null || typed.value.trim() !== value) return;
+  typed.value = '';
+  // The next key is usually a shortcut, which the field would take as text.
+  field.value?.blur();
 }
 </script>
 
@@ -66,26 +72,43 @@ async function submit(): Promise<void> {
     <UiTip :text="run.locked ?? tip" side="top">
       <button type="submit" class="button" :disabled="run.locked !== null">{{ verb }}</button>
     </UiTip>
+    <p v-if="own.current !== null && !run.withholds" class="fate" :class="own.current.fate" role="status">
+      {{ own.current.sentence }}
+    </p>
   </form>
 </template>
 
 <style scoped>
 .propose {
   display: flex;
-  gap: var(--space-1);
-  width: 164px;
-  max-width: 100%;
+  flex-wrap: wrap;
+  gap: 2px var(--space-2);
+  align-items: center;
 }
 
 .field,
 .button {
-  height: 24px;
-  padding: 0 var(--space-2);
-  font-size: var(--size-s);
+  font-size: inherit;
+}
+
+.fate {
+  flex: 1 1 220px;
+  color: var(--text-2);
+  font-size: 0.93em;
+  line-height: 1.2;
+  overflow-wrap: anywhere;
+}
+
+.fate.chosen {
+  color: var(--chosen-text);
+}
+
+.fate.lost {
+  color: var(--warn);
 }
 
 .field {
-  flex: 1;
+  flex: 1 1 90px;
   width: 0;
   text-align: left;
 }

@@ -1,6 +1,13 @@
 /** Summarises network-wide loss and latency, each as a slider position and a short text. */
-import { drawLatency, isClient, latencyText, type FaultSettings, type World } from '../../../src/contract/index.ts';
-import { fieldValueText } from '../settings/fault-fields.ts';
+import {
+  drawLatency,
+  isClient,
+  latencyText,
+  type FaultSettings,
+  type NumberRange,
+  type World,
+} from '../../../src/contract/index.ts';
+import { fieldValueText, parseFieldValue } from '../settings/fault-fields.ts';
 
 /** The median latencies at which the slider stops, µs. */
 export const LATENCY_STOPS = [100, 1000, 10_000, 100_000, 1_000_000].flatMap((decade) =>
@@ -29,6 +36,15 @@ export function scaledLatency(latency: FaultSettings, median: number, longest: n
     ...latency,
     ...Object.fromEntries(['min', 'max', 'mean', 'median'].map((field) => [field, scaled(latency[field])])),
   };
+}
+
+/** Parses one latency (`50`, `1.5 s`) or a range (`400–700 ms`). Bare numbers are ms. Returns `null` for other text. */
+export function parseLatency(field: NumberRange, text: string): FaultSettings | null {
+  const parts = text.trim().split(/\s*(?:[-–]|to)\s*/);
+  const unit = /[^\d\s]*$/.exec(parts.at(-1)!)![0];
+  const [min, max = min] = parts.map((part) => parseFieldValue(field, /\d$/.test(part) ? part + unit : part));
+  if (parts.length > 2 || min == null || max == null || max < min) return null;
+  return { distribution: min === max ? 'constant' : 'uniform', min, max };
 }
 
 export function lossRange(all: readonly FaultSettings[]): string {

@@ -1,147 +1,192 @@
 <script setup lang="ts">
-import { ArrowRightLeft, GitFork } from '@lucide/vue';
-import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
+/** The right column, from the top: an exercise or a finding, the panel that the user opened, the story, the controls. */
+import { ChevronDown, ChevronUp, X } from '@lucide/vue';
+import { DropdownMenuItem } from 'reka-ui';
 import { computed } from 'vue';
+import TextMenu from '../../components/TextMenu.vue';
 import WithheldNote from '../../components/WithheldNote.vue';
+import LessonOffer from '../../learn/LessonOffer.vue';
 import { onDemand } from '../../on-demand.ts';
 import { useChecks } from '../../stores/checks.ts';
+import { useColumn } from '../../stores/column.ts';
 import { useLesson } from '../../stores/lesson.ts';
+import type { SideTab } from '../../stores/panes.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
 import { labelOfPanel } from '../lower/views.ts';
+import NetworkSliders from '../quick/NetworkSliders.vue';
+import ProposeField from '../quick/ProposeField.vue';
+import ScenarioCard from '../story/ScenarioCard.vue';
 import StoryPanel from '../story/StoryPanel.vue';
 
-const BranchesPanel = onDemand(() => import('../branches/BranchesPanel.vue'));
-const ChecksPanel = onDemand(() => import('../checks/ChecksPanel.vue'));
-const DecisionsPanel = onDemand(() => import('./DecisionsPanel.vue'));
-const MessagesPanel = onDemand(() => import('../messages/MessagesPanel.vue'));
-const NodePanel = onDemand(() => import('./NodePanel.vue'));
+const ChallengeCard = onDemand(() => import('../../learn/ChallengeCard.vue'));
+const IncidentCard = onDemand(() => import('../checks/IncidentCard.vue'));
+const LessonPanel = onDemand(() => import('../../learn/LessonPanel.vue'));
 const ViolationCard = onDemand(() => import('../checks/ViolationCard.vue'));
 const WhyPanel = onDemand(() => import('../why/WhyPanel.vue'));
+const panels = {
+  chosen: onDemand(() => import('./DecisionsPanel.vue')),
+  node: onDemand(() => import('./NodePanel.vue')),
+  messages: onDemand(() => import('../messages/MessagesPanel.vue')),
+  checks: onDemand(() => import('../checks/ChecksPanel.vue')),
+  branches: onDemand(() => import('../branches/BranchesPanel.vue')),
+};
+/** Panels that say what is chosen or broken. */
+const verdicts: readonly SideTab[] = ['messages', 'checks'];
 
 const run = useRun();
 const ui = useUi();
+const column = useColumn();
 const lesson = useLesson();
 const checks = useChecks();
 const why = useWhy();
-const panels = {
-  story: StoryPanel,
-  chosen: DecisionsPanel,
-  node: NodePanel,
-  messages: MessagesPanel,
-  checks: ChecksPanel,
-  branches: BranchesPanel,
-};
-/** Panels that say what is chosen or broken. */
-const verdicts: readonly string[] = ['messages', 'checks'];
-const tabs = computed(() =>
-  ui.panels.map((value) => ({
-    value,
-    label: labelOfPanel(value, run.protocol),
-    panel: run.withholds && verdicts.includes(value) ? WithheldNote : panels[value],
-  })),
-);
+
+const labelOf = (tab: SideTab): string => labelOfPanel(tab, run.protocol);
+const panel = computed(() => (ui.tab === 'story' || ui.presenting ? null : ui.tab));
+const hasDetail = computed(() => why.question !== null || panel.value !== null);
+const isStoryOpen = computed(() => (column.card === null ? !ui.presenting : ui.storyWanted && !hasDetail.value));
+
+function open(tab: SideTab): void {
+  why.close();
+  ui.tab = tab;
+}
+
+function toggleStory(): void {
+  ui.storyWanted = !isStoryOpen.value;
+  open('story');
+}
 </script>
 
 <template>
-  <div v-if="why.question !== null" class="side"><WhyPanel /></div>
-  <TabsRoot v-else v-model="ui.tab" class="side">
-    <!-- In a lesson, the card would reveal the next answer. -->
-    <ViolationCard v-if="!lesson.shown && checks.undismissed.length > 0" />
-    <TabsList class="tabs" aria-label="Cluster state">
-      <TabsTrigger
-        v-for="tab in tabs"
-        :key="tab.value"
-        class="tab"
-        :class="tab.value"
-        :value="tab.value"
-        :aria-label="tab.label"
-        :title="tab.value === 'branches' || tab.value === 'messages' ? tab.label : undefined"
-      >
-        <ArrowRightLeft v-if="tab.value === 'messages'" class="icon" aria-hidden="true" /><GitFork
-          v-else-if="tab.value === 'branches'"
-          class="icon"
-          aria-hidden="true"
-        /><span class="word">{{ tab.label }}</span
-        ><template v-if="tab.value === 'checks' && checks.violated > 0"
-          ><span class="badge" aria-hidden="true">{{ checks.violated }}</span></template
+  <div class="side" :class="{ shared: hasDetail || isStoryOpen }">
+    <div v-if="column.card !== null" class="exercise">
+      <LessonPanel v-if="column.card === 'lesson'" :view="lesson.view!" />
+      <ChallengeCard v-else-if="column.card === 'challenge'" :challenge="run.session!.header.challenge!" />
+      <ViolationCard v-else-if="column.card === 'violation'" />
+      <IncidentCard v-else :incident="column.incident!" @close="column.isIncidentClosed = true" />
+    </div>
+
+    <div v-if="why.question !== null" class="detail"><WhyPanel /></div>
+    <section v-else-if="panel !== null" class="detail" :aria-label="`${labelOf(panel)} panel`" :data-panel="panel">
+      <div class="heading">
+        <h2>{{ labelOf(panel) }}</h2>
+        <button
+          type="button"
+          class="button ghost square"
+          :aria-label="`Close ${labelOf(panel)}`"
+          @click="open('story')"
         >
-      </TabsTrigger>
-    </TabsList>
-    <TabsContent v-for="tab in tabs" :key="tab.value" class="content" :value="tab.value" tabindex="-1">
-      <component :is="tab.panel" />
-    </TabsContent>
-  </TabsRoot>
+          <X aria-hidden="true" />
+        </button>
+      </div>
+      <div class="content">
+        <component :is="run.withholds && verdicts.includes(panel) ? WithheldNote : panels[panel]" />
+      </div>
+    </section>
+    <template v-else-if="column.card === null">
+      <LessonOffer v-if="run.session?.title === '' && run.program === null" />
+      <ScenarioCard />
+    </template>
+
+    <div v-if="!ui.presenting || column.card !== null" class="heading">
+      <h2 v-if="column.card === null">Story</h2>
+      <button v-else type="button" class="button ghost word fold" :aria-expanded="isStoryOpen" @click="toggleStory">
+        Story<component :is="isStoryOpen ? ChevronDown : ChevronUp" aria-hidden="true" />
+      </button>
+      <TextMenu
+        v-if="!ui.presenting"
+        text="More"
+        aria-label="More panels"
+        :alert="checks.violated > 0 && 'A check has failed'"
+      >
+        <DropdownMenuItem
+          v-for="tab in ui.panels.slice(1)"
+          :key="tab"
+          class="menu-item"
+          :class="{ danger: tab === 'checks' && checks.violated > 0 }"
+          @select="open(tab)"
+        >
+          {{ labelOf(tab) }}{{ tab === 'checks' && checks.violated > 0 ? `: ${checks.violated} violated` : '' }}
+        </DropdownMenuItem>
+      </TextMenu>
+    </div>
+    <div v-if="isStoryOpen" class="content"><StoryPanel /></div>
+
+    <div v-if="column.hasControls && run.session !== null" class="controls">
+      <ProposeField />
+      <NetworkSliders stacked />
+    </div>
+  </div>
 </template>
 
 <style scoped>
-.side {
-  container-type: inline-size;
+.side,
+.detail {
   display: flex;
   flex-direction: column;
   min-width: 0;
   min-height: 0;
+}
+
+.side {
+  container-type: inline-size;
   background: var(--surface);
 }
 
-.tabs {
-  display: flex;
-  flex: none;
-  justify-content: space-between;
-  max-width: 440px;
-  height: 40px;
-  padding: 0 var(--space-4);
+.exercise {
+  display: grid;
+  flex: 1;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  min-height: 0;
   border-bottom: 1px solid var(--line);
 }
 
-.tab {
-  display: inline-flex;
+.shared .exercise {
+  flex: 0 1 auto;
+  max-height: 55%;
+}
+
+.detail {
+  flex: 7 1 0;
+  border-bottom: 1px solid var(--line-strong);
+}
+
+.heading {
+  display: flex;
   flex: none;
   align-items: center;
+  justify-content: space-between;
+  height: 36px;
+  padding: 0 var(--space-3) 0 var(--space-5);
 }
 
-.badge {
-  min-width: 16px;
-  height: 16px;
-  margin-left: 4px;
-  padding: 0 4px;
-  border-radius: 8px;
-  background: var(--danger);
-  color: var(--surface);
-  font-size: 10.5px;
-  font-weight: 650;
-  line-height: 16px;
-  text-align: center;
+.detail .heading {
+  padding-left: var(--space-4);
+  background: var(--surface-2);
 }
 
-.branches .icon,
-.messages .icon {
-  display: none;
+h2 {
+  font-size: var(--size-frame);
+  font-weight: 600;
 }
 
-/* Six labels do not fit in a narrow column, so two become icons. */
-@container (max-width: 439px) {
-  .branches .icon,
-  .messages .icon {
-    display: block;
-  }
-
-  .branches .word,
-  .messages .word {
-    display: none;
-  }
-}
-
-@container (max-width: 329px) {
-  .tabs {
-    padding: 0 var(--space-2);
-    font-size: var(--size-s);
-  }
+.fold {
+  margin-left: -14px;
 }
 
 .content {
-  flex: 1;
+  flex: 1 1 0;
   min-height: 0;
+  overflow: hidden auto;
+}
+
+.controls {
+  display: grid;
+  flex: none;
+  gap: var(--space-2);
+  padding: var(--space-3) var(--space-5) var(--space-2);
+  border-top: 1px solid var(--line);
+  font-size: var(--size-frame);
 }
 </style>

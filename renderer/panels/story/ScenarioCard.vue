@@ -17,10 +17,6 @@ import { useFuture } from '../../stores/future.ts';
 
 const NEXT_MAX = 3;
 
-defineProps<{
-  alone?: boolean;
-}>();
-
 const run = useRun();
 const future = useFuture();
 const files = useFiles();
@@ -81,12 +77,11 @@ watch(
 </script>
 
 <template>
-  <section v-if="lesson !== null" class="lesson" :class="{ alone }" tabindex="0" :aria-label="lesson.title">
-    <h2 v-if="alone" class="sr-only">Scenario</h2>
-    <h3>{{ lesson.title }}</h3>
+  <section v-if="lesson !== null" class="lesson" tabindex="0" :aria-label="lesson.title">
+    <h2>{{ lesson.title }}</h2>
     <p>{{ future.isHidden ? 'What happens next is hidden until the question is answered.' : lesson.description }}</p>
     <template v-if="next.length > 0 && !future.isHidden">
-      <h4>Next</h4>
+      <h3>Next</h3>
       <ul>
         <li v-for="({ text, time }, i) in next" :key="i">
           <NodeText :text="text" /><time v-if="time !== ''" class="mono">{{ time }}</time>
@@ -94,7 +89,7 @@ watch(
       </ul>
     </template>
     <template v-if="expectations.length > 0 && !isQuestionAhead">
-      <h4>Expected</h4>
+      <h3>Expected</h3>
       <ul>
         <li v-for="{ text, state } in expectations" :key="text" :class="state">
           <component :is="icons[state]" class="icon" aria-hidden="true" /><span
@@ -104,33 +99,25 @@ watch(
       </ul>
     </template>
   </section>
-  <slot v-else />
 </template>
 
 <style scoped>
 .lesson {
   flex: none;
-  max-height: 55%;
-  padding: var(--space-4) var(--space-5);
+  position: relative;
+  max-height: 45%;
+  overflow-wrap: anywhere;
+  padding: var(--space-3) var(--space-5);
   border-bottom: 1px solid var(--line);
   background: var(--surface-2);
   overflow-y: auto;
-}
-
-.alone {
-  position: relative;
-  max-height: none;
-  padding: var(--space-3);
-  border-bottom: 0;
-  font-size: var(--size-s);
-  overflow-wrap: break-word;
 }
 
 .lesson:focus-visible {
   outline-offset: -2px;
 }
 
-h3 {
+h2 {
   font-size: var(--size-l);
   font-weight: 650;
 }
@@ -141,7 +128,7 @@ p {
   line-height: 1.45;
 }
 
-h4 {
+h3 {
   margin-top: var(--space-3);
   color: var(--text-2);
   font-size: var(--size-s);

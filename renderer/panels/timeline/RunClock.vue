@@ -35,7 +35,7 @@ watch(() => run.frameNow, updateThrottled);
 .clock {
   /* Containment keeps changing digits from causing layout elsewhere. */
   contain: strict;
-  width: 104px;
+  width: 92px;
   height: 22px;
   line-height: 22px;
   font-size: var(--size-l);

@@ -4,6 +4,7 @@ import ActionButton from '../../components/ActionButton.vue';
 import { inOwnFrame } from '../../animation-frames.ts';
 import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
+import { useColumn } from '../../stores/column.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../throttle.ts';
@@ -19,6 +20,7 @@ const FOLLOW_EVERY_MS = 600;
 const run = useRun();
 const history = useHistory();
 const branches = useBranches();
+const column = useColumn();
 const shown = shallowRef({ total: history.total, position: history.position });
 const past = computed(() => history.isPast);
 /** The displayed moment's time. It is estimated until that moment has loaded. */
@@ -47,35 +49,29 @@ watch(
 </script>
 
 <template>
-  <section class="strip" :class="{ past }" aria-label="Timeline">
-    <div class="both">
-      <TransportControls />
-      <NetworkSliders v-if="run.session !== null" class="quick" />
-      <div class="run">
-        <TermsBand v-if="run.hasLeaders" :total="shown.total" :position="shown.position" />
-        <TimelineTrack :total="shown.total" :position="shown.position" :text="text" />
-      </div>
-      <div class="row">
-        <div class="moves" role="group" aria-label="Marks">
+  <section class="strip" :class="{ past, crowded: !column.hasControls }" aria-label="Timeline">
+    <TransportControls />
+    <div class="run">
+      <TermsBand v-if="run.hasLeaders" class="terms" :total="shown.total" :position="shown.position" />
+      <TimelineTrack :total="shown.total" :position="shown.position" :text="text" />
+    </div>
+    <div class="moment">
+      <template v-if="past">
+        <p class="where">The past: {{ place }}</p>
+        <ActionButton name="go-live" look="primary" side="top" word />
+        <ActionButton name="fork" side="top" word />
+        <div class="marks" role="group" aria-label="Marks">
           <ActionButton name="previous-mark" look="ghost" square side="top" />
           <ActionButton name="next-mark" look="ghost" square side="top" />
         </div>
-        <p class="where truncate">
-          <template v-if="past"
-            ><strong>{{ preciseTime(at) }}</strong> · {{ place }}<span class="the-past"> — the past</span></template
-          >
-          <template v-else-if="run.playing"
-            ><span class="live" aria-hidden="true" />Live · {{ countText(shown.total) }} events</template
-          >
-          <template v-else>{{ run.isWallClock ? 'Stopped' : 'Paused' }} · {{ countText(shown.total) }} events</template>
-          <span v-if="branches.list.length > 1 && branches.current !== null" class="branch">{{
-            branches.current.name
-          }}</span>
-        </p>
-        <span class="go" :class="{ unneeded: !past }"><ActionButton name="go-live" look="primary" side="top" /></span>
-        <ActionButton name="fork" :look="past ? 'plain' : 'ghost'" side="top" />
-      </div>
+      </template>
+      <p v-else-if="branches.list.length > 1" class="branch truncate" :title="branches.current?.name">
+        {{ branches.current?.name }}
+      </p>
+    </div>
+    <div v-if="!column.hasControls && run.session !== null" class="controls">
       <ProposeField />
+      <NetworkSliders />
     </div>
   </section>
 </template>
@@ -84,8 +80,12 @@ watch(
 .strip {
   position: relative;
   z-index: 3;
-  container-type: inline-size;
-  padding: 2px var(--space-3) 4px;
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-2);
+  align-items: center;
+  min-height: 56px;
+  padding: 0 var(--space-3);
   border-top: 1px solid var(--line);
   background: var(--surface);
   transition: background var(--slow) var(--ease);
@@ -96,134 +96,87 @@ watch(
   background: var(--past-soft);
 }
 
-.both {
-  display: grid;
-  grid-template:
-    'transport run run' 1fr
-    'quick row propose' 28px / auto minmax(0, 1fr) auto;
-  align-items: center;
-  gap: 0 var(--space-4);
-}
-
-.transport {
-  grid-area: transport;
-}
-
-.quick {
-  grid-area: quick;
-}
-
-.propose {
-  grid-area: propose;
-  justify-self: end;
-}
-
 .run {
-  grid-area: run;
-  min-height: 38px;
+  flex: 1 1 200px;
+  min-width: 0;
 }
 
-.row {
-  grid-area: row;
+.terms {
+  margin-bottom: -4px;
+}
+
+.moment,
+.controls {
+  --control: 24px;
+  --size-frame: 13px;
+
   display: flex;
   align-items: center;
-  gap: var(--space-2);
-  height: 28px;
 }
 
-.moves {
-  display: flex;
-  flex: none;
+/* The space is reserved, so that the track does not move under the pointer when the user enters the past. */
+.moment {
+  flex-wrap: wrap;
+  gap: 2px 6px;
+  align-content: center;
+  width: 280px;
+  height: 50px;
+  color: var(--text-2);
 }
 
 .where {
-  flex: 1;
-  color: var(--text-2);
+  width: 100%;
+  color: var(--past-text);
   font-size: var(--size-s);
 }
 
-.past .where {
-  color: var(--past-text);
+.marks {
+  display: flex;
 }
 
-strong {
-  font-weight: 600;
-}
-
-.live {
-  display: inline-block;
-  width: 7px;
-  height: 7px;
-  margin-right: 7px;
-  border-radius: 50%;
-  background: var(--accent);
-}
-
-.branch {
-  margin-left: var(--space-3);
-  padding-left: var(--space-3);
-  border-left: 1px solid var(--line-strong);
-}
-
-.past :deep(.button.ghost:hover) {
-  background: color-mix(in srgb, var(--past) 14%, transparent);
-}
-
-.go {
-  flex: none;
-}
-
-.go :deep(.button) {
+.moment :deep(.primary) {
   background: var(--past);
   color: var(--on-past);
 }
 
-.go :deep(.button:hover) {
+.moment :deep(.primary:hover) {
   background: var(--past-strong);
 }
 
-/* A hidden control keeps its space, so the layout does not shift when the user enters the past. */
-.unneeded {
-  visibility: hidden;
+.crowded .moment {
+  display: grid;
+  width: 84px;
 }
 
-@container (max-width: 860px) {
-  .both {
-    grid-template:
-      'transport run propose' 1fr
-      'quick row row' 28px / auto minmax(0, 1fr) 152px;
-    column-gap: var(--space-2);
-  }
+.crowded :is(.where, .marks) {
+  display: none;
 }
 
-@container (max-width: 680px) {
-  .both {
-    grid-template:
-      'run run'
-      'row row'
-      'transport propose'
-      'quick quick' / auto minmax(0, 1fr);
-    column-gap: var(--space-1);
-  }
-
-  .run {
-    min-height: 0;
-  }
-
-  .row {
-    height: 26px;
-  }
-
-  .both > .transport :deep(.button.primary) {
-    width: 28px;
-    height: 28px;
-  }
+.controls {
+  gap: 0 var(--space-4);
 }
 
-@container (max-width: 560px) {
-  .the-past,
-  .branch {
-    display: none;
+.propose {
+  width: 220px;
+}
+
+.sliders {
+  width: 316px;
+}
+
+@media (max-width: 1199px) {
+  .controls {
+    flex: 1 0 100%;
+    flex-wrap: wrap;
+    padding-bottom: 3px;
+  }
+
+  .propose {
+    flex: 1 1 220px;
+  }
+
+  .sliders {
+    flex: 0 1 644px;
   }
 }
 </style>

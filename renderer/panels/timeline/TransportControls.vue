@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { Pause, Play, Square } from '@lucide/vue';
+import { DropdownMenuRadioGroup, DropdownMenuRadioItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
 import { speeds, type Speed } from '../../../src/contract/index.ts';
 import ActionButton from '../../components/ActionButton.vue';
-import UiSelect from '../../components/UiSelect.vue';
+import ActionItem from '../../components/ActionItem.vue';
+import TextMenu from '../../components/TextMenu.vue';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import RunClock from './RunClock.vue';
@@ -35,9 +37,26 @@ const choices = computed(() => {
     </ActionButton>
     <ActionButton name="step" look="ghost" square />
     <RunClock />
-    <ActionButton name="slower" look="ghost" square />
-    <UiSelect v-model="speed" class="speed" label="Speed" :choices="choices" :blocked="run.speedLock" />
-    <ActionButton name="faster" look="ghost" square />
+    <TextMenu
+      class="speed"
+      :text="speedText(run.speed)"
+      :aria-label="`Speed: ${speedText(run.speed)}`"
+      side="top"
+      align="start"
+    >
+      <ActionItem v-for="name in ['previous-mark', 'next-mark', 'fork', 'slower', 'faster']" :key="name" :name="name" />
+      <DropdownMenuSeparator class="menu-line" />
+      <DropdownMenuRadioGroup v-model="speed" class="speeds" :title="run.speedLock ?? undefined">
+        <DropdownMenuRadioItem
+          v-for="{ value, label } in choices"
+          :key="value"
+          class="menu-item"
+          :value="value"
+          :disabled="run.speedLock !== null"
+          >{{ label }}</DropdownMenuRadioItem
+        >
+      </DropdownMenuRadioGroup>
+    </TextMenu>
   </div>
 </template>
 
@@ -60,15 +79,17 @@ const choices = computed(() => {
   fill: currentColor;
 }
 
-/* When space is short, hide the slower and faster buttons. The speed menu remains. */
-@container (680px < width < 760px) or (width < 480px) {
-  .transport :deep([data-action='slower']),
-  .transport :deep([data-action='faster']) {
-    display: none;
-  }
+.transport :deep(.speed) {
+  min-width: 56px;
+  padding: 0 var(--space-1);
 }
 
-.speed {
-  width: 76px;
+.speeds {
+  columns: 3;
+}
+
+.speeds :deep([data-state='checked']) {
+  box-shadow: inset 0 0 0 1px var(--accent);
+  font-weight: 600;
 }
 </style>

@@ -1,0 +1,90 @@
+<script setup lang="ts">
+import { computed, ref, useTemplateRef, watch } from 'vue';
+import UiDialog from '../../components/UiDialog.vue';
+import { CONTENTS, renderPage } from './pages.ts';
+
+const props = defineProps<{ first?: string | undefined }>();
+const emit = defineEmits<{ close: [] }>();
+
+const article = useTemplateRef<HTMLElement>('article');
+const visited = ref([props.first ?? CONTENTS]);
+const place = computed(() => visited.value.at(-1)!.split('#'));
+const html = computed(() => renderPage(place.value[0]!));
+
+function follow(event: MouseEvent): void {
+  const href = (event.target as Element).closest('a')?.getAttribute('href');
+  event.preventDefault();
+  if (href) visited.value.push(href.slice(1));
+}
+
+watch(
+  place,
+  ([, anchor]) => {
+    article.value?.focus();
+    article.value?.querySelector(anchor === undefined ? '*' : `[data-anchor="${anchor}"]`)?.scrollIntoView();
+  },
+  { flush: 'post' },
+);
+</script>
+
+<template>
+  <UiDialog title="Manual" width="820px" @close="emit('close')">
+    <!-- The markup comes from the bundled manual alone. -->
+    <article ref="article" class="manual selectable" tabindex="0" @click="follow" v-html="html" />
+    <template #buttons>
+      <button type="button" class="button" :disabled="visited.length === 1" @click="visited.pop()">Back</button>
+      <button type="button" class="button" @click="visited.push(CONTENTS)">Contents</button>
+      <button type="button" class="button" @click="emit('close')">Close</button>
+    </template>
+  </UiDialog>
+</template>
+
+<style>
+.manual {
+  height: max(200px, 100vh - 190px);
+  outline: none;
+  font-size: var(--size-frame);
+  line-height: 1.55;
+  overflow: auto;
+
+  > * {
+    margin: 0 0 var(--space-3);
+  }
+
+  h3 {
+    font-size: var(--size-xl);
+    font-weight: 650;
+  }
+
+  :is(h4, h5, h6) {
+    margin-top: var(--space-5);
+    font-size: var(--size-l);
+  }
+
+  :is(ul, ol) {
+    padding-left: var(--space-5);
+    list-style: revert;
+  }
+
+  a {
+    color: inherit;
+  }
+
+  code {
+    font: 0.92em var(--font-mono);
+  }
+
+  pre {
+    padding: var(--space-2) var(--space-3);
+    background: var(--sunken);
+    white-space: pre-wrap;
+  }
+
+  :is(th, td) {
+    padding: var(--space-1) var(--space-2);
+    border-bottom: 1px solid var(--line);
+    text-align: left;
+    vertical-align: top;
+  }
+}
+</style>

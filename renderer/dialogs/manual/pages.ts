@@ -1,0 +1,39 @@
+/** The manual's pages, bundled with the app because it uses no network. */
+import { Marked } from 'marked';
+
+const FOLDER = '../../../docs/';
+const sources = import.meta.glob<string>('../../../docs/**/*.md', { query: '?raw', import: 'default', eager: true });
+
+export const CONTENTS = 'README.md';
+
+/** Resolves a link to `page#heading`, or to `null` if it leads out of the manual. */
+function resolveLink(href: string, from: string): string | null {
+  const root = 'file:///docs/';
+  const target = new URL(href, root + from).href;
+  const place = target.slice(root.length);
+  return target.startsWith(root) && FOLDER + place.split('#')[0] in sources ? place : null;
+}
+
+/** Returns a page as HTML, without its pictures. A link's `href` is `#` and a place in the manual. */
+export function renderPage(page: string): string {
+  const markdown = new Marked({
+    renderer: {
+      image: () => '',
+      html: () => '',
+      heading({ tokens, depth, text }) {
+        const anchor = text
+          .toLowerCase()
+          .replace(/[^\w -]/g, '')
+          .replaceAll(' ', '-');
+        const tag = `h${Math.min(6, depth + 2)}`;
+        return `<${tag} data-anchor="${anchor}">${this.parser.parseInline(tokens)}</${tag}>`;
+      },
+      link({ href, tokens }) {
+        const place = resolveLink(href, page);
+        const text = this.parser.parseInline(tokens);
+        return place === null ? text : `<a href="#${place}">${text}</a>`;
+      },
+    },
+  });
+  return markdown.parse(sources[FOLDER + page]!, { async: false });
+}

@@ -1,0 +1,37 @@
+<script setup lang="ts">
+/** Warns that the run does not replay exactly, or misses its expectations. The run menu has both when all is well. */
+import { ListChecks, TriangleAlert } from '@lucide/vue';
+import { computed } from 'vue';
+import { exactnessOf, expectationsText } from '../../actions/status-actions.ts';
+import { useHistory } from '../../stores/history.ts';
+import { useRun } from '../../stores/run.ts';
+import { useUi } from '../../stores/ui.ts';
+
+const history = useHistory();
+const run = useRun();
+const ui = useUi();
+const isInexact = computed(() => exactnessOf({ run, history }) === 'not exact');
+const states = computed(() => history.expectations.map(({ state }) => state));
+</script>
+
+<template>
+  <button
+    v-if="states.includes('broken') || states.includes('not-evaluated')"
+    type="button"
+    class="bar-chip"
+    :class="{ alarm: states.includes('broken') }"
+    :aria-label="`Expectations: ${expectationsText(history)}`"
+    @click="ui.open({ name: 'expectations' })"
+  >
+    <ListChecks aria-hidden="true" />{{ expectationsText(history) }}
+  </button>
+  <button
+    v-if="isInexact"
+    type="button"
+    class="bar-chip alarm"
+    aria-label="This run is not exact"
+    @click="ui.open({ name: 'exactness' })"
+  >
+    <TriangleAlert aria-hidden="true" />not exact
+  </button>
+</template>

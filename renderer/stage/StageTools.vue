@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import { Camera } from '@lucide/vue';
+import { DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
+import { inject, ref } from 'vue';
+import { resolveColours } from '../../src/view/stage/svg/markup.ts';
+import { drawStill } from '../../src/view/stage/svg/draw-scene.ts';
+import ActionItem from '../components/ActionItem.vue';
+import TextMenu from '../components/TextMenu.vue';
+import { usePictureOffers } from '../components/use-picture-offers.ts';
+import { useMembers } from '../stores/members.ts';
+import { usePacketKinds } from '../stores/packet-kinds.ts';
+import { useQuorums } from '../stores/quorums.ts';
+import { useStage } from '../stores/stage.ts';
+import { useUi } from '../stores/ui.ts';
+import { canvasOf, useTokens } from '../tokens.ts';
+import { SHOWN_SCENE } from './scene.ts';
+
+const ui = useUi();
+const stage = useStage();
+const members = useMembers();
+const quorums = useQuorums();
+const kinds = usePacketKinds();
+const shownScene = inject(SHOWN_SCENE, null);
+const place = ref<HTMLElement | null>(null);
+const colour = useTokens(place, () => {});
+
+function svg(): string {
+  return resolveColours(drawStill(shownScene!(), kinds.hidden), colour);
+}
+
+const pictures = usePictureOffers({ name: 'stage', svg, canvas: () => canvasOf(svg()) });
+</script>
+
+<template>
+  <div ref="place">
+    <TextMenu text="Tools" side="top">
+      <ActionItem name="quorums" :checked="quorums.shown" />
+      <ActionItem name="knife" :checked="stage.knife !== 'away'" />
+      <ActionItem name="hold-mode" />
+      <ActionItem v-if="members.supportsChanges" name="show-members" :checked="ui.membersShown" />
+      <DropdownMenuSeparator class="menu-line" />
+      <DropdownMenuItem v-for="{ title, perform } in pictures" :key="title" class="menu-item" @select="perform"
+        ><Camera aria-hidden="true" />{{ title }}</DropdownMenuItem
+      >
+    </TextMenu>
+  </div>
+</template>

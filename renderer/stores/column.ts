@@ -1,0 +1,63 @@
+/** What the right column holds. An exercise or a finding takes the story's place, in any window. */
+import { defineStore } from 'pinia';
+import { computed, shallowRef, watch } from 'vue';
+import { useChecks } from './checks.ts';
+import { useHistory } from './history.ts';
+import { useLesson } from './lesson.ts';
+import { useRun } from './run.ts';
+import { useUi } from './ui.ts';
+import { useWhy } from './why.ts';
+
+export const useColumn = defineStore('column', () => {
+  const run = useRun();
+  const ui = useUi();
+  const lesson = useLesson();
+  const checks = useChecks();
+  const history = useHistory();
+  const why = useWhy();
+
+  const isIncidentClosed = shallowRef(false);
+  /** A program may yet recover from an outage, so its incident interrupts only a paused run. */
+  const incident = computed(() => (isIncidentClosed.value || run.playing ? null : history.incident));
+  const card = computed(() => {
+    if (lesson.shown) return 'lesson';
+    if (run.session?.header.challenge !== undefined) return 'challenge';
+    if (checks.undismissed.length > 0) return 'violation';
+    return incident.value === null ? null : 'incident';
+  });
+  const hasStory = computed(() => ui.sideOpen && !ui.presenting);
+  const shown = computed(() => hasStory.value || card.value !== null || why.question !== null);
+  /** Otherwise the value field and the sliders join the bottom bar. */
+  const hasControls = computed(() => hasStory.value && card.value === null);
+  /** The text of the value field, which must survive that move. */
+  const typedValue = shallowRef('');
+
+  watch(
+    () => run.session?.run,
+    () => {
+      isIncidentClosed.value = false;
+      ui.hasDescription = Boolean(run.session?.about);
+    },
+    { immediate: true },
+  );
+  let hasOpenedChecks = false;
+  watch(
+    card,
+    (now) => {
+      ui.storyWanted = false;
+      if (hasOpenedChecks && ui.tab === 'checks') ui.tab = 'story';
+      // A program's account needs the whole column.
+      hasOpenedChecks = now === 'violation' && run.program === null && ui.tab === 'story';
+      if (hasOpenedChecks) ui.tab = 'checks';
+    },
+    { immediate: true },
+  );
+  // An answer covers the panels, so it gives way to one that the user opens.
+  watch(
+    () => ui.tab,
+    (tab) => tab !== 'story' && why.close(),
+    { flush: 'sync' },
+  );
+
+  return { card, incident, isIncidentClosed, shown, hasControls, typedValue };
+});
