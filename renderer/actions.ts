@@ -6,6 +6,7 @@ import { labActions } from './actions/lab-actions.ts';
 import { leaderActions } from './actions/leader-actions.ts';
 import { linkActions } from './actions/link-actions.ts';
 import { memberActions } from './actions/member-actions.ts';
+import { staleWriteAction } from './actions/stale-write.ts';
 import { nodeActions } from './actions/node-actions.ts';
 import { packetActions } from './actions/packet-actions.ts';
 import { programActions } from './actions/program-actions.ts';
@@ -36,6 +37,7 @@ export { actionGroups, type Action, type ActionGroup } from './actions/action.ts
 export const actions: readonly Action[] = [
   ...transportActions,
   ...timeActions,
+  staleWriteAction,
   ...nodeActions,
   ...leaderActions,
   ...memberActions,

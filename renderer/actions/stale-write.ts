@@ -1,0 +1,91 @@
+/** Sends a write to a leader that is cut off, so that it holds an entry which it cannot commit. */
+import { PenLine } from '@lucide/vue';
+import { computed, type ComputedRef } from 'vue';
+import { nameOf, type NodeId, type World } from '../../src/contract/index.ts';
+import { reachableVoters } from '../../src/view/model/cluster.ts';
+import { islandStatus } from '../../src/view/model/islands.ts';
+import { termOf } from '../../src/view/model/leader.ts';
+import { cutDirections, directionsOf } from '../../src/view/model/links.ts';
+import { useRun, type RunStore } from '../stores/run.ts';
+import type { Action } from './action.ts';
+import { moveToIsland } from './partition.ts';
+
+const FIRST_VALUE = 42;
+
+/** A program's clients have fixed servers, and a challenge counts each command as a move. */
+function isOffered(run: RunStore): boolean {
+  return run.hasLeaders && run.clients.length > 0 && run.program === null && !run.session?.header.challenge;
+}
+
+function islandOf(world: World, node: NodeId): readonly NodeId[] {
+  return world.groups.find((group) => group.includes(node)) ?? [node];
+}
+
+/** Returns the servers that believe they lead, and that the network keeps from a quorum. */
+function cutOffLeaders(run: RunStore): NodeId[] {
+  const { world } = run;
+  if (world === null || run.withholds || !isOffered(run)) return [];
+  return run.nodes.filter(
+    (node) =>
+      world.nodes.get(node)?.up === true &&
+      termOf(world, node) !== null &&
+      !islandStatus(world, reachableVoters(world, node, islandOf(world, node)).answering).able &&
+      islandStatus(world, run.nodes).able,
+  );
+}
+
+/** Counts up, so that repeated writes look different. */
+function nextValue({ userRequest }: World): string {
+  const wanted = userRequest?.wanted;
+  const last = typeof wanted === 'object' && wanted.type === 'put' ? Number(wanted.value) : 0;
+  return String(Number.isSafeInteger(last) && last >= FIRST_VALUE ? last + 1 : FIRST_VALUE);
+}
+
+/** Connects a client to the leader if none is. A busy client will do, since the user's requests get their own session. */
+async function sendWrite(run: RunStore, leader: NodeId): Promise<void> {
+  const world = run.world!;
+  const what = `Send ${nameOf(leader)} a write`;
+  const operation = { type: 'put', key: 'x', value: nextValue(world) };
+  const candidates = run.clients.map((node) => {
+    const links = cutDirections(world, directionsOf([node, leader]));
+    const steps = [
+      !islandOf(world, leader).includes(node) && (() => moveToIsland(run, [node], leader)),
+      links.length > 0 && (() => run.command({ type: 'mend', links: [...links] }, what)),
+      !world.nodes.get(node)?.up && (() => run.command({ type: 'restart', node, disk: 'kept' }, what)),
+    ];
+    return { node, steps: steps.filter((step) => step !== false) };
+  });
+  const { node, steps } = candidates.sort((a, b) => a.steps.length - b.steps.length)[0]!;
+  for (const step of steps) if ((await step()) === null) return;
+  await run.command({ type: 'request', node, request: { type: 'operate', operation, server: leader } }, what);
+}
+
+export const staleWriteAction: Action = {
+  id: 'stale-write',
+  group: 'Node',
+  title: 'Send it a write',
+  meaning: 'A client joins the leader that is cut off, and asks it to write a value.',
+  icon: PenLine,
+  perNode: true,
+  offered: isOffered,
+  blocked({ run, node }) {
+    if (run.withholds) return 'Answer the question first.';
+    const leaders = cutOffLeaders(run);
+    if (leaders.length === 0) return 'Cut off the leader first.';
+    return node === null || leaders.includes(node)
+      ? null
+      : `Select ${nameOf(leaders[0]!)}, the leader that is cut off.`;
+  },
+  perform: ({ run, node }) => sendWrite(run, node ?? cutOffLeaders(run)[0]!),
+};
+
+export function useStaleWrite(): { leader: ComputedRef<NodeId | null>; send(): Promise<void> } {
+  const run = useRun();
+  const leader = computed(() => (run.locked === null ? (cutOffLeaders(run)[0] ?? null) : null));
+  return {
+    leader,
+    async send() {
+      if (leader.value !== null) await sendWrite(run, leader.value);
+    },
+  };
+}
