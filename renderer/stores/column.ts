@@ -40,6 +40,12 @@ export const useColumn = defineStore('column', () => {
     },
     { immediate: true },
   );
+  watch(
+    () =>
+      lesson.shown ? lesson.view!.changesMembers : (run.session?.header.challenge?.moves.includes('members') ?? false),
+    (isAboutMembers) => (ui.membersShown = isAboutMembers),
+    { immediate: true },
+  );
   let hasOpenedChecks = false;
   watch(
     card,

@@ -7,8 +7,8 @@ import ExactnessDialog from '../../renderer/dialogs/ExactnessDialog.vue';
 import LibraryDialog from '../../renderer/dialogs/LibraryDialog.vue';
 import RecoveryCard from '../../renderer/dialogs/RecoveryCard.vue';
 import ScenarioDialog from '../../renderer/dialogs/ScenarioDialog.vue';
-import ExactTick from '../../renderer/panels/bar/ExactTick.vue';
-import ExpectationsChip from '../../renderer/panels/bar/ExpectationsChip.vue';
+import RunAlerts from '../../renderer/panels/bar/RunAlerts.vue';
+import ExpectationsDialog from '../../renderer/dialogs/ExpectationsDialog.vue';
 import RunMenu from '../../renderer/panels/bar/RunMenu.vue';
 import { sessionText } from '../../src/engine/cluster/run-file/journal.ts';
 import { library } from '../../src/scenario/library.ts';
@@ -121,10 +121,9 @@ describe('library', () => {
     await play(on, 5 * SECOND);
     on.bridge.flushTimeline();
     expect(on.history.expectations.length).toBeGreaterThan(0);
-    show(ExpectationsChip);
-    one('.bar-chip').click();
+    show(ExpectationsDialog);
     await settled();
-    expect(document.querySelectorAll('.expectations li')).toHaveLength(on.history.expectations.length);
+    expect(document.querySelectorAll('[role="dialog"] li')).toHaveLength(on.history.expectations.length);
   });
 });
 
@@ -182,11 +181,13 @@ describe('recovery', () => {
 });
 
 describe('the exactness indicator', () => {
-  it('the exactness indicator shows a tick while the replay matches the run', async () => {
-    show(ExactTick);
+  it('the exactness indicator stays out of the bar while the replay matches the run', async () => {
+    show(RunAlerts);
     await settled();
-    expect(one('.tick').getAttribute('aria-label')).toBe('This run is exact');
-    one('.tick').click();
+    expect(document.querySelector('.bar-chip')).toBeNull();
+    const { title, perform } = useActions().bind('exactness');
+    expect(title).toBe('This run is exact');
+    perform();
     expect(on.ui.dialog).toEqual({ name: 'exactness' });
   });
 
@@ -204,10 +205,10 @@ describe('the exactness indicator', () => {
       conditioned: [],
       exactness: { state: 'diverged', checked: 7, divergence },
     });
-    show(ExactTick);
+    show(RunAlerts);
     show(ExactnessDialog);
     await settled();
-    expect(one('.tick').textContent).toContain('not exact');
+    expect(one('.bar-chip').textContent).toContain('not exact');
     expect(on.ui.toasts.at(-1)!.tone).toBe('problem');
     expect(one('.sides').textContent).toMatch(/n1 saved promised 1\.1.*n1 saved promised 2\.1/s);
     [...document.querySelectorAll<HTMLElement>('button')]

@@ -1,6 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import HistoryPanel from '../../renderer/panels/history/HistoryPanel.vue';
-import ViewSwitch from '../../renderer/panels/bar/ViewSwitch.vue';
 import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
 import { useLinearizability } from '../../renderer/stores/linearizability.ts';
 import { readHistory } from '../../src/check/linearizability/read-file.ts';
@@ -70,13 +69,12 @@ describe('the History panel', () => {
 
   it('the History panel does not flash "No requests yet" when opened after a verdict', async () => {
     const on = await scene({ protocol: 'multipaxos', seed: 3, config: { load: { sessions: 1 } }, us: 20 * SECOND });
-    on.ui.lowerOpen = true;
-    on.ui.lowerTab = 'log';
+    on.ui.showBelow('log');
     show(LowerPanel);
     await judged(on);
     // The verdict becomes stale here, because a hidden panel rarely refreshes.
     await play(on, SECOND);
-    on.ui.lowerTab = 'history';
+    on.ui.showBelow('history');
     await settled();
     expect(document.body.textContent).not.toContain('No requests yet');
     for (let i = 0; i < 50 && document.querySelector('[role="grid"]') === null; i++) await advanceClock(20);
@@ -168,7 +166,6 @@ describe('the History tab', () => {
   it('the History tab closes its toast when a new run starts, and keeps other errors', async () => {
     const on = await staleRead();
     show(LowerPanel);
-    show(ViewSwitch);
     await judged(on);
     on.ui.problem({ title: 'The disk is full', detail: '' });
     expect(on.ui.toasts).toHaveLength(2);
@@ -180,10 +177,9 @@ describe('the History tab', () => {
   it('the History tab shows a badge and one toast when the history is not linearizable', async () => {
     const on = await staleRead();
     show(LowerPanel);
-    show(ViewSwitch);
     await judged(on);
     await settled();
-    expect(one('[role="tab"] .badge').parentElement!.textContent).toContain('History');
+    expect(one('[aria-label="More views"] .alert-dot').title).toBe('The history is not linearizable');
     expect(on.ui.toasts.map(({ title }) => title)).toEqual(['The client history is not linearizable']);
     // A hidden panel requests only the verdict.
     expect(

@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { useActions } from '../../renderer/actions.ts';
-import ViewSwitch from '../../renderer/panels/bar/ViewSwitch.vue';
 import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
 import { clear, one, scene, settled, show } from './mounting.ts';
 
@@ -9,35 +8,35 @@ const SECOND = 1_000_000;
 afterEach(clear);
 
 describe('lower panel', () => {
-  it("the lower panel opens from its tab with the view's toolbar, and closes", async () => {
+  it('the lower panel starts on the rows, shows a view with its toolbar, and folds', async () => {
     const on = await scene({ us: SECOND });
     show(LowerPanel);
-    show(ViewSwitch);
     await settled();
-    expect(one('[role="tab"][aria-selected="true"]').textContent).toContain('Stage');
+    expect(one('[role="tab"][aria-selected="true"]').textContent).toContain('Ballots');
     one('[role="tab"]', 'Events').click();
     await settled();
     expect(on.ui.lowerOpen).toBe(true);
-    expect(one('[role="tabpanel"] h2').textContent).toBe('Events');
     expect(one('header').querySelector('.chips')).not.toBeNull();
     expect(document.querySelectorAll('.row .sentence').length).toBeGreaterThan(3);
-    one<HTMLButtonElement>('button[aria-label="Hide the lower panel"]').click();
+    useActions().perform('toggle-log');
     await settled();
-    expect(on.ui.lowerOpen).toBe(false);
-    expect(one('[role="tab"][aria-selected="true"]').textContent).toContain('Stage');
+    expect(one('[role="tabpanel"]').style.display).toBe('none');
+    one('[role="tab"]', 'Ballots').click();
+    await settled();
+    expect(one('[role="tabpanel"]').style.display).toBe('');
   });
 
   it.each(['paxos', 'twophase'])(
     'the lower panel has no Database or History view in %s, even if one was open',
     async (protocol) => {
       const { ui, run } = await scene({ protocol: 'raft' });
-      show(ViewSwitch);
+      show(LowerPanel);
       ui.showBelow('history');
       await run.newRun({ protocol, nodes: 3, seed: 1 });
       useActions().perform('show-database');
       await settled();
       expect(one('[role="tablist"]').textContent).not.toMatch(/Database|History/);
-      expect(one('[aria-selected="true"]').textContent).toContain('Stage');
+      expect(one('[role="tab"][aria-selected="true"]').id).toBe('view-rows');
       expect(
         useActions()
           .offered()
@@ -45,24 +44,24 @@ describe('lower panel', () => {
       ).not.toContain('show-database');
       await run.newRun({ protocol: 'zab', nodes: 3, seed: 1 });
       await settled();
-      expect(one('[aria-selected="true"]').textContent).toContain('History');
+      expect(one('[role="tab"][aria-selected="true"]').textContent).toContain('History');
     },
   );
 
   it('arrow keys switch the views of the lower panel', async () => {
     const on = await scene({ us: SECOND });
-    show(ViewSwitch);
+    show(LowerPanel);
     await settled();
     const list = one('[role="tablist"]');
     for (const [key, name] of [
       ['ArrowRight', 'Diagram'],
       ['ArrowRight', 'Events'],
-      ['Home', 'Stage'],
+      ['Home', 'Ballots'],
     ] as const) {
       list.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
       await settled();
       expect(one('[role="tab"][aria-selected="true"]').textContent).toContain(name);
     }
-    expect(on.ui.lowerOpen).toBe(false);
+    expect(on.ui.lowerTab).toBe('rows');
   });
 });

@@ -86,9 +86,8 @@ describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
         await look(tab);
       }
     }
-    on.ui.lowerOpen = true;
     for (const tab of on.ui.views) {
-      on.ui.lowerTab = tab;
+      on.ui.showBelow(tab);
       await look(`the lower view ${tab}`);
     }
     for (const name of ['find', 'scenario', 'export', 'exactness'] as const) {

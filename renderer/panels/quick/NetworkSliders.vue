@@ -169,7 +169,7 @@ const sliders = computed(() => [
 .fault {
   display: grid;
   flex: 1 1 310px;
-  grid-template-columns: 3.8em minmax(36px, 1fr) 7.4em;
+  grid-template-columns: 4em minmax(36px, 1fr) 7.2em;
   gap: 0 var(--space-1);
   align-items: center;
 }

@@ -40,6 +40,10 @@ export interface LessonHost {
   pauseAt(at: number | null): Promise<unknown>;
 }
 
+function changesMembers({ commands, moves }: RehearsedStep): boolean {
+  return [...commands, ...moves].some(({ type }) => type === 'add' || type === 'retire' || type === 'remove');
+}
+
 export class LessonPlayer {
   readonly #steps: readonly RehearsedStep[];
   readonly #outline: readonly StepOutline[];
@@ -79,6 +83,7 @@ export class LessonPlayer {
       say,
       hint,
       point,
+      changesMembers: this.#steps.some(changesMembers),
       slot: focus === null || (focus.isAfterAnswer && this.#phase === 'task') ? null : focus.slot,
       answers: answers.map(({ text }) => text),
       isAboutState: answers.some(({ exact }) => exact.length > 0),

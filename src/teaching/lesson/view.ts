@@ -30,6 +30,8 @@ export interface StepView {
   readonly say: string;
   readonly hint: string;
   readonly point: readonly string[];
+  /** Whether any step of the lesson adds or removes a server. */
+  readonly changesMembers: boolean;
   /** The slot that the stage is to show; `null` leaves that to the stage. */
   readonly slot: number | null;
   readonly answers: readonly string[];
