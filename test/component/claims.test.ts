@@ -5,7 +5,7 @@ import { islandStatus } from '../../src/view/model/islands.ts';
 import { serverRows } from '../../src/view/model/server-rows.ts';
 import { tallyAt } from '../../src/view/model/slots.ts';
 import { whyChosen } from '../../src/view/model/why/choice.ts';
-import { slotTipFactsOf } from '../../renderer/panels/slots/slot-facts.ts';
+import { slotTipFactsOf } from '../../renderer/panels/rows/slot-facts.ts';
 import WhyPanel from '../../renderer/panels/why/WhyPanel.vue';
 import { useWhy } from '../../renderer/stores/why.ts';
 import { protocols } from '../../src/protocols/kits.ts';

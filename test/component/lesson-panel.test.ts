@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { h, watch } from 'vue';
 import App from '../../renderer/App.vue';
-import { placeLogs } from '../../renderer/panels/slots/logs-placement.ts';
-import ServerLogs from '../../renderer/panels/slots/ServerLogs.vue';
 import { useLesson } from '../../renderer/stores/lesson.ts';
 import { useProgress } from '../../renderer/stores/progress.ts';
 import { useQuorums } from '../../renderer/stores/quorums.ts';
@@ -52,13 +50,10 @@ function verdictsShown(): string[] {
   ];
 }
 
-/** Nothing is laid out here, so the window finds no room for the logs by itself. */
 async function windowWithLogs(): Promise<TestScene> {
   const on = await scene();
-  const place = placeLogs({ width: 1080, height: 780 }, 5, true)!;
   on.ui.sideOpen = true;
   show(App);
-  show(() => (on.run.hasLogs ? h(ServerLogs, { place, key: on.run.protocol.name }) : null));
   return on;
 }
 

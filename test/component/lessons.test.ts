@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '../../src/view/model/headline.ts';
 import { briefText, countTexts, islandStatus } from '../../src/view/model/islands.ts';
-import SlotPanel from '../../renderer/panels/side/SlotPanel.vue';
+import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
 import { ChangeDescriber } from '../../renderer/panels/story/changes.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '../../src/view/stage/nodes/cards.ts';
@@ -281,7 +281,7 @@ it.each(['multipaxos', 'raft', 'zab'])(
     await on.run.switchRun('New', on.bridge.request('session:new', { protocol, nodes: 3, seed: 7 }));
     await play(on, 12 * SECOND);
     useSelection().selectSlot([...on.run.world!.chosen.values()].find(({ value }) => /^c\d/.test(value))!.slot);
-    show(SlotPanel);
+    show(DecisionsPanel);
     await settled();
     expect(document.querySelector('.value.chosen')?.textContent).toMatch(/\bc\d: /);
   },

@@ -4,10 +4,10 @@ import { carrierOf, chosenEntry, entryAt, replacedAt } from '../../src/view/mode
 import { islandStatus } from '../../src/view/model/islands.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { logExtent, serverRows, stateOf, type ServerRow } from '../../src/view/model/server-rows.ts';
-import SlotPanel from '../../renderer/panels/side/SlotPanel.vue';
-import { entryFacts, slotTipFactsOf, slotFactsText } from '../../renderer/panels/slots/slot-facts.ts';
-import { placeLogs } from '../../renderer/panels/slots/logs-placement.ts';
-import ServerLogs from '../../renderer/panels/slots/ServerLogs.vue';
+import { findableEntries } from '../../renderer/findable.ts';
+import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
+import { entryFacts, slotTipFactsOf, slotFactsText } from '../../renderer/panels/rows/slot-facts.ts';
+import ServerRows from '../../renderer/panels/rows/ServerRows.vue';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import WhyPanel from '../../renderer/panels/why/WhyPanel.vue';
 import { cardOf, type NodeCard } from '../../src/view/stage/nodes/cards.ts';
@@ -19,7 +19,6 @@ import { clear, one, play, scene, settled, show, type TestScene } from './mounti
 const SECOND = 1_000_000;
 const BUSY = { load: { sessions: 3, pause: 300_000 } };
 const ALL = [1, 2, 3, 4, 5];
-const place = placeLogs({ width: 1080, height: 780 }, 5, true);
 
 afterEach(clear);
 
@@ -181,16 +180,19 @@ describe('entries', () => {
 
   it('a Raft entry shows the terms in which it was appended and committed', async () => {
     const on = await cluster(12 * SECOND);
-    show(ServerLogs, { place });
-    show(SlotPanel);
+    show(ServerRows);
+    show(DecisionsPanel);
     on.selection.selectSlot(3);
     await settled();
     expect(one('.outcome').textContent.replace(/\s+/g, ' ')).toContain(
       'Appended in term 1, committed in term 1. Everybody knows it.',
     );
     expect(one('table').getAttribute('aria-label')).toBe('Copies of entry 3');
-    const labels = [...document.querySelectorAll('[data-log-legend] text:last-child')].map((item) => item.textContent);
-    expect(labels).toEqual(['term', 'committed', 'not committed', 'applied', 'match index', 'next index']);
+    findableEntries()
+      .find(({ title }) => title === 'Legend of the rows')!
+      .perform();
+    await settled();
+    expect(one('[data-log-legend]').textContent).toMatch(/The term of the entry.*Match index.*Next index/);
     const said = [...document.querySelectorAll('[aria-label], [title], [data-explain]')].flatMap((item) =>
       ['aria-label', 'title', 'data-explain'].map((name) => item.getAttribute(name) ?? ''),
     );

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import SlotPanel from '../../renderer/panels/side/SlotPanel.vue';
-import ChosenPanel from '../../renderer/panels/side/ChosenPanel.vue';
+import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
 import NodePanel from '../../renderer/panels/side/NodePanel.vue';
+import { useWhy } from '../../renderer/stores/why.ts';
 import { latestSlot } from '../../src/view/model/slots.ts';
 import { changedPaths, leavesOf, stateTreeRows } from '../../renderer/panels/side/json-rows.ts';
 import { acceptedBy, formatRank } from '../../src/contract/index.ts';
@@ -12,46 +12,44 @@ const SECOND = 1_000_000;
 
 afterEach(clear);
 
-describe('chosen panel', () => {
-  it('the Chosen panel shows a placeholder before any value is chosen', async () => {
+describe('decisions panel', () => {
+  it('the panel shows a placeholder before the first instance', async () => {
     await scene();
-    show(ChosenPanel);
-    expect(document.body.textContent).toContain('Nothing is chosen yet');
+    show(DecisionsPanel);
+    expect(document.body.textContent).toContain('No ballots yet');
   });
 
-  it('the Chosen panel lists values newest first, with quorum and learners', async () => {
+  it('the panel shows the voters of the selected instance, and asks why about that instance', async () => {
     const on = await scene({ us: 40 * SECOND });
-    show(ChosenPanel);
-    await settled();
-    const entries = [...document.querySelectorAll('.entry')];
-    const chosen = [...on.run.world!.chosen.values()].reverse();
-    expect(entries.length).toBeGreaterThan(2);
-    entries.forEach((entry, i) => {
-      expect(entry.textContent).toContain(chosen[i]!.value);
-      expect(entry.textContent).toContain(formatRank(chosen[i]!.rank));
-      expect(entry.getAttribute('aria-label')).toContain(`Instance ${chosen[i]!.slot}: ${chosen[i]!.value}`);
-      expect(entry.querySelectorAll('.decided .dot')).toHaveLength(chosen[i]!.quorum.length);
-      expect(entry.querySelectorAll('.dots')[0]!.querySelectorAll('.dot')).toHaveLength(
-        acceptedBy(on.run.world!.votes!, chosen[i]!.slot, chosen[i]!.value).length,
+    show(DecisionsPanel);
+    expect(on.run.world!.chosen.size).toBeGreaterThan(2);
+    for (const { slot, value, rank, quorum } of on.run.world!.chosen.values()) {
+      on.selection.selectSlot(slot);
+      await settled();
+      expect(one('.outcome').textContent).toContain(value);
+      expect(one('.voters').textContent).toContain(formatRank(rank));
+      expect(document.querySelectorAll('.decided .dot')).toHaveLength(quorum.length);
+      expect(document.querySelectorAll('.voters .dot')).toHaveLength(
+        acceptedBy(on.run.world!.votes!, slot, value).length,
       );
-      expect(entry.querySelectorAll('.dots')[1]!.querySelectorAll('.dot:not(.hollow)')).toHaveLength(
-        chosen[i]!.knownTo.size,
-      );
-    });
+      one(`[aria-label="Why is instance ${slot} chosen?"]`).click();
+      expect(useWhy().question).toEqual({ type: 'slot', slot });
+    }
   });
 
-  it('the Chosen panel draws a crashed learner hollow', async () => {
+  it('a crashed learner no longer counts as knowing the value', async () => {
     const on = await scene({ us: 12 * SECOND });
-    show(ChosenPanel);
+    on.selection.selectSlot(1);
+    show(DecisionsPanel);
     await on.run.command({ type: 'crash', node: 3 });
     await settled();
-    const learners = document.querySelector('.entry')!.querySelectorAll('.dots')[1]!;
-    expect([...learners.querySelectorAll('.hollow')].map((dot) => dot.textContent)).toEqual(['3']);
+    expect(one('.outcome').textContent).toContain('known to n1, n2, n4, n5.');
   });
 
-  it('the Chosen panel shows an alert when two values are chosen', async () => {
+  it('the panel shows an alert when two values are chosen', async () => {
     const on = await scene({ us: 12 * SECOND });
-    show(ChosenPanel);
+    show(DecisionsPanel);
+    on.selection.selectSlot(1);
     // The conflict is faked, since a correct protocol never produces one.
     const { chosen } = on.run.world!;
     chosen.set(1, { ...chosen.get(1)!, conflict: { value: 'other', nodes: [4] }, alsoChosen: ['other'] });
@@ -60,23 +58,12 @@ describe('chosen panel', () => {
       /Two values are chosen.*"other".*both in instance 1.*Agreement is broken/s,
     );
   });
-
-  it('the Chosen panel selects an instance on a click, and deselects it on another', async () => {
-    const on = await scene({ us: 30 * SECOND });
-    show(ChosenPanel);
-    await settled();
-    const entry = document.querySelectorAll<HTMLElement>('.entry')[1]!;
-    entry.click();
-    expect(on.selection.slot).toBe([...on.run.world!.chosen.keys()].at(-2));
-    entry.click();
-    expect(on.selection.slot).toBeNull();
-  });
 });
 
 describe('ballots panel', () => {
   it('the Ballots panel shows promise and vote of every node in the latest instance', async () => {
     const on = await scene({ us: 12 * SECOND });
-    show(SlotPanel);
+    show(DecisionsPanel);
     const rows = [...document.querySelectorAll('tbody tr')];
     expect(rows).toHaveLength(5);
     const slot = latestSlot(on.run.world!);
@@ -88,16 +75,13 @@ describe('ballots panel', () => {
     }
   });
 
-  it('the Ballots panel follows the selected instance, and steps between instances', async () => {
+  it('the Ballots panel follows the selected instance, and returns to the latest', async () => {
     const on = await scene({ us: 40 * SECOND });
-    show(SlotPanel);
+    show(DecisionsPanel);
     on.selection.selectSlot(2);
     await settled();
     expect(document.body.textContent).toContain('Instance 2');
     expect(document.body.textContent).toContain(on.run.world!.chosen.get(2)!.value);
-    one<HTMLButtonElement>('button[aria-label="Next instance"]').click();
-    await settled();
-    expect(on.selection.slot).toBe(3);
     one<HTMLButtonElement>('button', 'Latest').click();
     await settled();
     expect(document.body.textContent).toContain(`Instance ${latestSlot(on.run.world!)}`);
@@ -109,7 +93,7 @@ describe('ballots panel', () => {
       us: 9 * SECOND,
       config: { roles: [['proposer', 'learner'], ['acceptor'], ['acceptor', 'learner']] },
     });
-    show(SlotPanel);
+    show(DecisionsPanel);
     expect(document.querySelectorAll('tbody tr')[0]!.textContent).toContain('not an acceptor');
   });
 });

@@ -1,18 +1,17 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import ServerLogs from '../../renderer/panels/slots/ServerLogs.vue';
+import ServerRows from '../../renderer/panels/rows/ServerRows.vue';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { logExtent, serverRows, stateOf } from '../../src/view/model/server-rows.ts';
-import { slotTipFactsOf } from '../../renderer/panels/slots/slot-facts.ts';
-import { placeLogs } from '../../renderer/panels/slots/logs-placement.ts';
-import LeaderLine from '../../renderer/panels/side/LeaderLine.vue';
-import { logsOf } from '../../src/view/stage/logs/logs.ts';
+import { slotTipFactsOf } from '../../renderer/panels/rows/slot-facts.ts';
+import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
+import { findableEntries } from '../../renderer/findable.ts';
+import { logCells } from '../support/log-cells.ts';
 import { formatRank, type World } from '../../src/contract/index.ts';
 import { clear, one, play, press, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;
 /** Eight concurrent sessions without think time. */
 const BUSY = { load: { sessions: 4, pause: 0 } };
-const place = placeLogs({ width: 1030, height: 780 }, 5, true);
 
 afterEach(clear);
 
@@ -57,9 +56,7 @@ describe('rows of servers', () => {
     await on.run.command({ type: 'mend', links: [{ from: leader, to: other }] });
     const holes = (world: World) => {
       const row = serverRows(world).find(({ node }) => node === other)!;
-      return logsOf(world, [row], { first: 1, columns: row.highest }).rows[0]!.cells.filter(
-        ({ state }) => state === 'hole',
-      );
+      return logCells(world, row).filter(({ state }) => state === 'hole');
     };
     await playUntil(on, (world) => holes(world).length > 0);
     const [hole] = holes(on.run.world!);
@@ -101,15 +98,15 @@ describe('panel of slots', () => {
 
   it('the slot chart starts with an empty row for each server', async () => {
     await scene({ protocol: 'multipaxos', us: 0 });
-    show(ServerLogs, { place });
+    show(ServerRows);
     await settled();
-    expect(document.querySelectorAll('[data-log-row]')).toHaveLength(5);
+    expect(document.querySelectorAll('[data-row]')).toHaveLength(5);
     expect(document.querySelector('[data-log-cell]')).toBeNull();
   });
 
   it('the slot chart says who leads, and for how many slots phase 1 was skipped', async () => {
     const on = await busy(60 * SECOND);
-    show(LeaderLine);
+    show(DecisionsPanel);
     await settled();
     const { node, rank } = on.run.world!.terms.at(-1)!;
     const { skipped } = on.run.world!.nodes.get(node)!.view!.replica!;
@@ -121,7 +118,7 @@ describe('panel of slots', () => {
 
   it('the slot chart labels each server with its lag, and keeps the DOM size bounded as the log grows', async () => {
     const on = await busy(60 * SECOND);
-    show(ServerLogs, { place });
+    show(ServerRows);
     await on.run.command({ type: 'crash', node: 2 });
     await settled();
     const before = document.querySelectorAll('*').length;
@@ -129,10 +126,12 @@ describe('panel of slots', () => {
     await flushThrottled();
     // The log is six times as long now. How full the visible columns are depends on the followers' lag.
     expect(document.querySelectorAll('*').length).toBeLessThan(2 * before);
-    expect(one('[data-log-row="2"]').textContent).toMatch(/down← ends at \d+/);
-    one('[aria-label="Fit the whole log"]').click();
+    expect(one('[data-row="2"]').textContent).toContain('down');
+    findableEntries()
+      .find(({ title }) => title === 'Fit the whole log')!
+      .perform();
     await settled();
-    expect(one('[data-log-row="1"]').textContent).toContain('snapshot up to');
+    expect(one('[data-row="1"]').textContent).toContain('snapshot');
     expect(document.querySelectorAll('*').length).toBeLessThanOrEqual(before);
     const labels = [...document.querySelectorAll('.server')].map((each) => each.getAttribute('aria-label'));
     const lag = logExtent(serverRows(on.run.world!)).applied - serverRows(on.run.world!)[1]!.applied;
@@ -144,7 +143,7 @@ describe('panel of slots', () => {
 
   it('the slot chart moves between slots with the keyboard, describes each, and selects one', async () => {
     const on = await busy(60 * SECOND);
-    show(ServerLogs, { place });
+    show(ServerRows);
     await settled();
     grid().focus();
     await settled();
@@ -169,30 +168,30 @@ describe('panel of slots', () => {
 
   it('the slot chart follows the end of the log until the user scrolls back, and resumes on request', async () => {
     const on = await busy(120 * SECOND);
-    show(ServerLogs, { place });
+    show(ServerRows);
     await settled();
-    const follows = () => one('button[aria-label="Follow the end of the log"]').getAttribute('aria-pressed');
-    expect(follows()).toBe('true');
+    const follows = () => !document.body.textContent.includes('Back to latest');
+    expect(follows()).toBe(true);
     grid().dispatchEvent(new WheelEvent('wheel', { deltaY: -900, cancelable: true }));
     await settled();
-    expect(follows()).toBe('false');
-    one<HTMLButtonElement>('button[aria-label="Follow the end of the log"]').click();
+    expect(follows()).toBe(false);
+    one('button', 'Back to latest').click();
     await play(on, 5 * SECOND);
-    expect(follows()).toBe('true');
+    expect(follows()).toBe(true);
   });
 
-  it('the slot chart stops following when a slot is selected elsewhere', async () => {
+  it('the slot chart shows a slot that is selected elsewhere', async () => {
     const on = await busy(200 * SECOND);
-    show(ServerLogs, { place });
+    show(ServerRows);
     await settled();
     on.selection.selectSlot(40);
     await settled();
-    expect(one('button[aria-label="Follow the end of the log"]').getAttribute('aria-pressed')).toBe('false');
+    expect(one('[data-column="40"]').textContent).toBe('40');
   });
 
   it('the slot chart shows the logs of a past moment', async () => {
     const on = await busy(60 * SECOND);
-    show(ServerLogs, { place });
+    show(ServerRows);
     await settled();
     const label = () => document.querySelector('.server')!.getAttribute('aria-label');
     const now = label();

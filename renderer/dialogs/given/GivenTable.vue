@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { faceOf, givenKitOf, nameOf, type GivenState } from '../../../src/contract/index.ts';
-import { rankColour } from '../../../src/view/stage/svg/draw-log-cell.ts';
+import { givenKitOf, nameOf, type GivenState } from '../../../src/contract/index.ts';
+import { rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import type { GivenDraft, GivenDraftProblem } from './draft.ts';
 
@@ -14,7 +14,7 @@ const props = defineProps<{
 const emit = defineEmits<{ edit: [row: number, column: number, text: string] }>();
 
 const form = computed(() => givenKitOf(props.protocol).form);
-const face = computed(() => faceOf({ name: props.protocol }));
+const colourOf = rankColours([]);
 const rows = computed(() =>
   props.draft.rows.slice(0, props.draft.count).map((texts, at) => ({
     texts,
@@ -61,7 +61,7 @@ function edit(row: number, column: number, event: Event): void {
           v-for="({ text, rank }, at) in cells.slice(0, cellsMax)"
           :key="at"
           class="cell"
-          :style="{ '--rank': `var(${rankColour(face, rank)})` }"
+          :style="{ '--rank': `var(${colourOf(rank).hue})` }"
           >{{ text }}</span
         >
         <span v-if="cells.length > cellsMax" class="index more">+{{ cells.length - cellsMax }}</span>

@@ -1,12 +1,231 @@
 <script setup lang="ts">
+/** What each server holds. The drawing is shared with the exports; this adds pointer, keyboard and screen readers. */
+import { computed, ref } from 'vue';
+import { faceIn } from '../../../src/view/model/cluster.ts';
+import { capital } from '../../../src/view/model/moment-text.ts';
+import { logExtent } from '../../../src/view/model/server-rows.ts';
+import { slotWord } from '../../../src/view/model/words.ts';
+import { clamp } from '../../../src/view/stage/layout/geometry.ts';
+import { columnAt, drawRows } from '../../../src/view/stage/rows/draw-rows.ts';
+import { drawLegendLine, LEGEND_HEIGHT } from '../../../src/view/stage/rows/legend.ts';
+import { HEAD_HEIGHT, NOTES_HEIGHT } from '../../../src/view/stage/rows/placed-rows.ts';
+import { NAMES_WIDTH } from '../../../src/view/stage/rows/table.ts';
+import { resolveColours, svgFile } from '../../../src/view/stage/svg/markup.ts';
 import { useRun } from '../../stores/run.ts';
-import SlotPanel from '../side/SlotPanel.vue';
-import ServerLogs from '../slots/ServerLogs.vue';
+import { useSelection } from '../../stores/selection.ts';
+import { useTokens } from '../../tokens.ts';
+import { useSize } from '../../use-size.ts';
+import LowerTools from '../lower/LowerTools.vue';
+import RowsMenu from './RowsMenu.vue';
+import { columnText, entryFacts, rowText, slotFactsText, slotTipFactsOf, stateAt } from './slot-facts.ts';
+import SlotTip from './SlotTip.vue';
+import SvgLayers from './SvgLayers.vue';
+import { rowsTitle } from './title.ts';
+import { useRowsPointer } from './use-rows-pointer.ts';
+import { useRowsView } from './use-rows-view.ts';
+
+const TIP_WIDTH = 300;
 
 const run = useRun();
+const selection = useSelection();
+const panel = ref<HTMLElement | null>(null);
+const field = ref<HTMLElement | null>(null);
+const colour = useTokens(panel, () => {});
+const view = useRowsView(useSize(panel));
+const { table, shown } = view;
+const { pointed, focused, handlers } = useRowsPointer(panel, field, view);
+const layers = computed(() => table.value && drawRows(table.value));
+const title = computed(() => `${capital(slotWord(run.protocol, 2))} by server`);
+const servers = computed(() => {
+  const rows = table.value?.rows ?? [];
+  return rows.map((row) => ({
+    node: row.node,
+    text: rowText(row, logExtent(rows).applied, slotWord(run.protocol)),
+    style: box(16, row.y, NAMES_WIDTH - 20, row.height),
+  }));
+});
+
+const tip = computed(() => {
+  const { world } = shown.value;
+  if (pointed.value === null || world === null || !columnAt(table.value!, pointed.value.slot)) return null;
+  const { slot } = pointed.value;
+  const row = table.value!.rows[pointed.value.row];
+  const rows = table.value!.rows.toSorted((a, b) => a.node - b.node);
+  return {
+    face: faceIn(world),
+    facts: slotTipFactsOf(world, rows, slot, row, run.withholds),
+    row,
+    state: stateAt(world, row, slot, run.withholds),
+    entries: entryFacts(world, row, slot, run.withholds),
+    slotName: capital(slotWord(run.protocol)),
+    servers: rows.map(({ node }) => node),
+  };
+});
+/** Slots that are decided on their own have no tip: their cells are phrases already, and only need to be whole. */
+const phrase = computed(() => {
+  if (tip.value === null || table.value!.isLog) return null;
+  const { row, slotName, facts } = tip.value;
+  return columnText(run.face, slotName, columnAt(table.value!, facts.slot)!, pointed.value!.row, row);
+});
+const spoken = computed(() => {
+  if (tip.value === null || !focused.value) return '';
+  const { face, facts, slotName, row, state, entries } = tip.value;
+  return phrase.value?.join(' ') ?? slotFactsText(face, facts, slotName, row, state, entries);
+});
+
+/** The tip stands above the rows, so that it covers no cell. */
+function tipPlace(slot: number): Record<string, string> {
+  const { left, top, width } = panel.value!.getBoundingClientRect();
+  const x = left + clamp(columnAt(table.value!, slot)!.x, 0, width - TIP_WIDTH - 8);
+  return { left: `${x}px`, top: `${Math.max(top, 160)}px`, width: `${TIP_WIDTH}px` };
+}
+
+function box(left: number, top: number, width: number, height: number): Record<string, string> {
+  return { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` };
+}
+
+/** Returns the box around a cell, or around the whole column if there is no such row. */
+function frame(slot: number | null | undefined, row = -1): Record<string, string> {
+  const column = columnAt(table.value!, slot);
+  const { y, height } = table.value!.rows[row] ?? {
+    y: NOTES_HEIGHT - 2,
+    height: table.value!.height - NOTES_HEIGHT + 2,
+  };
+  return column === undefined ? { display: 'none' } : box(column.x - 3, y, column.width + 3, height);
+}
+
+function svg(): string {
+  const { width, height } = table.value!;
+  const parts = Object.values(layers.value!).flatMap((part) => part.flatMap(([, , draw]) => draw()));
+  parts.push(drawLegendLine(shown.value.world!, height));
+  return resolveColours(svgFile(width, height + LEGEND_HEIGHT, title.value, parts), colour);
+}
 </script>
 
 <template>
-  <ServerLogs v-if="run.hasLogs" :place="{ side: 'below', width: 720, height: 200, rowHeight: 28, legendLines: 0 }" />
-  <SlotPanel v-else />
+  <section ref="panel" class="server-rows" :aria-label="rowsTitle(run.protocol)" data-logs data-point="logs">
+    <template v-if="table !== null && layers !== null">
+      <LowerTools><RowsMenu :view="view" :svg="svg" /></LowerTools>
+      <div
+        ref="field"
+        class="field-of-slots"
+        role="grid"
+        tabindex="0"
+        :aria-label="`${title}: arrow keys go from one to the next, Enter selects one`"
+        :aria-rowcount="table.rows.length"
+        :aria-colcount="table.end"
+        :aria-activedescendant="focused ? 'slot-in-focus' : undefined"
+        :style="{ height: `${table.height}px` }"
+        v-on="handlers"
+      >
+        <SvgLayers class="cells" :layers="[...layers.ground, ...layers.cells]" />
+        <SvgLayers class="heading" :layers="layers.head" :height="HEAD_HEIGHT" />
+        <SvgLayers class="marks" :layers="layers.marks" />
+        <div class="frame" :style="frame(selection.slot)" />
+        <div class="frame pointed" :style="frame(pointed?.slot, pointed?.row)" />
+        <div role="row" class="sr-only" :aria-rowindex="Math.max(0, pointed?.row ?? 0) + 1">
+          <span
+            id="slot-in-focus"
+            role="gridcell"
+            :aria-colindex="pointed?.slot ?? 1"
+            :aria-selected="selection.slot === pointed?.slot"
+            >{{ spoken }}</span
+          >
+        </div>
+      </div>
+      <div v-if="tip !== null" class="slot-tip" :style="tipPlace(tip.facts.slot)" aria-hidden="true">
+        <div v-if="phrase !== null" class="picture-tip"><p v-for="text in phrase" :key="text">{{ text }}</p></div>
+        <SlotTip v-else v-bind="tip" />
+      </div>
+      <ul aria-label="Servers">
+        <li
+          v-for="{ node, text, style } in servers"
+          :key="node"
+          class="server"
+          :class="{ selected: selection.node === node }"
+          :style="style"
+          :aria-label="text"
+          :data-explain="text"
+          @click="selection.selectNode(selection.node === node ? null : node)"
+        />
+      </ul>
+    </template>
+  </section>
 </template>
+
+<style scoped>
+.server-rows {
+  position: relative;
+  height: 100%;
+  min-height: 0;
+  overflow: hidden auto;
+  background: var(--surface);
+  font-weight: 500;
+  font-variant-numeric: normal;
+  user-select: none;
+}
+
+.field-of-slots {
+  position: relative;
+  outline-offset: -2px;
+  cursor: pointer;
+  touch-action: pan-y;
+  /* A separate compositing layer, so that the rows and the stage do not repaint each other. */
+  will-change: transform;
+}
+
+.cells,
+.marks {
+  position: absolute;
+  top: 0;
+  width: 100%;
+  height: 100%;
+}
+
+/* The plain hue would have too little contrast on its own tint. */
+.cells :deep(text[color]) {
+  fill: color-mix(in srgb, currentColor 65%, var(--text));
+}
+
+.heading {
+  position: sticky;
+  top: 0;
+  display: block;
+  width: 100%;
+  background: var(--surface);
+}
+
+.server,
+.frame {
+  position: absolute;
+  border-radius: var(--radius-2);
+}
+
+.server:hover,
+.server.selected {
+  background: color-mix(in srgb, var(--accent) 7%, transparent);
+}
+
+.frame {
+  border: 2px solid var(--focus);
+}
+
+.slot-tip {
+  position: fixed;
+  z-index: var(--layer-popover);
+  font-weight: 400;
+  overflow-wrap: anywhere;
+  translate: 0 -100%;
+}
+
+.marks,
+.frame,
+.slot-tip {
+  pointer-events: none;
+}
+
+.field-of-slots:not(:hover, :focus-visible) + .slot-tip,
+.field-of-slots:not(:hover, :focus-visible) .pointed {
+  display: none;
+}
+</style>

@@ -1,4 +1,1 @@
-/** The height at which the rows of this many servers need no scrolling, px. */
-export function preferredRowsHeight(servers: number): number {
-  return Math.min(264, 45 + 31 * servers);
-}
+export { preferredRowsHeight } from '../../../src/view/stage/rows/placed-rows.ts';

@@ -1,43 +1,144 @@
 <script setup lang="ts">
-import WithheldNote from '../../components/WithheldNote.vue';
+/** The selected column of the rows: its outcome, its voters, and what each server holds. */
+import { computed } from 'vue';
+import { nameOf, pluralOf } from '../../../src/contract/index.ts';
+import { chosenStatement, conflictOf, knowersOf, knowIt, votersFor } from '../../../src/view/model/chosen.ts';
+import { clusterOf, rankOf } from '../../../src/view/model/cluster.ts';
+import { chosenEntry } from '../../../src/view/model/entries.ts';
+import { leaderOf } from '../../../src/view/model/leader.ts';
+import { capital, countText, preciseTime } from '../../../src/view/model/moment-text.ts';
+import { latestSlot, slotOf } from '../../../src/view/model/slots.ts';
+import { rankPhrase, readable, slotWord } from '../../../src/view/model/words.ts';
+import NodeDot from '../../components/NodeDot.vue';
+import RankTag from '../../components/RankTag.vue';
+import UiEmpty from '../../components/UiEmpty.vue';
+import { stableList } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
-import ChosenPanel from './ChosenPanel.vue';
-import LeaderLine from './LeaderLine.vue';
-import SlotPanel from './SlotPanel.vue';
+import { useSelection } from '../../stores/selection.ts';
+import { useWhy } from '../../stores/why.ts';
+import SlotTable from './SlotTable.vue';
 
 const run = useRun();
+const selection = useSelection();
+const why = useWhy();
+
+const slot = computed(() => (run.world === null ? 0 : (selection.slot ?? latestSlot(run.world))));
+const name = computed(() => `${slotWord(run.protocol)} ${slot.value}`);
+const chosen = computed(() => (run.withholds ? null : (run.world?.chosen.get(slot.value) ?? null)));
+const voters = stableList(() => (chosen.value?.rank ? [...votersFor(run.world!, chosen.value)] : []));
+const outcome = computed(() => {
+  const [world, { face }, decision] = [run.world!, run, chosen.value];
+  if (decision === null)
+    return slot.value <= world.chosenLetGo ? 'It is too old to show.' : `Nothing is ${face.words.chosen} here yet.`;
+  if (decision.conflict !== null) {
+    const { title, detail } = conflictOf(world, decision);
+    return `${title}: ${detail.text}. Agreement is broken.`;
+  }
+  const ranks = [chosenEntry(world, slot.value), decision.rank];
+  const [held, decided] = ranks.map((rank) => rank && rankPhrase(face.rank(rank), 'in'));
+  if (!held || !decided) return chosenStatement(world, decision).text;
+  const history = `${capital(face.words.held)} ${held}, ${face.words.chosen} ${decided}`;
+  return `${readable(face, decision.value)}. ${history}. ${knowIt(knowersOf(world, decision)).text}`;
+});
+const attempts = stableList(
+  () =>
+    [...(run.world?.nodes.values() ?? [])].flatMap((server) => {
+      const view = server.up ? slotOf(server, slot.value) : null;
+      if (view === null || run.face.trying(view) === null) return [];
+      return { node: server.node, ...run.face.attempt(clusterOf(run.world!), view, server.node)! };
+    }),
+  (a, b) => a.node === b.node && a.text === b.text && a.rank?.text === b.rank?.text,
+);
+/** Says how much work the leader has saved by staying in office. */
+const leader = computed(() => {
+  const term = run.world && leaderOf(run.world);
+  if (term === null || run.face.leader === undefined) return null;
+  const skipped = run.world!.nodes.get(term.node)?.view?.replica?.skipped ?? 0;
+  const count = skipped > 0 ? `, for ${countText(skipped)} ${slotWord(run.protocol, skipped)}` : '';
+  return `${nameOf(term.node)} leads ${rankPhrase(run.face.rank(term.rank), 'with')} · ${run.face.leader.saves}${count}`;
+});
 </script>
 
 <template>
   <div class="decisions">
-    <div v-if="run.hasLeaders" class="leads"><LeaderLine /></div>
-    <div class="all"><WithheldNote v-if="run.withholds" /><ChosenPanel v-else /></div>
-    <div class="one"><SlotPanel /></div>
+    <UiEmpty v-if="slot === 0" :title="`No ${run.face.table.title.toLowerCase()} yet`" :text="run.face.table.none" />
+    <template v-else>
+      <header class="line">
+        <strong class="which" tabindex="0" :data-explain="run.face.slotMeaning(slot)">{{ capital(name) }}</strong>
+        <button v-if="selection.slot !== null" type="button" class="button ghost" @click="selection.selectSlot(null)">
+          Latest
+        </button>
+        <button
+          v-if="run.program === null && !run.withholds"
+          type="button"
+          class="button"
+          :aria-label="`Why is ${name} ${chosen === null ? 'not ' : ''}${run.face.words.chosen}?`"
+          @click="why.ask({ type: 'slot', slot })"
+        >
+          Why?
+        </button>
+      </header>
+      <p v-if="!run.withholds" class="line outcome" :role="chosen?.conflict ? 'alert' : undefined">{{ outcome }}</p>
+      <p v-if="chosen !== null" class="line quiet voters">
+        <template v-if="chosen.quorum.length > 0">
+          {{ capital(run.face.words.held) }} by
+          <span class="decided" data-explain="The quorum that decided">
+            <NodeDot v-for="node in chosen.quorum" :key="node" :node="node" small />
+          </span>
+          <NodeDot
+            v-for="node in voters.filter((one) => !chosen!.quorum.includes(one))"
+            :key="node"
+            :node="node"
+            small
+          />
+          <RankTag :rank="rankOf(run.face, chosen.rank)" />
+        </template>
+        <time v-if="!chosen.isGiven">at {{ preciseTime(chosen.at) }}</time>
+      </p>
+      <SlotTable :index="slot" :chosen="chosen" :aria-label="`${run.face.table.title} of ${name}`" />
+      <ul v-if="attempts.length > 0" class="attempts" :aria-label="`Active ${pluralOf(run.face.words.proposer)}`">
+        <li v-for="{ node, rank, text } in attempts" :key="node" class="line quiet">
+          <NodeDot :node="node" small /><RankTag v-if="rank !== null" :rank="rank" />{{ text }}
+        </li>
+      </ul>
+    </template>
+    <p v-if="leader !== null" class="line quiet" tabindex="0" :data-explain="run.face.leader?.lesson">{{ leader }}</p>
   </div>
 </template>
 
 <style scoped>
 .decisions {
-  display: flex;
-  flex-direction: column;
   height: 100%;
   overflow-y: auto;
 }
 
-.leads {
-  flex: none;
-  padding: 6px var(--space-4);
-  border-bottom: 1px solid var(--line);
+.line,
+.decided {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-1);
+  padding: var(--space-1) var(--space-4);
+  overflow-wrap: anywhere;
 }
 
-.all {
-  flex: 11 1 0;
-  min-height: 150px;
+.which {
+  margin-right: auto;
+  font-weight: 600;
 }
 
-.one {
-  flex: 9 1 0;
-  min-height: 150px;
-  border-top: 1px solid var(--line-strong);
+.quiet {
+  color: var(--text-2);
+}
+
+[role='alert'] {
+  color: var(--danger);
+}
+
+.decided {
+  padding: 2px 3px;
+  border-radius: 12px;
+  background: var(--chosen-soft);
+  box-shadow: inset 0 0 0 1px var(--chosen);
 }
 </style>

@@ -3,6 +3,7 @@
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '../../../src/contract/index.ts';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
+import { ledRanks, rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import { scaledContextOf, useTokens } from '../../tokens.ts';
@@ -31,6 +32,7 @@ const canvas = ref<HTMLCanvasElement | null>(null);
 const width = ref(0);
 const pointer = ref<{ readonly x: number; readonly y: number } | null>(null);
 const spans = shallowRef<readonly TermSpan[]>([]);
+let colourOf = rankColours([]);
 let request: number | null = null;
 
 const colour = useTokens(band, paintSoon);
@@ -46,6 +48,8 @@ function collect(): void {
     .spans(run.face, history.marks())
     .filter(({ seq }) => seq < run.horizon)
     .map((span) => ((span.untilSeq ?? 0) < run.horizon ? span : { ...span, until: null, untilSeq: undefined }));
+  const later = spans.value.flatMap(({ rank, seq }) => (rank && seq >= (run.world?.terms[0]?.seq ?? 0) ? rank : []));
+  colourOf = rankColours([...(run.world === null ? [] : ledRanks(run.world)), ...later]);
   paintSoon();
 }
 
@@ -65,6 +69,10 @@ function paint(): void {
     context.beginPath();
     context.roundRect(left, top, right - left - 1, LANE - 1, 2.5);
     context.fill();
+    if (colourOf(span.rank ?? null).isDeep) {
+      context.fillStyle = `color-mix(in srgb, ${colour('--text')} 40%, transparent)`;
+      context.fill();
+    }
     if (right - left < LABELLED_LENGTH_MIN) continue;
     context.fillStyle = colour('--on-node');
     const name = [span.text, span.text.replace(/ .* /, ' '), nameOf(span.node)].find(

@@ -3,12 +3,20 @@
  * here. Terms that the window never saw (the run was loaded, or the window was hidden) are inferred from marks, and
  * assumed to end when the leader crashes or another is elected.
  */
-import { nameOf, type Face, type TimelineMark, type NodeId, type Term } from '../../../src/contract/index.ts';
+import {
+  nameOf,
+  type Face,
+  type TimelineMark,
+  type NodeId,
+  type Rank,
+  type Term,
+} from '../../../src/contract/index.ts';
 import { rankPhrase } from '../../../src/view/model/words.ts';
 
 /** One leader's term. `text` is its label: `n2 7.2`, or `n2` if it is known only from a mark. */
 export interface TermSpan {
   readonly node: NodeId;
+  readonly rank?: Rank;
   readonly text: string;
   /** The tooltip's text, such as `n2 led with 7.2`. */
   readonly deed: string;
@@ -47,6 +55,7 @@ export class TermMemory {
       const rank = face.rank(own);
       return {
         node,
+        rank: own,
         text: `${nameOf(node)} ${rank.name ?? rank.text}`,
         deed: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`,
         seq,

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { countTexts, islandStatus } from '../../../src/view/model/islands.ts';
 import { slotInFocus, tallyAt } from '../../../src/view/model/slots.ts';
-import SlotPanel from '../../../renderer/panels/side/SlotPanel.vue';
+import DecisionsPanel from '../../../renderer/panels/side/DecisionsPanel.vue';
 import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
 import { clear, play, settled, show, type TestScene } from '../mounting.ts';
 import { opened, fullHeadline } from '../headline.ts';
@@ -59,7 +59,7 @@ it('the headline says that a new leader re-proposes a slot that it does not know
 
 it('a vote in the table is coloured as chosen only once its value is chosen', async () => {
   const on = await at('adopted-value', 3);
-  show(SlotPanel);
+  show(DecisionsPanel);
   await settled();
   const values = () => [...document.querySelectorAll('.value')].map(({ classList }) => classList.contains('chosen'));
   expect(new Set(values())).toEqual(new Set([false]));

@@ -1,16 +1,26 @@
 import { sameRank } from '../../../src/kit/votes/rank.ts';
-import { logExtent, serverRows } from '../../../src/view/model/server-rows.ts';
-import { logsOf, type ServerLogRow } from '../../../src/view/stage/logs/logs.ts';
+import { logExtent, serverRows, type ServerRow } from '../../../src/view/model/server-rows.ts';
+import { leaderOf } from '../../../src/view/model/leader.ts';
+import { marksOf, type LogCell } from '../../../src/view/stage/rows/logs.ts';
+import { rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { logCells } from '../../support/log-cells.ts';
 import { isSameVote, type LedgerVote } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 
 /** This exceeds the number of slots in a server's own view, so the check also covers cells that come from elsewhere. */
 const COLUMNS = 24;
 
+type ServerLogRow = ServerRow & { readonly cells: readonly LogCell[] };
+
 export function checkLogs(scene: AuditScene): void {
   const servers = serverRows(scene.world);
   const first = Math.max(1, logExtent(servers).highest + 1 - COLUMNS);
-  const { rows, leader } = logsOf(scene.world, servers, { first, columns: COLUMNS });
+  const leader = leaderOf(scene.world)?.node;
+  const rows = servers.map((row) => ({
+    ...row,
+    ...marksOf(scene.world, row),
+    cells: logCells(scene.world, row, first),
+  }));
   const disks = scene.onDisks().filter(({ slot }) => slot >= first);
   for (const row of rows.filter(({ node }) => scene.isSteady(node))) {
     const disk = disks.filter(({ node, slot }) => node === row.node && slot > row.snapshot);
@@ -20,6 +30,25 @@ export function checkLogs(scene: AuditScene): void {
     const { match, next } = (scene.cluster.inspect(leader!).memory as never)['reign']['followers'][`n${row.node}`];
     scene.equal('logs: marks', [row.match, row.next], [match, next], row.node);
   }
+  if (servers.every(({ node }) => scene.isSteady(node))) checkHeadings(scene);
+}
+
+/** Checks the verdict above each column, and that the logs are said to diverge where the disks first differ. */
+function checkHeadings(scene: AuditScene): void {
+  const { columns, notes, rows } = rowsTable(scene.world, { width: 724, height: 200 });
+  for (const { from, to, verdict } of columns)
+    if (from === to) scene.equal('logs: cells', verdict !== 'open', scene.ledger.decision(from) !== undefined, from);
+  if (scene.face.entries === undefined) return;
+  const disks = scene
+    .onDisks()
+    .filter(({ node, slot }) => rows.some((row) => row.node === node && slot > row.snapshot));
+  const latest = new Map(disks.map((entry) => [entry.slot, entry]));
+  const differing = disks.filter((own) => {
+    const isCompacted = rows.some(({ snapshot }) => snapshot >= own.slot);
+    return !isSameVote(own, (isCompacted && scene.ledger.decision(own.slot)?.entry) || latest.get(own.slot)!);
+  });
+  const said = notes.find(({ kind }) => kind === 'diverge')?.slot ?? Infinity;
+  scene.equal('logs: marks', said, Math.min(...differing.map(({ slot }) => slot)), 'divergence');
 }
 
 /**

@@ -2,7 +2,7 @@ import { chosenStatement, conflictOf, isDecided, votersFor } from '../../../src/
 import { carrierOf, chosenEntry } from '../../../src/view/model/entries.ts';
 import { serverRows } from '../../../src/view/model/server-rows.ts';
 import { readable } from '../../../src/view/model/words.ts';
-import { slotTipFactsOf } from '../../../renderer/panels/slots/slot-facts.ts';
+import { slotTipFactsOf } from '../../../renderer/panels/rows/slot-facts.ts';
 import { decisionStatement } from '../../../renderer/panels/story/decisions.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
 import { isSameVote, nodesOf, type LedgerVote } from './ledger.ts';

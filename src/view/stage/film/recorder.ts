@@ -15,11 +15,11 @@ import { serverRows } from '../../model/server-rows.ts';
 import { slotInFocus } from '../../model/slots.ts';
 import { lightInk } from '../../../picture/svg.ts';
 import { centred, islandKey, layOut, layoutMemoryOf, roomOf, type StageLayout } from '../layout/layout.ts';
-import { logsOf } from '../logs/logs.ts';
-import { columnsFor, followingFrom } from '../logs/range.ts';
-import { logsHeight } from '../logs/size.ts';
+import { drawRows } from '../rows/draw-rows.ts';
+import { drawLegendLine, LEGEND_HEIGHT } from '../rows/legend.ts';
+import { preferredRowsHeight } from '../rows/placed-rows.ts';
+import { rowsTable } from '../rows/table.ts';
 import { sceneOf, type StageScene } from '../scene.ts';
-import { drawLogs } from '../svg/draw-logs.ts';
 import { drawLegend, drawPacket, LOST } from '../svg/draw-packets.ts';
 import { drawForeground, drawGround, settledLayout, type SettledLayout } from '../svg/draw-scene.ts';
 import { element, resolveColours, line, span, type SvgLayer } from '../svg/markup.ts';
@@ -27,9 +27,11 @@ import type { Film, FilmMove, FilmTrack } from './film.ts';
 import { aboveRegionBar } from '../regions.ts';
 
 const STAGE = { width: 1100, height: 660 };
-/** The stage is narrower in a protocol with a log, to leave room for the logs on its right. */
-const STAGE_WITH_LOGS = { ...STAGE, width: 780 };
-const LOGS = { width: 460, rowHeight: 54, legendLines: 2 };
+/** The stage is lower in a protocol with a log, to leave room for the logs below it. */
+const STAGE_WITH_LOGS = { ...STAGE, height: 540 };
+const LOGS_TOP = STAGE_WITH_LOGS.height + 20;
+/** The logs advance this many columns at a time, because a cell that moves is stored again. */
+const LOGS_STEP = 5;
 /** Events within this many µs share a frame. A short film uses a finer interval, to get `FRAMES_MIN` frames. */
 const FRAME_US = 40_000;
 const FRAMES_MIN = 500;
@@ -71,6 +73,7 @@ export class Recorder {
   private readonly pieces = new Map([['', 0]]);
   private readonly ground: Tracks = new Map();
   private readonly foreground: Tracks = new Map();
+  private readonly logRows: Tracks = new Map();
   private readonly logs: Tracks = new Map();
   private readonly logMarks: Tracks = new Map();
   private readonly moves: FilmMove[] = [];
@@ -82,6 +85,7 @@ export class Recorder {
   /** The virtual times at which the current layout, and the frame that is not yet recorded, began. */
   private placedAt: number;
   private frameAt: number;
+  private logsBottom = 0;
   private chosenCount = Infinity;
 
   constructor(options: RecorderOptions) {
@@ -109,14 +113,15 @@ export class Recorder {
     this.recordUntil(until);
     for (const packet of world.packets.values()) this.move(packet, until + 1);
     const { stage } = this;
-    const width = stage.width + (protocol.leaders ? LOGS.width : 0);
+    const { width } = stage;
     const below = notice === '' ? 0 : 28;
-    const height = STAGE.height + below + 12;
+    const height = Math.max(stage.height, this.logsBottom + LEGEND_HEIGHT) + below + 12;
     const kinds = protocol.messages.filter((_, kind) => this.kindsSeen.has(kind));
     const backdrop = this.pieceOf(
       element('rect', { width, height, fill: '--surface' }) +
-        element('rect', { width: stage.width, height: below === 0 ? height : stage.height, fill: '--sea' }) +
+        element('rect', { width, height: stage.height + (below === 0 ? 12 : 0), fill: '--sea' }) +
         drawLegend(kinds, stage) +
+        (protocol.leaders ? drawLegendLine(world, this.logsBottom) : '') +
         line(26, height - 28, 13, { fill: '--warn' }, span(notice)),
     );
     const tracksOf = (layers: Tracks): FilmTrack[] => [...layers.values()].flatMap(({ tracks }) => tracks);
@@ -128,7 +133,7 @@ export class Recorder {
       pieces: [...this.pieces.keys()].map((markup) => resolveColours(markup, lightInk)),
       ground: [[[from, backdrop]], ...tracksOf(this.ground)],
       moves: this.moves,
-      foreground: [this.foreground, this.logs, this.logMarks].flatMap(tracksOf),
+      foreground: [this.foreground, this.logRows, this.logs, this.logMarks].flatMap(tracksOf),
       decisions: this.decisions,
     };
   }
@@ -163,21 +168,14 @@ export class Recorder {
 
   private recordLogs(at: number): void {
     const { world } = this.options;
-    const rows = serverRows(world);
-    const rowHeight = Math.min(LOGS.rowHeight, Math.floor((STAGE.height - logsHeight(LOGS, 0)) / rows.length));
-    const size = { ...LOGS, rowHeight };
-    const origin = { x: this.stage.width, y: Math.round((STAGE.height - logsHeight(size, rows.length)) / 2) };
-    const columns = columnsFor(world, rows, size, this.options.isGiven);
-    const logs = logsOf(world, rows, { first: followingFrom(rows, columns), columns });
-    const layers = [...drawLogs(faceIn(world), logs, size, origin)];
-    // Marks get separate tracks, or cells added later would be painted over them.
-    const isMark = ([name]: SvgLayer): boolean => name.startsWith('log marks');
-    this.show(
-      this.logs,
-      layers.filter((layer) => !isMark(layer)),
-      at,
-    );
-    this.show(this.logMarks, layers.filter(isMark), at);
+    const size = { width: STAGE.width, height: preferredRowsHeight(serverRows(world).length) };
+    const table = rowsTable(world, { ...size, unfolds: this.options.isGiven, showsMarks: true, step: LOGS_STEP });
+    const { ground, cells, head, marks } = drawRows(table, LOGS_TOP);
+    this.logsBottom = Math.max(this.logsBottom, LOGS_TOP + table.height);
+    // Separate tracks keep the order of painting when rows or cells are added later.
+    this.show(this.logRows, ground, at);
+    this.show(this.logs, [...cells, ...head], at);
+    this.show(this.logMarks, marks, at);
   }
 
   private arrange(at: number): SettledLayout {

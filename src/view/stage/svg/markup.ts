@@ -38,7 +38,7 @@ export function translated(x: number, y: number, ...children: readonly string[])
 }
 
 export function resolveColours(markup: string, ink: (token: string) => string): string {
-  return markup.replace(/(?<= (?:fill|stroke)=")--[\w-]+/g, (token) => ink(token));
+  return markup.replace(/(?<= (?:fill|stroke|color)=")--[\w-]+/g, (token) => ink(token));
 }
 
 export function svgFile(width: number, height: number, title: string, parts: readonly string[]): string {

@@ -7,11 +7,11 @@ import { applyEvent, applyView, createWorld } from '../../../../src/engine/clust
 import type { Claim } from '../../../../src/kit/face/claim.ts';
 import { headlineOf } from '../../../../src/view/model/headline.ts';
 import { leadingOf } from '../../../../src/view/model/leader.ts';
-import { serverRows } from '../../../../src/view/model/server-rows.ts';
 import { isStuck } from '../../../../src/view/model/why/stuck.ts';
 import { whyUnchecked } from '../../../../src/protocols/program/availability.ts';
 import { readableEntry } from '../../../../src/protocols/program/lin-kv.ts';
-import { logsOf } from '../../../../src/view/stage/logs/logs.ts';
+import { rowsTable } from '../../../../src/view/stage/rows/table.ts';
+import { logCells } from '../../../support/log-cells.ts';
 import { cardsOf } from '../../../../src/view/stage/nodes/cards.ts';
 import { createRandom, nextInteger, nextItem } from '../../../../src/util/random.ts';
 import { programRun, proxyTo, type MemoryProgram } from '../../../support/memory-programs.ts';
@@ -99,10 +99,12 @@ it('the headline, leader marks and logs agree with a program that reports at ran
     expect(claims.filter((claim) => !holds(claim))).toEqual([]);
     const cards = cardsOf(world, { slot, picked: false, now: world.at, leaving: new Map() }, []);
     expect(cards.filter(({ leading }) => leading).map(({ node }) => node)).toEqual(leaders());
-    for (const { node, cells, isUnknown } of logsOf(world, serverRows(world), { first: 1, columns: 100 }).rows) {
+    for (const row of rowsTable(world, { width: 1064, height: 200 }).rows) {
+      const { node, standing, isUnreported } = row;
       const { log = [], commit = 0 } = running.get(node) ?? {};
-      expect(isUnknown).toBe(!running.get(node)?.role);
-      expect(cells.map(({ value, state }) => `${value} ${state}`)).toEqual(
+      expect(standing === null).toBe(!running.get(node)?.role);
+      if (standing === null || log.length > 0) expect(isUnreported).toBe(standing === null);
+      expect(logCells(world, row).map(({ value, state }) => `${value} ${state}`)).toEqual(
         log.map((value, i) => `${value} ${i < commit ? 'chosen' : 'held'}`),
       );
     }

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CLIENTS_MAX, NODES_MAX } from '../../../../src/contract/index.ts';
+import { TINT } from '../../../../src/view/stage/rows/rank-colour.ts';
 
 const css = readFileSync('renderer/design/colours.css', 'utf8');
 
@@ -140,4 +141,15 @@ describe.each(themes)('%s theme', (_name, theme) => {
 
   it('each theme defines the same colour variables as the light theme', () =>
     expect(Object.keys(theme)).toEqual(Object.keys(light)));
+});
+
+it.each(themes)('a cell of the rows is legible in every hue and shade, also on water, in the %s theme', (_, theme) => {
+  const ink = Number(/currentColor (\d+)%/.exec(readFileSync('renderer/panels/rows/ServerRows.vue', 'utf8'))![1]) / 100;
+  const mix = (a: string, b: string, share: number): string => {
+    const [from, to] = [a, b].map((name) => Buffer.from(theme[name]!.slice(1), 'hex')) as [Buffer, Buffer];
+    return `#${Buffer.from(from.map((part, i) => Math.round(part * share + to[i]! * (1 - share)))).toString('hex')}`;
+  };
+  for (const hue of Object.keys(theme).filter((name) => /^(node-\d+|chosen|danger|text-3)$/.test(name)))
+    for (const ground of ['surface', 'sea'])
+      expect(contrast(mix(hue, 'text', ink), mix(hue, ground, TINT.deep)), hue).toBeGreaterThanOrEqual(4.5);
 });

@@ -13,7 +13,7 @@ import { faceIn, rankOf } from '../../../src/view/model/cluster.ts';
 import { chosenEntry, isChosenEntry, replacedAt } from '../../../src/view/model/entries.ts';
 import { stateOf, type ServerRow, type ServerSlotState } from '../../../src/view/model/server-rows.ts';
 import { readable } from '../../../src/view/model/words.ts';
-import type { ServerLogRow } from '../../../src/view/stage/logs/logs.ts';
+import type { Column, TableRow } from '../../../src/view/stage/rows/table.ts';
 
 export interface SlotTipFacts {
   readonly slot: number;
@@ -162,17 +162,18 @@ export function slotFactsText(
   return `${slotName} ${slot}, ${at}${what}${how}${by}${where}`;
 }
 
-export function rowText(row: ServerRow, furthest: number, slotName: string): string {
+export function rowText(row: TableRow, furthest: number, slotName: string): string {
   const { node, up, leading, standing, snapshot, applied, highest } = row;
-  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${up ? '' : ', down; on its disk'}`;
+  const who = `${nameOf(node)}${leading === null ? '' : leading === 'leader' ? ', leader' : ', deposed leader'}${row.isCutOff ? ', cut off' : ''}${up ? '' : ', down; on its disk'}`;
+  if (row.isUnreported) return `${nameOf(node)}${up ? '' : ', down'}: no log reported`;
   if (standing === null) return `${who}: highest known ${slotName} is ${highest}`;
   const state = standing === 'member' ? '' : `${standing}, without a vote; `;
   const lag = furthest > applied ? `, ${furthest - applied} behind` : '';
   const edge = snapshot > 0 ? `; up to ${snapshot} in the snapshot only` : '';
-  return `${who}: ${state}applied up to ${slotName} ${applied}${lag}, knows of ${highest}${edge}`;
+  return `${who}: ${state}applied up to ${slotName} ${applied}${lag}, knows of ${highest}${edge}${marksText(row)}`;
 }
 
-export function marksText({ match, next }: Pick<ServerLogRow, 'match' | 'next'>): string {
+function marksText({ match, next }: TableRow): string {
   return (match === undefined ? '' : `; match index ${match}`) + (next === undefined ? '' : `, next index ${next}`);
 }
 
@@ -180,4 +181,19 @@ export function stateAt(world: World, row: ServerRow | undefined, slot: number, 
   if (row === undefined) return 'unknown';
   const state = stateOf(world, row, slot);
   return withholds && state === 'chosen' && row.slots.get(slot)?.chosen === null ? 'held' : state;
+}
+
+/** Returns the unabridged heading of a slot that is decided on its own, and the cell of the row at `index`. */
+export function columnText({ words }: Face, slotName: string, column: Column, index: number, row?: TableRow): string[] {
+  const { from, verdict, values, cells } = column;
+  const named = values.map((value) => `"${value}"`).join(' and ');
+  const fate = {
+    chosen: `: ${named || 'a value'} is ${words.chosen}`,
+    conflict: `: ${named} conflict`,
+    open: `: nothing is ${words.chosen} yet`,
+    withheld: '',
+  }[verdict];
+  const cell = cells[index];
+  const held = cell ? (cell.phrases?.[0]!.join(cell.label) ?? cell.label) : 'nothing to show';
+  return [`${slotName} ${from}${fate}.`, ...(row === undefined ? [] : [`${nameOf(row.node)}: ${held}.`])];
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Renders the logs' SVG layers, redrawing only those whose key changed. `v-html` is safe because the markup comes from
+ * Renders SVG layers, redrawing only those whose key changed. `v-html` is safe because the markup comes from
  * the exporter, which escapes all text.
  */
 import { computed } from 'vue';

@@ -1,22 +1,14 @@
-/** The logs of all servers, as the window and the exports show them: a row for each server, a cell for each entry. */
-import { chosenValues, rankVotedBy, sameRank, type NodeId, type Rank, type World } from '../../../contract/index.ts';
+/** What each server of a replicated log holds in a slot. */
+import { chosenValues, rankVotedBy, sameRank, type Rank, type World } from '../../../contract/index.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { isChosenEntry, replacedAt } from '../../model/entries.ts';
 import { leaderOf } from '../../model/leader.ts';
 import { windowOf, type ServerRow } from '../../model/server-rows.ts';
 
-export interface LogRange {
-  readonly first: number;
-  readonly columns: number;
-}
-
 export interface LogCell {
   readonly slot: number;
-  /**
-   * `chosen` applies even if the server does not know it yet. `removed` means truncated and not yet replaced. `stored`
-   * stands for both `chosen` and `held` while verdicts are withheld.
-   */
-  readonly state: 'chosen' | 'held' | 'stored' | 'hole' | 'removed';
+  /** `chosen` applies even if the server does not know it yet. `removed` means truncated and not yet replaced. */
+  readonly state: 'chosen' | 'held' | 'hole' | 'removed';
   readonly rank: Rank | null;
   /** Empty if it is not known. */
   readonly value: string;
@@ -24,57 +16,27 @@ export interface LogCell {
   readonly replaced?: Rank;
 }
 
-export interface ServerLogRow extends ServerRow {
-  /** Slots up to this one are older than the world's records, and have no cells. */
-  readonly forgotten: number;
-  readonly cells: readonly LogCell[];
-  /** The server runs a user's program, and is down or has reported nothing. */
-  readonly isUnknown: boolean;
+export interface LogMarks {
   /** The leader's match and next index for this server, if the protocol has them. */
-  readonly match: number | undefined;
-  readonly next: number | undefined;
+  readonly match?: number | undefined;
+  readonly next?: number | undefined;
   /** The last slot in which this leader may propose, if the protocol limits that. */
-  readonly windowEnd: number | undefined;
+  readonly windowEnd?: number | undefined;
 }
 
-export interface Logs extends LogRange {
-  readonly leader: NodeId | null;
-  readonly rows: readonly ServerLogRow[];
-  readonly withholds?: boolean;
+export function marksOf(world: World, row: ServerRow): LogMarks {
+  const leader = world.nodes.get(leaderOf(world)?.node ?? 0);
+  const { match, next } = leader?.view?.replica?.followers?.find(({ node }) => node === row.node) ?? {};
+  const window = row.node === leader?.node ? windowOf(world) : 0;
+  return { match, next, windowEnd: window > 0 ? row.applied + window : undefined };
 }
 
-/** Returns the logs without a sign of which entries are chosen, or of which leader is deposed. */
-export function withoutVerdicts(logs: Logs): Logs {
-  const rows = logs.rows.map((row): ServerLogRow => ({
-    ...row,
-    leading: row.leading && 'leader',
-    cells: row.cells.map((cell) =>
-      cell.state === 'chosen' || cell.state === 'held' ? { ...cell, state: 'stored' } : cell,
-    ),
-  }));
-  return { ...logs, rows, withholds: true };
-}
-
-export function logsOf(world: World, servers: readonly ServerRow[], { first, columns }: LogRange): Logs {
-  const leader = leaderOf(world)?.node ?? null;
-  const followers = leader === null ? undefined : world.nodes.get(leader)!.view?.replica?.followers;
+/** Returns `null` if the server has nothing in the slot, has it only in a snapshot, or the world has no record left. */
+export function logCell(world: World, row: ServerRow, slot: number): LogCell | null {
+  if (slot <= row.snapshot || slot > Math.max(row.highest, row.shown)) return null;
+  if (slot <= world.chosenLetGo && !row.slots.has(slot)) return null;
   const { entries, isOpaque } = faceIn(world);
-  const cellOf = isOpaque ? reportedCell : entries === undefined ? voteCell : entryCell;
-  const window = windowOf(world);
-  const rows = servers.map((row): ServerLogRow => {
-    const forgotten = Math.min(world.chosenLetGo, row.highest);
-    const last = Math.min(first + columns - 1, Math.max(row.highest, row.shown));
-    const cells: LogCell[] = [];
-    for (let slot = Math.max(first, row.snapshot + 1, forgotten + 1); slot <= last; slot++) {
-      const cell = cellOf(world, row, slot);
-      if (cell !== null) cells.push(cell);
-    }
-    const progress = followers?.find(({ node }) => node === row.node);
-    const windowEnd = row.node === leader && window > 0 ? row.applied + window : undefined;
-    const isUnknown = isOpaque === true && row.standing === null;
-    return { forgotten, cells, isUnknown, match: progress?.match, next: progress?.next, windowEnd, ...row };
-  });
-  return { first, columns, leader, rows };
+  return (isOpaque ? reportedCell : entries === undefined ? voteCell : entryCell)(world, row, slot);
 }
 
 /**

@@ -74,6 +74,10 @@ dt {
   color: var(--text-2);
 }
 
+.value {
+  white-space: normal;
+}
+
 .here,
 .entry {
   display: flex;

@@ -1,0 +1,91 @@
+/** Mouse and keyboard input for the rows. */
+import { computed, shallowRef, type Ref } from 'vue';
+import { clamp } from '../../../src/view/stage/layout/geometry.ts';
+import { HEAD_HEIGHT } from '../../../src/view/stage/rows/placed-rows.ts';
+import { useChartPointer } from '../../chart/use-chart-pointer.ts';
+import { useSelection } from '../../stores/selection.ts';
+import { useUi } from '../../stores/ui.ts';
+import type { RowsView } from './use-rows-view.ts';
+
+/** `row` is -1 on the heading. */
+interface Place {
+  readonly row: number;
+  readonly slot: number;
+}
+
+type Box = Readonly<Ref<HTMLElement | null>>;
+
+export function useRowsPointer(scroller: Box, field: Box, view: RowsView) {
+  const ui = useUi();
+  const selection = useSelection();
+  const cursor = shallowRef<Place>({ row: 0, slot: 1 });
+  const chart = useChartPointer({ field, pan: view.pan, zoom: view.zoom, pick, act });
+  const { pointer, focused } = chart;
+  const rows = () => view.table.value?.rows ?? [];
+  const columnUnder = (at: number) => view.table.value?.columns.find(({ x, width }) => x <= at && at < x + width);
+
+  const pointed = computed<Place | null>(() => {
+    const at = pointer.value;
+    if (at === null) return focused.value ? cursor.value : null;
+    const column = columnUnder(at.x);
+    if (column === undefined || column.from < column.to) return null;
+    const isOnHeading = at.y - scroller.value!.scrollTop < HEAD_HEIGHT;
+    return { row: isOnHeading ? -1 : rows().findIndex(({ y, height }) => at.y < y + height), slot: column.from };
+  });
+
+  function pick({ x }: { readonly x: number }): void {
+    const column = columnUnder(x);
+    if (pointed.value !== null) select((cursor.value = pointed.value).slot);
+    else if (column !== undefined) view.unfold(column.from, column.to);
+  }
+
+  function select(slot: number): void {
+    selection.selectSlot(selection.slot === slot && ui.tab === 'chosen' ? null : slot);
+    ui.tab = selection.slot === null ? 'story' : 'chosen';
+  }
+
+  function act(key: string): boolean {
+    const { row, slot } = cursor.value;
+    const page = view.page.value;
+    const right = { ArrowLeft: -1, ArrowRight: 1, PageUp: -page, PageDown: page, Home: -Infinity, End: Infinity }[key];
+    const down = { ArrowUp: -1, ArrowDown: 1 }[key];
+    if (view.end.value === 0) return false;
+    if (right ?? down) moveTo(row + (down ?? 0), slot + (right ?? 0));
+    else if (key === 'Enter' || key === ' ') select(slot);
+    else if (key === 'Escape' && selection.slot !== null) selection.selectSlot(null);
+    else return false;
+    return true;
+  }
+
+  function moveTo(row: number, slot: number): void {
+    pointer.value = null;
+    cursor.value = { row: clamp(row, 0, rows().length - 1), slot: clamp(slot, 1, view.end.value) };
+    view.reveal(cursor.value.slot);
+    const [box, { y, height }] = [scroller.value!, rows()[cursor.value.row]!];
+    box.scrollTop = clamp(box.scrollTop, y + height - box.clientHeight, y - HEAD_HEIGHT);
+  }
+
+  const handlers = {
+    pointerdown: chart.press,
+    pointermove: chart.move,
+    pointerup: chart.release,
+    pointercancel: chart.cancel,
+    pointerleave: chart.leave,
+    keydown: chart.key,
+    blur: () => (focused.value = false),
+    focus(): void {
+      focused.value = true;
+      const leader = rows().findIndex(({ leading }) => leading === 'leader');
+      cursor.value = { row: Math.max(0, leader), slot: selection.slot ?? Math.max(1, view.end.value) };
+    },
+    wheel(event: WheelEvent): void {
+      const { scrollHeight, clientHeight } = scroller.value!;
+      const isVertical = event.deltaX === 0 && !(event.shiftKey || event.ctrlKey || event.metaKey);
+      if (isVertical && scrollHeight > clientHeight) return;
+      event.preventDefault();
+      chart.wheel(event);
+    },
+  };
+
+  return { pointed, focused, handlers };
+}

@@ -1,0 +1,100 @@
+/** The rows' table for the shown moment, and the user's scroll position and zoom. */
+import { computed, shallowRef, watch, type Ref } from 'vue';
+import { leaderOf } from '../../../src/view/model/leader.ts';
+import { clamp } from '../../../src/view/stage/layout/geometry.ts';
+import { NAMES_WIDTH, rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { useLesson } from '../../stores/lesson.ts';
+import { useOwnValue } from '../../stores/own-value.ts';
+import { useRun } from '../../stores/run.ts';
+import { useSelection } from '../../stores/selection.ts';
+import { throttledTogether } from '../../throttle.ts';
+import type { ElementSize } from '../../use-size.ts';
+
+const ZOOM = { min: 0.25, max: 4 };
+/** The size until the box has been measured, px. */
+const USUAL = { width: 1064, height: 200 };
+
+export type RowsView = ReturnType<typeof useRowsView>;
+
+export function useRowsView(size: Readonly<Ref<ElementSize>>) {
+  const run = useRun();
+  const selection = useSelection();
+  const lesson = useLesson();
+  const own = useOwnValue();
+  /** The last slot in sight, or `null` to follow the end. It is fractional, so that small wheel movements add up. */
+  const last = shallowRef<number | null>(null);
+  const scale = shallowRef(1);
+  /** The world mutates on every frame. This ref updates at the slower pace of the window's text. */
+  const shown = shallowRef({ world: run.world });
+  watch(
+    () => ({ world: run.world }),
+    throttledTogether<typeof shown.value>(
+      () => run.updateInterval(100, 500),
+      (next) => (shown.value = next),
+    ),
+  );
+
+  const table = computed(() => {
+    const { world } = shown.value;
+    if (world === null) return null;
+    return rowsTable(world, {
+      ...(size.value.width > 0 ? size.value : USUAL),
+      withholds: run.withholds,
+      unfolds: lesson.shown || run.withholds || run.session?.header.given !== undefined,
+      selected: selection.slot,
+      own: own.current?.slot ?? null,
+      last: last.value && Math.round(last.value),
+      zoom: scale.value,
+      showsMarks: selection.node === leaderOf(world)?.node || (lesson.shown && lesson.view!.point.includes('logs')),
+    });
+  });
+  const end = computed(() => table.value?.end ?? 0);
+  const inSight = computed(() => table.value?.columns.flatMap(({ from, to }) => (from === to ? from : [])) ?? []);
+  const page = computed(() => Math.max(1, inSight.value.length - 1));
+
+  function scrollTo(slot: number): void {
+    last.value = slot >= end.value || inSight.value.length === end.value ? null : Math.max(1, slot);
+  }
+
+  function pan(pixels: number): void {
+    if (pixels < 0 && inSight.value[1] === 2 && last.value !== null) return;
+    const from = last.value === null ? end.value : Math.max(last.value, page.value);
+    scrollTo(from + (pixels * page.value) / (table.value!.width - NAMES_WIDTH));
+  }
+
+  function reveal(slot: number): void {
+    if (slot === end.value || !inSight.value.includes(slot)) scrollTo(slot);
+  }
+
+  /** Shows the side of a fold that is nearest to the columns in sight. */
+  function unfold(from: number, to: number): void {
+    scrollTo(to === end.value ? from + page.value - 1 : to);
+  }
+
+  const follow = (): void => void (last.value = null);
+
+  watch(
+    () => selection.slot,
+    (slot) => slot !== null && !inSight.value.includes(slot) && follow(),
+  );
+  watch(end, () => (last.value ?? 0) >= end.value && follow());
+  watch(
+    () => run.session?.run,
+    () => ([last.value, scale.value] = [null, 1]),
+  );
+
+  return {
+    shown,
+    table,
+    end,
+    page,
+    isFollowing: computed(() => last.value === null),
+    isFitted: computed(() => scale.value === 0),
+    pan,
+    reveal,
+    unfold,
+    follow,
+    zoom: (factor: number) => (scale.value = clamp((scale.value || ZOOM.min) * factor, ZOOM.min, ZOOM.max)),
+    toggleFit: () => ([last.value, scale.value] = [null, scale.value === 0 ? 1 : 0]),
+  };
+}

@@ -1,0 +1,141 @@
+/** The contents of one column of the rows: its heading, and a cell for each server. */
+import { chosenValues, protocolNamed, type World } from '../../../contract/index.ts';
+import { faceIn } from '../../model/cluster.ts';
+import { logExtent, type ServerRow } from '../../model/server-rows.ts';
+import { rolesOf } from '../../model/voters.ts';
+import { answerLabel, labelOf } from './labels.ts';
+import { logCell, type LogCell } from './logs.ts';
+import { NEUTRAL, type RankColour, type RankColours } from './rank-colour.ts';
+
+export interface Cell extends RankColour {
+  /** `stored` stands for both `chosen` and `held` while verdicts are withheld. */
+  readonly state: LogCell['state'] | 'stored' | 'promised' | 'learned' | 'folded';
+  /** Not yet: a promise without a vote, or an entry that the server does not know to be chosen. */
+  readonly isDashed: boolean;
+  readonly rank: string;
+  readonly label: string;
+  /** The words before and after the label that make it a phrase, such as `accepted kiwi in 1.1`. Longest first. */
+  readonly phrases?: readonly (readonly [string, string])[];
+  /** The hue of the entry that this one has overwritten. */
+  readonly replaced?: string;
+}
+
+export interface ColumnContents {
+  readonly verdict: 'chosen' | 'conflict' | 'open' | 'withheld';
+  /** The chosen value, or both values of a conflict. */
+  readonly values: readonly string[];
+  readonly cells: readonly (Cell | null)[];
+}
+
+export interface CellSource {
+  readonly world: World;
+  readonly rows: readonly ServerRow[];
+  readonly colourOf: RankColours;
+  readonly withholds: boolean;
+}
+
+const LEARNED: RankColour = { hue: '--chosen' };
+
+/** Whether the slots form a log, rather than being decided independently. */
+export function hasLog(world: World): boolean {
+  return protocolNamed(world.protocol).leaders;
+}
+
+export function slotContents(source: CellSource, slot: number): ColumnContents {
+  const { world, rows, withholds } = source;
+  const chosen = withholds ? undefined : world.chosen.get(slot);
+  const values = chosen?.conflict ? [chosen.value, chosen.conflict.value] : chosen ? chosenValues(chosen) : [];
+  const cells = hasLog(world) ? entryCells(source, slot) : rows.map((row) => instanceCell(source, row, slot, values));
+  return { verdict: values.length > 1 ? 'conflict' : verdictOn(source, slot, slot), values, cells };
+}
+
+/** Summarises the slots `from` to `to`. The cost is bounded by the world's records, not by the number of slots. */
+export function foldContents(source: CellSource, from: number, to: number): ColumnContents {
+  const { world, rows, colourOf } = source;
+  const cells = rows.map((row): Cell | null => {
+    const last = Math.min(to, row.highest);
+    if (last < from || to <= row.snapshot) return null;
+    const fold = { state: 'folded', rank: '', label: last < to ? `… ${last}` : '…' } as const;
+    if (!hasLog(world)) {
+      let slot = Math.max(from, world.chosenLetGo + 1);
+      while (slot <= last && learnedBy(world, row, slot) !== undefined) slot++;
+      return { ...fold, ...(slot > last && last > world.chosenLetGo ? LEARNED : NEUTRAL), isDashed: false };
+    }
+    const [a, b] = [from, last].map((slot) => logCell(world, row, slot)?.rank);
+    const isOneRank = a && b && a.round === b.round && a.node === b.node;
+    return { ...fold, ...colourOf(isOneRank ? a : null), isDashed: last > row.applied };
+  });
+  return { verdict: verdictOn(source, from, to), values: [], cells };
+}
+
+function verdictOn({ world, rows, withholds }: CellSource, from: number, to: number): ColumnContents['verdict'] {
+  if (withholds) return 'withheld';
+  // Slots without a record are chosen if they were evicted, or reached the servers in a snapshot.
+  const settled = Math.max(world.chosenLetGo, logExtent(rows).applied);
+  let open = Math.max(0, to - Math.max(from - 1, settled));
+  for (const chosen of from === to ? [world.chosen.get(from)] : world.chosen.values()) {
+    if (chosen === undefined || chosen.slot < from || chosen.slot > to) continue;
+    if (chosen.conflict !== null) return 'conflict';
+    if (chosenValues(chosen).length === 0) return 'open';
+    if (chosen.slot > settled) open--;
+  }
+  return open === 0 ? 'chosen' : 'open';
+}
+
+function entryCells({ world, rows, colourOf, withholds }: CellSource, slot: number): (Cell | null)[] {
+  const face = faceIn(world);
+  const entries = rows.map((row) => logCell(world, row, slot));
+  const values = [...new Set(entries.flatMap((entry) => entry?.value || []))];
+  const labels = new Map(values.map((value) => [value, labelOf(face, value, values)]));
+  const answers = new Map(values.map((value) => [value, answerLabel(world, value)]));
+  return entries.map((entry, i) => {
+    if (entry === null) return null;
+    const { state, rank, value, replaced } = entry;
+    const isApplied = slot <= rows[i]!.applied;
+    return {
+      ...colourOf(state === 'removed' ? null : rank),
+      state: withholds && (state === 'chosen' || state === 'held') ? 'stored' : state,
+      isDashed: !isApplied && !rows[i]!.slots.get(slot)?.chosen,
+      rank: rank === null ? '' : face.rank(rank).text,
+      label: state === 'hole' ? 'missed' : (isApplied && answers.get(value)) || (labels.get(value) ?? ''),
+      ...(replaced && { replaced: colourOf(replaced).hue }),
+    };
+  });
+}
+
+/** Returns the value that a server has learned in a slot that is decided on its own. */
+export function learnedBy(world: World, { node, slots }: ServerRow, slot: number): string | undefined {
+  if (slots.has(slot)) return slots.get(slot)!.chosen?.value;
+  const chosen = world.chosen.get(slot);
+  if (!chosen?.knownTo.has(node)) return undefined;
+  return chosen.mistaken?.includes(node) ? chosen.conflict?.value : chosen.value;
+}
+
+/** @param heading the values in the column's heading, which a cell need not repeat */
+function instanceCell(source: CellSource, row: ServerRow, slot: number, heading: readonly string[]): Cell | null {
+  const { world, colourOf } = source;
+  const face = faceIn(world);
+  const learned = learnedBy(world, row, slot);
+  if (learned !== undefined) {
+    const { value, fate } = face.outcome?.(learned) ?? { value: learned, fate: 'learned' };
+    const cell = { ...LEARNED, state: 'learned', isDashed: false, rank: '' } as const;
+    if (heading.length === 1 && heading[0] === learned) return { ...cell, label: fate };
+    const hue = source.withholds || learned === heading[0] ? cell.hue : '--danger';
+    return { ...cell, hue, label: value, phrases: [[`${fate} `, '']] };
+  }
+  const view = row.slots.get(slot);
+  if (view === undefined) return null;
+  const held = face.held(view);
+  const said = face.slotRows?.(rolesOf(world, row.node), view)[0];
+  const promise = said?.rank?.text ?? '';
+  if (held === null) {
+    if (said === undefined || promise + said.text === '') return null;
+    const hue = said.rank === null ? NEUTRAL.hue : `--node-${said.rank.node}`;
+    const phrases = [[`${said.what} `, promise]] as const;
+    return { hue, state: 'promised', isDashed: true, rank: promise, label: said.text, phrases };
+  }
+  const rank = held.rank === null ? '' : face.rank(held.rank).text;
+  const after = (rank && ` in ${rank}`) + (promise === rank || promise === '' ? '' : `, ${said!.what} ${promise}`);
+  const phrases = [`${face.words.held} `, ''].map((before) => [before, after] as const);
+  return { ...colourOf(held.rank), state: 'held', isDashed: held.rank === null, rank, label: held.value, phrases };
+}

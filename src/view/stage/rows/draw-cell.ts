@@ -1,0 +1,76 @@
+/** Draws a cell of the rows, or a column's heading, as SVG at the origin. */
+import { BOLD, CENTRED, element, line, span } from '../svg/markup.ts';
+import type { Cell } from './cells.ts';
+import { spanText } from './folding.ts';
+import { emsOf, type abridger } from './labels.ts';
+import { TINT } from './rank-colour.ts';
+import type { Column } from './table.ts';
+
+const SIZES = [14, 13, 12];
+/** A phrase must leave this much room for a long value. */
+const LABEL_EMS_MIN = 8;
+const HEADINGS = {
+  chosen: ['--chosen', '--on-node'],
+  conflict: ['--danger', '--on-node'],
+  open: ['--sunken', '--text-2'],
+  withheld: ['--sunken', '--text-2'],
+} as const;
+
+type Abridge = ReturnType<typeof abridger>;
+
+export interface CellText {
+  /** Drawn in bold, before the text. */
+  readonly rank: string;
+  readonly text: string;
+  readonly size: number;
+}
+
+/** Returns the fullest text that fits a cell. Words go first, then the value; the rank always stays. */
+export function cellText(cell: Cell, width: number, height: number, isThin: boolean, abridge: Abridge): CellText {
+  const { rank, label, phrases = [] } = cell;
+  const sizes = height < 16 ? [12] : SIZES;
+  if (isThin && rank !== '') return { rank, text: '', size: sizes[1] ?? 12 };
+  const needed = emsOf(label);
+  const roomBeside = (words: string, size: number): number => (width - 7) / size - emsOf(words);
+  const phrase = phrases.find((words) => roomBeside(words.join(''), 12) >= Math.min(needed, LABEL_EMS_MIN));
+  const beside = phrase?.join('') ?? (rank && `${rank} `);
+  const size = sizes.find((one) => needed <= roomBeside(beside, one)) ?? sizes[1] ?? 12;
+  const text = abridge(label, roomBeside(beside, size));
+  return phrase === undefined ? { rank, text, size } : { rank: '', text: phrase.join(text), size };
+}
+
+export function drawCell(cell: Cell, { rank, text, size }: CellText, width: number, height: number): string {
+  const { hue, isDeep, isDashed, state, replaced } = cell;
+  const tint = isDeep ? TINT.deep : TINT.plain;
+  const rx = Math.min(5, height / 4);
+  const inner = { x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx };
+  const box = isDashed
+    ? element('rect', { ...inner, fill: '--surface', stroke: hue, 'stroke-dasharray': '4 3' }) +
+      (isDeep ? element('rect', { ...inner, fill: hue, 'fill-opacity': tint / 4 }) : '')
+    : element('rect', { width, height, rx, fill: hue, 'fill-opacity': tint });
+  const corner = replaced === undefined ? '' : element('path', { d: `M${width - 8} 0h8v8z`, fill: replaced });
+  const look = { ...CENTRED, color: hue, 'text-decoration': state === 'removed' ? 'line-through' : undefined };
+  const label = span(text, rank === '' ? undefined : { dx: 2 });
+  return box + corner + line(width / 2, height / 2, size, look, span(rank, { 'font-weight': 700 }), label);
+}
+
+/** @param abridge `null` in a log, whose heading has no room for values */
+export function drawHeading(column: Column, width: number, height: number, abridge: Abridge | null): string {
+  const { from, to, verdict, values } = column;
+  const [fill, ink] = HEADINGS[verdict];
+  const number = spanText(from, to);
+  const box = element('rect', { width, height, rx: 5, fill });
+  if (abridge === null || from < to) return box + line(width / 2, height / 2, 13, { ...CENTRED, fill: ink }, number);
+  const left = 13 * emsOf(number) + 14;
+  const room = (width - left - 6) / 14;
+  const each = values.length > 1 ? (room - emsOf(' and ')) / 2 : room;
+  const isWhole = emsOf(values.join(' and ')) <= room;
+  const chosen = values.map((value) => (isWhole ? value : abridge(value, each) || '…')).join(' and ');
+  const text = verdict !== 'open' ? chosen : room >= emsOf('nothing yet') ? 'nothing yet' : '';
+  const look = { ...CENTRED, ...(values.length > 0 && BOLD), fill: ink };
+  return (
+    box +
+    line(9, height / 2, 13, { fill: ink }, number) +
+    line(Math.max(width / 2, left + 7 * emsOf(text)), height / 2, 14, look, span(text))
+  );
+}

@@ -1,0 +1,158 @@
+/** The rows as SVG, for the window and for exports. */
+import { nameOf } from '../../../contract/index.ts';
+import { clamp } from '../layout/geometry.ts';
+import { BOLD, CENTRED, element, line, span, translated, type SvgLayer } from '../svg/markup.ts';
+import { cellText, drawCell, drawHeading } from './draw-cell.ts';
+import { abridger, emsOf } from './labels.ts';
+import { HEAD_HEIGHT, NOTES_HEIGHT } from './placed-rows.ts';
+import { MARGIN, NAMES_WIDTH, type Column, type RowsTable, type TableRow } from './table.ts';
+
+const GAP = 3;
+const LEFT = 24;
+const QUIET = { fill: '--text-2' };
+const MARK = { fill: '--text', stroke: '--surface', 'stroke-width': 1.25 };
+const CROWN = 'M1 5L0-4l4 3 3-5 3 5 4-3-1 9z';
+
+/** The parts of the picture, from back to front. */
+export type RowsLayers = Record<'ground' | 'cells' | 'head' | 'marks', SvgLayer[]>;
+
+/** @param top the picture's top edge, px */
+export function drawRows(table: RowsTable, top = 0): RowsLayers {
+  const { rows, columns, isLog, isThin } = table;
+  const labels = columns.flatMap(({ values, cells }) => [
+    ...(isLog ? [] : values),
+    ...cells.map((c) => c?.label ?? ''),
+  ]);
+  const abridge = abridger(labels);
+  const layer = (name: string, y: number, markup: string): SvgLayer => [
+    `rows ${name}`,
+    y + markup,
+    () => translated(0, top + y, markup),
+  ];
+  const gap = isThin ? 2 : 4;
+  const cells = columns.flatMap(({ from, to, x, width, cells }, place) =>
+    cells.flatMap((cell, i): SvgLayer[] => {
+      if (cell === null) return [];
+      const { node, y, height } = rows[i]!;
+      const text = cellText(cell, width - GAP, height - gap, isThin, abridge);
+      const data = {
+        transform: `translate(${x} ${top + y + gap / 2})`,
+        'data-log-cell': from === to ? `${node}:${from}` : undefined,
+        'data-state': cell.state,
+        'data-rank': cell.rank || undefined,
+        'data-dashed': cell.isDashed ? '' : undefined,
+        'data-full': text.text.includes(cell.label) ? undefined : cell.label,
+      };
+      const draw = (): string => element('g', data, drawCell(cell, text, width - GAP, height - gap));
+      return [[`rows cell ${node} ${place}`, JSON.stringify([data, cell, text, width, height]), draw]];
+    }),
+  );
+  const height = HEAD_HEIGHT - NOTES_HEIGHT - GAP;
+  const headings = columns.map((column, place) => {
+    const { from, to, x, width, verdict, values } = column;
+    const data = {
+      transform: `translate(${x} 1)`,
+      ...(from === to ? { 'data-column': from } : { 'data-fold': `${from}-${to}` }),
+      'data-verdict': verdict,
+      'data-chosen': values[0],
+    };
+    const markup = element('g', data, drawHeading(column, width - GAP, height, isLog ? null : abridge));
+    return layer(`heading ${place}`, NOTES_HEIGHT, markup);
+  });
+  const title = line(LEFT, height / 2 + 1, 14, { ...BOLD, fill: '--chosen-text' }, span(table.heading));
+  return {
+    ground: rows.map((row, i) => layer(`row ${row.node}`, row.y, drawRow(table, row, i, gap))),
+    cells,
+    head: [layer('title', NOTES_HEIGHT, title), ...headings, layer('notes', 0, drawNotes(table))],
+    marks: [
+      layer('outlines', 0, drawOutlines(table)),
+      ...rows.map((row) => layer(`marks ${row.node}`, row.y, drawMarks(table, row))),
+    ],
+  };
+}
+
+export function columnAt({ columns }: RowsTable, slot: number | null | undefined): Column | undefined {
+  return columns.find(({ from, to }) => from === slot && to === slot);
+}
+
+/** The water, the server's name and status, and the parts of its log that have no cells. */
+function drawRow({ columns, width }: RowsTable, row: TableRow, index: number, gap: number): string {
+  const { node, up, status, height, snapshot, forgotten } = row;
+  const [y, size] = [height / 2, Math.min(14, height - 2)];
+  const band = (from: number, to: number, ...texts: string[]): string => {
+    const runs: { x: number; width: number }[] = [];
+    for (const column of columns) {
+      if (column.to < from || column.to > to || column.cells[index] !== null) continue;
+      const open = runs.at(-1);
+      if (open !== undefined && open.x + open.width + GAP === column.x) open.width += column.width;
+      else runs.push({ x: column.x, width: column.width - GAP });
+    }
+    const drawn = runs.map((run) => {
+      const text = texts.find((one) => emsOf(one) * (size - 1) + 6 <= run.width) ?? '…';
+      const box = element('rect', { ...run, y: gap / 2, height: height - gap, rx: 4, fill: '--line' });
+      return box + line(run.x + run.width / 2, y, size - 1, { ...CENTRED, ...QUIET }, text);
+    });
+    return drawn.join('');
+  };
+  const colour = `--node-${node}`;
+  const unreported = row.standing === null ? 'nothing reported' : 'no entries reported';
+  return element(
+    'g',
+    { 'data-row': node, 'data-leading': row.leading ?? undefined, 'data-water': row.isOnWater ? '' : undefined },
+    row.isOnWater ? element('rect', { y: -1, width, height: height + 2, fill: '--sea' }) : '',
+    line(LEFT, y, size, { ...BOLD, fill: up ? colour : '--text-3' }, nameOf(node)),
+    line(LEFT + 32, y, size, { fill: up ? '--text-2' : '--danger' }, status),
+    row.isCutOff && row.leading !== null ? translated(LEFT + 84, y, element('path', { d: CROWN, fill: colour })) : '',
+    row.isUnreported ? line(NAMES_WIDTH + 8, y, size, QUIET, unreported) : '',
+    band(1, snapshot, `snapshot up to ${snapshot}`, 'snapshot'),
+    band(snapshot + 1, forgotten, 'too old to show', 'too old'),
+  );
+}
+
+/** Writes each note above its column. Notes that would overlap stand side by side. */
+function drawNotes(table: RowsTable): string {
+  const placed = table.notes
+    .flatMap((note) => {
+      const column = columnAt(table, note.slot);
+      const width = 12 * emsOf(note.text) + 14;
+      const isEdge = note.kind === 'diverge' || note.kind === 'behind';
+      return column === undefined ? [] : { ...note, width, x: column.x + (isEdge ? 0 : column.width / 2) };
+    })
+    .sort((a, b) => b.x - a.x);
+  let [right, rest] = [table.width - MARGIN, placed.reduce((sum, { width }) => sum + width, 0)];
+  const texts = placed.map(({ kind, slot, text, x, width }) => {
+    right = clamp(x - width / 2, (rest -= width), right - width);
+    const look = { ...CENTRED, fill: kind === 'violation' ? '--danger' : '--text' };
+    return line(right + width / 2, 6, 13, { ...look, 'data-log-note': kind, 'data-index': slot }, span(text));
+  });
+  return texts.join('');
+}
+
+function drawOutlines(table: RowsTable): string {
+  const [y, height] = [NOTES_HEIGHT - 0.5, table.height - NOTES_HEIGHT - 0.5];
+  const outlines = table.notes.toReversed().map(({ kind, slot }) => {
+    const column = columnAt(table, slot);
+    if (column === undefined) return '';
+    const x = column.x - GAP / 2;
+    if (kind === 'diverge' || kind === 'behind')
+      return element('rect', { x: x - 1, y, width: 2, height, fill: '--text' });
+    const look = kind === 'own' ? { stroke: '--text-2' } : { stroke: '--danger', 'stroke-width': 2 };
+    return element('rect', { x, y, width: column.width, height, rx: 6, fill: 'none', ...look });
+  });
+  return outlines.join('');
+}
+
+/** The match index sits at the end of its entry, so that index 0 can be shown too. */
+function drawMarks(table: RowsTable, { node, height, applied, match, next, windowEnd = 0 }: TableRow): string {
+  const mark = (name: string, index: number | undefined, x: number, y: number, sign: string): string =>
+    element('g', { [`data-log-${name}`]: node, 'data-index': index }, translated(x - GAP / 2, y, sign));
+  const matched = match === 0 ? { x: NAMES_WIDTH, width: 0 } : table.columns.find(({ to }) => to === match);
+  const sent = columnAt(table, next);
+  const open = table.columns.filter(({ from, to }) => from > applied && to <= windowEnd);
+  const dotted = { stroke: '--text-2', 'stroke-width': 2, 'stroke-dasharray': '2 3' };
+  return [
+    ...open.map(({ x, width }) => element('path', { d: `M${x} ${height}h${width}`, ...dotted })),
+    matched && mark('match', match, matched.x + matched.width, height / 2, element('circle', { r: 4.5, ...MARK })),
+    sent && mark('next', next, sent.x + sent.width / 2, height, element('path', { d: 'M0-8l5 8h-10z', ...MARK })),
+  ].join('');
+}

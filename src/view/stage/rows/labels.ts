@@ -1,0 +1,84 @@
+/** Short texts for values. Values that differ get different texts, and a number is shown whole or not at all. */
+import { graphemesOf, nameOf, type Face, type World } from '../../../contract/index.ts';
+import { widthBound } from '../../../picture/shapes.ts';
+import { readable, withoutClient } from '../../model/words.ts';
+
+/** No cell has room for more characters. */
+const LETTERS_MAX = 60;
+
+/** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
+function briefOf(face: Face, value: string): string {
+  const command = withoutClient(face, value);
+  if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=');
+  if (command === 'begin') return readable(face, value).replace(': ', ' ');
+  if (value.startsWith('members '))
+    return value.includes(' and ') ? 'joint' : `${value.match(/n\d+/g)?.length} members`;
+  return command
+    .replace(/^(?:put|cas) /, '')
+    .replace(/^write (.*) in (#\d+)$/s, '$2: $1')
+    .replace(' = ', '=');
+}
+
+/** Returns the shortest form of a log's command that tells it from the other commands in its slot. */
+export function labelOf(face: Face, value: string, inSlot: readonly string[]): string {
+  const rivals = inSlot.filter((other) => other !== value);
+  const form = [briefOf, readable].find((of) => rivals.every((other) => of(face, other) !== of(face, value)));
+  return form?.(face, value) ?? value;
+}
+
+/** Returns `c1 ID 7` for a `begin` whose client has received its transaction ID; otherwise `null`. */
+export function answerLabel(world: World, value: string): string | null {
+  if (!value.endsWith(' begin')) return null;
+  const number = Number(/#(\d+)/.exec(value)?.[1]);
+  for (const { client, session, sequence, result } of world.operations.values()) {
+    if (sequence !== number || value !== `${nameOf(client)}.${session}#${sequence} begin`) continue;
+    const { transaction } = JSON.parse(result ?? '{}') as { readonly transaction?: number };
+    return transaction === undefined ? null : `${nameOf(client)} ID ${transaction}`;
+  }
+  return null;
+}
+
+/** Returns a text's width in units of its type size. */
+export function emsOf(text: string): number {
+  return text.length > 2 * LETTERS_MAX ? LETTERS_MAX : widthBound(text, 1);
+}
+
+/** Splits a text into letters and whole numbers. */
+function tokensOf(text: string): string[] {
+  return text.split(/(\d+(?:\.\d+)*)/).flatMap((part, i) => (i % 2 === 1 ? [part] : graphemesOf(part)));
+}
+
+/**
+ * Returns a function that shortens a label to a width in ems, or to '' if nothing useful fits. It keeps the place where
+ * the label parts from the most similar of `labels`.
+ */
+export function abridger(labels: readonly string[]): (label: string, ems: number) => string {
+  const owners = new Map(labels.map((label) => [label, label]));
+  const cache = new Map<string, string>();
+  let all: string[][] | undefined;
+
+  function abridge(label: string, ems: number): string {
+    const tokens = tokensOf(label);
+    all ??= [...new Set(labels)].map(tokensOf);
+    const partsAt = Math.max(0, ...all.map((other) => tokens.findIndex((token, i) => token !== other[i])));
+    const word = tokens.lastIndexOf(' ', partsAt) + 1;
+    for (const from of [0, word, partsAt - 6, partsAt - 2, partsAt].filter((at) => at >= 0 && at <= partsAt)) {
+      let [to, left] = [from, ems - (from > 0 ? 2 : 1)];
+      while (to < tokens.length && (left -= emsOf(tokens[to]!)) >= 0) to++;
+      if (to <= partsAt) continue;
+      let text = `${from > 0 ? '…' : ''}${tokens.slice(from, to).join('')}${to < tokens.length ? '…' : ''}`;
+      // Labels that differ in several distant places can still collide.
+      while ((owners.get(text) ?? label) !== label) text += "'";
+      owners.set(text, label);
+      return text;
+    }
+    return ems < 3 ? '' : '…';
+  }
+
+  return (label, ems) => {
+    if (emsOf(label) <= ems) return label;
+    const key = `${ems} ${label}`;
+    if (!cache.has(key)) cache.set(key, ems < 3 ? '' : abridge(label, ems));
+    return cache.get(key)!;
+  };
+}

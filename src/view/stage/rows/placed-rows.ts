@@ -1,0 +1,61 @@
+/** Orders the servers' rows by island, and gives each its place and status. Lengths are in px. */
+import type { World } from '../../../contract/index.ts';
+import { islandStatus } from '../../model/islands.ts';
+import { serverRows, type ServerRow } from '../../model/server-rows.ts';
+import { clamp } from '../layout/geometry.ts';
+import { hasLog } from './cells.ts';
+
+/** The line of notes, and the heading with that line. */
+export const NOTES_HEIGHT = 15;
+export const HEAD_HEIGHT = 40;
+/** Above this many servers, rows are thin and show no values. */
+export const FULL_ROWS_MAX = 7;
+const ROW = { min: 18, thinMin: 14, usual: 31, max: 40 };
+const ISLAND_GAP = 5;
+const HEIGHT_MAX = 260;
+
+export interface PlacedRow extends ServerRow {
+  readonly y: number;
+  readonly height: number;
+  /** The row's island has no quorum. */
+  readonly isOnWater: boolean;
+  readonly isCutOff: boolean;
+  readonly status: string;
+}
+
+/** The height at which the rows of this many servers need no scrolling. */
+export function preferredRowsHeight(servers: number): number {
+  return Math.min(HEIGHT_MAX, HEAD_HEIGHT + ISLAND_GAP + ROW.usual * servers);
+}
+
+export function placeRows(world: World, room: number, withholds: boolean): PlacedRow[] {
+  const servers = serverRows(world);
+  // The order depends on the partition alone, so that a crash or an election moves no row.
+  const islands = world.groups
+    .map((nodes) => servers.filter(({ node }) => nodes.includes(node)))
+    .filter((rows) => rows.length > 0)
+    .sort((a, b) => b.length - a.length || a[0]!.node - b[0]!.node);
+  const share = (room - HEAD_HEIGHT - ISLAND_GAP * Math.max(1, islands.length - 1)) / servers.length;
+  const height = clamp(Math.floor(share), servers.length > FULL_ROWS_MAX ? ROW.thinMin : ROW.min, ROW.max);
+  const able = islands.map(
+    (rows) =>
+      !withholds &&
+      islandStatus(
+        world,
+        rows.map(({ node }) => node),
+      ).able,
+  );
+  const isLargestMain = !able.includes(true) && islands[0]?.length !== islands[1]?.length;
+  let count = 0;
+  return islands.flatMap((rows, i) =>
+    rows.map((row): PlacedRow => {
+      const isCutOff = !able[i] && !(i === 0 && isLargestMain);
+      const leading = !hasLog(world) ? null : withholds ? row.leading && 'leader' : row.leading;
+      const standing = row.standing === 'member' ? null : row.standing;
+      const isDown = !row.up && world.seq > 0;
+      const status = isDown ? 'down' : isCutOff ? 'cut off' : (leading ?? standing ?? '');
+      const y = HEAD_HEIGHT + count++ * height + i * ISLAND_GAP;
+      return { ...row, leading, y, height, isOnWater: !withholds && !able[i], isCutOff, status };
+    }),
+  );
+}

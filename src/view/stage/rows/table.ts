@@ -1,0 +1,209 @@
+/** The rows below the stage, for every protocol: a row per server, a column per slot. Lengths are in px. */
+import { shortList, type World } from '../../../contract/index.ts';
+import { conflictOf } from '../../model/chosen.ts';
+import { faceIn } from '../../model/cluster.ts';
+import { capital } from '../../model/moment-text.ts';
+import { logExtent } from '../../model/server-rows.ts';
+import { clamp } from '../layout/geometry.ts';
+import { foldContents, hasLog, slotContents, type Cell, type CellSource, type ColumnContents } from './cells.ts';
+import { divergence, firstMissing } from './differences.ts';
+import { fold, slotsFrom, totalWidth, type Span } from './folding.ts';
+import { emsOf } from './labels.ts';
+import { logCell, marksOf, type LogMarks } from './logs.ts';
+import { FULL_ROWS_MAX, placeRows, type PlacedRow } from './placed-rows.ts';
+import { ledRanks, rankColours } from './rank-colour.ts';
+
+export const NAMES_WIDTH = 134;
+export const MARGIN = 12;
+const ENTRY = { min: 72, max: 170, thin: 40 };
+const INSTANCE = { least: 84, min: 128, open: 220, max: 320 };
+/** With `unfolds`, logs up to this length are shown whole. */
+const SHORT_LOG = 20;
+/** How many of the latest slots are searched for the starts of terms. The world records few more. */
+const SEARCHED_MAX = 800;
+
+export interface RowsRequest {
+  readonly width: number;
+  readonly height: number;
+  readonly withholds?: boolean;
+  /** Squeezes short logs instead of folding them, because their shape is the subject. */
+  readonly unfolds?: boolean;
+  /** The selected slot, and that of the user's value. Both stay in sight. */
+  readonly selected?: number | null;
+  readonly own?: number | null;
+  /** The last slot in sight, if the user has scrolled back. */
+  readonly last?: number | null;
+  /** Scales the columns. At 0, they are as narrow as their numbers, and long logs fold term by term. @default 1 */
+  readonly zoom?: number;
+  readonly showsMarks?: boolean;
+  /** Columns are added this many at a time, so that the others move less often. @default 1 */
+  readonly step?: number;
+}
+
+export interface Column extends Span, ColumnContents {
+  readonly x: number;
+}
+
+export interface ColumnNote {
+  readonly kind: 'violation' | 'own' | 'diverge' | 'behind';
+  readonly slot: number;
+  readonly text: string;
+}
+
+export interface TableRow extends PlacedRow, LogMarks {
+  /** The server runs a user's program, and is down or has reported no log. */
+  readonly isUnreported: boolean;
+  /** Up to this slot, a missing cell means that the world has no record, not that the server has nothing. */
+  readonly forgotten: number;
+}
+
+export interface RowsTable {
+  readonly width: number;
+  readonly height: number;
+  readonly heading: string;
+  readonly isLog: boolean;
+  readonly isThin: boolean;
+  /** The last slot that has a column. */
+  readonly end: number;
+  readonly rows: readonly TableRow[];
+  readonly columns: readonly Column[];
+  /** Most important first. */
+  readonly notes: readonly ColumnNote[];
+}
+
+export function rowsTable(world: World, request: RowsRequest): RowsTable {
+  const { width, height, withholds = false, showsMarks = false, step = 1 } = request;
+  const { words, isOpaque = false } = faceIn(world);
+  const isLog = hasLog(world);
+  const placed = placeRows(world, height, withholds);
+  const { highest } = logExtent(placed);
+  const rows = placed.map((row): TableRow => {
+    // A view of independent slots has only the latest few.
+    const unviewed = isLog || row.slots.size < 8 ? 0 : row.slots.keys().next().value! - 1;
+    return {
+      ...row,
+      ...(showsMarks && marksOf(world, row)),
+      isUnreported: isOpaque && (row.standing === null || highest === 0),
+      forgotten: Math.min(row.highest, Math.max(unviewed, world.chosenLetGo)),
+    };
+  });
+  const notes = notesOf(world, rows, request);
+  const marked = [...notes.map(({ slot }) => slot), ...rows.map(({ next = 0 }) => next)];
+  const last = Math.max(isOpaque ? 0 : 1, highest, ...marked, ...(withholds ? [] : world.chosen.keys()));
+  const end = Math.ceil(last / step) * step;
+  const source = { world, rows, withholds, colourOf: rankColours(ledRanks(world)) };
+  return {
+    width,
+    height: Math.max(0, ...rows.map((row) => row.y + row.height)),
+    heading: withholds || end === 0 ? '' : capital(words.chosen),
+    isLog,
+    isThin: rows.length > FULL_ROWS_MAX,
+    end,
+    rows,
+    columns: columnsOf(source, request, notes, end),
+    notes,
+  };
+}
+
+function notesOf(world: World, rows: readonly PlacedRow[], { withholds, own }: RowsRequest): ColumnNote[] {
+  if (withholds) return [];
+  const notes: ColumnNote[] = [];
+  const conflict = [...world.chosen.values()].find((chosen) => chosen.conflict !== null);
+  if (conflict !== undefined)
+    notes.push({ kind: 'violation', slot: conflict.slot, text: conflictOf(world, conflict).title.toLowerCase() });
+  const violation = world.violations.find(({ slot }) => slot > 0);
+  if (violation !== undefined && violation.slot !== conflict?.slot)
+    notes.push({ kind: 'violation', slot: violation.slot, text: `${violation.check} fails here` });
+  if (hasLog(world)) {
+    const fork = divergence(world, rows);
+    const away = rows.filter(({ up, isCutOff, standing }) => (!up || isCutOff) && standing === 'member');
+    const slot = Math.min(...away.map((row) => firstMissing(world, row)));
+    const nodes = away.filter((row) => firstMissing(world, row) === slot).map(({ node }) => node);
+    if (fork !== null) notes.push({ kind: 'diverge', slot: fork, text: 'the logs diverge here' });
+    else if (slot <= logExtent(rows).applied)
+      notes.push({ kind: 'behind', slot, text: `${shortList(nodes)} fell behind here` });
+  }
+  if (own) notes.push({ kind: 'own', slot: own, text: 'your value' });
+  return notes;
+}
+
+function columnsOf(source: CellSource, request: RowsRequest, notes: readonly ColumnNote[], end: number): Column[] {
+  const { world, rows } = source;
+  const { zoom = 1, last = null, selected = null, unfolds = false } = request;
+  const room = request.width - NAMES_WIDTH - MARGIN;
+  const measured = new Map<number, ColumnContents & ReturnType<typeof widthsOf>>();
+  const at = (slot: number) => {
+    if (!measured.has(slot)) {
+      const contents = slotContents(source, slot);
+      measured.set(slot, { ...contents, ...widthsOf(contents, slot, hasLog(world)) });
+    }
+    return measured.get(slot)!;
+  };
+  const newest = slotsFrom(end, Math.min(end, Math.ceil(room / 20)), -1);
+  const pinned = [...(selected === null ? [] : [selected]), ...notes.map(({ slot }) => slot)];
+  // A former leader's log may be much longer than the current leader's.
+  const leaderEnd = rows.find(({ leading }) => leading === 'leader')?.highest ?? end;
+  const isShort = unfolds && zoom === 1 && end <= SHORT_LOG;
+  const missing = rows.flatMap((row) => (row.standing === 'removed' ? [] : firstMissing(world, row)));
+  const parting = notes.find(({ kind }) => kind === 'diverge' || kind === 'behind')?.slot ?? Math.min(...missing);
+  const required = last !== null ? [last] : [...pinned, end, parting, ...(isShort ? newest : [])];
+
+  function* wanted(): Generator<number> {
+    yield* required;
+    if (last !== null) yield* [...slotsFrom(last, newest.length, -1), ...slotsFrom(last, newest.length)];
+    yield* [leaderEnd, leaderEnd - 1, parting - 1, ...missing.toSorted((a, b) => a - b)];
+    if (zoom === 0) yield* termStarts(source, end);
+    if (notes.some(({ kind }) => kind === 'diverge')) yield* [parting + 1, parting + 2];
+    for (const slot of newest) if (slot >= parting && new Set(at(slot).cells.map(identityOf)).size > 1) yield slot;
+    yield* newest;
+  }
+
+  // If the required columns do not fit, all columns narrow until they do, or until only their numbers are left.
+  const widthAt = (scale: number) => (slot: number) => Math.max(at(slot).least, Math.round(at(slot).usual * scale));
+  let scale = zoom;
+  while (scale > 0.1 && totalWidth(fold(required, end, Infinity, widthAt(scale))) > room) scale *= 0.95;
+  const whole = end === newest.length && end * at(end).least <= room ? fold(newest, end, Infinity, widthAt(scale)) : [];
+  const spans = whole.length > 0 && totalWidth(whole) <= room ? whole : fold(wanted(), end, room, widthAt(scale));
+  const slack = Math.max(0, Math.floor((room - totalWidth(spans)) / spans.length));
+  const extra = spans !== whole ? slack : Math.min(slack, zoom === 0 ? ENTRY.min : hasLog(world) ? 12 : 20);
+  let x = NAMES_WIDTH;
+  return spans.map(({ from, to, width }) => {
+    const { verdict, values, cells } = from === to ? at(from) : foldContents(source, from, to);
+    const column = { from, to, x, width: width + extra, verdict, values, cells };
+    x += column.width;
+    return column;
+  });
+}
+
+const identityOf = (cell: Cell | null): string => (cell === null ? '' : `${cell.rank} ${cell.label}`);
+
+/** Returns the width that a column's numbers need, and the width for all its text. */
+function widthsOf({ cells, values }: ColumnContents, slot: number, isLog: boolean): { least: number; usual: number } {
+  const widest = (textOf: (cell: Cell) => string): number =>
+    Math.max(...[...new Set(cells.map((cell) => (cell === null ? '' : textOf(cell))))].map(emsOf));
+  const least =
+    Math.ceil(
+      13 *
+        Math.max(
+          emsOf(`${slot}`),
+          widest(({ rank }) => rank),
+        ),
+    ) + 12;
+  const isThin = cells.length > FULL_ROWS_MAX;
+  if (isLog) return { least, usual: isThin ? ENTRY.thin : clamp(12 * widest(identityOf) + 11, ENTRY.min, ENTRY.max) };
+  const phrase = isThin ? 0 : widest(({ label, phrases }) => phrases?.[0]!.join(label) ?? label);
+  const isOpen = !isThin && (values.length === 0 || cells.some((cell) => cell?.phrases !== undefined));
+  const needed = 14 * Math.max(phrase, emsOf(`${slot} ${values.join(' and ')}`) + 1) + 16;
+  return {
+    least: Math.max(least, INSTANCE.least),
+    usual: clamp(needed, isOpen ? INSTANCE.open : INSTANCE.min, INSTANCE.max),
+  };
+}
+
+/** Yields the slots at which some server's log enters another term, latest first. */
+function* termStarts({ world, rows }: CellSource, end: number): Generator<number> {
+  const termsAt = (slot: number): string => rows.map((row) => logCell(world, row, slot)?.rank?.round).join();
+  if (!hasLog(world)) return;
+  for (const slot of slotsFrom(end, Math.min(end, SEARCHED_MAX), -1))
+    if (termsAt(slot) !== termsAt(slot - 1)) yield slot;
+}
