@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { expect, test } from '@playwright/test';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const root = resolve(import.meta.dirname, '../..');
 const scenario = join(root, 'src/protocols/paxos/stories/majority-and-minority.yaml');
@@ -22,7 +22,7 @@ async function run(args: readonly string[], env?: NodeJS.ProcessEnv) {
   return { code, output, error, lines: output.trimEnd().split('\n') };
 }
 
-test('the thread and inline hosts print the same run, and threads leave no temporary files', async () => {
+it('the thread and inline hosts print the same run, and threads leave no temporary files', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const args = ['run', scenario, '--until', '30', '--host'];
   const [threads, inline] = await Promise.all([
@@ -36,7 +36,7 @@ test('the thread and inline hosts print the same run, and threads leave no tempo
   rmSync(folder, { recursive: true });
 });
 
-test('a lesson plays to its end, and a wrong expected answer is reported with its line', async () => {
+it('a lesson plays to its end, and a wrong expected answer is reported with its line', async () => {
   const played = await run(['run', 'lesson-1', '--json']);
   expect(played.code).toBe(0);
   expect(JSON.parse(played.lines.at(-1)!)).toMatchObject({ type: 'summary', played: 11, problems: [] });
@@ -51,7 +51,7 @@ test('a lesson plays to its end, and a wrong expected answer is reported with it
   rmSync(folder, { recursive: true });
 });
 
-test('a command that cannot be carried out is reported, and the run continues', async () => {
+it('a command that cannot be carried out is reported, and the run continues', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const file = join(folder, 'twice.yaml');
   const crash = (at: string) => `  - { at: ${at}, type: crash, node: 2 }\n`;
@@ -65,7 +65,7 @@ test('a command that cannot be carried out is reported, and the run continues', 
   rmSync(folder, { recursive: true });
 });
 
-test('SIGINT ends the run with its summary', async () => {
+it('SIGINT ends the run with its summary', async () => {
   const child = start(['run', '--seed', '1']);
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
@@ -76,7 +76,7 @@ test('SIGINT ends the run with its summary', async () => {
   expect(code).toBe(0);
 });
 
-test('closing standard output ends the run without an error', async () => {
+it('closing standard output ends the run without an error', async () => {
   const child = start(['run', '--until', '100000', '--host', 'inline']);
   let error = '';
   child.stderr.on('data', (chunk: Buffer) => (error += chunk.toString()));
@@ -86,7 +86,7 @@ test('closing standard output ends the run without an error', async () => {
   expect({ code, error }).toEqual({ code: 0, error: '' });
 });
 
-test('--json prints one JSON object per line', async () => {
+it('--json prints one JSON object per line', async () => {
   const { code, lines } = await run(['run', '--seed', '3', '--nodes', '1', '--until', '12', '--json']);
   const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
   expect(code).toBe(0);
@@ -94,7 +94,7 @@ test('--json prints one JSON object per line', async () => {
   expect(objects.at(-1)).toMatchObject({ type: 'summary', at: 12_000_000 });
 });
 
-test('invalid input is reported on standard error with exit code 2', async () => {
+it('invalid input is reported on standard error with exit code 2', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const bad = join(folder, 'bad.json');
   writeFileSync(bad, '{ "synod": 1,\n  "title": "Bad",\n  "protocol": "paxos",\n  "nodes": "five" }');
@@ -116,7 +116,7 @@ test('invalid input is reported on standard error with exit code 2', async () =>
   expect(await run(['--version'])).toMatchObject({ code: 0, output: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) });
 });
 
-test.describe('a saved run', () => {
+describe('a saved run', () => {
   let folder = '';
   let file = '';
   let saved: Record<string, unknown> = {};
@@ -124,7 +124,7 @@ test.describe('a saved run', () => {
   const last = (lines: readonly string[]): Record<string, unknown> =>
     JSON.parse(lines.at(-1)!) as Record<string, unknown>;
 
-  test.beforeAll(async () => {
+  beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
     file = join(folder, 'run.synod');
     const { code, error, lines } = await run(['run', scenario, '--seed', '3', '--out', file, '--json']);
@@ -134,10 +134,10 @@ test.describe('a saved run', () => {
     expect((saved.expectations as { state: string }[]).map(({ state }) => state)).not.toContain('broken');
   });
 
-  test.afterAll(() => rmSync(folder, { recursive: true }));
+  afterAll(() => rmSync(folder, { recursive: true }));
 
   for (const host of ['inline', 'threads']) {
-    test(`a saved run replays exactly: ${host}`, async () => {
+    it(`a saved run replays exactly: ${host}`, async () => {
       const { code, error, lines } = await run(['replay', file, '--host', host, '--json']);
       expect({ code, error }).toEqual({ code: 0, error: '' });
       const { digest, events, at } = saved;
@@ -145,7 +145,7 @@ test.describe('a saved run', () => {
       expect(lines).toHaveLength(Number(events) + 2);
     });
 
-    test(`a saved run with a changed seed diverges with exit code 4: ${host}`, async () => {
+    it(`a saved run with a changed seed diverges with exit code 4: ${host}`, async () => {
       const other = join(folder, `other-${host}.synod`);
       writeFileSync(other, readFileSync(file, 'utf8').replace('"seed": 3', '"seed": 4'));
       const { code, lines } = await run(['replay', other, '--host', host, '--json', '--only', 'faults']);
@@ -161,19 +161,19 @@ test.describe('a saved run', () => {
     });
   }
 
-  test('a saved run can be replayed in part', async () => {
+  it('a saved run can be replayed in part', async () => {
     const { code, lines } = await run(['replay', file, '--until-event', '100', '--json']);
     expect(code).toBe(0);
     expect(last(lines)).toMatchObject({ events: 100, exact: null });
     expect(lines).toHaveLength(102);
   });
 
-  test('synod run refuses a saved run, and synod replay refuses a scenario', async () => {
+  it('synod run refuses a saved run, and synod replay refuses a scenario', async () => {
     expect(await run(['run', file])).toMatchObject({ code: 2, error: expect.stringContaining('synod replay') });
     expect(await run(['replay', scenario])).toMatchObject({ code: 2, error: expect.stringContaining('synod run') });
   });
 
-  test('a truncated run file is refused, and an unwritable --out is reported', async () => {
+  it('a truncated run file is refused, and an unwritable --out is reported', async () => {
     const half = join(folder, 'half.synod');
     writeFileSync(half, readFileSync(file, 'utf8').split('\n').slice(0, 16).join('\n'));
     expect(await run(['replay', half])).toMatchObject({
@@ -192,7 +192,7 @@ test.describe('a saved run', () => {
   });
 });
 
-test('an interrupted run is saved, and replays exactly', async () => {
+it('an interrupted run is saved, and replays exactly', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const file = join(folder, 'run.synod');
   const child = start(['run', '--seed', '1', '--out', file]);
@@ -205,7 +205,7 @@ test('an interrupted run is saved, and replays exactly', async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('a broken expectation exits with code 5', async () => {
+it('a broken expectation exits with code 5', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const file = join(folder, 'hope.yaml');
   writeFileSync(file, 'synod: 1\ntitle: Hope\nprotocol: paxos\nuntil: 2 s\nexpect:\n  - red chosen\n');
