@@ -10,11 +10,8 @@ const ROUNDS = 3;
 /** Runs in the page. Returns the ms from clicking the question until the answer is painted. */
 async function askWhy(): Promise<number> {
   const frame = () => new Promise(requestAnimationFrame);
-  const question = () =>
-    [...document.querySelectorAll<HTMLElement>('.questions button')].find(({ textContent }) =>
-      /^Why \w/.test(textContent!.trim()),
-    );
-  while (document.querySelector('#lower') === null || question() === undefined) await frame();
+  const question = () => document.querySelector<HTMLElement>('.questions button');
+  while (document.querySelector('[data-chosen]') === null || question() === null) await frame();
   const begun = performance.now();
   question()!.click();
   while (document.querySelector('[aria-label="Why"] li') === null) await frame();

@@ -56,7 +56,7 @@ function move({ ctrl, ms }: { readonly ctrl: boolean; readonly ms: number }): Pr
 async function press(electron: Electron, name: string): Promise<void> {
   await electron.evaluate(async (called) => {
     for (;;) {
-      const found = [...document.querySelectorAll<HTMLElement>('[role="tab"], button')].find(
+      const found = [...document.querySelectorAll<HTMLElement>('[role="menuitem"], button')].find(
         (each) => each.textContent?.trim() === called || each.getAttribute('aria-label') === called,
       );
       if (found !== undefined) {
@@ -106,8 +106,7 @@ async function runUntilEvents(
         seed: 1,
       });
       await bridge.request('transport:set', { playing: true, speed: 'max' });
-      const count = (): number =>
-        Number(/[\d,]+ events/.exec(document.querySelector('.where')?.textContent ?? '')?.[0].replace(/\D/g, '') ?? 0);
+      const count = (): number => Number(document.querySelector('[aria-label="Moment of the run"]')?.ariaValueMax ?? 0);
       while (count() < wanted.events) await new Promise((done) => setTimeout(done, 20));
       await bridge.request('transport:set', { playing: false });
     },
@@ -127,6 +126,7 @@ export async function measureFrames(): Promise<BenchRow[]> {
         await inApp(SYNOD, async (electron) => {
           await runUntilEvents(electron, cluster, events);
           await press(electron, 'Diagram');
+          await press(electron, 'More views');
           await press(electron, 'Full height');
           const name = `${events.toLocaleString('en')} events, ${cluster.nodes + cluster.clients} lanes`;
           keep(`${name}: going through time`, framesOf(await electron.evaluate(move, { ctrl: false, ms: 3000 })));

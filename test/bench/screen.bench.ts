@@ -108,7 +108,13 @@ async function measure(choice: string, seconds: number): Promise<BenchRow[]> {
       ['columns in sight in the rows', screen.entries, '', choice.endsWith('Paxos') ? '' : '>= 11'],
       ['diameter of a disc', screen.disc, 'px', '>= 64'],
     ];
-    return figures.map(([name, value, unit, aim]) => ({ bench: 'screen', metric: `${choice}: ${name}`, value, unit, aim }));
+    return figures.map(([name, value, unit, aim]) => ({
+      bench: 'screen',
+      metric: `${choice}: ${name}`,
+      value,
+      unit,
+      aim,
+    }));
   } finally {
     await electron.close();
     rmSync(userData, { recursive: true, force: true });

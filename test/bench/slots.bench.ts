@@ -40,7 +40,8 @@ async function synod(): Promise<Omit<LogPanelFrames, 'bare'>> {
       );
     while ((await slots()) < SLOTS) await new Promise((resume) => setTimeout(resume, 200));
     const latest = await watchFrames(electron);
-    await press(electron, 'button', 'Fit the whole log');
+    await press(electron, 'button', 'Options of the rows');
+    await press(electron, '[role="menuitemcheckbox"]', 'Fit the whole log');
     const all = await watchFrames(electron);
     const count = await slots();
     await press(electron, '[role="tab"]', 'Events');

@@ -1,26 +1,25 @@
-/** Accessibility checks of every view and dialog, in both themes, at a small and the default window size. */
+/** Accessibility checks of every view and dialog, light in a small window and dark at the default size. */
 import { expectAccessible } from './accessible.ts';
 import { onLink } from './gestures.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
-import { sample } from '../support/breadth.ts';
 
 const SIZES = [
   { width: 1024, height: 700 },
-  { width: 1440, height: 900 },
+  { width: 1364, height: 743 },
 ] as const;
 const THEMES = ['Light', 'Dark'] as const;
 
-const APPEARANCES = SIZES.flatMap((size) => THEMES.map((theme) => ({ size, theme })));
+const APPEARANCES = SIZES.map((size, i) => ({ size, theme: THEMES[i]! }));
 
-for (const { size, theme } of sample(APPEARANCES, 2)) {
-  test(`panels, menus and dialogs are accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+for (const { size, theme } of APPEARANCES) {
+  test(`panels, menus and dialogs are accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height} @long`, async ({
     person,
   }) => {
     const { page } = person;
     await scene(person, size, theme);
 
-    for (const tab of ['Story', 'Chosen', 'Node', 'Checks'] as const) {
+    for (const tab of ['Ballots', 'Instance', 'Node', 'Checks'] as const) {
       await person.show(tab);
       await expectAccessible(person, `the panel ${tab}, a parted network, a crashed node`);
     }
@@ -37,10 +36,10 @@ for (const { size, theme } of sample(APPEARANCES, 2)) {
     await person.app.node(1).locator('.disc').click({ button: 'right' });
     await expectPopupAccessible(person, 'the menu of a node');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Theme' }).click();
+    await page.getByRole('button', { name: 'Window and help' }).click();
     await expectPopupAccessible(person, 'the menu of themes');
     await page.keyboard.press('Escape');
-    await page.getByRole('combobox', { name: 'Speed' }).click();
+    await page.getByRole('button', { name: /^Speed/ }).click();
     await expectPopupAccessible(person, 'the list of speeds');
     await page.keyboard.press('Escape');
 
@@ -63,8 +62,8 @@ for (const { size, theme } of sample(APPEARANCES, 2)) {
   });
 }
 
-for (const { size, theme } of sample(APPEARANCES, 1)) {
-  test(`fault controls are accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+for (const { size, theme } of APPEARANCES) {
+  test(`fault controls are accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height} @long`, async ({
     person,
   }) => {
     const { page } = person;
@@ -109,8 +108,8 @@ for (const { size, theme } of sample(APPEARANCES, 1)) {
   });
 }
 
-for (const { size, theme } of sample(APPEARANCES, 3)) {
-  test(`the views of a replicated log are accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
+for (const { size, theme } of APPEARANCES) {
+  test(`the views of a replicated log are accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height} @long`, async ({
     person,
   }) => {
     const { page } = person;
@@ -118,8 +117,8 @@ for (const { size, theme } of sample(APPEARANCES, 3)) {
     await setAppearance(person, size, theme);
     await person.app.advance(15);
     await expect(page.locator('button[data-node]:has(.leader)')).toBeVisible();
-    for (const tab of ['Events', 'Database', 'History', 'Service'] as const) {
-      await page.getByRole('tab', { name: tab, exact: true }).click();
+    for (const tab of ['Logs', 'Events', 'Database', 'History', 'Service'] as const) {
+      await person.show(tab);
       await expectAccessible(person, `the stage with servers and clients, and ${tab} below it`);
     }
     await page.getByRole('button', { name: 'Legend' }).click();
@@ -139,27 +138,28 @@ for (const { size, theme } of sample(APPEARANCES, 3)) {
   });
 }
 
-for (const theme of sample(THEMES, 0)) {
-  test(`the views of a violation are accessible in the ${theme.toLowerCase()} theme`, async ({ person }) => {
+for (const theme of THEMES) {
+  test(`the views of a violation are accessible in the ${theme.toLowerCase()} theme @long`, async ({ person }) => {
     const { app, page } = person;
     await app.openStory('quorums-that-miss');
     await setAppearance(person, SIZES[0], theme);
     await person.app.advance(30);
     const alert = page.getByRole('alert', { name: 'A rule is broken' });
-    await alert.getByRole('button', { name: 'Open Checks' }).click();
+    await expect(person.panel('checks')).toBeVisible();
     await person.filterLog('violated');
     await expect(
       page.locator('[data-check="Agreement"]').getByRole('list', { name: 'Events that led to it' }),
     ).toBeVisible();
     await expectAccessible(person, 'the card of a violation, the check opened, the alarm in the log');
     await alert.getByRole('button', { name: 'Close' }).click();
+    await person.show('Checks');
     await page
       .locator('[data-check="Agreement"]')
       .getByRole('list', { name: 'Events that led to it' })
       .getByRole('button')
       .first()
       .click();
-    await expect(page.getByText('— the past')).toBeVisible();
+    await expect(page.getByText('The past:')).toBeVisible();
     await expectAccessible(person, 'checks at a moment before the violation');
   });
 }
@@ -202,8 +202,7 @@ async function setAppearance(
   const { app, page } = person;
   await person.openPanels();
   await app.resize(size.width, size.height);
-  await page.getByRole('button', { name: 'Theme' }).click();
-  await page.getByRole('menuitemradio', { name: theme }).click();
+  await app.pick('Window and help', `${theme} theme`);
   await expect(page.locator('html')).toHaveAttribute('data-theme', theme.toLowerCase());
 }
 
@@ -223,14 +222,15 @@ async function faults({ app, page }: Person): Promise<void> {
   await expect(app.node(2)).toHaveAccessibleName(/frozen/);
 }
 
-/** Opens the menu of a link. Packets are hidden meanwhile, since they can cover the link on a small stage. */
+/** Opens the menu of a link. Packets are hidden first, since they can cover the link on a small stage. */
 async function menuOfLink(person: Person, a: number, b: number): Promise<void> {
   const { page } = person;
   const settings = page.getByRole('menuitem', { name: /^Loss, latency/ });
-  // The clicks are dispatched as events, because the legend may be too narrow for the pointer.
-  const shown = await page.locator('.kinds .kind[aria-pressed="true"]').elementHandles();
-  expect(shown).not.toEqual([]);
-  for (const kind of shown) await kind.dispatchEvent('click');
+  await page.getByRole('button', { name: 'Legend' }).click();
+  await expect(page.locator('.kinds')).toBeVisible();
+  for (const kind of await page.locator('.kinds .kind').all()) await kind.click();
+  await page.getByRole('button', { name: 'Legend' }).click();
+  await person.waitForStillStage();
   for (const share of [0.5, 0.62, 0.38]) {
     const { x, y } = await onLink(person, a, b, share);
     await page.mouse.click(x, y, { button: 'right' });
@@ -239,7 +239,6 @@ async function menuOfLink(person: Person, a: number, b: number): Promise<void> {
     await page.keyboard.press('Escape');
     await expect(page.getByRole('menu')).toHaveCount(0);
   }
-  for (const kind of shown) await kind.dispatchEvent('click');
   await expect(settings).toBeVisible();
 }
 

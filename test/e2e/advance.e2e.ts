@@ -14,7 +14,7 @@ test('a run advanced in strides has the same digest as on the command line', asy
   expect(JSON.parse(readFileSync(path, 'utf8')).digest).toBe(jsonLines(output).at(-1)!.digest);
 });
 
-test('advancing stops at a violation, and refuses more than a minute', async ({ person }) => {
+test('advancing stops at a violation, and refuses more than a minute @long', async ({ person }) => {
   await person.app.openStory('quorums-that-miss');
   await person.app.advance(60);
   await expect(person.page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();

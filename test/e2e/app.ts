@@ -10,6 +10,7 @@ import type {
   WindowChannel,
   WindowResults,
 } from '../../src/contract/contract.ts';
+import { factsOf, type ChosenRow } from './facts.ts';
 import { awaitFrames } from './frames.ts';
 import { inMain, type MainFunction } from './main-process.ts';
 import { waitForLazyParts } from './loaded.ts';
@@ -43,14 +44,6 @@ export interface ScreenPoint {
   readonly y: number;
 }
 
-export interface ChosenRow {
-  readonly slot: number;
-  readonly value: string;
-  /** The nodes whose votes chose the value; empty if the window did not see them. */
-  readonly quorum: readonly number[];
-  readonly knownTo: readonly number[];
-}
-
 const root = resolve(import.meta.dirname, '../..');
 /** Timeout of Playwright's first attempt to attach; each further attempt gets four times as long. */
 const ATTACH_MS = 10_000;
@@ -62,8 +55,10 @@ const ADVANCE_SECONDS_MAX = 60;
 /** Maximum number of times that `advanceUntil` advances the run before it fails. */
 const STRIDES_MAX = 120;
 
-/** Matches the tab of chosen values under each protocol's name for it. */
-export const CHOSEN = /^(Chosen|Decided|Entries|Slots|Transactions)$/;
+const MORE_VIEWS = ['Database', 'History', 'Service', 'Stderr'];
+
+/** The page on a screen of 1366 × 768, px. */
+export const LAPTOP = [1364, 743] as const;
 
 export class SynodApp {
   /** Playwright's handle on the app, without `evaluate`, which occasionally loses its result. Use `inMain` instead. */
@@ -116,7 +111,7 @@ export class SynodApp {
     await this.request('window:present', { on: false });
     await this.request('window:zoom', { how: 'reset' });
     await this.page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-    await this.resize(1440, 900);
+    await this.resize(...LAPTOP);
   }
 
   withMotion(): Promise<void> {
@@ -198,16 +193,41 @@ export class SynodApp {
     });
   }
 
-  async show(name: string | RegExp): Promise<void> {
-    const tab = this.page.getByRole('tab', { name, exact: true });
-    // The right panels close when the settings open, and in a narrow window.
-    if (!(await tab.isVisible()) && (await this.page.locator('aside[aria-label="Cluster state"]').count()) === 0) {
-      await this.page.getByRole('button', { name: /panels on the right/ }).click();
+  /** Shows a view of the lower part, or a panel above the story. */
+  async show(name: string): Promise<void> {
+    const { page } = this;
+    const tab = page.locator('#lower').getByRole('tab', { name, exact: true });
+    if ((await tab.count()) > 0) {
+      if ((await tab.getAttribute('aria-selected')) === 'true') return;
+      await tab.click();
+    } else if (MORE_VIEWS.includes(name)) await this.pick('More views', name);
+    else {
+      if ((await page.locator(`[aria-label="${name} panel"]`).count()) > 0) return;
+      // A narrow window has no right column until the user asks for it.
+      if ((await page.locator('aside.right').count()) === 0) await this.pick('Window and help', 'panels on the right');
+      await this.pick('More panels', name);
     }
-    if ((await tab.getAttribute('aria-selected')) === 'true') return;
-    await tab.click();
-    await waitForLazyParts(this.page);
+    await waitForLazyParts(page);
     await this.waitForPaint();
+  }
+
+  /** Clicks a menu button, and then an item of its menu. */
+  async pick(button: string | RegExp | Locator, item: string | RegExp): Promise<void> {
+    const isName = typeof button === 'string' || button instanceof RegExp;
+    await (isName ? this.page.getByRole('button', { name: button, exact: true }) : button).click();
+    await this.page.locator('[role^="menuitem"]', { hasText: item }).click();
+    await expect(this.page.locator('[role="menu"]')).toHaveCount(0);
+  }
+
+  get runMenu(): Locator {
+    return this.page.locator('header.bar h1 button');
+  }
+
+  async expectInRunMenu(item: string): Promise<void> {
+    await this.runMenu.click();
+    await expect(this.page.getByRole('menuitem', { name: item })).toBeVisible();
+    await this.page.keyboard.press('Escape');
+    await expect(this.page.getByRole('menu')).toHaveCount(0);
   }
 
   async reload(): Promise<void> {
@@ -243,13 +263,15 @@ export class SynodApp {
 
   /** Sets the page's size in px and waits for it. */
   async resize(width: number, height: number): Promise<void> {
+    const current = () => this.page.evaluate(() => [window.innerWidth, window.innerHeight]);
+    if (String(await current()) === String([width, height])) return;
     await this.inMain(
       ({ BrowserWindow }, size) => {
         BrowserWindow.getAllWindows()[0]!.setContentSize(size.width, size.height);
       },
       { width, height },
     );
-    await expect.poll(() => this.page.evaluate(() => [window.innerWidth, window.innerHeight])).toEqual([width, height]);
+    await expect.poll(current).toEqual([width, height]);
     // Resize observers run only with the next frame.
     await this.waitForPaint();
   }
@@ -336,12 +358,9 @@ export class SynodApp {
     await expect.poll(() => this.islands()).toEqual(islands);
   }
 
-  /** Opens the panel of chosen values and returns its visible rows, newest first. */
-  async chosen(): Promise<ChosenRow[]> {
-    await this.show(CHOSEN);
-    const rows = this.page.getByRole('list', { name: /, newest first$/ }).getByRole('button');
-    const names = await rows.evaluateAll((buttons) => buttons.map((button) => button.getAttribute('aria-label') ?? ''));
-    return names.map(parseChosenRow);
+  /** The chosen values at the moment that the window shows, newest first. */
+  async chosen(): Promise<readonly ChosenRow[]> {
+    return (await factsOf(this.page)).chosen;
   }
 
   /** Advances until a value is chosen in `slot` and known to all of `knownTo`. */
@@ -369,21 +388,8 @@ export class SynodApp {
     return found!;
   }
 
-  /** Scrolls to a slot's row, which may be out of view. Starts at the oldest end, which stays put as the list grows. */
   async #findChosen(slot: number): Promise<ChosenRow | undefined> {
-    const among = (rows: ChosenRow[]) => rows.find((row) => row.slot === slot);
-    const inSight = await this.chosen();
-    let found = among(inSight);
-    if (found !== undefined || inSight.length === 0) return found;
-    const list = this.page.getByRole('list', { name: /, newest first$/ });
-    for (let pages = 1, further = inSight.some((row) => row.slot > slot); further; pages++) {
-      const { top, names } = await this.withFrameTimeout(list.evaluate(scrollFromEnd, pages));
-      const rows = names.map(parseChosenRow);
-      found = among(rows);
-      further = found === undefined && !top && rows.some((row) => row.slot < slot);
-    }
-    await this.withFrameTimeout(list.evaluate(scrollFromEnd, Infinity));
-    return found;
+    return (await this.chosen()).find((row) => row.slot === slot);
   }
 
   log(): Promise<string[]> {
@@ -434,29 +440,4 @@ async function launchWithRetry(options: Parameters<typeof _electron.launch>[0]):
       if (attempt === ATTEMPTS_MAX) throw error;
     }
   }
-}
-
-/**
- * Parses an accessible name such as `Instance 2: red at 3.1 s, accepted by n1, n2 and n3; known to n1. Decided by n1
- * and n2`.
- */
-function parseChosenRow(name: string): ChosenRow {
-  const match = /^\w+ (\d+): (.*) at [^,;]*(?:, [^;]*)?; known to ([^.]*)(?:\. Decided by (.*))?$/.exec(name);
-  if (match === null) throw new Error(`a row of chosen values has a strange name: ${name}`);
-  return { slot: Number(match[1]), value: match[2]!, quorum: nodesIn(match[4]), knownTo: nodesIn(match[3]) };
-}
-
-function nodesIn(text = ''): number[] {
-  return [...text.matchAll(/\bn(\d+)\b/g)].map((match) => Number(match[1])).sort((a, b) => a - b);
-}
-
-/** Runs in the page: scrolls a list to `pages` before its end, and reads the rendered rows. */
-async function scrollFromEnd(list: Element, pages: number): Promise<{ top: boolean; names: string[] }> {
-  const place = Math.max(0, list.scrollHeight - pages * list.clientHeight);
-  list.scrollTop = place;
-  for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
-  return {
-    top: place === 0,
-    names: [...list.querySelectorAll('button, [role="button"]')].map((row) => row.getAttribute('aria-label') ?? ''),
-  };
 }

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { LONG } from '../support/breadth.ts';
+import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 
@@ -14,8 +14,7 @@ const agreement = (page: Page): Locator => page.locator('[data-check="Agreement"
 async function disagreement(person: Person): Promise<void> {
   const { app, page } = person;
   await app.openStory('quorums-that-miss');
-  await person.openPanels();
-  await app.resize(1024, 700);
+  await person.show('Events');
   // Plays in real time instead of calling `advance`, to test the automatic pause.
   await app.request('transport:set', { playing: true, speed: 16 });
   await expect(alert(page)).toBeVisible();
@@ -34,15 +33,16 @@ test('a violation pauses the run; its card covers no node, and leads to the even
     expect(x > card.x && x < card.x + card.width && y > card.y && y < card.y + card.height).toBe(false);
   }
 
-  await alert(page).getByRole('button', { name: 'Open Checks' }).click();
+  await expect(agreement(page)).toContainText('violated');
+  await expectAccessible(person, 'a violation');
   await alert(page).getByRole('button', { name: 'Close' }).click();
   await expect(alert(page)).toHaveCount(0);
-  await expect(agreement(page)).toContainText('violated');
+  await person.show('Checks');
   const behind = agreement(page).getByRole('list', { name: 'Events that led to it' }).getByRole('button');
   await expect(behind).toHaveCount(4);
   const told = await behind.nth(2).locator('.sentence').textContent();
   await behind.nth(2).click();
-  await expect(page.getByText('— the past')).toBeVisible();
+  await expect(page.getByText('The past:')).toBeVisible();
   await expect(page.locator('.row.moment .sentence')).toHaveText(told!);
   await expect(agreement(page)).toContainText('holds here');
   await expect(behind.nth(2)).toHaveAttribute('aria-current', 'true');
@@ -70,24 +70,25 @@ test('a violation pauses the run; its card covers no node, and leads to the even
   await expect(alert(page)).toHaveCount(0);
 });
 
-if (LONG) {
-  test('a mutant is labelled as broken on purpose, and its violation pauses the run', async ({ launch, folder }) => {
-    const file = join(folder, 'broken.yaml');
-    writeFileSync(
-      file,
-      'synod: 1\ntitle: What nobody wanted\nprotocol: paxos\nmutant: value-nobody-wanted\nnodes: 3\nseed: 5\n' +
-        'commands:\n  - { at: 500 ms, type: propose, node: n1, value: red, slot: 1 }\nuntil: 10 s\n',
-    );
-    const { page } = await launch({ args: [file] });
-    await expect(page.getByText(/^Broken on purpose/)).toBeVisible();
-    await page.getByText(/^Broken on purpose/).hover();
-    await expect(page.getByRole('tooltip')).toContainText('proposes a value that no client asked for');
-    await expect(page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  });
-}
+test('a mutant is labelled as broken on purpose, and its violation pauses the run @long', async ({
+  launch,
+  folder,
+}) => {
+  const file = join(folder, 'broken.yaml');
+  writeFileSync(
+    file,
+    'synod: 1\ntitle: What nobody wanted\nprotocol: paxos\nmutant: value-nobody-wanted\nnodes: 3\nseed: 5\n' +
+      'commands:\n  - { at: 500 ms, type: propose, node: n1, value: red, slot: 1 }\nuntil: 10 s\n',
+  );
+  const { page } = await launch({ args: [file] });
+  await expect(page.getByText(/^Broken on purpose/)).toBeVisible();
+  await page.getByText(/^Broken on purpose/).hover();
+  await expect(page.getByRole('tooltip')).toContainText('proposes a value that no client asked for');
+  await expect(page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+});
 
-test('a violation is described in a narrow window and in a presentation', async ({ person }) => {
+test('a violation is described in a narrow window and in a presentation @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1, client: {} });
   await app.resize(1024, 600);
@@ -96,5 +97,6 @@ test('a violation is described in a narrow window and in a presentation', async 
   await app.advance(30);
   await expect(page.getByRole('alert')).toContainText('n1 announced its vote');
   await page.getByRole('button', { name: /^Present/ }).click();
-  await expect(page.locator('.headline .now')).toHaveText(/^A rule is broken\. n1 announced its vote/);
+  await expect(page.getByRole('banner')).toBeHidden();
+  await expect(page.getByRole('alert')).toContainText('n1 announced its vote');
 });

@@ -1,48 +1,44 @@
 import type { Json } from '../../src/contract/index.ts';
-import { LONG, sample } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
+import { expectReadable, FRAME } from './readable/index.ts';
 
 const learned = /^n(\d+) learned that "(.*)" is chosen in instance (\d+),/;
 
-if (LONG) {
-  test('five nodes choose values, and stage, panels and log agree about each of them', async ({ person }) => {
-    const { app, page } = person;
-    await person.begin({ seed: 11, client: { enabled: true } });
-    await app.advanceToChosen(3, [1, 2, 3, 4, 5]);
-    const rows = await app.chosen();
-    expect(rows.map(({ slot }) => slot)).toEqual(rows.map((_, index) => rows[0]!.slot - index));
-    // Only the latest instances are checked, because nodes do not show older ones.
-    const latest = rows.filter(({ knownTo }) => knownTo.length > 0).slice(0, 3);
-    expect(latest).toHaveLength(3);
-    for (const { slot, value, quorum, knownTo } of latest) {
-      await person.show('Chosen');
-      const row = page.getByRole('list', { name: 'Chosen values' }).getByRole('button', { name: `Instance ${slot}: ` });
-      const ballot = await row.locator('.rank').innerText();
-      await row.click();
+test('five nodes choose values, and stage, panels and log agree about each of them @long', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 11, client: { enabled: true } });
+  await app.advanceToChosen(3, [1, 2, 3, 4, 5]);
+  const rows = await app.chosen();
+  expect(rows.map(({ slot }) => slot)).toEqual(rows.map((_, index) => rows[0]!.slot - index));
+  // Only the latest instances are checked, because nodes do not show older ones.
+  const latest = rows.filter(({ knownTo }) => knownTo.length > 0).slice(0, 3);
+  expect(latest).toHaveLength(3);
+  for (const { slot, value, quorum, knownTo } of latest) {
+    await person.show('Ballots');
+    await expect(page.locator(`[data-column="${slot}"]`)).toHaveAttribute('data-chosen', value);
+    await person.selectColumn(slot);
+    const table = page.getByRole('table', { name: `Ballots of instance ${slot}`, exact: true });
+    await expect(table).toBeVisible();
+    const ballot = await person.panel('chosen').locator('.voters .rank').innerText();
+    const votes = (await person.ballots()).filter((vote) => vote.value === value && vote.accepted === ballot);
+    expect(votes.map(({ node }) => node)).toEqual(expect.arrayContaining([...quorum]));
+    expect(quorum.length).toBeGreaterThanOrEqual(3);
+    await expect(person.panel('chosen')).toContainText(`"${value}" is chosen, known to`);
 
-      await person.show('Chosen');
-      const table = page.getByRole('table', { name: `Ballots of instance ${slot}`, exact: true });
-      await expect(table).toBeVisible();
-      const votes = (await person.ballots()).filter((vote) => vote.value === value && vote.accepted === ballot);
-      expect(votes.map(({ node }) => node)).toEqual(expect.arrayContaining([...quorum]));
-      expect(quorum.length).toBeGreaterThanOrEqual(3);
-      await expect(page.getByRole('tabpanel', { name: 'Chosen' })).toContainText(`"${value}" is chosen, known to`);
-
-      for (const node of [1, 2, 3, 4, 5]) {
-        const knows = new RegExp(`knows ${value} is chosen`);
-        if (knownTo.includes(node)) await expect(app.node(node)).toHaveAccessibleName(knows);
-        else await expect(app.node(node)).not.toHaveAccessibleName(knows);
-      }
-
-      await person.filterKinds('Decisions');
-      await person.filterLog(`chosen in instance ${slot},`);
-      await expect
-        .poll(async () => (await app.log()).map((sentence) => learned.exec(sentence)?.slice(1)).sort())
-        .toEqual(knownTo.map((node) => [String(node), value, String(slot)]));
+    for (const node of [1, 2, 3, 4, 5]) {
+      const knows = new RegExp(`knows ${value} is chosen`);
+      if (knownTo.includes(node)) await expect(app.node(node)).toHaveAccessibleName(knows);
+      else await expect(app.node(node)).not.toHaveAccessibleName(knows);
     }
-  });
-}
+
+    await person.filterKinds('Decisions');
+    await person.filterLog(`chosen in instance ${slot},`);
+    await expect
+      .poll(async () => (await app.log()).map((sentence) => learned.exec(sentence)?.slice(1)).sort())
+      .toEqual(knownTo.map((node) => [String(node), value, String(slot)]));
+  }
+});
 
 test('a drag previews the links that it would cut, and Escape cancels it', async ({ person }) => {
   const { app, page } = person;
@@ -112,11 +108,10 @@ test('only the majority chooses, and the minority learns the same values after h
 
   await person.propose(4, 'minority');
   await person.app.advance(25);
-  await person.show('Chosen');
+  await person.show('Instance');
   await expect
     .poll(async () => (await person.ballots())[3]!.promised, 'n4 tries again and again')
     .toMatch(/^[3-9]\.4$/);
-  await person.show('Chosen');
   expect((await app.chosen()).map(({ value }) => value)).toEqual(['together']);
 
   const values = ['alpha', 'beta', 'gamma'];
@@ -124,7 +119,10 @@ test('only the majority chooses, and the minority learns the same values after h
     await person.propose(index + 1, value);
     const row = await app.advanceToChosen(index + 2, [1, 2, 3]);
     expect(row).toMatchObject({ value, quorum: [1, 2, 3], knownTo: [1, 2, 3] });
+    await expect(person.rows.locator(`[data-column="${row.slot}"]`)).toContainText(value);
   }
+  await expect(person.rows.locator('[data-row][data-water]')).toContainText(['n4', 'n5']);
+  await expectReadable(person, 'a minority', FRAME);
   await expect(app.node(4)).toHaveAccessibleName(/island of n4 and n5/);
   await expect(app.node(4)).not.toHaveAccessibleName(/knows .* is chosen/);
 
@@ -141,8 +139,8 @@ test('only the majority chooses, and the minority learns the same values after h
   await person.expectLogged(/n4 answered: another proposer's "alpha" was chosen in instance .*, not "minority"/);
 });
 
-for (const nodes of sample([1, 9, 15], 1)) {
-  test(`a cluster of ${nodes} chooses a value`, async ({ person }) => {
+for (const nodes of [1, 9, 15]) {
+  test(`a cluster of ${nodes} chooses a value @long`, async ({ person }) => {
     const { app } = person;
     await person.begin({ nodes, seed: nodes, client: { enabled: true } });
     await expect(person.discs).toHaveCount(nodes);
@@ -150,14 +148,6 @@ for (const nodes of sample([1, 9, 15], 1)) {
     await app.expectIslands([everybody]);
     const { quorum } = await app.advanceToChosen(2, everybody);
     expect(quorum.length).toBeGreaterThan(nodes / 2);
-  });
-}
-
-for (const protocol of sample(['raft', 'zab', 'twophase'], 1)) {
-  test(`the panel of ${protocol} lists a decision that every server knows`, async ({ person }) => {
-    await person.begin({ protocol, nodes: 3, seed: 1, client: {} });
-    expect(await person.app.chosen()).toEqual([]);
-    expect(await person.app.advanceToChosen(1, [1, 2, 3])).toMatchObject({ slot: 1, knownTo: [1, 2, 3] });
   });
 }
 

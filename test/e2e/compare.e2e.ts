@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
-import { LONG, sample } from '../support/breadth.ts';
+import { sample } from '../support/breadth.ts';
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import type { SynodApp } from './app.ts';
@@ -38,7 +38,7 @@ test('dragging a node away isolates it in all clusters, or in only one cluster w
   person,
 }) => {
   const { app, page } = person;
-  await person.begin({ seed: 1, client: {} });
+  await person.begin({ seed: 1, nodes: 1 });
   await begin(app, 11);
   await dragOff(app, 'Raft', 5);
   for (const title of compared) await expect.poll(() => islandsOf(app, title)).toHaveLength(2);
@@ -62,7 +62,7 @@ test('dragging a node away isolates it in all clusters, or in only one cluster w
 
 test('dragging the timeline rewinds all clusters, and an action in the past forks them all', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 1, client: {} });
+  await person.begin({ seed: 1, nodes: 1 });
   await begin(app, 11);
   const islands = (): Promise<number[]> =>
     Promise.all(compared.map(async (title) => (await islandsOf(app, title)).length));
@@ -102,7 +102,7 @@ test('dragging the timeline rewinds all clusters, and an action in the past fork
   await expect.poll(islands).toEqual([2, 2]);
 });
 
-test('stories of the atlas open from the dialog, with what to watch for', async ({ person }) => {
+test('stories of the atlas open from the dialog, with what to watch for @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1, client: {} });
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
@@ -116,11 +116,11 @@ test('stories of the atlas open from the dialog, with what to watch for', async 
   await expect(comparison.getByRole('heading', { level: 1 })).toHaveText('Raft can decide. Two-phase commit cannot.');
 });
 
-test('a compared cluster opens as a single, exact run, and the comparison can be resumed and repeated', async ({
+test('a compared cluster opens as a single, exact run, and the comparison can be resumed and repeated @long', async ({
   person,
 }) => {
   const { app, page } = person;
-  await person.begin({ seed: 1, client: {} });
+  await person.begin({ seed: 1, nodes: 1 });
   await begin(app, 12);
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await page.keyboard.press('Space');
@@ -129,7 +129,7 @@ test('a compared cluster opens as a single, exact run, and the comparison can be
   await expect(comparison.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Open Raft alone' }).click();
   await expect(comparison).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'This run is exact' })).toBeVisible();
+  await app.expectInRunMenu('This run is exact');
 
   await page.getByRole('heading', { level: 1 }).getByRole('button', { name: /^Raft/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
@@ -145,7 +145,7 @@ test('a compared cluster opens as a single, exact run, and the comparison can be
   await expect(app.node(1)).toBeVisible();
 });
 
-test('a violation in one cluster pauses all, and becomes the headline', async ({ person }) => {
+test('a violation in one cluster pauses all, and becomes the headline @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1, client: {} });
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
@@ -164,22 +164,20 @@ test('a violation in one cluster pauses all, and becomes the headline', async ({
   await expect(comparison.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
 
-if (LONG) {
-  test('a file with several protocols opens as a comparison', async ({ launch }) => {
-    const app = await launch({
-      args: [join(import.meta.dirname, '..', 'unit', 'experiments', 'compare', 'leader-cut-off.yaml')],
-    });
-    await expect(cluster(app, 'Raft')).toBeVisible();
-    await app.advance(6, 'compare');
-    for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
-      await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
-    await expect(app.page.getByText('3 clusters, 5 nodes each, seed 11')).toBeVisible();
-    await app.advance(20, 'compare');
-    await expect(app.page.getByText(/^Isolation of the leader .* ago, in all three at once/)).toBeVisible();
+test('a file with several protocols opens as a comparison @long', async ({ launch }) => {
+  const app = await launch({
+    args: [join(import.meta.dirname, '..', 'unit', 'experiments', 'compare', 'leader-cut-off.yaml')],
   });
-}
+  await expect(cluster(app, 'Raft')).toBeVisible();
+  await app.advance(6, 'compare');
+  for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
+    await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
+  await expect(app.page.getByText('3 clusters, 5 nodes each, seed 11')).toBeVisible();
+  await app.advance(20, 'compare');
+  await expect(app.page.getByText(/^Isolation of the leader .* ago, in all three at once/)).toBeVisible();
+});
 
-test('a comparison and its dialog are accessible', async ({ person }) => {
+test('a comparison and its dialog are accessible @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1, client: {} });
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
@@ -202,9 +200,9 @@ test('a comparison and its dialog are accessible', async ({ person }) => {
   }
 });
 
-test('F5 presents the comparison, and no stage shows its own toolbar', async ({ person }) => {
+test('F5 presents the comparison, and no stage shows its own toolbar @long', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 1, client: {} });
+  await person.begin({ seed: 1, nodes: 1 });
   await begin(app, 11);
   await cluster(app, 'Raft').locator('button[data-node="1"] .disc').click();
   const zoom = () => app.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.getZoomFactor());
@@ -219,9 +217,9 @@ test('F5 presents the comparison, and no stage shows its own toolbar', async ({ 
   }
 });
 
-test('each cluster has Why?, the inspector and the sliders, also in the past', async ({ person }) => {
+test('each cluster has Why?, the inspector and the sliders, also in the past @long', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ seed: 1, client: {} });
+  await person.begin({ seed: 1, nodes: 1 });
   await begin(app, 11);
   await app.advance(6, 'compare');
   const details = (title: string) => page.getByRole('region', { name: `Details of ${title}` });
@@ -245,7 +243,7 @@ test('each cluster has Why?, the inspector and the sliders, also in the past', a
   await expect(page.locator('.compare').getByRole('timer')).toHaveText(time);
 });
 
-test('a run can be turned into a comparison of one cluster, whose Why panel gives the same explanation', async ({
+test('a run can be turned into a comparison of one cluster, whose Why panel gives the same explanation @long', async ({
   person,
 }) => {
   const { app, page } = person;

@@ -1,4 +1,3 @@
-import { LONG } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 
@@ -33,30 +32,28 @@ test('pausing stops the clock and the packets, and One event executes exactly on
   await expect.poll(() => person.clock()).toBeGreaterThan(before + 1000);
 });
 
-if (LONG) {
-  test('the speed setting changes how fast virtual time passes, up to the maximum', async ({ person }) => {
-    const { app, page } = person;
-    await person.begin({ seed: 33 });
-    await person.play();
-    const speedOf = async () => (await app.request('session:attach', undefined)).transport.speed;
-    await page.getByRole('button', { name: 'Faster' }).click();
-    await expect.poll(speedOf).toBe(2);
-    for (let press = 0; press < 5; press++) await page.keyboard.press('[');
-    await expect.poll(speedOf).toBe(1 / 16);
-    // Lets the clock settle at the new speed.
-    await progress(person);
-    const slow = Math.min(await progress(person), await progress(person));
-    await page.getByRole('combobox', { name: 'Speed' }).click();
-    await page.getByRole('option', { name: '16×', exact: true }).click();
-    await expect.poll(speedOf).toBe(16);
-    // Nominally 256 times as fast. The margin and the polling allow for a busy machine.
-    await expect.poll(() => progress(person)).toBeGreaterThan(64 * slow);
-    for (let press = 0; press < 3; press++) await page.getByRole('button', { name: 'Faster' }).click();
-    await expect.poll(speedOf).toBe('max');
-    const before = await person.clock();
-    await expect.poll(() => person.clock(), 'a minute goes by').toBeGreaterThan(before + 60_000);
-  });
-}
+test('the speed setting changes how fast virtual time passes, up to the maximum @long', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 33 });
+  await person.play();
+  const speedOf = async () => (await app.request('session:attach', undefined)).transport.speed;
+  await app.pick(/^Speed/, 'Faster');
+  await expect.poll(speedOf).toBe(2);
+  for (let press = 0; press < 5; press++) await page.keyboard.press('[');
+  await expect.poll(speedOf).toBe(1 / 16);
+  // Lets the clock settle at the new speed.
+  await progress(person);
+  const slow = Math.min(await progress(person), await progress(person));
+  await page.getByRole('button', { name: /^Speed/ }).click();
+  await page.getByRole('menuitemradio', { name: '16×', exact: true }).click();
+  await expect.poll(speedOf).toBe(16);
+  // Nominally 256 times as fast. The margin and the polling allow for a busy machine.
+  await expect.poll(() => progress(person)).toBeGreaterThan(64 * slow);
+  for (let press = 0; press < 3; press++) await app.pick(/^Speed/, 'Faster');
+  await expect.poll(speedOf).toBe('max');
+  const before = await person.clock();
+  await expect.poll(() => person.clock(), 'a minute goes by').toBeGreaterThan(before + 60_000);
+});
 
 test('every action on a node works from the keyboard', async ({ person }) => {
   const { app, page } = person;
@@ -96,7 +93,7 @@ test('every action on a node works from the keyboard', async ({ person }) => {
   await person.expectLogged(/asked n4: .*"typed"/);
 });
 
-test('the log follows new events, stops when scrolled up, and follows again on a click', async ({ person }) => {
+test('the log follows new events, stops when scrolled up, and follows again on a click @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 39, client: { enabled: true } });
   await person.show('Events');

@@ -2,7 +2,6 @@ import type { Locator } from '@playwright/test';
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
-import { sample } from '../support/breadth.ts';
 
 const SERVERS = [1, 2, 3, 4, 5] as const;
 const [C1, C2] = [16, 17] as const;
@@ -15,7 +14,7 @@ const button = (person: Person, name: string): Locator => panel(person).getByRol
 
 async function begin(person: Person): Promise<void> {
   await person.begin({ seed: 7, protocol: 'multipaxos', clients: 2, config: { load: { sessions: 0 } } });
-  await person.page.getByRole('tab', { name: 'Database' }).click();
+  await person.show('Database');
   await person.app.advance(8);
   await expect(panel(person).getByText('leads', { exact: true })).toBeVisible();
 }
@@ -67,63 +66,56 @@ test('a database run can be started from "Find or do" and used from the keyboard
   await expect(panel(person).getByLabel('Transaction #2: 0 writes.')).toBeVisible();
 });
 
-for (const theme of sample(['Light', 'Dark'], 1)) {
-  for (const size of sample(
-    [
-      { width: 1024, height: 700 },
-      { width: 1440, height: 900 },
-      { width: 1920, height: 1080 },
-    ],
-    0,
-  )) {
-    test(`the Database panel is accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height}`, async ({
-      person,
-    }) => {
-      const { app, page } = person;
-      await app.resize(size.width, size.height);
-      await begin(person);
-      await page.getByRole('button', { name: 'Theme' }).click();
-      await page.getByRole('menuitemradio', { name: theme }).click();
-      await put(person, 'x', '1');
-      await expect(latest(person)).toContainText('done');
-      const led = await leader(person);
-      const [far = 0, down = 0, ...near] = SERVERS.filter((server) => server !== led);
-      await app.request('session:command', {
-        type: 'partition',
-        groups: [
-          [led, down, ...near, C1],
-          [far, C2],
-        ],
-      });
-      await put(person, 'x', '2');
-      await expect(latest(person)).toContainText('done');
-      await app.request('session:command', { type: 'crash', node: down });
-      await selectClient(person, 'c2');
-      await panel(person).getByText('Transaction', { exact: true }).first().click();
-      await button(person, 'Begin').click();
-      await person.app.advance(REPLY_SECONDS);
-      await expect(latest(person)).toContainText('no quorum');
-      await expect(panel(person).getByText('1 behind')).toBeVisible();
-      await expectPanelsAccessible(person, 'tables: behind, down, waiting');
-      for (const view of ['Yours', 'All']) {
-        await page.getByText(view, { exact: true }).last().click();
-        await expectPanelsAccessible(person, `operations: ${view}`);
-      }
-      await panel(person).getByText('Swap', { exact: true }).first().click();
-      await expectPanelsAccessible(person, 'the form of a swap');
-      await panel(person).getByText('Get', { exact: true }).first().click();
-      await pick(person, 'Read mode', /^by its own table/);
-      await expectPanelsAccessible(person, 'the form of a read, with its warning');
-      await person.openSettings();
-      await person.settings.getByRole('switch', { name: 'Clients send requests' }).first().click();
-      for (const group of ['Reads', 'Leader', 'Requests', 'Snapshots'])
-        await page
-          .getByRole('button', { name: new RegExp(`^${group}`) })
-          .first()
-          .click();
-      await expectPanelsAccessible(person, 'the load and the settings of the protocol');
+for (const [theme, size] of [
+  ['Dark', { width: 1024, height: 700 }],
+  ['Light', { width: 1364, height: 743 }],
+] as const) {
+  test(`the Database panel is accessible in the ${theme.toLowerCase()} theme at ${size.width}×${size.height} @long`, async ({
+    person,
+  }) => {
+    const { app, page } = person;
+    await app.resize(size.width, size.height);
+    await begin(person);
+    await app.pick('Window and help', `${theme} theme`);
+    await put(person, 'x', '1');
+    await expect(latest(person)).toContainText('done');
+    const led = await leader(person);
+    const [far = 0, down = 0, ...near] = SERVERS.filter((server) => server !== led);
+    await app.request('session:command', {
+      type: 'partition',
+      groups: [
+        [led, down, ...near, C1],
+        [far, C2],
+      ],
     });
-  }
+    await put(person, 'x', '2');
+    await expect(latest(person)).toContainText('done');
+    await app.request('session:command', { type: 'crash', node: down });
+    await selectClient(person, 'c2');
+    await panel(person).getByText('Transaction', { exact: true }).first().click();
+    await button(person, 'Begin').click();
+    await person.app.advance(REPLY_SECONDS);
+    await expect(latest(person)).toContainText('no quorum');
+    await expect(panel(person).getByText('1 behind')).toBeVisible();
+    await expectPanelsAccessible(person, 'tables: behind, down, waiting');
+    for (const view of ['Yours', 'All']) {
+      await page.getByText(view, { exact: true }).last().click();
+      await expectPanelsAccessible(person, `operations: ${view}`);
+    }
+    await panel(person).getByText('Swap', { exact: true }).first().click();
+    await expectPanelsAccessible(person, 'the form of a swap');
+    await panel(person).getByText('Get', { exact: true }).first().click();
+    await pick(person, 'Read mode', /^by its own table/);
+    await expectPanelsAccessible(person, 'the form of a read, with its warning');
+    await person.openSettings();
+    await person.settings.getByRole('switch', { name: 'Clients send requests' }).first().click();
+    for (const group of ['Reads', 'Leader', 'Requests', 'Snapshots'])
+      await page
+        .getByRole('button', { name: new RegExp(`^${group}`) })
+        .first()
+        .click();
+    await expectPanelsAccessible(person, 'the load and the settings of the protocol');
+  });
 }
 
 /** Checks only the database and the settings; accessibility.e2e.ts covers the rest of the page. */

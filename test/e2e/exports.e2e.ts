@@ -116,14 +116,13 @@ for (const [story, seconds] of Object.entries(moments).slice(0, breadth(1, Infin
 
     const picture = join(folder, 'stage.png');
     await app.chooseFile(picture);
-    await stage.getByRole('button', { name: 'Take a picture' }).click();
-    await app.page.getByRole('menuitem', { name: /PNG/ }).click();
+    await app.pick('Tools', 'PNG');
     await expect(app.page.locator('.toast', { hasText: 'stage.png' })).toBeVisible();
     expect(readFileSync(picture).length).toBeGreaterThan(20_000);
   });
 }
 
-test('an export keeps odd values as text, and hides the answer to a question', async ({ reader, folder }) => {
+test('an export keeps odd values as text, and hides the answer to a question @long', async ({ reader, folder }) => {
   const commands = ODD.map((value, i) => ({ at: `${i + 1} s`, type: 'propose', node: 1, value }));
   const notes = [{ at: '0.5 s', text: ODD[1], answers: ODD.slice(0, 2) }];
   const cluster = { protocol: 'paxos', nodes: 1, until: '10 s' };
@@ -145,7 +144,7 @@ test('an export keeps odd values as text, and hides the answer to a question', a
   for (const [i, value] of ODD.entries()) expect((await reader.seek((i + 1.9) / 10)).headline).toContain(value);
 });
 
-test('the export of a comparison keeps odd titles as text, and they fit', async ({ reader, folder }) => {
+test('the export of a comparison keeps odd titles as text, and they fit @long', async ({ reader, folder }) => {
   const compare = ODD.slice(0, 5)
     .toSpliced(2, 1)
     .map((title) => ({ protocol: 'raft', title }));

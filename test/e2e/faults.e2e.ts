@@ -1,6 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LONG } from '../support/breadth.ts';
 import { clickHere, cutWithKnife, findPacket, onLink } from './gestures.ts';
 import { rank } from './numbers.ts';
 import { expect, test } from './fixtures.ts';
@@ -21,11 +20,10 @@ test('dragging the Loss slider to 100 % stops decisions until it is reset', asyn
   await person.expectLogged('the network was changed');
   await person.propose(1, 'shout');
   await person.app.advance(25);
-  await person.show('Chosen');
+  await person.show('Instance');
   await expect.poll(() => person.highestRound(), 'n1 tries again and again').toBeGreaterThanOrEqual(3);
   expect((await person.ballots()).filter(({ promised }) => promised !== '').map(({ node }) => node)).toEqual([1]);
   await person.setNumber('Loss', '0');
-  await person.show('Chosen');
   expect((await app.advanceToChosen(1)).value).toBe('shout');
 });
 
@@ -59,7 +57,6 @@ test('a promise saved just before a crash survives the restart', async ({ person
   await expect(app.node(3)).toHaveAccessibleName(/promised 1\.2/);
 
   await person.choose(3, /Move to the island/);
-  await person.show('Chosen');
   expect((await app.advanceToChosen(2, [1, 2, 3, 4, 5])).value).toBe('second');
   await person.crash(3);
   const again = await person.disk(3);
@@ -69,65 +66,62 @@ test('a promise saved just before a crash survives the restart', async ({ person
   expect(again.round).toBeGreaterThanOrEqual(crashed.round);
 });
 
-if (LONG) {
-  test('a restart with an erased disk starts empty and is marked unsafe', async ({ person }) => {
-    const { app, page } = person;
-    await person.begin({ seed: 24 });
-    await person.propose(5, 'kept');
-    await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
-    await person.choose(5, 'Isolate');
-    await person.crash(5);
-    const before = await person.disk(5);
-    expect(before).toMatchObject({ round: 1 });
-    expect(before.instances.get(1)).toEqual({ promised: '1.5', accepted: '1.5', value: 'kept' });
+test('a restart with an erased disk starts empty and is marked unsafe @long', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 24 });
+  await person.propose(5, 'kept');
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
+  await person.choose(5, 'Isolate');
+  await person.crash(5);
+  const before = await person.disk(5);
+  expect(before).toMatchObject({ round: 1 });
+  expect(before.instances.get(1)).toEqual({ promised: '1.5', accepted: '1.5', value: 'kept' });
 
-    await person.choose(5, /erased disk \(unsafe\)/);
-    await person.expectUp(5, true);
-    await person.expectLogged('n5 restarted with an erased disk: unsafe');
-    await expect(app.node(5)).toHaveAccessibleName(/erased disk, unsafe/);
-    await app.node(5).locator('.disc').click();
-    await expect(page.getByText('with an erased disk: unsafe').last()).toBeVisible();
-    await expect
-      .poll(async () => (await person.inspectorRows()).get('acceptor'))
-      .toEqual({ memory: 'none', disk: 'none' });
-    await person.crash(5);
-    expect(await person.disk(5)).toEqual({ round: 0, instances: new Map() });
-  });
-}
+  await person.choose(5, /erased disk \(unsafe\)/);
+  await person.expectUp(5, true);
+  await person.expectLogged('n5 restarted with an erased disk: unsafe');
+  await expect(app.node(5)).toHaveAccessibleName(/erased disk, unsafe/);
+  await app.node(5).locator('.disc').click();
+  await expect(page.getByText('with an erased disk: unsafe').last()).toBeVisible();
+  await expect
+    .poll(async () => (await person.inspectorRows()).get('acceptor'))
+    .toEqual({ memory: 'none', disk: 'none' });
+  await person.crash(5);
+  expect(await person.disk(5)).toEqual({ round: 0, instances: new Map() });
+});
 
-if (LONG) {
-  test('two proposers without backoff duel for ever; with backoff a value is chosen', async ({ person }) => {
-    const { app, page } = person;
-    await person.begin({ seed: 25 });
-    await person.openSettings();
-    await person.settings.getByRole('button', { name: 'Constant' }).click();
-    await person.setNumber('Shortest', '500');
-    await person.settings.getByRole('switch', { name: 'Random backoff' }).click();
-    await expect(person.settings.getByRole('switch', { name: 'Random backoff' })).not.toBeChecked();
-    // Both nodes propose at the same virtual time, before either can receive the other's messages.
-    await person.propose(1, 'red');
-    await person.propose(5, 'blue');
+test('two proposers without backoff duel for ever; with backoff a value is chosen @long', async ({ person }) => {
+  const { app } = person;
+  await person.begin({ seed: 25 });
+  await person.openSettings();
+  await person.settings.getByRole('button', { name: 'Constant' }).click();
+  await person.setNumber('Shortest', '500');
+  await person.settings.getByRole('switch', { name: 'Random backoff' }).click();
+  await expect(person.settings.getByRole('switch', { name: 'Random backoff' })).not.toBeChecked();
+  // Both nodes propose at the same virtual time, before either can receive the other's messages.
+  await person.propose(1, 'red');
+  await person.propose(5, 'blue');
 
-    await person.show('Chosen');
-    for (const rounds of [10, 20, 30]) {
-      await app.advanceUntil(async () => (await person.highestRound()) >= rounds, 10);
-      await expect.poll(() => person.highestRound(), `${rounds} rounds`).toBeGreaterThanOrEqual(rounds);
-      await expect(page.getByRole('tabpanel', { name: 'Chosen' })).toContainText('Nothing is chosen yet');
-    }
-    await person.expectLogged('retries at once');
-    await person.filterLog('');
-    await person.filterKinds('Decisions');
-    await expect.poll(() => person.logCount()).toBe(0);
+  await person.show('Instance');
+  for (const rounds of [10, 20, 30]) {
+    await app.advanceUntil(async () => (await person.highestRound()) >= rounds, 10);
+    await expect.poll(() => person.highestRound(), `${rounds} rounds`).toBeGreaterThanOrEqual(rounds);
+    await expect(person.panel('chosen')).toContainText('Nothing is chosen here yet');
+  }
+  await person.expectLogged('retries at once');
+  await person.filterLog('');
+  await person.filterKinds('Decisions');
+  await expect.poll(() => person.logCount()).toBe(0);
 
-    await person.settings.getByRole('switch', { name: 'Random backoff' }).click();
-    await person.show('Chosen');
-    const { value, quorum } = await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
-    expect(['red', 'blue']).toContain(value);
-    expect(quorum.length).toBeGreaterThanOrEqual(3);
-  });
-}
+  await person.settings.getByRole('switch', { name: 'Random backoff' }).click();
+  const { value, quorum } = await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
+  expect(['red', 'blue']).toContain(value);
+  expect(quorum.length).toBeGreaterThanOrEqual(3);
+});
 
-test('a node with an unreadable disk shows as crashed with the error, and the others continue', async ({ person }) => {
+test('a node with an unreadable disk shows as crashed with the error, and the others continue @long', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ seed: 26 });
   await person.propose(2, 'before');
@@ -138,10 +132,9 @@ test('a node with an unreadable disk shows as crashed with the error, and the ot
   await person.expectLogged('n2 crashed with an error: ');
   await expect(app.node(2)).toHaveAccessibleName(/crashed, .*file already exists/);
   await app.node(2).locator('.disc').click();
-  await expect(page.getByRole('tabpanel', { name: 'Node' })).toContainText('file already exists');
+  await expect(person.panel('node')).toContainText('file already exists');
   await expect(page.getByRole('region', { name: 'Messages' })).toContainText('The disk of n2 cannot be read');
   await person.propose(1, 'after');
-  await person.show('Chosen');
   expect((await app.advanceToChosen(2, [1, 3, 4, 5])).value).toBe('after');
 
   rmSync(join(await person.runFolder(), 'n2'));
@@ -173,21 +166,19 @@ test('the knife cuts the link it is drawn across, one way with Shift, and all cu
   await expect(page.getByRole('button', { name: /^Mend/ })).toHaveCount(0);
 });
 
-if (LONG) {
-  test('a mute node learns decisions, but its proposals succeed only after mending', async ({ person }) => {
-    const { app, page } = person;
-    await person.begin({ seed: 28 });
-    await person.chooseWithin(1, 'Cut around n1', /^Mute/);
-    await person.propose(1, 'quiet');
-    await person.app.advance(2);
-    await person.expectLogged("lost at the cut: n1's prepare to n3");
-    await person.propose(2, 'loud');
-    expect((await app.advanceToChosen(1, [1, 2, 3, 4, 5])).value).toBe('loud');
-    await page.getByRole('button', { name: /^Mend 4 links/ }).click();
-    await person.propose(1, 'heard');
-    expect((await app.advanceToChosen(2)).value).toBe('heard');
-  });
-}
+test('a mute node learns decisions, but its proposals succeed only after mending @long', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ seed: 28 });
+  await person.chooseWithin(1, 'Cut around n1', /^Mute/);
+  await person.propose(1, 'quiet');
+  await person.app.advance(2);
+  await person.expectLogged("lost at the cut: n1's prepare to n3");
+  await person.propose(2, 'loud');
+  expect((await app.advanceToChosen(1, [1, 2, 3, 4, 5])).value).toBe('loud');
+  await page.getByRole('button', { name: /^Mend 4 links/ }).click();
+  await person.propose(1, 'heard');
+  expect((await app.advanceToChosen(2)).value).toBe('heard');
+});
 
 test('Hold stops time and lists pending events, which a click, a key or a menu executes one by one', async ({
   person,
@@ -228,20 +219,18 @@ test('Hold stops time and lists pending events, which a click, a key or a menu e
   await app.advanceToChosen(1);
 });
 
-if (LONG) {
-  test('a frozen node misses a decision, and learns it after thawing', async ({ person }) => {
-    const { app } = person;
-    await person.begin({ seed: 30 });
-    await person.chooseWithin(3, /^Clock, disk/, 'Freeze for 10 s');
-    await expect(app.node(3)).toHaveAccessibleName(/\bfrozen\b/);
-    await person.propose(1, 'patience');
-    await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
-    await expect(app.node(3)).not.toHaveAccessibleName(/\bfrozen\b/);
-    await person.filterLog('learned that "patience"');
-    await expect.poll(() => person.logCount()).toBe(5);
-    expect((await app.log()).at(-1)).toContain('n3 learned');
-  });
-}
+test('a frozen node misses a decision, and learns it after thawing @long', async ({ person }) => {
+  const { app } = person;
+  await person.begin({ seed: 30 });
+  await person.chooseWithin(3, /^Clock, disk/, 'Freeze for 10 s');
+  await expect(app.node(3)).toHaveAccessibleName(/\bfrozen\b/);
+  await person.propose(1, 'patience');
+  await app.advanceToChosen(1, [1, 2, 3, 4, 5]);
+  await expect(app.node(3)).not.toHaveAccessibleName(/\bfrozen\b/);
+  await person.filterLog('learned that "patience"');
+  await expect.poll(() => person.logCount()).toBe(5);
+  expect((await app.log()).at(-1)).toContain('n3 learned');
+});
 
 test('clicking a link sets loss in one direction, and the link matrix shows it', async ({ person }) => {
   const { page } = person;

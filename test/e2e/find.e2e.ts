@@ -11,9 +11,8 @@ for (const [name, title] of sample(
   0,
 )) {
   test(`"Find or do" focuses settings of ${name} without scrolling the window`, async ({ person }) => {
-    const { app, page } = person;
+    const { page } = person;
     await person.begin({ protocol: name, nodes: 3, seed: 1, client: {} });
-    await app.resize(1366, 768);
     await expect(page.getByRole('button', { name: `${title}, 3 nodes` })).toBeVisible();
     await expect(page.locator('.stage.ready')).toBeVisible();
     const field = page.getByRole('combobox', { name: 'Find or do' });

@@ -1,9 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import { Person } from './person.ts';
+import { expectReadable, FRAME } from './readable/index.ts';
 
-test('the first screen takes a value, loss and latency, and explains an election', async ({ person }) => {
+test('the first screen shows stage, ballots and story, takes a value, loss and latency, and explains an election', async ({
+  person,
+}) => {
   const { app, page } = person;
   const field = page.getByRole('textbox', { name: 'Your own value' });
   const loss = page.getByRole('slider', { name: 'Loss' });
@@ -14,16 +18,20 @@ test('the first screen takes a value, loss and latency, and explains an election
   await expect(field).toHaveValue('');
   await app.advance(4);
   await expect(page.locator('.headline .now')).toContainText('Mine is chosen');
-  await expect(app.node(3).locator('.promise')).toHaveText('promised 1.1');
+  await expect(person.rows.locator('[data-column="1"]')).toHaveAttribute('data-chosen', 'mine');
+  await expect(person.rows.locator('[data-log-cell="3:1"]')).toContainText(/1\.1\s*mine/);
+  await expect(person.story).toContainText(/mine/i);
+  await expectReadable(person, 'the first screen', [...FRAME, '[aria-label="Story"]']);
+  await expectAccessible(person, 'the first screen');
 
   await latency.press('ArrowLeft');
   await expect(latency).toHaveAttribute('aria-valuetext', '290–510 ms');
   await latency.press('ArrowRight');
   await expect(latency).toHaveAttribute('aria-valuetext', '400–700 ms');
-  const { x, y } = (await latency.boundingBox())!;
+  const { x, y } = (await loss.boundingBox())!;
   await loss.hover();
   await page.mouse.down();
-  await page.mouse.move(x, y, { steps: 4 });
+  await page.mouse.move(x + 280, y, { steps: 4 });
   await page.mouse.up();
   await expect(loss).toHaveAttribute('aria-valuetext', '100 %');
   await app.request('session:command', { type: 'link', from: 1, to: 2, settings: { loss: { probability: 0.5 } } });
@@ -58,7 +66,7 @@ notes:
 until: 10 s
 `;
 
-test('a question pauses playback even at maximum speed, hides later events, and keeps its tally of answers on screen', async ({
+test('a question pauses playback even at maximum speed, hides later events, and keeps its tally of answers on screen @long', async ({
   launch,
   folder,
 }) => {

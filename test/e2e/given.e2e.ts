@@ -33,10 +33,10 @@ test('the "Start from a given state" dialog refuses impossible logs, and starts 
   await person.crash(3);
   await person.menu('undo');
   await person.expectUp(3, true);
-  await app.advanceUntil(page.getByText(/leads in term \d/).first());
+  await app.advanceUntil(page.getByText(/leads term \d/).first());
 });
 
-test('the given-state editor warns about an unreachable state, and starts Multi-Paxos from open slots', async ({
+test('the given-state editor warns about an unreachable state, and starts Multi-Paxos from open slots @long', async ({
   person,
 }) => {
   const { app } = person;
@@ -66,5 +66,5 @@ test('the given-state editor warns about an unreachable state, and starts Multi-
   await votes.press('Enter');
   await expect(dialog).toBeHidden();
   await expect(page.getByText('was given a promise of 1.1 and votes for A in slot 1').first()).toBeVisible();
-  await app.advanceUntil(page.getByText(/leads (with|in ballot) \d/).first());
+  await app.advanceUntil(page.getByText(/leads ballot \d/).first());
 });

@@ -12,7 +12,7 @@ test('a stale read is reported as not linearizable, and Enter seeks to it', asyn
   await app.advance(60);
   await expect(page.getByText('The client history is not linearizable')).toBeVisible();
   await page.getByRole('button', { name: 'Show the history' }).click();
-  await expect(page.getByRole('tab', { name: /^History.*not linearizable/ })).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('tab', { name: 'History' })).toHaveAttribute('aria-selected', 'true');
   await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
   await expect(panel(person)).toContainText('c1 get x → old fits nowhere: after numbers 1 to 2 it would return new');
   // The focus starts on the offending operation.
@@ -20,12 +20,12 @@ test('a stale read is reported as not linearizable, and Enter seeks to it', asyn
   await expect(page.locator('#operation-in-focus')).toContainText('c1: get x, answered old, fits nowhere');
   await page.keyboard.press('Enter');
   await expect(panel(person).getByRole('status')).toHaveText('Linearizable');
-  await expect(page.getByText('— the past')).toBeVisible();
+  await expect(page.getByText('The past:')).toBeVisible();
   await page.keyboard.press('Shift+Enter');
   await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
 });
 
-test('a Jepsen history opens with its verdict, and a truncated one is refused', async ({ person, folder }) => {
+test('a Jepsen history opens with its verdict, and a truncated one is refused @long', async ({ person, folder }) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });
   const open = async (text: string): Promise<void> => {

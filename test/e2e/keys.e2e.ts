@@ -6,13 +6,13 @@ import { STATE_MS } from '../support/timeouts.ts';
 
 /** One control of each kind that handles keys itself. Clicking them does not change the run. */
 const CONTROLS: readonly { readonly what: string; click(person: Person): Promise<void> }[] = [
-  { what: 'a tab', click: ({ page }) => page.getByRole('tab', { name: 'Chosen' }).click() },
-  { what: 'a button', click: ({ page }) => page.getByRole('button', { name: 'Slower' }).click() },
+  { what: 'a tab', click: ({ page }) => page.getByRole('tab', { name: 'Ballots' }).click() },
+  { what: 'a button', click: ({ page }) => page.getByRole('button', { name: 'Legend' }).click() },
   {
-    what: 'a list that was opened and closed',
+    what: 'a menu that was opened and closed',
     click: async ({ page }) => {
-      await page.getByRole('combobox', { name: 'Speed' }).click();
-      await page.getByRole('option', { name: '16×', exact: true }).click();
+      await page.getByRole('button', { name: /^Speed/ }).click();
+      await page.getByRole('menuitemradio', { name: '16×', exact: true }).click();
     },
   },
   { what: 'a slider', click: (person) => person.slider('Duplication').click() },
@@ -28,7 +28,7 @@ const CONTROLS: readonly { readonly what: string; click(person: Person): Promise
   },
 ];
 
-test('Space pauses and End goes live, whatever was clicked', async ({ person }) => {
+test('Space pauses and End goes live, whatever was clicked @long', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 41 });
   await person.openPanels();
@@ -56,21 +56,20 @@ test('every listed shortcut works after a click', async ({ person }) => {
   // The speed and pause keys need a playing run.
   await app.playAt(16);
   const dialog = (name: string | RegExp) => page.getByRole('dialog', { name });
-  const tab = (name: RegExp) => page.getByRole('tab', { name, selected: true });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   /** The expected effect of each key. The keys are ordered so that each one changes something when it is pressed. */
   const seen: { readonly [what: string]: () => Promise<unknown> } = {
-    Faster: () => expect(page.getByRole('combobox', { name: 'Speed' })).toHaveText(/64|32/),
-    Slower: () => expect(page.getByRole('combobox', { name: 'Speed' })).toHaveText(/16/),
-    'Select a node': () => expect(tab(/^Node/)).toBeVisible(),
+    Faster: () => expect(page.getByRole('button', { name: /^Speed/ })).toHaveText(/64|32/),
+    Slower: () => expect(page.getByRole('button', { name: /^Speed/ })).toHaveText(/16/),
+    'Select a node': () => expect(person.panel('node')).toBeVisible(),
     Crash: () => person.expectUp(3, false),
     Restart: () => expect(app.node(3)).not.toHaveAccessibleName(/\bcrashed\b/),
     Isolate: () => app.expectIslands([[1, 2, 4, 5], [3]]),
     'Join the others': () => app.expectIslands([[1, 2, 3, 4, 5]]),
     'Step back': () => expect(button('Go live').first()).toBeVisible(),
     'Go live': () => expect(button('Go live')).toHaveCount(0),
-    Branches: () => expect(tab(/^Branches/)).toBeVisible(),
-    Checks: () => expect(tab(/^Checks/)).toBeVisible(),
+    Branches: () => expect(person.panel('branches')).toBeVisible(),
+    Checks: () => expect(person.panel('checks')).toBeVisible(),
     Settings: async () => {
       await expect(person.settings).toHaveCount(0);
       await page.keyboard.press('s');
@@ -116,7 +115,7 @@ test('every listed shortcut works after a click', async ({ person }) => {
   expect(rows.map(({ what }) => what)).toEqual(expect.arrayContaining(order));
   for (const { what, keys } of [...rows].sort((a, b) => place(a) - place(b))) {
     await person.blur();
-    await page.getByRole('tab', { name: 'Chosen' }).click();
+    await page.getByRole('tab', { name: 'Ballots' }).click();
     await page.keyboard.press(keys.map(pressed).join('+'));
     if (seen[what] !== undefined) await seen[what]();
     else await expect(page.locator('body'), what).toHaveAttribute('data-taken', 'true');
@@ -133,7 +132,7 @@ function pressed(shown: string): string {
   return { Ctrl: 'Control', Esc: 'Escape', '1 – 9': '3' }[shown] ?? shown;
 }
 
-test('in a field, letters are text, and Find and Present still work', async ({ synod: { page } }) => {
+test('in a field, letters are text, and Find and Present still work @long', async ({ synod: { page } }) => {
   await page.getByRole('button', { name: /^Settings/ }).click();
   const field = page.getByRole('complementary', { name: 'Settings' }).locator('input:visible').first();
   await field.press('s');

@@ -1,5 +1,4 @@
 import { fileURLToPath } from 'node:url';
-import { LONG } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 
@@ -19,12 +18,12 @@ test('the fuzzer catches a mutant, and its finding opens paused at the violation
   await finding.getByRole('button', { name: /^Open/ }).click();
   await expect(lab).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await page.getByRole('alert', { name: 'A rule is broken' }).getByRole('button', { name: 'Open Checks' }).click();
+  await expect(page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();
   await expect(page.locator(`[data-check="${check}"]`)).toContainText('violated');
   await expect(page.getByText('Broken on purpose').first()).toBeVisible();
 });
 
-test('a small scope is searched to its end, and a large one until it is cancelled', async ({ person }) => {
+test('a small scope is searched to its end, and a large one until it is cancelled @long', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 41 });
   const lab = await search(person);
@@ -43,20 +42,18 @@ test('a small scope is searched to its end, and a large one until it is cancelle
   await expect(lab.getByText(/^[\d,]+ states were searched\. No violation/)).toBeVisible();
 });
 
-if (LONG) {
-  test('a search can start from the current state of the run', async ({ person }) => {
-    const { page } = person;
-    await person.begin({ nodes: 3, seed: 41, client: { enabled: true } });
-    await person.app.advanceToChosen(2);
-    const lab = await search(person);
-    await lab.getByRole('switch', { name: 'From the current state' }).click();
-    await lab.getByLabel('Maximum states').fill('2000');
-    await lab.getByRole('button', { name: 'Start search' }).click();
-    await expect(lab.getByText(/from the run’s state$/)).toBeVisible();
-    await expect(lab.getByText(/states (within this scope )?were searched/)).toBeVisible();
-    await page.keyboard.press('Escape');
-  });
-}
+test('a search can start from the current state of the run @long', async ({ person }) => {
+  const { page } = person;
+  await person.begin({ nodes: 3, seed: 41, client: { enabled: true } });
+  await person.app.advanceToChosen(2);
+  const lab = await search(person);
+  await lab.getByRole('switch', { name: 'From the current state' }).click();
+  await lab.getByLabel('Maximum states').fill('2000');
+  await lab.getByRole('button', { name: 'Start search' }).click();
+  await expect(lab.getByText(/from the run’s state$/)).toBeVisible();
+  await expect(lab.getByText(/states (within this scope )?were searched/)).toBeVisible();
+  await page.keyboard.press('Escape');
+});
 
 async function search({ page }: Person) {
   await page.keyboard.press('Control+e');
@@ -65,7 +62,7 @@ async function search({ page }: Person) {
   return lab;
 }
 
-test('the open program is fuzzed, and its finding opens', async ({ launch }) => {
+test('the open program is fuzzed, and its finding opens @long', async ({ launch }) => {
   const file = fileURLToPath(new URL('../../src/protocols/program/examples/javascript/node.mjs', import.meta.url));
   const app = await launch({ args: ['--program', `"${process.execPath}" "${file}" --bug`, '--nodes', '1'] });
   const { page } = app;

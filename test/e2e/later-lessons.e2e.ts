@@ -1,5 +1,4 @@
 /** Plays lessons 11 to 14 in a small window, making each move with the controls that its step or hint names. */
-import { LONG } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 
@@ -71,27 +70,24 @@ const lessons: [name: string, steps: number, moves: Record<number, Move>][] = [
 ];
 
 // Each takes a minute. course.test.ts plays the same lessons without a window.
-if (LONG) {
-  for (const [name, steps, moves] of lessons) {
-    test(`${name} can be played with the controls that it names`, async ({ person }) => {
-      const { app } = person;
-      const card = app.page.getByRole('region', { name: 'Lesson', exact: true });
-      await person.begin({ seed: 1 });
-      await app.resize(1366, 768);
-      await app.request('learn:open', { name });
-      for (let step = 1; step <= steps; step++) {
-        await expect(card).toContainText(`Step ${step} of ${steps}`);
-        await expect(card).toHaveAttribute('data-phase', 'task');
-        const move = moves[step];
-        await (move === undefined ? card.getByRole('button', { name: 'Show me' }).click() : move(person));
-        if (move === undefined) {
-          await expect(card).not.toHaveAttribute('data-phase', 'task');
-          await app.request('transport:set', { speed: 'max' });
-        }
-        await expect(card).toHaveAttribute('data-phase', 'done');
-        await expect(card).not.toContainText('restore');
-        if (step < steps) await card.getByRole('button', { name: 'Next', exact: true }).click();
+for (const [name, steps, moves] of lessons) {
+  test(`${name} can be played with the controls that it names @long`, async ({ person }) => {
+    const { app } = person;
+    const card = app.page.getByRole('region', { name: 'Lesson', exact: true });
+    await person.begin({ seed: 1 });
+    await app.request('learn:open', { name });
+    for (let step = 1; step <= steps; step++) {
+      await expect(card).toContainText(`Step ${step} of ${steps}`);
+      await expect(card).toHaveAttribute('data-phase', 'task');
+      const move = moves[step];
+      await (move === undefined ? card.getByRole('button', { name: 'Show me' }).click() : move(person));
+      if (move === undefined) {
+        await expect(card).not.toHaveAttribute('data-phase', 'task');
+        await app.request('transport:set', { speed: 'max' });
       }
-    });
-  }
+      await expect(card).toHaveAttribute('data-phase', 'done');
+      await expect(card).not.toContainText('restore');
+      if (step < steps) await card.getByRole('button', { name: 'Next', exact: true }).click();
+    }
+  });
 }

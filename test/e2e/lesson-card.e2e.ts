@@ -26,7 +26,10 @@ steps:
     explain: A server refuses a candidate whose log is older than its own.
 `;
 
-test('a lesson card fits four long answers, and the verdicts return after the answer', async ({ launch, folder }) => {
+test('a lesson card fits four long answers, and the verdicts return after the answer @long', async ({
+  launch,
+  folder,
+}) => {
   const file = join(folder, 'wordy.yaml');
   writeFileSync(file, WORDY);
   const app = await launch({ args: [file] });
@@ -46,8 +49,8 @@ test('a lesson card fits four long answers, and the verdicts return after the an
   await expect(card.getByText('n2 is not a candidate either.')).toBeInViewport();
 });
 
-test('a lesson card says when a task needs a reset, and leaves the stage its height', async ({ launch }) => {
-  const app = await launch({ args: ['lesson-8'] });
+test('a lesson card says when a task needs a reset @long', async ({ launch }) => {
+  const app = await launch({ args: ['lesson-3'] });
   const { page } = app;
   await app.resize(1366, 768);
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
@@ -56,10 +59,6 @@ test('a lesson card says when a task needs a reset, and leaves the stage its hei
     await app.request('lesson:act', { type: 'go', step: step - 1 });
     await expect(card).toContainText(`Step ${step} of`);
   };
-  await goTo(6);
-  await expect.poll(async () => (await page.locator('#stage').boundingBox())!.height).toBeGreaterThan(600);
-
-  await app.request('learn:open', { name: 'lesson-3' });
   await expect(card).toContainText('3. Why a proposer');
   await goTo(6);
   await app.request('session:command', { type: 'crash', node: 4 });

@@ -36,7 +36,7 @@ test('lesson 1 is offered at the start, and can be played to its end', async ({ 
   await next(3);
   await person.dragOntoIsland(4, 5);
   await next(4);
-  await expect(page.getByRole('button', { name: 'Can it still change?' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Why?' })).toBeHidden();
 
   await person.crash(5);
   await expect(card).toContainText('no longer where this step expects it');
@@ -90,7 +90,7 @@ steps:
     until: n1 learns
 `;
 
-test('a teacher’s lesson works by keyboard, and continues after a quit', async ({ launch, folder }) => {
+test('a teacher’s lesson works by keyboard, and continues after a quit @long', async ({ launch, folder }) => {
   const file = join(folder, 'mine.yaml');
   writeFileSync(file, OWN);
   const options = { args: [file], userData: join(folder, 'data') };

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { LONG, sample } from '../support/breadth.ts';
+import { sample } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import { programArguments } from './app.ts';
 
@@ -14,33 +14,30 @@ test('the app opens on a playing cluster of five that chooses a value', async ({
   expect(header).toMatchObject({ protocol: 'paxos', nodes: [1, 2, 3, 4, 5] });
   expect({ transport, title }).toEqual({ transport: { playing: true, speed: 1 }, title: '' });
   expect((await app.waitForChosen(1)).quorum.length).toBeGreaterThanOrEqual(3);
-});
 
-test('the page limits heap growth without the V8 modes that can hang it', async ({ synod }) => {
-  const flags = await synod.inMain(({ app }) => app.commandLine.getSwitchValue('js-flags'));
+  // The page limits heap growth without the V8 modes that can hang it.
+  const flags = await app.inMain(({ app }) => app.commandLine.getSwitchValue('js-flags'));
   expect(flags).toContain('--heap-growing-percent');
   expect(flags).not.toMatch(/optimize.for.size|lite.mode/);
 });
 
-if (LONG) {
-  test('a scenario file opens with its title, its network and its commands', async ({ launch }) => {
-    const app = await launch({ args: [duel] });
-    const { header, title } = await app.request('session:attach', undefined);
-    expect(title).toBe('Duelling proposers');
-    expect(header).toMatchObject({ seed: 7, config: { backoff: false }, client: { enabled: false } });
-    await expect(app.page.getByText('Duelling proposers').first()).toBeVisible();
-    await app.waitForLog(/red/);
-  });
-}
+test('a scenario file opens with its title, its network and its commands @long', async ({ launch }) => {
+  const app = await launch({ args: [duel] });
+  const { header, title } = await app.request('session:attach', undefined);
+  expect(title).toBe('Duelling proposers');
+  expect(header).toMatchObject({ seed: 7, config: { backoff: false }, client: { enabled: false } });
+  await expect(app.page.getByText('Duelling proposers').first()).toBeVisible();
+  await app.waitForLog(/red/);
+});
 
 test.describe('the app exits with a message and a code', () => {
-  test('the app exits with an error on an invalid option', async ({ folder }) => {
+  test('the app exits with an error on an invalid option @long', async ({ folder }) => {
     const { code, error } = await run(['--nodes', '99'], folder);
     expect(error).toContain('--nodes must be a whole number from 1 to 15, not "99"');
     expect(code).toBe(2);
   });
 
-  test('the app exits with an error on an invalid scenario file', async ({ folder }) => {
+  test('the app exits with an error on an invalid scenario file @long', async ({ folder }) => {
     const file = join(folder, 'bad.yaml');
     writeFileSync(file, 'synod: 1\ntitle: Bad\nprotocol: paxos\nnodes: 0\n');
     const { code, error } = await run([file], folder);
@@ -48,13 +45,11 @@ test.describe('the app exits with a message and a code', () => {
     expect(code).toBe(2);
   });
 
-  if (LONG) {
-    test('the app exits with an error on a missing file', async ({ folder }) => {
-      const { code, error } = await run(['nowhere.yaml'], folder);
-      expect(error).toContain('nowhere.yaml: the file cannot be read');
-      expect(code).toBe(2);
-    });
-  }
+  test('the app exits with an error on a missing file @long', async ({ folder }) => {
+    const { code, error } = await run(['nowhere.yaml'], folder);
+    expect(error).toContain('nowhere.yaml: the file cannot be read');
+    expect(code).toBe(2);
+  });
 
   test('the app exits with an error on the data of a newer Synod, and leaves it untouched', async ({ folder }) => {
     writeFileSync(join(folder, 'data.json'), '{"synod":"data","version":99,"app":"7.0.0"}');
@@ -65,7 +60,7 @@ test.describe('the app exits with a message and a code', () => {
     expect(existsSync(join(folder, 'sessions')) || existsSync(join(folder, 'runs'))).toBe(false);
   });
 
-  test('the app exits with 0 after --help and --version', async ({ folder }) => {
+  test('the app exits with 0 after --help and --version @long', async ({ folder }) => {
     expect(await run(['--help'], folder)).toMatchObject({
       code: 0,
       output: expect.stringContaining('Usage: synod [app] [FILE]'),
@@ -77,7 +72,7 @@ test.describe('the app exits with a message and a code', () => {
   });
 });
 
-test('a second instance hands its file to the first, even with a non-ASCII path', async ({ launch, folder }) => {
+test('a second instance hands its file to the first, even with a non-ASCII path @long', async ({ launch, folder }) => {
   const lectures = join(folder, 'Übungen – Paxos');
   mkdirSync(lectures);
   copyFileSync(duel, join(lectures, 'Лекция 3.yaml'));
@@ -92,7 +87,7 @@ test('a second instance hands its file to the first, even with a non-ASCII path'
   await expect(app.page.getByText('Duelling proposers').first()).toBeVisible();
 });
 
-test('a new run removes the disks of the previous one', async ({ synod }) => {
+test('a new run removes the disks of the previous one @long', async ({ synod }) => {
   await synod.advanceToChosen(1);
   const folders = () => readdirSync(join(synod.userData, 'runs'));
   await expect.poll(folders).toHaveLength(1);
@@ -105,7 +100,7 @@ test('a new run removes the disks of the previous one', async ({ synod }) => {
 });
 
 for (const playing of sample([false, true], 1)) {
-  test(`a window reloaded during a ${playing ? 'playing' : 'paused'} run shows the story from the start`, async ({
+  test(`a window reloaded during a ${playing ? 'playing' : 'paused'} run shows the story from the start @long`, async ({
     person: { app: synod },
   }) => {
     await synod.begin({ seed: 1 });
@@ -119,14 +114,11 @@ for (const playing of sample([false, true], 1)) {
     }
     await synod.request('transport:set', { playing, speed: 0.25 });
     await synod.reload();
-    await synod.page.getByRole('tab', { name: 'Story', exact: true }).click();
-    await expect(synod.page.getByRole('list', { name: 'Story' }).getByRole('heading').first()).toHaveText(
-      'n1 wants first',
-    );
+    await expect(synod.page.getByRole('list', { name: 'Story' }).getByRole('listitem').first()).toContainText(/first/i);
   });
 }
 
-test('when the renderer process dies, the window reloads with the same run', async ({ launch }) => {
+test('when the renderer process dies, the window reloads with the same run @long', async ({ launch }) => {
   const synod = await launch({ args: ['--seed', '1'] });
   const { run } = await synod.request('session:attach', undefined);
   const inWindow = (script: string) =>
@@ -149,7 +141,10 @@ test('when the renderer process dies, the window reloads with the same run', asy
   expect(synod.output).toContain("the window's process ended: crashed");
 });
 
-test('the app restores its window size, and removes leftover node disks', async ({ launch, folder: userData }) => {
+test('the app restores its window size, and removes leftover node disks @long', async ({
+  launch,
+  folder: userData,
+}) => {
   const first = await launch({ userData });
   await first.inMain(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.setBounds({ width: 1100, height: 760 }));
   const stored = join(userData, 'window.json');

@@ -1,6 +1,6 @@
 import { expect, test } from './fixtures.ts';
 
-test('inMain returns its result and runs once, despite a garbage collection in a busy main process', async ({
+test('inMain returns its result and runs once, despite a garbage collection in a busy main process @long', async ({
   person: { app: synod },
 }) => {
   const busy = synod.inMain(async () => {

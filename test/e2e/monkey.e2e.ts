@@ -2,7 +2,7 @@
  * Monkey tests: seeded random clicks and key presses in the window, for each protocol. CONTRIBUTING.md says what they
  * check.
  */
-import { breadth, LONG, sample } from '../support/breadth.ts';
+import { breadth, sample } from '../support/breadth.ts';
 import { TEST_MS } from '../support/timeouts.ts';
 import { expect, test } from './fixtures.ts';
 import { Driver } from './monkey/driver.ts';
@@ -20,29 +20,25 @@ function setting(name: string, usual: number): number {
   return Number(given);
 }
 
-if (LONG) {
-  test('the monkey walks through a challenge', async ({ launch, folder }) => {
-    test.setTimeout(TEST_MS * Math.ceil(moves / 10));
-    const driver = new Driver(await launch({ args: ['--seed', '1'] }));
-    await driver.install(folder, seed);
-    await new Walk(driver, seed, 'paxos').throughChallenge('fewest-cuts', moves);
-    expect(driver.counts['run reopened']).toBe(1);
-    expect(driver.log.join('\n')).toContain('Start again');
-  });
-}
+test('the monkey walks through a challenge @long', async ({ launch, folder }) => {
+  test.setTimeout(TEST_MS * Math.ceil(moves / 10));
+  const driver = new Driver(await launch({ args: ['--seed', '1'] }));
+  await driver.install(folder, seed);
+  await new Walk(driver, seed, 'paxos').throughChallenge('fewest-cuts', moves);
+  expect(driver.counts['run reopened']).toBe(1);
+  expect(driver.log.join('\n')).toContain('Start again');
+});
 
-if (LONG) {
-  test('the monkey walks through a lesson', async ({ launch, folder }) => {
-    test.setTimeout(TEST_MS * Math.ceil(moves / 10));
-    const driver = new Driver(await launch({ args: ['--seed', '1'] }));
-    await driver.install(folder, seed);
-    await new Walk(driver, seed, 'paxos').throughLesson('lesson-5', moves);
-    expect(driver.log.join('\n')).toContain('Show me');
-  });
-}
+test('the monkey walks through a lesson @long', async ({ launch, folder }) => {
+  test.setTimeout(TEST_MS * Math.ceil(moves / 10));
+  const driver = new Driver(await launch({ args: ['--seed', '1'] }));
+  await driver.install(folder, seed);
+  await new Walk(driver, seed, 'paxos').throughLesson('lesson-5', moves);
+  expect(driver.log.join('\n')).toContain('Show me');
+});
 
-for (const mode of breadth([], ['lock-step', 'wall-clock'])) {
-  test(`the monkey walks through a ${mode} program`, async ({ launch, folder }) => {
+for (const mode of ['lock-step', 'wall-clock']) {
+  test(`the monkey walks through a ${mode} program @long`, async ({ launch, folder }) => {
     test.setTimeout(TEST_MS * Math.ceil(moves / 5));
     const isLockStep = mode === 'lock-step';
     const file = isLockStep ? copyRaft(folder) : writeProgram(folder, RELAY);
@@ -57,10 +53,8 @@ for (const mode of breadth([], ['lock-step', 'wall-clock'])) {
   });
 }
 
-// `npm test` runs only three protocols, which together cover every mode of the window.
-for (const [index, name] of sample([...protocolFolders().entries()], 1, 2, 4)) {
-  // In `npm test`, each protocol gets two of the modes, in rotation.
-  const modes = sample(MODES, ...[index, index + 1].map((at) => at % MODES.length).sort());
+for (const name of sample(protocolFolders(), 2)) {
+  const modes = sample(MODES, 0, 1, 2);
   const checks = [
     'controls',
     'text kept',

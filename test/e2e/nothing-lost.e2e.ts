@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from './fixtures.ts';
 import { Person } from './person.ts';
 
-test('a comparison survives a kill and a quit, with its notes and single-cluster commands', async ({
+test('a comparison survives a kill and a quit, with its notes and single-cluster commands @long', async ({
   launch,
   folder,
 }) => {
@@ -86,7 +86,7 @@ test('a save during a switch of runs does not overwrite the old file, and the ol
   });
 });
 
-test('a scenario that cannot be saved keeps its text, and a new run closes the error', async ({
+test('a scenario that cannot be saved keeps its text, and a new run closes the error @long', async ({
   person,
   synod,
   folder,
@@ -107,7 +107,7 @@ test('a scenario that cannot be saved keeps its text, and a new run closes the e
   await expect(error).toHaveCount(0);
 });
 
-test('an export that fails keeps its dialog, also when the error is closed', async ({ synod, folder }) => {
+test('an export that fails keeps its dialog, also when the error is closed @long', async ({ synod, folder }) => {
   const { page } = synod;
   await synod.advance(2);
   await page.keyboard.press('Control+k');

@@ -1,5 +1,5 @@
 /** Paused packets and loss labels, which are painted on canvases, must cover no text. */
-import { SIZES } from './overlapping.ts';
+import { SIZES } from './readable/index.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 import { sample } from '../support/breadth.ts';
@@ -31,7 +31,7 @@ function underPackets({ page }: Person): Promise<{ packets: number; covered: str
 }
 
 for (const nodes of sample([5, 9], 1)) {
-  test(`packets that one of ${nodes} nodes has just sent to all can each be read`, async ({ person }) => {
+  test(`packets that one of ${nodes} nodes has just sent to all can each be read @long`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ nodes, seed: 41 });
     await person.openPanels();
@@ -41,7 +41,7 @@ for (const nodes of sample([5, 9], 1)) {
     await app.request('session:command', { type: 'propose', node: 2, value: 'red', slot: 1 });
     await app.request('transport:step', { due: true });
     await expect(page.getByRole('button', { name: new RegExp(`prepare.*n2.*n${nodes}`) }).first()).toBeAttached();
-    for (const [width, height] of SIZES.slice(1)) {
+    for (const [width, height] of SIZES.filter(([across]) => across > 1024)) {
       await app.resize(width, height);
       await person.waitForStillStage();
       const { packets, covered } = await underPackets(person);
@@ -52,7 +52,7 @@ for (const nodes of sample([5, 9], 1)) {
   });
 }
 
-test('loss labels cover no node and no caption', async ({ person }) => {
+test('loss labels cover no node and no caption @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 41, client: { enabled: true } });
   await app.request('session:command', { type: 'partition', groups: [[1], [2], [3], [4, 5]] });

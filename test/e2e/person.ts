@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
 import type { MenuAction } from '../../src/contract/index.ts';
-import { CHOSEN, type ScreenPoint, type RunChoices, type SynodApp } from './app.ts';
+import type { ScreenPoint, RunChoices, SynodApp } from './app.ts';
 import { waitForLazyParts } from './loaded.ts';
 import { clockMs } from './numbers.ts';
 
@@ -45,13 +45,62 @@ export class Person {
     return this.app.begin(choices);
   }
 
-  /** Opens the log, the settings and the chosen values at once, which leaves the stage the least room. */
+  /** Opens the events and the settings, which leaves the stage the least room. */
   async openPanels(): Promise<void> {
-    // Toggling twice marks the panels as opened by the user, so they stay open in a narrow window.
-    for (const key of ['w', 'w']) await this.page.keyboard.press(key);
-    await this.app.show(CHOSEN);
     await this.show('Events');
     await this.openSettings();
+  }
+
+  /** Opens each view of the lower part and each panel in turn. */
+  async inEveryView(look: (name: string) => Promise<void>): Promise<void> {
+    const { app, page } = this;
+    if ((await page.locator('aside.right').count()) === 0) await app.pick('Window and help', 'panels on the right');
+    const names = await page.getByRole('tab').allInnerTexts();
+    for (const name of ['More views', 'More panels']) {
+      await page.getByRole('button', { name }).click();
+      await expect(page.getByRole('menu')).toBeVisible();
+      names.push(...(await page.locator('[role="menuitem"]:not(:has(svg))').allInnerTexts()));
+      await page.keyboard.press('Escape');
+    }
+    for (const name of new Set(names.map((text) => text.split(':')[0]!))) {
+      await this.show(name);
+      await look(name);
+    }
+  }
+
+  /** Presents on a screen of the window's size while `look` runs. */
+  async presenting(look: () => Promise<void>): Promise<void> {
+    const { app, page } = this;
+    const toggle = async (on: boolean): Promise<void> => {
+      await page.keyboard.press('F5');
+      await expect(page.locator('.window.presenting')).toHaveCount(Number(on));
+      // Requests are answered in order, so the main process has set the zoom by the time of this reply.
+      await app.request('app:info', undefined);
+      const zoom = await app.inMain(({ BrowserWindow }) =>
+        BrowserWindow.getAllWindows()[0]!.webContents.getZoomFactor(),
+      );
+      await page.waitForFunction((factor) => Math.abs(devicePixelRatio - factor) < 0.01, zoom);
+    };
+    await toggle(true);
+    await look();
+    await toggle(false);
+  }
+
+  get rows(): Locator {
+    return this.page.locator('[data-logs]');
+  }
+
+  get story(): Locator {
+    return this.page.getByRole('list', { name: 'Story' });
+  }
+
+  panel(name: string): Locator {
+    return this.page.locator(`[data-panel="${name}"]`);
+  }
+
+  /** Clicks the heading of a column of the rows. The grid takes the click, not the heading's own element. */
+  async selectColumn(slot: number): Promise<void> {
+    await this.rows.locator(`[data-column="${slot}"]`).click({ force: true });
   }
 
   get discs(): Locator {

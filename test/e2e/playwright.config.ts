@@ -1,6 +1,7 @@
 // End-to-end tests in real Electron. `npm test` starts them with SYNOD_DISPLAYS, SYNOD_ELECTRON_PATH,
 // SYNOD_ELECTRON_ARGS and SYNOD_PACKAGED_PATH set; `npm run screenshots` takes pictures instead.
 import { defineConfig } from '@playwright/test';
+import { breadth } from '../support/breadth.ts';
 import { STATE_MS, TEST_MS } from '../support/timeouts.ts';
 
 // One test at a time per display, since windows would compete for the keyboard, pointer and clipboard.
@@ -20,6 +21,7 @@ export default defineConfig({
     { name: 'screenshots', testMatch: 'screenshots.ts', expect: { timeout: 120_000 } },
   ].map((project) => ({ ...project, outputDir: `../../out/.report/${project.name}-results` })),
   workers: Math.max(1, displays.length),
+  grepInvert: breadth([/@long/], []),
   retries: 0,
   fullyParallel: true,
   timeout: TEST_MS,

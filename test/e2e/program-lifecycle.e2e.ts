@@ -6,7 +6,7 @@ import { runningIn, shellNode, startedIn } from '../support/shell-node.ts';
 import { programArguments } from './app.ts';
 import { expect, test } from './fixtures.ts';
 
-test('a program started through a second instance dies with the app, and its run is recovered without it', async ({
+test('a program started through a second instance dies with the app, and its run is recovered without it @long', async ({
   launch,
   folder,
 }) => {

@@ -1,6 +1,5 @@
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LONG } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import { cutWithKnife } from './gestures.ts';
 import type { Person } from './person.ts';
@@ -28,10 +27,10 @@ test('a lock-step program shows its leader and logs, and F6 reruns it after an e
   const file = copyRaft(folder);
   await begin(person, file);
   await person.pause();
-  await app.advanceUntil(page.getByText(/entries are reported as committed/), 1);
+  await app.advanceUntil(page.locator('[data-column="3"][data-chosen]'), 1);
   await expect(page.locator('.headline')).toContainText(/n\d reports that it leads term/);
-  await expect(page.locator('.centre > .logs')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'This run is exact' })).toBeVisible();
+  await expect(person.rows.locator('[data-log-cell]').first()).toBeVisible();
+  await app.expectInRunMenu('This run is exact');
   await expect(page.locator('.program-verdict')).toHaveText(PASSED);
   await person.dragOffIsland(3);
   await app.expectIslands(APART);
@@ -53,7 +52,7 @@ test('a wall-clock program takes a drag and a crash, and its recording opens wit
   const { app, page } = person;
   const file = writeProgram(folder, RELAY);
   await begin(person, file);
-  await expect(page.getByRole('button', { name: 'This run is recorded' })).toBeVisible();
+  await app.expectInRunMenu('This run is recorded');
   await expect(page.locator('.program-verdict')).toHaveText(PASSED);
   await person.dragOffIsland(3);
   await app.expectIslands(APART);
@@ -79,7 +78,7 @@ test('a wall-clock program takes a drag and a crash, and its recording opens wit
   await expect(stderrOf(person)).not.toContainText('is ready');
 });
 
-test('a test finds a wrong reply, and its finding opens at that reply', async ({ person, folder }) => {
+test('a test finds a wrong reply, and its finding opens at that reply @long', async ({ person, folder }) => {
   const { page } = person;
   // Every server answers from its own data.
   await begin(person, writeProgram(folder, RELAY.replace("id === 'n1'", 'id')));
@@ -95,45 +94,46 @@ test('a test finds a wrong reply, and its finding opens at that reply', async ({
   await expect(stderrOf(person)).toContainText('is ready');
 });
 
-if (LONG) {
-  test('a wall-clock program keeps running while the past is shown, and takes faults', async ({ person, folder }) => {
-    const { page } = person;
-    await begin(person, writeProgram(folder, RELAY));
-    await cutWithKnife(person, 2, 1, { oneWay: true });
-    await person.expectLogged('lost at the cut: n2\'s relay to n1: {"type":"relay"');
-    await person.blur();
-    await page.keyboard.press(',');
-    const loss = page.getByRole('slider', { name: 'Loss' });
-    await expect(loss).toHaveAttribute('data-disabled');
-    await page.getByRole('button', { name: 'Go live' }).click();
-    await loss.press('PageUp');
-    await person.expectLogged('lost on the link');
-    await person.crash(3);
-    await person.restart(3);
-    await person.expectUp(3, true);
-  });
+test('a wall-clock program keeps running while the past is shown, and takes faults @long', async ({
+  person,
+  folder,
+}) => {
+  const { page } = person;
+  await begin(person, writeProgram(folder, RELAY));
+  await cutWithKnife(person, 2, 1, { oneWay: true });
+  await person.expectLogged('lost at the cut: n2\'s relay to n1: {"type":"relay"');
+  await person.blur();
+  await page.keyboard.press(',');
+  const loss = page.getByRole('slider', { name: 'Loss' });
+  await expect(loss).toHaveAttribute('data-disabled');
+  await page.getByRole('button', { name: 'Go live' }).click();
+  await loss.press('PageUp');
+  await person.expectLogged('lost on the link');
+  await person.crash(3);
+  await person.restart(3);
+  await person.expectUp(3, true);
+});
 
-  test('a program that fails at start or later shows its error and keeps the run', async ({ person, folder }) => {
-    const { app, page } = person;
-    await app.begin({ nodes: 3, seed: 1 });
-    const file = writeProgram(folder, "console.error('no config'); process.exitCode = 3;");
-    await startProgram(app, file);
-    await expect(page.locator('.toasts')).toContainText(/n1.*code 3.*no config/is);
-    await expect(person.discs).toHaveCount(3);
-    writeProgram(folder, RELAY.replace("else send('n1',", "else if (id === 'n2') missing('n1',"));
-    await page.getByRole('button', { name: 'Start', exact: true }).click();
-    await person.expectUp(2, false);
-    await expect(page.locator('.toasts')).toContainText(/n2.*missing is not defined/s);
-    await person.expectUp(1, true);
-  });
+test('a program that fails at start or later shows its error and keeps the run @long', async ({ person, folder }) => {
+  const { app, page } = person;
+  await app.begin({ nodes: 3, seed: 1 });
+  const file = writeProgram(folder, "console.error('no config'); process.exitCode = 3;");
+  await startProgram(app, file);
+  await expect(page.locator('.toasts')).toContainText(/n1.*code 3.*no config/is);
+  await expect(person.discs).toHaveCount(3);
+  writeProgram(folder, RELAY.replace("else send('n1',", "else if (id === 'n2') missing('n1',"));
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await person.expectUp(2, false);
+  await expect(page.locator('.toasts')).toContainText(/n2.*missing is not defined/s);
+  await person.expectUp(1, true);
+});
 
-  test('a nondeterministic program is reported with the differing input line', async ({ person, folder }) => {
-    const { page } = person;
-    const file = copyRaft(folder);
-    writeFileSync(file, readFileSync(file, 'utf8').replace('start(stored) {', '$& this.save({ pid: process.pid });'));
-    await begin(person, file);
-    await page.getByRole('button', { name: 'This run is not exact' }).click();
-    await expect(page.getByRole('dialog')).toContainText('Input line 1 of n1');
-    await expect(page.getByRole('dialog').locator('mark')).toHaveText([/^\d+$/, /^\d+$/]);
-  });
-}
+test('a nondeterministic program is reported with the differing input line @long', async ({ person, folder }) => {
+  const { page } = person;
+  const file = copyRaft(folder);
+  writeFileSync(file, readFileSync(file, 'utf8').replace('start(stored) {', '$& this.save({ pid: process.pid });'));
+  await begin(person, file);
+  await page.getByRole('button', { name: 'This run is not exact' }).click();
+  await expect(page.getByRole('dialog')).toContainText('Input line 1 of n1');
+  await expect(page.getByRole('dialog').locator('mark')).toHaveText([/^\d+$/, /^\d+$/]);
+});

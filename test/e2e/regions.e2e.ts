@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { LONG } from '../support/breadth.ts';
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -23,7 +22,7 @@ test('a region fails, is cut off and returns in one gesture each', async ({ pers
   await expectAccessible(app, 'the regions of a new run');
   await button('Start').click();
   await expect(region('Tokyo')).toBeVisible();
-  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveText('1/2×');
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('1/2×');
   await app.advance(6);
   await expect(page.locator('button[data-node="6"]')).toHaveAccessibleName(/in Tokyo, non-voting/);
 
@@ -57,23 +56,21 @@ test('a region fails, is cut off and returns in one gesture each', async ({ pers
   await person.expectUp(6, true);
 });
 
-if (LONG) {
-  test('the leader’s region fails in every compared cluster', async ({ person }) => {
-    const { app, page } = person;
-    const button = (name: string) => page.getByRole('button', { name, exact: true });
-    await person.begin({ seed: 1 });
-    await person.menu('compare-protocols');
-    await button('Three continents').click();
-    await button('etcd').click();
-    await page.getByLabel('Seed', { exact: true }).fill('1');
-    await button('Start').click();
-    await expect.poll(() => app.request('compare:state', undefined)).not.toBeNull();
-    await app.advance(5, 'compare');
-    await expect(page.getByRole('group', { name: 'Asia', exact: true })).toHaveCount(3);
-    await button('Fail the leader’s region').first().click();
-    await expect(page.getByRole('group', { name: /: down$/ })).toHaveCount(3);
-    await app.advance(8, 'compare');
-    for (const name of ['Multi-Paxos', 'Raft', 'ZAB'])
-      await expect(page.getByRole('region', { name, exact: true }).locator('> header')).toContainText(/n\d leads/);
-  });
-}
+test('the leader’s region fails in every compared cluster @long', async ({ person }) => {
+  const { app, page } = person;
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await person.begin({ seed: 1 });
+  await person.menu('compare-protocols');
+  await button('Three continents').click();
+  await button('etcd').click();
+  await page.getByLabel('Seed', { exact: true }).fill('1');
+  await button('Start').click();
+  await expect.poll(() => app.request('compare:state', undefined)).not.toBeNull();
+  await app.advance(5, 'compare');
+  await expect(page.getByRole('group', { name: 'Asia', exact: true })).toHaveCount(3);
+  await button('Fail the leader’s region').first().click();
+  await expect(page.getByRole('group', { name: /: down$/ })).toHaveCount(3);
+  await app.advance(8, 'compare');
+  for (const name of ['Multi-Paxos', 'Raft', 'ZAB'])
+    await expect(page.getByRole('region', { name, exact: true }).locator('> header')).toContainText(/n\d leads/);
+});

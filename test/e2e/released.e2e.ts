@@ -14,7 +14,7 @@ interface ExpectedRecovery {
 const readJson = (name: string): unknown => JSON.parse(readFileSync(join(files, name), 'utf8'));
 
 for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']) {
-  test(`the released ${name} is restored completely`, async ({ launch, folder: userData }) => {
+  test(`the released ${name} is restored completely @long`, async ({ launch, folder: userData }) => {
     cpSync(join(files, name), userData, { recursive: true });
     const { offered, restored, branches } = readJson(`${name}.json`) as ExpectedRecovery;
     const app = await launch({ userData });
@@ -38,7 +38,7 @@ for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']
   });
 }
 
-test('the data folder of engine 4 offers its recent runs, which replay exactly', async ({
+test('the data folder of engine 4 offers its recent runs, which replay exactly @long', async ({
   launch,
   folder: userData,
 }) => {
@@ -51,11 +51,11 @@ test('the data folder of engine 4 offers its recent runs, which replay exactly',
   ]);
   for (const { id } of offers) {
     expect(await app.request('recent:open', { id })).toMatchObject({ header: { engine: 4 }, readOnly: '' });
-    await expect(app.page.getByRole('button', { name: 'This run is exact' })).toBeVisible();
+    await app.expectInRunMenu('This run is exact');
   }
 });
 
-test('the data folder of engine 5 keeps its recent runs, note and lesson progress', async ({
+test('the data folder of engine 5 keeps its recent runs, note and lesson progress @long', async ({
   launch,
   folder: userData,
 }) => {
@@ -69,7 +69,7 @@ test('the data folder of engine 5 keeps its recent runs, note and lesson progres
   ]);
   for (const { id } of offers) {
     expect(await app.request('recent:open', { id })).toMatchObject({ header: { engine: 5 }, readOnly: '' });
-    await expect(page.getByRole('button', { name: 'This run is exact' })).toBeVisible();
+    await app.expectInRunMenu('This run is exact');
   }
   await expect(page.getByRole('button', { name: /n2 is down/ }).first()).toBeVisible();
 
@@ -80,7 +80,7 @@ test('the data folder of engine 5 keeps its recent runs, note and lesson progres
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('Step 3 of');
 });
 
-test('a solution and a comparison of engine 5 open in the window', async ({ launch }) => {
+test('a solution and a comparison of engine 5 open in the window @long', async ({ launch }) => {
   const app = await launch({ args: [resolve(files, '../engine-5/solutions/fewest-cuts/par.synod')] });
   const card = app.page.getByRole('region', { name: 'Challenge' });
   await expect(card).toContainText('Solved, at par');

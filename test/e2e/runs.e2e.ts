@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Branch, SessionInfo, TimelineUpdate } from '../../src/contract/index.ts';
-import { LONG } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import { programArguments, type SynodApp } from './app.ts';
 
@@ -55,7 +54,11 @@ async function saveSomething(app: SynodApp, path: string): Promise<SavedRunField
   return read(path);
 }
 
-test('a saved run reopens with the same events, and continues', async ({ person: { app: first }, launch, folder }) => {
+test('a saved run reopens with the same events, and continues @long', async ({
+  person: { app: first },
+  launch,
+  folder,
+}) => {
   const path = join(folder, 'broken.synod');
   const saved = await saveSomething(first, path);
   expect(saved.commands).toHaveLength(1);
@@ -87,7 +90,7 @@ test('a saved run reopens with the same events, and continues', async ({ person:
   await waitForExact(second, info.run);
 });
 
-test('a failed save names the folder and the reason, and leaves no file', async ({ synod, folder }) => {
+test('a failed save names the folder and the reason, and leaves no file @long', async ({ synod, folder }) => {
   await synod.chooseFile(join(folder, 'nowhere', 'run.synod'));
   const answer = await synod.ask('run:save', { as: true });
   expect(answer).toMatchObject({ ok: false });
@@ -101,7 +104,10 @@ test('a failed save names the folder and the reason, and leaves no file', async 
   expect((await session(synod)).file).toBe('');
 });
 
-test('a run file that was edited by hand opens read-only, with the reason', async ({ person: { app }, folder }) => {
+test('a run file that was edited by hand opens read-only, with the reason @long', async ({
+  person: { app },
+  folder,
+}) => {
   const path = join(folder, 'broken.synod');
   const saved = await saveSomething(app, path);
   writeFileSync(path, readFileSync(path, 'utf8').replace(saved.digest, '0123456789abcdef'));
@@ -115,7 +121,7 @@ test('a run file that was edited by hand opens read-only, with the reason', asyn
   expect(moment).toMatchObject({ run: info!.run, seq: 5, events: { count: 5 }, ahead: { count: 5 } });
 });
 
-test('an invalid run file is refused with its line, and the current run stays', async ({ synod, folder }) => {
+test('an invalid run file is refused with its line, and the current run stays @long', async ({ synod, folder }) => {
   const { run } = await session(synod);
   const path = join(folder, 'bad.synod');
   writeFileSync(path, '{\n  "synod": "run",\n  "version": 1,\n  "header": 3\n}\n');
@@ -166,7 +172,9 @@ test('after SIGKILL, the app restores the session with all its branches', async 
   expect(await third.request('recent:list', undefined)).toMatchObject([{ closed: true, branches: 2 }]);
 });
 
-test('a past moment can be forked, the branches switched and compared, and every step undone', async ({ synod }) => {
+test('a past moment can be forked, the branches switched and compared, and every step undone @long', async ({
+  synod,
+}) => {
   await listen(synod);
   const { run } = await session(synod);
   await synod.advanceToChosen(1);
@@ -237,16 +245,14 @@ test('the menu bar saves, forks, undoes and opens', async ({ synod, folder }) =>
   await expect.poll(async () => (await session(synod)).run).toBe(run + 3);
 });
 
-if (LONG) {
-  test('a second instance hands its run file to the first, which opens it', async ({ person: { app }, folder }) => {
-    const path = join(folder, 'broken.synod');
-    await saveSomething(app, path);
-    await app.request('session:new', { nodes: 3, seed: 1 });
-    const [program, ...before] = programArguments(app.userData);
-    await once(spawn(program, [...before, path], { env: { ...process.env, SYNOD_DIALOGS: 'off' } }), 'exit');
-    await expect.poll(async () => (await session(app)).file).toBe('broken.synod');
-  });
-}
+test('a second instance hands its run file to the first, which opens it @long', async ({ person: { app }, folder }) => {
+  const path = join(folder, 'broken.synod');
+  await saveSomething(app, path);
+  await app.request('session:new', { nodes: 3, seed: 1 });
+  const [program, ...before] = programArguments(app.userData);
+  await once(spawn(program, [...before, path], { env: { ...process.env, SYNOD_DIALOGS: 'off' } }), 'exit');
+  await expect.poll(async () => (await session(app)).file).toBe('broken.synod');
+});
 
 test('a dropped file opens, and dropping two files is refused', async ({ synod, folder }) => {
   const { page } = synod;

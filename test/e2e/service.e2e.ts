@@ -14,10 +14,9 @@ test('the Service view shows the failover after a crash of the leader', async ({
   await app.advance(30);
   await expect(view).toContainText(/Longest failover\s*[\d.]+ s, starting at 30 s/);
   await expect(view.locator('svg')).toContainText(/n\d down/);
-  await page.waitForTimeout(1500);
 });
 
-test('each compared cluster loses its own leader', async ({ person }) => {
+test('each compared cluster loses its own leader @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });
   const clusters = ['multipaxos', 'raft', 'zab'].map((protocol) => ({ protocol }));
@@ -29,7 +28,6 @@ test('each compared cluster loses its own leader', async ({ person }) => {
   await expect(page.getByRole('heading', { name: /^None of them has a leader/ })).toBeVisible();
   await expect(page.getByText('Isolation of the leader 1 s ago, in all three at once.')).toBeVisible();
   await app.advance(30, 'compare');
-  await page.waitForTimeout(1500);
   await expect(page.getByRole('img', { name: /^Who led when/ })).toContainText(/term 2.*epoch 2/s);
   await page.getByText('Over time').click();
   await expect(page.getByRole('img', { name: /^Latency and decisions.*cut off at 20 s/ }).locator('svg')).toBeVisible();

@@ -35,7 +35,7 @@ const allWays: readonly [name: string, nodes: number, closed: boolean, end: (app
 
 const ways = sample(allWays, 0, 3, 4);
 
-test('a run survives the end of the app, and opens from the menu', async ({ launch, folder: userData }) => {
+test('a run survives the end of the app, and opens from the menu @long', async ({ launch, folder: userData }) => {
   for (const [name, nodes, closed, end] of ways) {
     const app = await launch({ userData, args: ['--nodes', String(nodes)] });
     await app.request('session:command', { type: 'crash', node: 2 });
@@ -61,14 +61,17 @@ test('a run survives the end of the app, and opens from the menu', async ({ laun
   await expect.poll(async () => (await last.request('recent:list', undefined)).length).toBe(ways.length - 1);
 });
 
-test('the app starts when another machine holds the lock on its data folder', async ({ launch, folder: userData }) => {
+test('the app starts when another machine holds the lock on its data folder @long', async ({
+  launch,
+  folder: userData,
+}) => {
   symlinkSync('elsewhere-77', join(userData, 'SingletonLock'));
   const app = await launch({ userData });
   await app.waitForChosen(1);
   expect(existsSync(join(userData, 'machines'))).toBe(true);
 });
 
-test('the run continues in the same window when the GPU process dies', async ({ launch }) => {
+test('the run continues in the same window when the GPU process dies @long', async ({ launch }) => {
   const synod = await launch({ args: ['--seed', '1'] });
   const { run } = await synod.request('session:attach', undefined);
   const pid = await synod.inMain(({ app }) => app.getAppMetrics().find(({ type }) => type === 'GPU')?.pid ?? 0);

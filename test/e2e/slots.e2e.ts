@@ -1,17 +1,17 @@
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
-import { breadth, sample } from '../support/breadth.ts';
+import { sample } from '../support/breadth.ts';
 
 /** Eight concurrent sessions with 100 ms of think time. */
 const BUSY = { load: { sessions: 4, pause: 100_000 } };
 
-const SLOTS = breadth(500, 2000);
+const SLOTS = 2000;
 
-test(`the chart follows ${SLOTS} slots, and the keyboard reaches old ones`, async ({ person }) => {
+test(`the rows follow ${SLOTS} slots, and the keyboard reaches old ones @long`, async ({ person }) => {
   const { page } = person;
   await person.begin({ protocol: 'multipaxos', seed: 3, config: BUSY });
-  await page.getByRole('tab', { name: 'Slots' }).click();
+  await person.show('Slot');
   await person.app.advanceUntil(async () => (await applied(person, 1)) > SLOTS, 60);
   await expect.poll(() => applied(person, 1)).toBeGreaterThan(SLOTS);
   await expect(page.getByText(/leads with \d+\.\d · phase 1 once, for [\d,]+ slots/)).toBeVisible();
@@ -22,10 +22,7 @@ test(`the chart follows ${SLOTS} slots, and the keyboard reaches old ones`, asyn
   const latest = Number(/^Slot (\d+)/.exec(await spoken.innerText())![1]);
   await page.keyboard.press('Home');
   await expect(spoken).toHaveText(/^Slot 1, n\d: in the snapshot only/);
-  await expect(page.getByRole('button', { name: 'Follow the end of the log' })).toHaveAttribute(
-    'aria-pressed',
-    'false',
-  );
+  await expect(page.getByRole('button', { name: 'Back to latest' })).toBeVisible();
   await page.keyboard.press('End');
   for (let i = 0; i < 15; i++) await page.keyboard.press('ArrowLeft');
   await expect(spoken).toHaveText(
@@ -36,12 +33,11 @@ test(`the chart follows ${SLOTS} slots, and the keyboard reaches old ones`, asyn
 });
 
 for (const theme of sample(['Light', 'Dark'], 0)) {
-  test(`the slots and messages are accessible in the ${theme.toLowerCase()} theme`, async ({ person }) => {
+  test(`the slots and messages are accessible in the ${theme.toLowerCase()} theme @long`, async ({ person }) => {
     const { app, page } = person;
     await person.begin({ protocol: 'multipaxos', seed: 3, config: BUSY });
-    await page.getByRole('button', { name: 'Theme' }).click();
-    await page.getByRole('menuitemradio', { name: theme }).click();
-    await expect(page.getByRole('button', { name: 'Theme' })).toBeFocused();
+    await app.pick('Window and help', `${theme} theme`);
+    await expect(page.getByRole('button', { name: 'Window and help' })).toBeFocused();
     await person.show('Messages');
     await person.app.advance(150);
     await expect.poll(() => applied(person, 1)).toBeGreaterThan(250);
@@ -55,7 +51,7 @@ for (const theme of sample(['Light', 'Dark'], 0)) {
 function labels({ page }: Person): Promise<string[]> {
   return page
     .getByRole('list', { name: 'Servers' })
-    .getByRole('button')
+    .getByRole('listitem')
     .evaluateAll((rows) => rows.map((row) => row.getAttribute('aria-label')!));
 }
 

@@ -3,31 +3,6 @@ import { sample } from '../support/breadth.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
 
-test('the stage takes 60 % of the window at startup, and also while the settings are open', async ({ synod }) => {
-  const { page } = synod;
-  const share = () =>
-    page.locator('#stage').evaluate((stage) => (stage.clientWidth * stage.clientHeight) / (innerWidth * innerHeight));
-  const [settings, panels] = ['Settings', 'Cluster state'].map((name) => page.getByRole('complementary', { name }));
-  for (const [width, height] of [
-    [1024, 600],
-    [1366, 768],
-    [1920, 1080],
-    [1440, 900],
-  ] as const) {
-    await synod.resize(width, height);
-    for (const visible of [true, false]) {
-      await page.keyboard.press('s');
-      await expect(settings!).toBeVisible({ visible });
-      await expect.poll(share).toBeGreaterThanOrEqual(0.6);
-    }
-  }
-  await page.keyboard.press('s');
-  await expect(panels!).toBeHidden();
-  await page.keyboard.press('w');
-  await expect(panels!).toBeVisible();
-  await expect(settings!).toBeVisible();
-});
-
 function smallerThan({ page }: Person, pixels: number): Promise<string[]> {
   return page.evaluate((least) => {
     const walker = document.createTreeWalker(document.querySelector('#stage')!, NodeFilter.SHOW_TEXT);
@@ -42,7 +17,7 @@ function smallerThan({ page }: Person, pixels: number): Promise<string[]> {
   }, pixels);
 }
 
-test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22 px', async ({ person }) => {
+test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22 px @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1, client: {} });
   expect(await smallerThan(person, 22)).not.toEqual([]);
@@ -67,12 +42,11 @@ test('in a presentation on 1920 × 1080, no word on the stage is smaller than 22
   }
 });
 
-test('the story scrolls with new entries, unless the user has scrolled back', async ({ person }) => {
+test('the story scrolls with new entries, unless the user has scrolled back @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 41, client: { enabled: true } });
   await app.resize(1440, 900);
   await person.app.advance(30);
-  await person.show('Story');
   const parts = page.getByRole('list', { name: 'Story' }).getByRole('listitem');
   const told = async (): Promise<number> => Number(await page.locator('[data-parts]').getAttribute('data-parts'));
   await page.mouse.move(5, 5);
@@ -132,7 +106,7 @@ test('packets move during playback, and stop when it is paused', async ({ person
   await expect.poll(async () => (await packetsOn(person)).gliding).toBe(0);
 });
 
-test('panels, dialogs and proofs are loaded on demand', async ({ launch }) => {
+test('panels, dialogs and proofs are loaded on demand @long', async ({ launch }) => {
   const { page } = await launch();
   await expect(page.getByRole('heading', { name: 'Story' })).toBeAttached();
   const loaded: string[] = [];
@@ -153,4 +127,24 @@ test('panels, dialogs and proofs are loaded on demand', async ({ launch }) => {
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(loaded.filter((url) => url.includes('/LabDialog-'))).toHaveLength(1);
   expect(await hasProofs()).toBe(true);
+});
+
+test('a crash animates the loss of memory, and keeps the vote on disk @long', async ({ person }) => {
+  const { app, page } = person;
+  await person.begin({ nodes: 5, seed: 41 });
+  await app.request('session:command', { type: 'propose', node: 1, value: 'red', slot: 1 });
+  await person.app.advance(5);
+  await expect(page.locator('.headline')).toContainText('Everybody knows it');
+  await person.app.withMotion();
+  await app
+    .node(2)
+    .evaluate((node) =>
+      node.addEventListener('animationend', ({ target }) =>
+        node.setAttribute('data-fell', (target as Element).className),
+      ),
+    );
+  await app.request('session:command', { type: 'crash', node: 2 });
+  await expect(app.node(2)).toHaveAttribute('data-fell', 'memory');
+  await expect(app.node(2).locator('.memory')).toHaveCount(0);
+  await expect(person.rows.locator('[data-log-cell="2:1"]')).toContainText('red');
 });

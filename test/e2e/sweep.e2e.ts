@@ -29,7 +29,7 @@ test('a sweep opens the runs behind its points, and can be cancelled and saved',
     await expect(view).toBeHidden();
     const elected = 2 + parseFloat(figure) / (figure.endsWith('ms') ? 1000 : 1);
     const told = async () =>
-      [...(await page.locator('body').innerText()).matchAll(/leads in term \d+\s+(\d\.\d\d)/g)][1]?.[1];
+      [...(await page.locator('body').innerText()).matchAll(/wins term \d+\s+(\d\.\d\d)/g)][1]?.[1];
     await expect.poll(async () => Math.abs(Number(await told()) - elected)).toBeLessThan(0.016);
     await button('Back to the comparison').click();
   };
@@ -67,7 +67,7 @@ test('a sweep opens the runs behind its points, and can be cancelled and saved',
   await expect(worst).toHaveText(figure);
 });
 
-test('a cell of the atlas opens its run', async ({ person }) => {
+test('a cell of the atlas opens its run @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });
   await app.request('compare:new', { clusters: [{ protocol: 'raft' }], nodes: 3, seed: 1, paused: true });

@@ -33,19 +33,19 @@ test('dragging the timeline shows the past in the stage, log and panels, and Esc
   const live = await person.clock();
   const newest = (await person.app.chosen())[0]!.slot;
   await dragTo(person, 0.2);
-  await expect(page.getByText('— the past')).toBeVisible();
+  await expect(page.getByText('The past:')).toBeVisible();
   await expect.poll(() => moment(person)).toBeLessThan(total * 0.25);
   await expect(page.locator('.row.moment, .place.edge').first()).toBeVisible();
   await person.expectUp(4, true);
   expect(await person.clock()).toBeLessThan(live);
   await expect.poll(async () => (await person.app.chosen())[0]?.slot ?? 0).toBeLessThan(newest);
   await page.keyboard.press('Escape');
-  await expect(page.getByText('— the past')).toBeHidden();
+  await expect(page.getByText('The past:')).toBeHidden();
   await person.expectUp(4, false);
   expect(await moment(person)).toBe(total);
 });
 
-test('the log has rows after a fork that happened while another tab was shown', async ({ person }) => {
+test('the log has rows after a fork that happened while another tab was shown @long', async ({ person }) => {
   await eventful(person);
   const { app, page } = person;
   await page.getByRole('tab', { name: 'Diagram' }).click();
@@ -56,13 +56,13 @@ test('the log has rows after a fork that happened while another tab was shown', 
 });
 
 for (const theme of sample(['light', 'dark'] as const, 1)) {
-  test(`the past, the branches and their dialogs are accessible in the ${theme} theme`, async ({ person }) => {
+  test(`the past, the branches and their dialogs are accessible in the ${theme} theme @long`, async ({ person }) => {
     await eventful(person);
     const { page } = person;
     await page.emulateMedia({ colorScheme: theme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
     await page.keyboard.press('<');
-    await expect(page.getByText('— the past')).toBeVisible();
+    await expect(page.getByText('The past:')).toBeVisible();
     await expectAccessible(person, 'the past');
     await page.keyboard.press('f');
     await page.keyboard.press('b');
@@ -77,7 +77,7 @@ for (const theme of sample(['light', 'dark'] as const, 1)) {
     await expect(page.getByRole('dialog', { name: 'Library' }).getByRole('listitem').first()).toBeVisible();
     await expectAccessible(person, 'the library');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'This run is exact' }).click();
+    await person.app.pick(person.app.runMenu, 'This run is exact');
     await expect(page.getByRole('dialog', { name: 'This run is exact' })).toBeVisible();
     await expectAccessible(person, 'what exact means');
   });

@@ -1,48 +1,38 @@
 /** Two-phase commit has no quorums or ballots, and no view may mention them. */
-import { LONG } from '../support/breadth.ts';
 import { expectOwnWords } from './vocabulary.ts';
 import { expect, test } from './fixtures.ts';
 
 /** Terms of other protocols that must not appear in a two-phase commit run. */
 const FOREIGN = /.*\b(?:ballots?|majorit(?:y|ies)|acceptors?|quorums?|proposers?|learners?)\b.*/gi;
 
-if (LONG) {
-  test('the New run dialog starts two-phase commit without offering settings of other protocols', async ({
-    person,
-  }) => {
-    const { page } = person;
-    await person.begin({ seed: 2 });
-    await page.getByRole('button', { name: 'New run…' }).click();
-    const dialog = page.getByRole('dialog', { name: 'New run' });
-    await dialog.getByRole('group', { name: 'Protocol' }).getByText('Two-phase commit').click();
-    expect((await dialog.innerText()).match(FOREIGN) ?? []).toEqual([]);
-    expect(
-      await dialog
-        .locator('form')
-        .evaluate((form) => form.parentElement!.scrollWidth - form.parentElement!.clientWidth),
-      'wider than the dialog',
-    ).toBe(0);
-    await dialog.getByLabel('Seed', { exact: true }).fill('2');
-    await dialog.getByRole('switch', { name: 'Start paused' }).click();
-    await dialog.getByRole('button', { name: 'Start' }).click();
-    await expect(dialog).toHaveCount(0);
-    await person.app.advance(10);
-    await person.show('Decided');
-    await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button').first()).toHaveAccessibleName(
-      /^Transaction \d+: commit /,
-    );
-  });
-}
+test('the New run dialog starts two-phase commit without offering settings of other protocols @long', async ({
+  person,
+}) => {
+  const { page } = person;
+  await person.begin({ seed: 2 });
+  await page.getByRole('button', { name: 'New run…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'New run' });
+  await dialog.getByRole('group', { name: 'Protocol' }).getByText('Two-phase commit').click();
+  expect((await dialog.innerText()).match(FOREIGN) ?? []).toEqual([]);
+  expect(
+    await dialog.locator('form').evaluate((form) => form.parentElement!.scrollWidth - form.parentElement!.clientWidth),
+    'wider than the dialog',
+  ).toBe(0);
+  await dialog.getByLabel('Seed', { exact: true }).fill('2');
+  await dialog.getByRole('switch', { name: 'Start paused' }).click();
+  await dialog.getByRole('button', { name: 'Start' }).click();
+  await expect(dialog).toHaveCount(0);
+  await person.app.advance(10);
+  await expect(page.locator('[data-column="1"]')).toHaveAttribute('data-chosen', /^commit /);
+});
 
 test('two-phase commit blocks without its coordinator, and says so', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ protocol: 'twophase', nodes: 3, seed: 3 });
   await person.propose(1, 'red');
   await app.advance(5);
-  await person.show('Decided');
-  await expect(page.getByRole('list', { name: 'Decided values' }).getByRole('button')).toHaveAccessibleName(
-    /^Transaction 1: commit red .*known to n1, n2 and n3/,
-  );
+  await expect(page.locator('[data-column="1"]')).toHaveAttribute('data-chosen', /^commit /);
+  expect(await app.chosen()).toMatchObject([{ value: 'commit red', knownTo: [1, 2, 3] }]);
   await expect(person.island(1, 2, 3)).toContainText('Can commit');
 
   // Waits for all acknowledgements. Otherwise n1 would crash after handling one of them instead of the proposal.

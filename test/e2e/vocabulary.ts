@@ -1,6 +1,5 @@
 import { expect } from './fixtures.ts';
 import type { Person } from './person.ts';
-import { waitForLazyParts } from './loaded.ts';
 
 async function textIn({ page }: Person): Promise<string> {
   return page.evaluate(() => {
@@ -11,14 +10,10 @@ async function textIn({ page }: Person): Promise<string> {
   });
 }
 
-/** Opens every tab, and expects no line with a word of other protocols. */
+/** Opens every view, and expects no line with a word of other protocols. */
 export async function expectOwnWords(person: Person, foreign: RegExp): Promise<void> {
-  await person.openPanels();
-  for (const tab of await person.page.getByRole('tab').all()) {
-    await tab.click();
-    await waitForLazyParts(person.page);
-    expect((await textIn(person)).match(foreign) ?? [], `on ${await tab.innerText()}`).toEqual([]);
-  }
+  await person.openSettings();
+  await person.inEveryView(async (name) => expect((await textIn(person)).match(foreign) ?? [], name).toEqual([]));
 }
 
 /** Advances until one of `nodes` leads and is not outdated. Returns that node. */

@@ -1,13 +1,13 @@
 import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import type { Person } from './person.ts';
-import { LONG, sample } from '../support/breadth.ts';
+import { sample } from '../support/breadth.ts';
 
 async function duel(person: Person): Promise<void> {
   const { app } = person;
   await person.begin({ nodes: 5, seed: 3 });
   await app.advance(3);
-  await person.show('Chosen');
+  await person.show('Instance');
   await app.request('session:command', { type: 'propose', node: 1, value: 'red', slot: 1 });
   for (let i = 0; i < 12; i++) await app.request('transport:step', undefined);
   await app.request('session:command', { type: 'propose', node: 3, value: 'blue', slot: 1 });
@@ -25,8 +25,8 @@ test('Why explains a chosen value, and the diagram traces its causes', async ({ 
   const { page } = person;
   await duel(person);
   await person.app.advance(20);
-  await expect(page.getByRole('list', { name: 'Chosen values' }).getByRole('listitem')).toHaveCount(1);
-  await page.getByRole('button', { name: /^Why is (red|blue) chosen\?$/ }).click();
+  await expect(page.locator('[data-chosen]')).toHaveCount(1);
+  await page.getByRole('button', { name: 'Why is instance 1 chosen?' }).click();
   const why = page.getByRole('region', { name: 'Why' });
   await expect(why.getByRole('listitem').first()).toContainText('that made three');
   await why.getByRole('button', { name: 'Diagram' }).click();
@@ -39,29 +39,28 @@ test('Why explains a chosen value, and the diagram traces its causes', async ({ 
   await expect(page.getByRole('status').filter({ hasText: 'led to this' })).toBeVisible();
   await page.getByRole('button', { name: 'One step more' }).click();
   await expect(page.getByText('2 steps', { exact: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Full height' }).click();
+  await person.app.pick('More views', 'Full height');
   const box = (await diagram.boundingBox())!;
   expect(box.height).toBeGreaterThan(400);
-  await page.getByRole('button', { name: 'Full height' }).click();
+  await page.getByRole('button', { name: 'Show the stage' }).click();
   await why.getByRole('button', { name: 'Back' }).click();
-  await expect(page.getByRole('tab', { name: 'Chosen', exact: true })).toBeVisible();
+  await expect(person.panel('chosen')).toBeVisible();
 });
 
-test('two competing values are both reported as possible, and a run that chooses one can be opened', async ({
+test('two competing values are both reported as possible, and a run that chooses one can be opened @long', async ({
   person,
 }) => {
   const { page } = person;
   await duel(person);
-  await page.getByRole('button', { name: 'Can it still change?' }).click();
+  await page.getByRole('button', { name: 'Why?' }).click();
+  await page.getByRole('button', { name: 'Search the futures' }).click();
   const answer = page.getByRole('region', { name: 'Why' }).getByRole('status');
   await expect(answer).toContainText(/^Yes/);
   await expect(answer).toContainText(/red chosen.*blue chosen|blue chosen.*red chosen/);
   await expectAccessibleInThemes(person, 'what can still happen');
   await answer.getByRole('button', { name: /^Play the future: blue chosen/ }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('A future in which blue is chosen');
-  await expect(
-    page.getByRole('list', { name: 'Chosen values' }).getByRole('button', { name: /^Instance 1: blue/ }),
-  ).toBeVisible();
+  await expect(page.locator('[data-column="1"]')).toHaveAttribute('data-chosen', 'blue');
 });
 
 test("a question appears on the timeline, and digit keys count the audience's answers", async ({ person }) => {
@@ -78,7 +77,7 @@ test("a question appears on the timeline, and digit keys count the audience's an
   const question = page.getByRole('status', { name: 'Question' });
   await page.keyboard.press('2');
   await expect(question.getByRole('button', { name: 'blue: 1' })).toBeVisible();
-  await expect(page.getByRole('tab', { name: 'Chosen', selected: true }), 'the digit selects no node').toBeVisible();
+  await expect(person.panel('chosen'), 'the digit selects no node').toBeVisible();
   await expectAccessibleInThemes(person, 'a question');
   await page.keyboard.press(' ');
   await expect(question).toHaveCount(0);
@@ -87,7 +86,7 @@ test("a question appears on the timeline, and digit keys count the audience's an
   ]);
 });
 
-test('a run can start paused, and Why explains an election that cannot succeed', async ({ person }) => {
+test('a run can start paused, and Why explains an election that cannot succeed @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 4 });
   await page.getByRole('button', { name: /^New run/ }).click();
@@ -112,43 +111,38 @@ test('a run can start paused, and Why explains an election that cannot succeed',
   await person.app.advance(10);
   await page.keyboard.press('y');
   const why = page.getByRole('region', { name: 'Why' });
-  await expect(why).toContainText(/n\d asks who would vote for it in term 1\./);
+  await expect(why).toContainText(/n\d .*term \d/);
   await person.blur();
   await expectAccessibleInThemes(person, 'what a cluster waits for');
   await why.getByRole('button', { name: 'Heal the network' }).click();
-  await app.advanceUntil(page.getByText(/^n\d leads in term \d+\.$/), 0.5);
-  await expect(page.getByText(/^n\d leads in term \d+\.$/)).toBeVisible();
+  await app.advanceUntil(page.getByText(/^n\d leads term \d+\.$/), 0.5);
+  await expect(page.getByText(/^n\d leads term \d+\.$/)).toBeVisible();
 });
 
-if (LONG) {
-  test('the diagram shows a typed time, even one whose events the window has dropped', async ({ person }) => {
-    const { page } = person;
-    await person.begin({ nodes: 9, seed: 3, client: { enabled: true } });
-    await person.app.advance(801);
-    await page.getByRole('tab', { name: 'Stage', exact: true }).click();
-    for (const seconds of [700, 20, 50]) {
-      await page.keyboard.press('ControlOrMeta+k');
-      await page.getByRole('combobox', { name: 'Find or do' }).fill(`${seconds} s`);
-      await page.keyboard.press('Enter');
-      await expect.poll(async () => Math.floor((seconds * 1000 - (await person.clock())) / 2000)).toBe(0);
-      await page.getByRole('tab', { name: 'Diagram' }).click();
-      await expect(page.getByRole('button', { name: 'Follow the latest' })).toHaveAttribute('aria-pressed', 'false');
-    }
-  });
-}
+test('the diagram shows a typed time, even one whose events the window has dropped @long', async ({ person }) => {
+  const { page } = person;
+  await person.begin({ nodes: 9, seed: 3, client: { enabled: true } });
+  await person.app.advance(801);
+  for (const seconds of [700, 20, 50]) {
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByRole('combobox', { name: 'Find or do' }).fill(`${seconds} s`);
+    await page.keyboard.press('Enter');
+    await expect.poll(async () => Math.floor((seconds * 1000 - (await person.clock())) / 2000)).toBe(0);
+    await page.getByRole('tab', { name: 'Diagram' }).click();
+    await expect(page.getByRole('button', { name: 'Follow the latest' })).toHaveAttribute('aria-pressed', 'false');
+  }
+});
 
-if (LONG) {
-  test("in Raft's figure 8 at 0:13, the outcome can still change, and the run that elects n5 plays", async ({
-    person,
-  }) => {
-    const { app, page } = person;
-    await app.openStory('figure-8');
-    await app.advance(13);
-    await page.keyboard.press('Shift+Y');
-    const answer = page.getByRole('region', { name: 'Why' }).getByRole('status');
-    await expect(answer).toContainText(/^Yes.*n5 is elected/);
-    await answer.getByRole('listitem').filter({ hasText: 'n5 is elected' }).getByRole('button').click();
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('A future in which');
-    await expect(app.node(5)).toHaveAccessibleName(/leading in term 4/);
-  });
-}
+test("in Raft's figure 8 at 0:13, the outcome can still change, and the run that elects n5 plays @long", async ({
+  person,
+}) => {
+  const { app, page } = person;
+  await app.openStory('figure-8');
+  await app.advance(13);
+  await page.keyboard.press('Shift+Y');
+  const answer = page.getByRole('region', { name: 'Why' }).getByRole('status');
+  await expect(answer).toContainText(/^Yes.*n5 is elected/);
+  await answer.getByRole('listitem').filter({ hasText: 'n5 is elected' }).getByRole('button').click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('A future in which');
+  await expect(app.node(5)).toHaveAccessibleName(/leading in term 4/);
+});

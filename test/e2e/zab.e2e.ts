@@ -4,11 +4,13 @@ import { expect, test } from './fixtures.ts';
 /** Terms of other protocols that must not appear in a ZAB run. */
 const FOREIGN = /.*\b(?:ballots?|acceptors?|proposers?|promises?|chosen|slots?|instances?|terms?|phase [12])\b.*/gi;
 
-test('a dragged-away ZAB leader is replaced in a later epoch, and catches up after healing', async ({ person }) => {
+test('a dragged-away ZAB leader is replaced in a later epoch, and catches up after healing @long', async ({
+  person,
+}) => {
   const { app, page } = person;
   await person.begin({ protocol: 'zab', seed: 3, clients: 1, config: { load: { sessions: 0 } } });
   const old = await leaderAmong(person, [1, 2, 3, 4, 5]);
-  await expect(page.locator('.headline')).toContainText(`n${old} leads in epoch 1.`);
+  await expect(page.locator('.headline')).toContainText(`n${old} leads epoch 1.`);
 
   await person.dragOffIsland(old);
   await expect(person.island(old)).toHaveAccessibleName(/2 more would do, cannot commit/);
@@ -16,7 +18,7 @@ test('a dragged-away ZAB leader is replaced in a later epoch, and catches up aft
     person,
     [1, 2, 3, 4, 5].filter((node) => node !== old),
   );
-  await expect(page.locator('.headline')).toContainText(/leads in epoch [2-9]/);
+  await expect(page.locator('.headline')).toContainText(/leads epoch [2-9]/);
   await app.request('session:command', {
     type: 'request',
     node: 16,

@@ -128,8 +128,11 @@ describe('a saved run', () => {
     folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
     file = join(folder, 'run.synod');
     const { code, error, lines } = await run(['run', scenario, '--seed', '3', '--out', file, '--json']);
-    expect({ code, error }).toEqual({ code: 0, error: '' });
+    if (code !== 0 || error !== '') throw new Error(`the run ended with code ${code}: ${error}`);
     saved = last(lines);
+  });
+
+  it('the summary names the file and the digest, and no broken expectation', () => {
     expect(saved).toMatchObject({ type: 'summary', file, digest: expect.stringMatching(/^[0-9a-f]{16}$/) });
     expect((saved.expectations as { state: string }[]).map(({ state }) => state)).not.toContain('broken');
   });

@@ -92,7 +92,7 @@ export function installProbe(seed: number): void {
     if (element.matches('input[type="number"], input[inputmode]')) return 'number';
     if (element.matches('textarea, input:not([type="checkbox"], [type="radio"])')) return 'text';
     if (element.matches('[type="submit"]')) return 'submit';
-    return element.matches('canvas') ? 'surface' : 'button';
+    return element.matches('canvas, [data-logs] [role="grid"]') ? 'surface' : 'button';
   }
 
   function nameOf(element: HTMLInputElement): string {

@@ -111,7 +111,7 @@ export class Walk {
       if (isLockStep && driver.view.playing) await driver.setPlaying(false);
       if (dice.share('time') < 0.2) await driver.step('go back: press <', () => driver.press('<'));
       else if (driver.view.past) await driver.step('go live', () => driver.press('End'));
-      if (dice.share('panel') < 0.5) await this.#click(/ tab$|^Settings$/);
+      if (dice.share('panel') < 0.5) await this.#openView();
       driver.count('program');
       await this.#move();
     }
@@ -233,7 +233,7 @@ export class Walk {
     if (mode !== 'compare' && driver.view.presenting !== (mode === 'present'))
       await driver.step('press F5', () => driver.press('F5'));
     if (dice.share('panel') < 0.2) await this.#click(/^Settings( of .*)?$/);
-    if (dice.share('panel') > 0.7) await this.#click(/ tab$/);
+    if (dice.share('panel') > 0.7) await this.#openView();
     if (mode === 'compare') await this.#touchStage();
     for (let attempt = 0; modeOf(driver.view) !== mode; attempt++) {
       expect(attempt, `attempts to reach the mode “${mode}”`).toBeLessThan(ATTEMPTS_MAX);
@@ -313,6 +313,12 @@ export class Walk {
     await driver.step('note: press N', () => driver.press('N'), { until: ({ dialog }) => dialog !== '' });
     await type(driver, `${MARK} ${this.#dice.turn}`);
     await driver.step('submit', () => driver.page.locator('.dialog [type="submit"]').click(), { submits: true });
+  }
+
+  /** Clicks a tab, or an item of a menu that reveals further controls. */
+  async #openView(): Promise<void> {
+    await this.#click(/ tab$|^(Settings|Legend|More views|More panels)$/);
+    await this.#finishLayers();
   }
 
   async #click(name: RegExp): Promise<void> {

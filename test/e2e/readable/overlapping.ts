@@ -1,27 +1,4 @@
-import { sample } from '../support/breadth.ts';
-import type { Person } from './person.ts';
-
-/** Window sizes in px. `npm test` skips the largest, which is the slowest to draw and has the most room. */
-export const SIZES = sample(
-  [
-    [1024, 600],
-    [1366, 768],
-    [1920, 1080],
-  ] as const,
-  0,
-  1,
-);
-
-const LAYOUTS = ['as the window opens', 'with all panels open'] as const;
-type Layout = (typeof LAYOUTS)[number];
-
-export function inLayouts<T>(cases: readonly T[]): [T, Layout][] {
-  return cases.flatMap((one) => LAYOUTS.map((layout): [T, Layout] => [one, layout]));
-}
-
-export async function arrange(person: Person, layout: Layout): Promise<void> {
-  if (layout === 'with all panels open') await person.openPanels();
-}
+import type { Person } from '../person.ts';
 
 /** Returns the overlapping pairs of texts, each as `one / other`. */
 export function overlapping({ page }: Person, within = 'body'): Promise<string[]> {

@@ -1,0 +1,38 @@
+/** Reads the run's state from the window's store: what every part of the screen must agree with. */
+import type { Page } from '@playwright/test';
+import type { World } from '../../src/contract/index.ts';
+
+export interface ChosenRow {
+  readonly slot: number;
+  readonly value: string;
+  /** The nodes whose votes chose the value. */
+  readonly quorum: readonly number[];
+  readonly knownTo: readonly number[];
+}
+
+export interface RunFacts {
+  /** Newest first. */
+  readonly chosen: readonly ChosenRow[];
+  /** The servers that believe that they lead, the latest last. */
+  readonly leaders: readonly number[];
+  /** Whether a lesson's question hides the verdicts. */
+  readonly withholds: boolean;
+}
+
+export function factsOf(page: Page): Promise<RunFacts> {
+  return page.evaluate(() => {
+    const { $pinia } = Reflect.get(document.querySelector('#app')!, '__vue_app__').config.globalProperties;
+    const { world, withholds } = Reflect.get($pinia, '_s').get('run') as { world: World | null; withholds: boolean };
+    const chosen = [...(world?.chosen.values() ?? [])].map(({ slot, value, quorum, knownTo }) => ({
+      slot,
+      value,
+      quorum: [...quorum],
+      knownTo: [...knownTo.keys()].sort((a, b) => a - b),
+    }));
+    return {
+      chosen: chosen.sort((a, b) => b.slot - a.slot),
+      leaders: (world?.terms ?? []).filter(({ until }) => until === null).map(({ node }) => node),
+      withholds,
+    };
+  });
+}
