@@ -18,6 +18,7 @@ import {
 import { NodeRunner, type RunnerData } from './runner.ts';
 import { Disk, type DiskData } from '../engine/cluster/disk/disk.ts';
 import { givenDisk } from '../engine/cluster/given.ts';
+import type { ReportFacts } from '../protocols/program/checks/facts.ts';
 import { programOf } from '../protocols/program/config.ts';
 import { programWith } from '../protocols/program/machine.ts';
 import { ProgramLink, type LinkData, type LinkOptions, type ProgramWarning } from './program/link.ts';
@@ -109,6 +110,11 @@ export class InlineCluster {
   /** The checks that the reports of the run's program have allowed so far. */
   get checked(): readonly string[] {
     return this.link?.shared.facts.checked ?? [];
+  }
+
+  /** What the run's program has reported; undefined without a program. */
+  get reported(): Readonly<ReportFacts> | undefined {
+    return this.link?.shared.facts;
   }
 
   /** Whether a process of a wall-clock program has yet to answer `init`. */

@@ -118,6 +118,7 @@ export class ProgramLink implements Port {
     this.live.get(node)?.kill();
     this.live.delete(node);
     this.shared.starting.delete(node);
+    this.shared.facts.servers.delete(node);
     Object.assign(tape, { unread: [], exchanges: createPaged(), count: 0 });
   }
 

@@ -27,7 +27,7 @@ export function forkShared({ services, leaders, starting, facts }: SharedProgram
   };
 }
 
-export type Mistake = 'garbage' | 'destination' | 'extension' | 'reply' | 'silence';
+export type Mistake = 'garbage' | 'destination' | 'extension' | 'reply' | 'silence' | 'snapshot';
 
 export interface Port {
   readonly shared: SharedProgramState;

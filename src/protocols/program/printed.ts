@@ -101,7 +101,7 @@ function bodyOf(json: string): string {
 function handleExtension({ state, port, out }: PuppetTurn, body: JsonFields, json: string): string | null {
   const { type, name, after, records } = body;
   if (type === 'report') {
-    const problem = reportProblem(body);
+    const problem = reportProblem(body, state.setup.engine);
     if (problem !== null) return problem;
     state.report ??= createReport();
     for (const effect of applyReport(state.report, state.setup, port.shared, body, json)) out.push(effect);

@@ -1,9 +1,9 @@
 /** A program's reports of its role, term, log and commit index. checks/invariants.ts compares them. */
-import { ENGINE_REPORT_CHECKS } from '../../kit/engine.ts';
+import { ENGINE_REPORT_CHECKS, ENGINE_REPORTED_SNAPSHOTS } from '../../kit/engine.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView, type NodeView } from '../../kit/protocol.ts';
 import type { Rank } from '../../kit/votes/rank.ts';
 import { clearPaged, createPaged, deletePaged, getPaged, setPaged, type Paged } from '../../util/paged.ts';
-import type { ReportFacts } from './checks/facts.ts';
+import type { ReportedState, ReportFacts } from './checks/facts.ts';
 import { excerpt, isObject, membersOf, partsOf, valueText, type JsonFields } from './json-text.ts';
 import type { ProgramEffects } from './messages.ts';
 import { actorAt, type Setup } from './names.ts';
@@ -27,10 +27,12 @@ export interface ProgramReport {
   term: Rank;
   leader: NodeId | null;
   commit: number;
-  /** The log has every index from `first` to `last`. Earlier entries count as a snapshot. */
+  /** The log spans `first` to `last`, and may have gaps. Earlier entries count as a snapshot. */
   readonly log: Paged<ReportedEntry>;
   first: number;
   last: number;
+  /** The reported end of the snapshot. The server's own entries under it stay until the checks have seen them. */
+  snapshot: number;
   /** Whether this process has reported these fields yet. */
   hasLog: boolean;
   hasCommit: boolean;
@@ -67,6 +69,7 @@ export function createReport(): ProgramReport {
     log: createPaged(),
     first: 1,
     last: 0,
+    snapshot: 0,
     hasLog: false,
     hasCommit: false,
     roleTerm: 0,
@@ -86,11 +89,12 @@ function isCount(value: unknown): value is number {
 }
 
 /** Returns a report's validation error, or `null`. A field that is `null` counts as absent. */
-export function reportProblem({ role, term, commit, from, log }: JsonFields): string | null {
+export function reportProblem({ role, term, commit, from, log }: JsonFields, engine: number): string | null {
   if (typeof (role ?? '') !== 'string') return 'role must be a string';
   if (!isCount(term ?? 0) || !isCount(commit ?? 0)) return 'term and commit must be whole numbers from 0';
   if (!isCount(from ?? 1) || from === 0) return 'from must be a whole number from 1';
-  const isEntry = (entry: unknown): boolean => isObject(entry) && isCount(entry.term ?? 0);
+  const isEntry = (entry: unknown): boolean =>
+    entry === null ? engine >= ENGINE_REPORTED_SNAPSHOTS : isObject(entry) && isCount(entry.term ?? 0);
   return log == null || (Array.isArray(log) && log.every(isEntry)) ? null : 'log must be a list of {term, value}';
 }
 
@@ -118,40 +122,81 @@ export function applyReport(
   else if (body.leader === null || led !== null || round !== report.term.round) report.leader = null;
   report.term = { round, node: report.leader ?? getPaged(leaders, round) ?? 0 };
 
+  // Older programs may use the name for something else, so another type is no error.
+  const snapshot = setup.engine >= ENGINE_REPORTED_SNAPSHOTS && isCount(body.snapshot) ? body.snapshot : 0;
+  const firstOpen = Math.min(report.disputed || Infinity, report.commit + 1);
   let unchecked = report.commit + 1;
   let changed = report.changes?.from ?? Infinity;
   if (body.log != null) {
-    const from = (body.from ?? 1) as number;
+    const from = (body.from ?? snapshot + 1) as number;
     const entries = partsOf(membersOf(membersOf(json).get('body')!).get('log')!);
     changed = Math.min(changed, replaceEntries(report, leaders, from, entries));
     [report.hasLog, report.base] = [true, from - 1];
+    report.snapshot = Math.min(report.snapshot, from - 1);
     unchecked = Math.min(unchecked, from);
   }
-  report.commit = (body.commit ?? report.commit) as number;
+  if (snapshot > report.snapshot) {
+    report.snapshot = snapshot;
+    // A peer's snapshot may cover stale entries, which were never committed here. Entries of this step are not stale.
+    const mayCoverStale = leads === null && firstOpen <= snapshot && firstOpen < changed;
+    if (mayCoverStale || snapshot > report.last) dropThrough(report, snapshot);
+  }
+  report.commit = Math.max((body.commit ?? report.commit) as number, report.snapshot);
   report.hasCommit ||= body.commit != null;
   report.changes = { from: changed, endsWithCommit: body.commit != null };
-  announce(report, unchecked, out, setup.engine >= ENGINE_REPORT_CHECKS ? facts : null);
+  announce(report, unchecked, out, (slot, entry) => isDisputed(report, facts, setup.engine, slot, entry));
   return out;
 }
 
-/** Ends a step: announces the entries that still contradict committed ones, now that all its reports are in. */
-export function settleReport(report: ProgramReport, out: ProgramEffects): void {
+/**
+ * Ends a step: announces the entries that are still disputed, now that all its reports are in.
+ * @returns whether they lie before the step's `from`, as they would under a snapshot that was not reported
+ */
+export function settleReport(report: ProgramReport, facts: ReportFacts, out: ProgramEffects): boolean {
   const { disputed, base, last, commit, changes } = report;
-  if (disputed === 0) return;
+  if (disputed === 0) return false;
   report.disputed = 0;
-  // A snapshot that replaces a longer, stale log is reported as an empty log that starts after the commit index.
-  if (base === last && commit === last && changes!.from > last) {
-    clearPaged(report.log);
-    report.first = last + 1;
-  } else announce(report, disputed, out, null);
+  // Without the field `snapshot`, one is reported as an empty log that starts after the commit index.
+  if (base === last && commit === last && changes!.from > last) dropThrough(report, last);
+  else announce(report, disputed, out, () => false);
+  const [own, known] = [getPaged(report.log, disputed), getPaged(facts.committed, disputed)];
+  return disputed <= base && base <= commit && changes!.from <= last && !!own && !!known && own.value !== known.value;
 }
 
-/** Announces newly committed entries. Those that contradict `facts` are left to `settleReport`. */
-function announce(report: ProgramReport, from: number, out: ProgramEffects, facts: ReportFacts | null): void {
+/** Removes the entries that a snapshot up to `index` covers. */
+export function dropThrough(report: ProgramReport, index: number): void {
+  if (index < report.first) return;
+  if (index >= report.last) clearPaged(report.log);
+  else for (let slot = report.first; slot <= index; slot++) deletePaged(report.log, slot);
+  [report.first, report.last] = [index + 1, Math.max(report.last, index)];
+}
+
+/** Whether an entry under the commit index may be a stale one, which the rest of the step replaces. */
+function isDisputed(
+  { role }: ProgramReport,
+  facts: ReportFacts,
+  engine: number,
+  slot: number,
+  entry: ReportedEntry,
+): boolean {
+  const known = getPaged(facts.committed, slot);
+  if (known !== undefined && known.value !== entry.value) return engine >= ENGINE_REPORT_CHECKS;
+  if (engine < ENGINE_REPORTED_SNAPSHOTS || facts.protocol !== 'raft') return false;
+  // A follower is never the first to commit, and no-ops differ only by their terms.
+  return known === undefined ? role === 'follower' : known.term !== (entry.rank?.round ?? 0);
+}
+
+/** Announces newly committed entries. Those that must wait are left to `settleReport`. */
+function announce(
+  report: ProgramReport,
+  from: number,
+  out: ProgramEffects,
+  mustWait: (slot: number, entry: ReportedEntry) => boolean,
+): void {
   for (let slot = Math.max(from, report.first); slot <= Math.min(report.commit, report.last); slot++) {
-    const entry = getPaged(report.log, slot)!;
-    if (entry.isAnnounced) continue;
-    if (facts !== null && (getPaged(facts.committed, slot) ?? entry).value !== entry.value) {
+    const entry = getPaged(report.log, slot);
+    if (entry === undefined || entry.isAnnounced) continue;
+    if (mustWait(slot, entry)) {
       report.disputed = Math.min(report.disputed || slot, slot);
       continue;
     }
@@ -178,6 +223,10 @@ function replaceEntries(
     const before = getPaged(log, from + offset);
     if (before?.json === json) continue;
     changed = Math.min(changed, from + offset);
+    if (json === 'null') {
+      deletePaged(log, from + offset);
+      continue;
+    }
     const members = membersOf(json);
     const round = Number(members.get('term')) || 0;
     // Without `value`, all of the entry is compared. Otherwise entries such as {term, op} would always agree.
@@ -194,6 +243,10 @@ function shownValue(json: string): string {
   return /^"[^"\\[{]+"$/.test(text) && !/^"(null|true|false|[\d.e+-]+)"$/.test(text) ? text.slice(1, -1) : text;
 }
 
+export function stateOf({ role, term, commit, log, first, last }: ProgramReport): ReportedState {
+  return { role, term: term.round, commit, snapshot: first - 1, last, lastTerm: getPaged(log, last)?.rank?.round ?? 0 };
+}
+
 export function viewReport(
   { role, term, leader, commit, log, first, last, checked }: ProgramReport,
   { nodes }: Setup,
@@ -202,7 +255,9 @@ export function viewReport(
   const applied = Math.min(commit, last);
   const middle = Math.max(applied, first - 1);
   for (let slot = Math.max(first, middle - SHOWN_MAX + 1); slot <= Math.min(last, middle + SHOWN_MAX); slot++) {
-    const { rank, value } = getPaged(log, slot)!;
+    const entry = getPaged(log, slot);
+    if (entry === undefined) continue;
+    const { rank, value } = entry;
     slots.push({ slot, entry: { rank, value }, chosen: slot <= commit ? { value } : null });
   }
   const replica: ReportedReplica = {

@@ -21,6 +21,8 @@ const BURST_US = 100_000;
  * A wall-clock program gets a warning if it ignores clients for this long. It may only be waiting, so it is not killed.
  */
 const SILENCE_US = 3_000_000;
+const UNREPORTED_SNAPSHOT =
+  'committed an older entry of its log. If a snapshot replaced that entry, report the snapshot’s last index as "snapshot".';
 
 export function stepServer(
   state: ProgramServerState,
@@ -35,7 +37,8 @@ export function stepServer(
     if (isClient(input.from) && !isLockStep(state)) watchSilence(turn);
     deliver(turn, input.message);
   }
-  if (state.report !== null) settleReport(state.report, turn.out);
+  if (state.report !== null && settleReport(state.report, port.shared.facts, turn.out))
+    port.warn(state.setup.node, 'snapshot', UNREPORTED_SNAPSHOT);
   // A crash at a save undoes the rest of the step. Its reports then count only if the server lives to take another.
   if (port.savesAtOnce(state.setup.node) || !turn.out.some(({ type }) => type === 'save')) checkReport(turn);
   return turn.out;

@@ -12,6 +12,8 @@ interface Witness {
 
 interface CommittedEntry extends Witness {
   readonly value: string;
+  /** The entry's own term; 0 if unknown. */
+  readonly term: number;
   /** The entry was committed in this term or an earlier one. */
   readonly byTerm: number;
 }
@@ -23,7 +25,31 @@ interface SeenEntry extends Witness {
   readonly previousTerm: number;
 }
 
+/** A summary of a server's reports. Whatever was not reported is empty or 0. */
+export interface ReportedState {
+  readonly role: string;
+  readonly term: number;
+  readonly commit: number;
+  /** The last index of the snapshot and of the log, and the term of the log's last entry. */
+  readonly snapshot: number;
+  readonly last: number;
+  readonly lastTerm: number;
+}
+
+/** How far a run got. `snapshots` counts those that running servers took or installed. */
+export interface Coverage {
+  readonly longestLog: number;
+  readonly snapshots: number;
+  readonly leaderChanges: number;
+}
+
+export const NO_COVERAGE: Coverage = { longestLog: 0, snapshots: 0, leaderChanges: 0 };
+
 export interface ReportFacts {
+  /** The running servers that have reported. */
+  readonly servers: Map<NodeId, ReportedState>;
+  coverage: Coverage;
+  lastElected: NodeId | null;
   protocol: (typeof reportedProtocols)[number] | null;
   /** Whether any log has shown an uncommitted entry. Until then, the logs may hold applied entries only. */
   hasWholeLogs: boolean;
@@ -44,6 +70,9 @@ export interface ReportFacts {
 
 export function createFacts(): ReportFacts {
   return {
+    servers: new Map(),
+    coverage: NO_COVERAGE,
+    lastElected: null,
     protocol: null,
     hasWholeLogs: false,
     highestTerm: 0,
@@ -60,10 +89,23 @@ export function createFacts(): ReportFacts {
 export function forkFacts(facts: ReportFacts): ReportFacts {
   return {
     ...facts,
+    servers: new Map(facts.servers),
     leaders: forkPaged(facts.leaders),
     committed: forkPaged(facts.committed),
     entries: forkPaged(facts.entries),
     held: new Map(facts.held),
     damaged: new Set(facts.damaged),
   };
+}
+
+export function recordState(facts: ReportFacts, node: NodeId, state: ReportedState): void {
+  const { servers, coverage, lastElected } = facts;
+  const before = servers.get(node);
+  if (state.role === 'leader' && before?.role !== 'leader') facts.lastElected = node;
+  facts.coverage = {
+    longestLog: Math.max(coverage.longestLog, state.last),
+    snapshots: coverage.snapshots + Number(before !== undefined && state.snapshot > before.snapshot),
+    leaderChanges: coverage.leaderChanges + Number(lastElected !== null && lastElected !== facts.lastElected),
+  };
+  servers.set(node, state);
 }

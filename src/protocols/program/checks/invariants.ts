@@ -7,8 +7,8 @@ import { violationOf } from '../../../kit/proofs/violation.ts';
 import { nameOf, type NodeId } from '../../../kit/protocol.ts';
 import { getPaged, setPaged } from '../../../util/paged.ts';
 import type { PuppetTurn } from '../printed.ts';
-import type { ProgramReport } from '../report.ts';
-import type { ReportFacts } from './facts.ts';
+import { dropThrough, stateOf, type ProgramReport } from '../report.ts';
+import { recordState, type ReportFacts } from './facts.ts';
 import type { ReportCheck } from './unchecked.ts';
 
 interface Inspection {
@@ -57,6 +57,8 @@ export function checkReport({ state: { report, setup }, port, out }: PuppetTurn)
       }
     }
   }
+  dropThrough(report, report.snapshot);
+  recordState(facts, node, stateOf(report));
   report.changes = null;
   report.checked = facts.checked;
 }
@@ -95,8 +97,8 @@ function checkDurability({ facts, report, node, incarnation, from, fail }: Inspe
   if (last < held.index) return lose(last + 1, last === 0 ? 'its log was empty' : `its log ended at index ${last}`);
   // A change up to the commit index violates Agreement.
   for (let slot = Math.max(from, commit + 1); slot <= held.index; slot++) {
-    const [before, { value }] = [getPaged(facts.committed, slot), getPaged(log, slot)!];
-    if (before !== undefined && before.value !== value)
+    const [before, value] = [getPaged(facts.committed, slot), getPaged(log, slot)?.value];
+    if (before !== undefined && value !== undefined && before.value !== value)
       return lose(slot, `had "${value}" there instead of "${before.value}"`);
   }
 }
@@ -108,8 +110,9 @@ function recordCommits({ facts, report, node, incarnation, seq, leads, from }: I
   // A follower may not have reported its latest term.
   const byTerm = leads || facts.highestTerm;
   for (let slot = Math.max(report.first, Math.min(from, held + 1)); slot <= index; slot++) {
-    if (getPaged(facts.committed, slot) === undefined)
-      setPaged(facts.committed, slot, { node, seq, byTerm, value: getPaged(report.log, slot)!.value });
+    const entry = getPaged(report.log, slot);
+    if (entry !== undefined && getPaged(facts.committed, slot) === undefined)
+      setPaged(facts.committed, slot, { node, seq, byTerm, term: entry.rank?.round ?? 0, value: entry.value });
   }
   noteChecked(facts, 'Durability');
   facts.highestCommit = Math.max(facts.highestCommit, index);
@@ -117,12 +120,13 @@ function recordCommits({ facts, report, node, incarnation, seq, leads, from }: I
 }
 
 /** By induction, logs match if an index and a term determine both the value and the term of the entry before. */
-function checkMatching({ facts, report: { log, last }, node, seq, from, fail }: Inspection): void {
+function checkMatching({ facts, report: { log, last, snapshot }, node, seq, from, fail }: Inspection): void {
   for (let slot = from; slot <= last; slot++) {
-    const { rank, value } = getPaged(log, slot)!;
+    const { rank = null, value = '' } = getPaged(log, slot) ?? {};
     if (rank === null) continue;
     noteChecked(facts, 'LogMatching');
-    const [term, previousTerm] = [rank.round, getPaged(log, slot - 1)?.rank?.round ?? 0];
+    const previous = slot - 1 === snapshot ? undefined : getPaged(log, slot - 1);
+    const [term, previousTerm] = [rank.round, previous?.rank?.round ?? 0];
     const seen = getPaged(facts.entries, slot) ?? [];
     const earlier = seen.find((one) => one.term === term);
     if (earlier === undefined) {

@@ -56,6 +56,10 @@ const wrong: [string, Step[]][] = [
   ['LogMatching: the entry of term 1 at index 1 was "a" on n1, but later "b" on n2', [[1, raft, log('a1', 0)], [2, log('b1', 0)]]],
   ['LogMatching: the entry of term 3 at index 2 followed one of term 1 on n1, but later one of term 2 on n2', [[1, raft, log('a1 c3', 0)], [2, log('b2 c3', 0)]]],
   ['LeaderCompleteness: n2 led term 2 without "a" at index 1, which n1 had committed in an earlier term', [[1, raft, leads(1), log('a1 b1', 1)], [2, leads(2), log('', 0)]]],
+  ['Agreement: n1 decided "b", but n2 later decided "y"', [[1, log('a1 b1', 2)], [2, log('x1 y1', 0)], [2, { snapshot: 1, commit: 2 }]]],
+  ['Agreement: n1 decided "a", but n2 later decided "x"', [[1, log('a1', 1), { snapshot: 1 }], [2, log('x1', 1), { snapshot: 1 }]]],
+  ['Agreement: n1 decided "a", but n2 later decided "z"', [[1, leads(1), log('a1', 0)], [1, { snapshot: 1 }], [2, log('z1', 1)]]],
+  ['Durability: n1 reported index 1 as committed, but after a restart its log was empty', [[1, raft, log('a1 b1', 1)], [1, { snapshot: 1 }], ...restart(), [1, log('', 0)]]],
 ];
 
 // prettier-ignore
@@ -68,6 +72,11 @@ const right: [string, Step[]][] = [
   ['dropped uncommitted entries', [[1, raft, log('a1 b1', 1)], [1, log('a1', 1)]]],
   ['snapshots', [[1, raft, log('a1 b1 c1', 2)], [1, log('c1', 2, 3)], [2, leads(2), log('', 2, 3)]]],
   ['a snapshot over a longer, stale log', [[1, raft, log('a2 b2 c2', 2)], [2, log('x1 y1 z1', 0)], [2, log('', 2, 3)], [2, log('c2', 3, 3)]]],
+  ['a snapshot over a stale entry of equal value', [[1, raft, log('a2 b2', 1)], [2, log('a1', 0)], [2, log('', 1, 2)], [2, log('b2', 1, 2)]]],
+  ['a snapshot of entries that were never reported', [[1, raft], [2, follows, log('x1', 0)], [2, log('', 1, 2)], [3, log('a2', 1)]]],
+  ['a snapshot and the next entry in one report', [[1, raft, log('a2 b2', 1)], [2, log('x1', 0)], [2, { snapshot: 1, log: log('b2', 0).log }]]],
+  ['a snapshot that is reported after its commit index', [[1, raft, log('a2 b2', 1)], [2, log('x1', 0)], [2, log('b2', 1, 2), { snapshot: 1 }]]],
+  ['a restart from a snapshot', [[1, raft, log('a1 b1', 1), { snapshot: 1 }], ...restart(), [1, { snapshot: 1, log: [], commit: 0 }]]],
   ['a lower commit index after a restart', [[1, raft, log('a1 b1', 1)], ...restart(), [1, follows], [1, log('a1 b1', 0)]]],
   ['an empty log on an erased disk', [[1, raft, log('a1 b1', 1)], ...restart('erased'), [1, log('', 0)]]],
   ['applied entries that lag and restart empty', [[1, raft, leads(1), log('a1', 1)], [2, leads(2), log('', 0)], ...restart(), [1, log('', 0)]]],
@@ -91,7 +100,7 @@ describe.each(['lock-step', 'wall-clock'] as const)('the reports of a %s program
 });
 
 it('a run of engine 5 is checked for Agreement alone', () => {
-  expect(wrong.flatMap(([, steps]) => play(steps, 'lock-step', 5).found)).toEqual([wrong[1]![0]]);
+  expect(wrong.slice(0, 8).flatMap(([, steps]) => play(steps, 'lock-step', 5).found)).toEqual([wrong[1]![0]]);
 });
 
 it('a report does not count if a crash undoes its step', () => {
@@ -108,6 +117,30 @@ it('checks that the fields do not allow are named', () => {
   expect(unchecked(leads(1), log('a1 b1', 1))).toEqual(['LogMatching', 'LeaderCompleteness']);
   expect(unchecked(raft, leads(1), log('a1', 1))).toEqual(['LeaderCompleteness']);
   expect(unchecked(raft, leads(1), log('a1 b1', 1))).toEqual([]);
+});
+
+it('a gap is no entry, and the entries after it are checked', () => {
+  const { cluster, found } = play([
+    [1, log('a1 b1', 2)],
+    [2, { log: [null, { value: 'y' }], commit: 2 }],
+  ]);
+  expect([cluster.warnings, found]).toEqual([[], ['Agreement: n1 decided "b", but n2 later decided "y"']]);
+});
+
+it('a run of engine 6 keeps its alarm about a stale entry under a snapshot', () => {
+  const [, steps] = right.find(([name]) => name.endsWith('equal value'))!;
+  expect(play(steps, 'lock-step', 6).found).toEqual([expect.stringMatching(/^LogMatching/)]);
+});
+
+it('a violation that an unreported snapshot would explain names the field', () => {
+  const warnings = (report: object) =>
+    play([
+      [1, log('a2 b2', 1)],
+      [2, log('x1', 0)],
+      [2, report],
+    ]).cluster.warnings;
+  expect(warnings(log('b2', 1, 2))[0]!.text).toContain('as "snapshot"');
+  expect(warnings({ commit: 1 })).toEqual([]);
 });
 
 it('an unknown protocol gets a warning', () => {

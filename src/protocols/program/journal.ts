@@ -1,0 +1,16 @@
+import { isObject, parsed, type JsonFields } from './json-text.ts';
+import { SYNOD } from './names.ts';
+
+interface Recording {
+  readonly journal: readonly {
+    readonly command: { readonly type: string; readonly stdout?: readonly string[] | undefined };
+  }[];
+}
+
+/** Yields the body of every message that a run's program addressed to `synod`. */
+export function* messagesToSynod({ journal }: Recording): Generator<JsonFields> {
+  for (const { command } of journal)
+    for (const line of command.stdout ?? [])
+      for (const message of [parsed(line)].flat())
+        if (isObject(message) && message.dest === SYNOD && isObject(message.body)) yield message.body;
+}
