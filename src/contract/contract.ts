@@ -12,7 +12,7 @@ import { commandSchema } from '../engine/cluster/commands/commands.ts';
 import { clientSchema } from '../engine/cluster/client/client-settings.ts';
 import { clientCountSchema, nodeCountSchema, seedSchema, type NodeInspection } from '../engine/cluster/run.ts';
 import { noteSchema, RUN_NOTES_MAX } from '../engine/cluster/run-file/notes.ts';
-import { RUN_TITLE_MAX } from '../engine/cluster/run-file/schema.ts';
+import { ABOUT_MAX, RUN_TITLE_MAX } from '../engine/cluster/run-file/schema.ts';
 import { stageSchema } from '../engine/cluster/run-file/stage.ts';
 import { ACTORS_MAX, TEXT_LENGTH_MAX } from '../kit/protocol.ts';
 import { exportFormats, type ExportResult } from './exports.ts';
@@ -175,7 +175,7 @@ export const windowRequests = {
   'run:save-scenario': z
     .strictObject({
       title: z.string().trim().min(1).max(RUN_TITLE_MAX),
-      about: z.string().trim().max(4000),
+      about: z.string().trim().max(ABOUT_MAX),
       expect: z.array(z.string().max(TEXT_LENGTH_MAX)).max(100),
     })
     .optional(),

@@ -110,6 +110,8 @@ export interface Finding {
   readonly before: RunSize | null;
   /** The run as a scenario that expects the violation; null if it cannot be written as one. */
   readonly scenario: string | null;
+  /** A program's finding, as its files and the window describe it. */
+  readonly about?: string;
 }
 
 export interface RunSize {

@@ -3,6 +3,7 @@
  * conditions into event patterns.
  */
 import * as z from 'zod';
+import { ABOUT_MAX } from '../engine/cluster/run-file/schema.ts';
 import type { NodeId } from '../kit/protocol.ts';
 import { protocolNamed, protocolOf } from '../protocols/kits.ts';
 import { completeNetwork, type NetworkSettings } from '../engine/network/settings.ts';
@@ -52,7 +53,7 @@ const fieldsSchema = z.strictObject({
   /** The number is the version of the file format. */
   synod: z.literal(1),
   title: z.string().trim().min(1).max(120),
-  about: z.string().trim().max(4000).default(''),
+  about: z.string().trim().max(ABOUT_MAX).default(''),
   protocol: protocolSchema,
   like: z.enum(systemNames).exactOptional(),
   program: programSchema.exactOptional(),

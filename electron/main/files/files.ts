@@ -147,9 +147,9 @@ export class Files {
   }
 
   /** Saves a finding's run. @throws CommandError if it does not replay. */
-  saveFinding(title: string, { run, end }: RunSoFar): Promise<string | null> {
+  saveFinding(title: string, { run, end, about }: RunSoFar & { readonly about?: string }): Promise<string | null> {
     return this.#saveAs('Save Run', title, RUNS, async () =>
-      runFileText({ title, app: this.#info.version, run, end, ...(await digestOf({ run, end })), expect: null }),
+      runFileText({ title, about, app: this.#info.version, run, end, ...(await digestOf({ run, end })), expect: null }),
     );
   }
 

@@ -151,9 +151,10 @@ export class Lab {
   /** Opens a finding's run, paused at the violation. @throws CommandError if the finding is gone. */
   async open(id: number): Promise<SessionInfo> {
     const { finding, title, launch } = this.#finding(id);
-    const { run, end } = finding;
+    const { run, end, about } = finding;
     return this.#parts.service.open('Opening the run', {
       ...{ run, end, title },
+      ...(about && { about }),
       // A stage of a test may have added to the command.
       ...(launch && { launch: { ...launch, command: programOf(run.header)?.command ?? launch.command } }),
       expected: null,

@@ -127,7 +127,8 @@ export class RunDocument extends Document<RunContents> {
   async serialize(): Promise<string> {
     const { extras, expected, ...run } = await this.contents();
     const about = { title: this.title.slice(0, RUN_TITLE_MAX), app: this.#host.engine.version };
-    return runFileText({ ...about, ...run, ...extras, expect: writtenExpectations(expected) });
+    const account = this.#session.recording ? this.#about : undefined;
+    return runFileText({ ...about, about: account, ...run, ...extras, expect: writtenExpectations(expected) });
   }
 
   async isJournaled(): Promise<boolean> {

@@ -48,6 +48,7 @@ export type RunExtras = Pick<RunFile, 'stage' | 'notes'>;
 
 export interface RunToLoad extends RunSoFar {
   readonly title: string;
+  readonly about?: string;
   readonly expected: Expected | null;
   readonly file?: DocumentFile;
   /** The branch tree is `null` if the run has only one branch. */

@@ -155,9 +155,10 @@ function scenarioStart(scenario: ReadScenario, seed: number | null, program?: St
 }
 
 function runToLoadFrom(opened: OpenedRun, file: DocumentFile): RunToLoad {
-  const { title, run, end, expected, tree, stage, notes } = opened;
+  const { title, run, end, expected, tree, stage, notes, about } = opened;
   return {
     title,
+    ...(about && { about }),
     run,
     end,
     expected,

@@ -78,14 +78,14 @@ function writeFinding(
   suffix: string,
   warn: (text: string) => void,
 ): ReturnType<typeof saveFinding> {
-  const { run, end, violation, seed, scenario } = finding;
+  const { run, end, violation, seed, scenario, about } = finding;
   const { protocol, mutant } = run.header;
   const name = [protocol, ...(mutant === undefined ? [] : [mutant]), violation.check.toLowerCase(), seed].join('-');
   const cluster = new InlineCluster(run.header);
   finish(replayTo(cluster, run.journal, end));
   const { digest, marks } = cluster.scheduler.log;
   const title = `${violation.check} violated, seed ${seed}`;
-  const file = { title, app: manifest.version, run, end, digest, marks: [...marks], expect: null };
+  const file = { title, about, app: manifest.version, run, end, digest, marks: [...marks], expect: null };
   return saveFinding(folder, name + suffix, file, scenario === null ? null : withFullPaths(scenario), warn);
 }
 

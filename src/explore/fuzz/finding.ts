@@ -1,4 +1,5 @@
 import type { Finding, RunSize } from '../job.ts';
+import { ABOUT_MAX } from '../../engine/cluster/run-file/schema.ts';
 import type { Violation } from '../../kit/proofs/checker.ts';
 import { mutantNamed } from '../../protocols/kits.ts';
 import { PROGRAM } from '../../protocols/program/config.ts';
@@ -20,7 +21,20 @@ export function findingOf(
   before: RunSize | null,
 ): Finding {
   const { run, end } = executed;
-  return { violation, run, end, seed, size: sizeOf(executed), before, scenario: scenarioOf(executed, violation) };
+  const finding = {
+    violation,
+    run,
+    end,
+    seed,
+    size: sizeOf(executed),
+    before,
+    scenario: scenarioOf(executed, violation),
+  };
+  return run.header.protocol === PROGRAM ? { ...finding, about: aboutOf(violation.text) } : finding;
+}
+
+function aboutOf(text: string): string {
+  return text.length > ABOUT_MAX ? `${text.slice(0, ABOUT_MAX - 1)}…` : text;
 }
 
 export function sizeOf({ run, end, events }: ExecutedRun): RunSize {
@@ -43,7 +57,7 @@ function scenarioOf(executed: ExecutedRun, { check, text }: Violation): string |
   const { run, end } = executed;
   const { protocol, mutant } = run.header;
   if (protocol === PROGRAM) {
-    const about = `Found by the fuzzer: ${text.split('\n')[0]!.slice(0, 500)}`;
+    const about = aboutOf(text);
     const retry = retryOf(executed);
     return toScenario(retry.run, { title: `Retry of the ${check} finding`, about, until: retry.until });
   }

@@ -24,6 +24,7 @@ import { FileChecker, isFields } from './checker.ts';
 import { runFileError } from './error.ts';
 import { linesOf, readJson } from './json.ts';
 import {
+  ABOUT_MAX,
   appSchema,
   checkHeader,
   checkOrder,
@@ -47,6 +48,8 @@ import { migrate, newerEngineText, newerVersionText, RUN_FORMAT, type FileFormat
 
 export interface RunFile {
   readonly title: string;
+  /** The account of a finding. */
+  readonly about?: string | undefined;
   /** The version of Synod that wrote the file. */
   readonly app: string;
   readonly run: Run;
@@ -79,6 +82,7 @@ const fileSchema = z.strictObject({
   version: versionSchema,
   app: appSchema.default(''),
   title: titleSchema.default(''),
+  about: z.string().max(ABOUT_MAX).optional(),
   header: z.unknown(),
   script: z.unknown().optional(),
   commands: z.unknown().optional(),
@@ -153,6 +157,7 @@ export function runFileText(file: RunFile): string {
   }
   const header = Object.entries(head).map(([key, value]) => `    ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
   const version2Fields = [
+    ...(file.about ? [`"about": ${JSON.stringify(file.about)}`] : []),
     ...(tree === undefined ? [] : treeFields(tree, others)),
     ...(stage.length === 0 ? [] : [`"stage": ${listText(stage)}`]),
     ...(notes.length === 0 ? [] : [`"notes": ${listText(notes)}`]),
@@ -250,7 +255,11 @@ function checkFile(checker: FileChecker, given: unknown, options: ParseOptions):
   const tree = treeOf(checker, file, run, reader!);
   const notes = checkNotes(checker, file.notes ?? []);
   if (tree === null || !checker.clean) return null;
-  const more = { ...(file.stage && { stage: file.stage }), ...(notes.length > 0 && { notes }) };
+  const more = {
+    ...(file.about && { about: file.about }),
+    ...(file.stage && { stage: file.stage }),
+    ...(notes.length > 0 && { notes }),
+  };
   return { title, app, run, end, digest, marks, expect, tree, ...more, readOnly: readOnlyReason(header) };
 }
 

@@ -32,6 +32,8 @@ type FieldPath = readonly PropertyKey[];
 
 export const versionSchema = z.int().min(1);
 export const titleSchema = z.string().max(RUN_TITLE_MAX);
+/** Long enough for the account of a finding. */
+export const ABOUT_MAX = 20_000;
 export const appSchema = z.string().max(40);
 export const digestSchema = z
   .string()

@@ -13,7 +13,13 @@ import {
   type RunFile,
 } from '../../../engine/cluster/run-file/run-file.ts';
 import { RUN_FILE_BYTES_MAX, tooLargeText } from '../../../engine/cluster/run-file/size.ts';
-import { appSchema, RUN_COMMANDS_MAX, titleSchema, versionSchema } from '../../../engine/cluster/run-file/schema.ts';
+import {
+  ABOUT_MAX,
+  appSchema,
+  RUN_COMMANDS_MAX,
+  titleSchema,
+  versionSchema,
+} from '../../../engine/cluster/run-file/schema.ts';
 import { COMPARISON_FORMAT, newerVersionText } from '../../../engine/cluster/run-file/versions.ts';
 import { COMPARED_MAX, COMPARED_MIN } from '../../../scenario/compared.ts';
 import { TIME_MAX_US } from '../../../scenario/quantity.ts';
@@ -41,7 +47,7 @@ const fileSchema = z.strictObject({
   version: versionSchema,
   app: appSchema.default(''),
   title: titleSchema.default(''),
-  about: z.string().max(4000).default(''),
+  about: z.string().max(ABOUT_MAX).default(''),
   shown: z.int().min(0).nullable().default(null),
   notes: z.array(noteSchema).max(RUN_NOTES_MAX).default([]),
   speed: z.number().min(SPEED_MIN).max(SPEED_MAX).exactOptional(),
