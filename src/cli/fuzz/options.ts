@@ -1,5 +1,5 @@
 import { LINEARIZABILITY } from '../../check/linearizability/check.ts';
-import { fuzzerChecks, JOIN_TIME, LIVENESS, NO_EXCEPTION } from '../../explore/fuzz/checks.ts';
+import { fuzzerChecks, JOIN_TIME, LIVENESS, NO_EXCEPTION, RECOVERY } from '../../explore/fuzz/checks.ts';
 import { SEED_MAX } from '../../explore/fuzz/fuzz-job.ts';
 import { PROGRAM_RUNS, PROGRAM_RUNS_BASIC } from '../../explore/fuzz/program/target.ts';
 import { FUZZ_PLAN_DEFAULT, fuzzPlans, type FuzzPlanName } from '../../explore/job.ts';
@@ -116,7 +116,7 @@ export function checksOf(protocol: string, plan: FuzzPlanName, given: readonly s
       ? [LIVENESS]
       : fuzzerChecks.filter((check) => membership || check !== JOIN_TIME);
   const known = [...checkNames(protocol), ...(clients > 0 ? [LINEARIZABILITY] : []), ...own];
-  if (protocol === PROGRAM) known.push(NO_EXCEPTION);
+  if (protocol === PROGRAM) known.push(NO_EXCEPTION, ...(plan === 'full' ? [RECOVERY] : []));
   const names = given.map((name) => matchName(name, known) ?? name);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown === undefined) return names;

@@ -1,4 +1,5 @@
 import type { JobProgress } from '../../explore/job.ts';
+import { coverageText } from '../../explore/test/coverage.ts';
 import type { StageReport, TestReport } from '../../explore/test/report.ts';
 import type { ProgramMode } from '../../protocols/program/config.ts';
 import type { SavedFinding } from '../fuzz/finding-files.ts';
@@ -44,6 +45,7 @@ export class TestPrinter {
       const explanation = saved?.finding.violation.text ?? '';
       const others = warnings.filter((warning) => !explanation.includes(warning));
       const parts = [
+        report.reached && coverageText(report.reached),
         unchecked.length > 0 && `Not checked:\n${indented(unchecked)}`,
         others.length > 0 && `Warnings:\n${indented(others)}`,
         explanation.replaceAll('\n', '\n  '),

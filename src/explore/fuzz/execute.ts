@@ -11,6 +11,8 @@ import { watchHistory } from '../../check/linearizability/history-watch.ts';
 import type { ClientHistory, HistoryRecorder } from '../../check/linearizability/history.ts';
 import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
 import { faceOf } from '../../protocols/kits.ts';
+import type { Coverage } from '../../protocols/program/checks/facts.ts';
+import type { Recovery } from '../judge/doubts.ts';
 import { LIVENESS, MESSAGE_COST } from './checks.ts';
 import { Driver } from './deep/driver.ts';
 import { watchExceptions } from './deep/exceptions.ts';
@@ -57,6 +59,9 @@ export interface ExecutedRun {
   readonly healedAt?: number;
   /** The checks that the program's reports allowed. */
   readonly checked?: readonly string[];
+  readonly coverage?: Coverage;
+  /** Whether every server of the program recovered; absent if the run did not get to ask. */
+  readonly recovery?: Recovery;
   /** What the program printed that is not a valid message. */
   readonly warnings?: readonly string[];
 }

@@ -4,6 +4,7 @@ import type { InlineCluster } from '../../host/inline.ts';
 import type { FuzzRequest } from '../job.ts';
 import type { Driver, Pace } from './deep/driver.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
+import type { ProgramFault } from './program/target.ts';
 
 export interface FuzzRun {
   /** Unless `steering` or `aim` is set, the header's script holds all the run's commands. */
@@ -18,6 +19,8 @@ export interface FuzzRun {
   readonly steering?: { readonly pace: Pace; start(driver: Driver): void };
   /** A program's steering: returns a driver whose tasks have started. They may finish before `until`. */
   readonly aim?: (cluster: InlineCluster) => Driver;
+  /** Checks that each server of a program recovers, by means of these faults. `isBrief` shortens the wait. */
+  readonly recovery?: { readonly faults: readonly ProgramFault[]; readonly isBrief?: boolean };
   /**
    * Also reports exceptions in nodes, and servers that never finish joining.
    * @default false

@@ -79,6 +79,7 @@ export class TestPlan {
     this.running.delete(round);
     stage.running--;
     this.paces ??= result.paces ?? null;
+    this.tally.coverage.add(result, round.faults.length > 0);
     if (result.state === 'differs') this.failing ??= round;
     if (this.failing === null || this.failing === round) this.tally.add(stage, round.faults, result);
     return [this.update()];

@@ -1,3 +1,5 @@
+import type { Coverage } from '../../protocols/program/checks/facts.ts';
+
 export interface StageReport {
   readonly name: string;
   readonly state: 'waiting' | 'running' | 'passed' | 'failed' | 'undecided' | 'skipped' | 'not run';
@@ -21,6 +23,8 @@ export interface TestReport {
   readonly stages: readonly StageReport[];
   /** The parts of a lab, once its test has ended. `text` lists them too. */
   readonly parts?: readonly PartReport[];
+  /** Summed over all rounds; absent if the program did not start. */
+  readonly reached?: Coverage;
   readonly unchecked: readonly string[];
   readonly warnings: readonly string[];
 }

@@ -19,3 +19,12 @@ export function factsOf({ run, checked = [] }: ExecutedRun): Pick<RoundResult, '
 export function findingAsIs(executed: ExecutedRun, violation: Violation, seed: number): JobUpdate {
   return { type: 'finding', finding: findingOf({ executed, violation: explained(violation, executed) }, seed, null) };
 }
+
+/** Signals life at each step. Returns null, and ends the steps, if the time runs out first. */
+export function* until<T>(steps: Generator<void, T | null>, isLate: () => boolean): Generator<JobUpdate, T | null> {
+  for (;;) {
+    const step = isLate() ? steps.return(null) : steps.next();
+    if (step.done) return step.value;
+    yield ALIVE;
+  }
+}

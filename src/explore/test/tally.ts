@@ -2,10 +2,11 @@
 import { goLabOf, type GoLab } from '../../host/go-lab/command.ts';
 import { uncheckedReports } from '../../protocols/program/checks/unchecked.ts';
 import { plural } from '../../util/plural.ts';
-import { LIVENESS, NO_EXCEPTION } from '../fuzz/checks.ts';
+import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../fuzz/checks.ts';
 import { programFaults, usualFaults, type ProgramFault } from '../fuzz/program/target.ts';
 import type { Finding } from '../job.ts';
 import { ELECTION, labParts, labStages, partsText, withEvidence } from './lab.ts';
+import { CoverageTally } from './coverage.ts';
 import { HEALING, HEALTHY, PARTITIONS, RESTARTS, testStages, wallClockFaults, type TestStage } from './stages.ts';
 import type { StageReport, TestReport, TestVerdict } from './report.ts';
 import type { RoundResult, TestRequest } from './test.ts';
@@ -40,6 +41,7 @@ export interface StageTally extends TestStage {
 }
 
 export class TestTally {
+  readonly coverage = new CoverageTally();
   readonly stages: readonly StageTally[];
   /** Without a finding, the program is not deterministic, and `text` says where. */
   failure: { readonly stage: StageTally; readonly finding?: Finding; readonly text?: string } | null = null;
@@ -96,6 +98,7 @@ export class TestTally {
       text: parts ? `${text}\n${partsText(parts)}` : text,
       ...(parts && { parts }),
       stages,
+      reached: this.coverage.total,
       unchecked: this.failure === null ? this.notChecked() : [],
       warnings: [...this.warnings],
     };
@@ -135,6 +138,7 @@ export class TestTally {
     if (isRunning) return line('waiting');
     if (this.failure?.finding?.violation.check === LIVENESS && faulty.some(({ state }) => state === 'failed'))
       return line('failed', 'service did not return');
+    if (this.failure?.finding?.violation.check === RECOVERY) return line('failed', 'a server did not catch up');
     const text = `service returned after ${plural(rounds, 'round')} of faults`;
     if (faulty.every(({ state }) => state === 'passed')) return line('passed', text);
     return rounds === 0 ? line('not run') : line('undecided', `${text}, but not every stage finished`);
@@ -144,7 +148,8 @@ export class TestTally {
     if (this.failure === null) return !isCancelled && stages.every(isFine) ? 'passed' : 'incomplete';
     const check = this.failure.finding?.violation.check;
     if (check === undefined) return 'not-deterministic';
-    return check === LIVENESS ? 'no-service' : check === NO_EXCEPTION ? 'program-failed' : 'violation';
+    if (check === LIVENESS || check === RECOVERY) return 'no-service';
+    return check === NO_EXCEPTION ? 'program-failed' : 'violation';
   }
 
   private textOf(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
@@ -154,6 +159,7 @@ export class TestTally {
     if (this.failure === null)
       return isCancelled ? 'Interrupted: no violation was found so far.' : verdictTexts[verdict];
     const { stage, finding, text = '' } = this.failure;
+    if (finding?.violation.check === RECOVERY) return 'Failed: a server does not catch up.';
     const needsRestart =
       this.lab === null &&
       stage.name === RESTARTS &&
@@ -171,6 +177,7 @@ export class TestTally {
     const untried = possible.filter((fault) => !this.tried.has(fault));
     return [
       ...uncheckedReports([...this.checked]),
+      ...this.coverage.notChecked(),
       ...(untried.length > 0 ? [`These faults were not tried: ${untried.join(', ')}.`] : []),
       ...(mode === 'wall-clock' ? ['Aimed faults, clock faults and unsynced writes need a lock-step program.'] : []),
       ...(rounds < FEW_ROUNDS[mode]

@@ -1,9 +1,11 @@
 /** The types of `synod test`, which runs a user's program through stages of faults within a limit of real time. */
 import type { Command } from '../../engine/cluster/commands/commands.ts';
+import type { Coverage } from '../../protocols/program/checks/facts.ts';
 import type { ProgramMode } from '../../protocols/program/config.ts';
 import type { Paces } from '../fuzz/program/paces.ts';
 import type { ProgramFault, ProgramTarget } from '../fuzz/program/target.ts';
 import type { FuzzRequest } from '../job.ts';
+import type { Recovery } from '../judge/doubts.ts';
 
 export interface TestRequest extends Pick<FuzzRequest, 'protocol' | 'mutant' | 'seed' | 'nodes' | 'launch'> {
   readonly type: 'test';
@@ -39,6 +41,8 @@ export interface RoundResult {
   readonly state: 'passed' | 'failed' | 'undecided' | 'late' | 'differs';
   readonly text?: string;
   readonly paces?: Paces;
+  readonly coverage?: Coverage;
+  readonly recovery?: Recovery | undefined;
   readonly commands?: readonly Command['type'][];
   readonly operations?: { readonly invoked: number; readonly answered: number };
   /** The checks that the program's reports allowed. */

@@ -2,29 +2,30 @@
  * A round of a wall-clock program's test is one timed fault, its repair, and the wait for service. Rounds continue one
  * run, because starting processes and electing a leader cost real time.
  */
-import { isSuccess, stoppageIn, unservedIn, unservedKinds } from '../../check/incident/no-service.ts';
+import { isSuccess, stoppageIn, unservedIn } from '../../check/incident/no-service.ts';
 import { countAnswers } from '../../check/linearizability/answered.ts';
 import type { Command } from '../../engine/cluster/commands/commands.ts';
 import { programHeader } from '../../engine/cluster/program.ts';
 import { RECORDING_SIZE_MAX } from '../../engine/cluster/run-file/output.ts';
 import type { Programs } from '../../kit/programs.ts';
 import { createRandom, nextFloat, nextItem } from '../../util/random.ts';
-import { LIVENESS } from '../fuzz/checks.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
 import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/draw.ts';
 import { clientViewOf } from '../fuzz/program/explain.ts';
-import { repairsAfter, strikes } from '../fuzz/program/faults.ts';
+import { strikes } from '../fuzz/program/faults.ts';
 import type { JobUpdate } from '../job.ts';
-import { RealTimeRun } from './real-time-run.ts';
-import { ALIVE, factsOf, findingAsIs } from './round.ts';
+import { lateAgreement } from '../judge/agreement.ts';
+import type { Recovery } from '../judge/doubts.ts';
+import { laggardOf, reportedRecovery } from '../judge/recovery.ts';
+import { rulesOf } from '../judge/rules.ts';
+import { awaitingService, lackOfService } from '../judge/service.ts';
+import { LOOK_MS, RealTimeRun } from './real-time-run.ts';
+import { ALIVE, factsOf, findingAsIs, until } from './round.ts';
 import type { RoundResult, TestClock, TestRound } from './test.ts';
 
 const SECOND = 1_000_000;
 /** With several keys, some key is read after a fault before a write hides the damage. */
 const LOAD = { sessions: 2, pause: 80_000, keys: 5, hot: 20 };
-const LOOK_MS = 50;
-/** Service has returned after this many successes, if they include every kind of operation. */
-const SUCCESSES = 12;
 /** How long a healed cluster may fail to serve. Maelstrom's demos take up to 4 s for each election. */
 const PATIENCE_US = 20 * SECOND;
 /** When the test's time is up, a lack of service counts after this long, or after this many paces if that is longer. */
@@ -41,6 +42,8 @@ export class WallClockTester {
   private run: RealTimeRun | null = null;
   /** The wait from a run's first request to its first success, µs. It usually includes an election. */
   private pace = PACE_MIN_US;
+  /** Whether healthy followers keep their commit index current. Waiting for lazy ones would use up the test's time. */
+  private isPrompt: boolean | undefined;
 
   constructor(programs: Programs, clock: TestClock) {
     this.programs = programs;
@@ -50,17 +53,32 @@ export class WallClockTester {
   *round(round: TestRound): Generator<JobUpdate, RoundResult> {
     const run = this.runFor(round);
     const before = run.calls.length;
+    const reached = run.cluster.reported!.coverage;
     let wait = before === 0 || round.faults.length === 0 ? yield* this.serving(run, round) : null;
     if (round.faults.length > 0 && wait?.serves !== false) {
       yield* this.striking(run, round);
       wait = yield* this.serving(run, round);
     }
+    const isLate = (): boolean => this.clock.now() >= round.deadline;
+    const recovery = wait!.serves ? ((yield* until(this.recovering(run, round), isLate)) ?? 'time') : undefined;
     const executed = run.judged();
+    const { longestLog, snapshots, leaderChanges } = executed.coverage!;
+    const coverage = {
+      longestLog,
+      snapshots: snapshots - reached.snapshots,
+      leaderChanges: leaderChanges - reached.leaderChanges,
+    };
     const warnings = run.cluster.warnings
       .filter(({ mistake }) => mistake !== 'silence' || !wait!.serves)
       .map(({ text }) => text);
-    const facts = { ...factsOf(executed), operations: countAnswers(run.calls.slice(before)), warnings };
-    const violation = executed.violation ?? (wait!.serves ? null : this.lackOfService(executed, wait!));
+    const facts = {
+      ...factsOf(executed),
+      operations: countAnswers(run.calls.slice(before)),
+      warnings,
+      coverage,
+      recovery,
+    };
+    const { violation } = executed;
     if (violation !== null) {
       run.cluster.close();
       yield findingAsIs(executed, violation, round.request.seed);
@@ -116,55 +134,36 @@ export class WallClockTester {
       run.play(LOOK_MS);
       if (run.found !== null) return;
     }
-    for (const repair of repairsAfter(commands, nodes)) cluster.command(repair);
-    for (const one of crashed) cluster.command({ type: 'restart', node: one, disk: 'kept' });
+    run.heal();
   }
 
   private *serving(run: RealTimeRun, { deadline }: TestRound): Generator<JobUpdate, Wait> {
-    const { cluster } = run;
-    const from = run.calls.length;
-    for (let waited = 0; ; yield ALIVE) {
-      if (run.found === null) run.play(LOOK_MS);
-      const calls = run.calls.slice(from);
-      const successes = calls.filter(isSuccess);
-      const unserved = unservedKinds(calls);
-      // Clients wait for a process to start, so a slow start does not count against the program.
-      if (calls.length > 0) waited = cluster.now - (successes[0] ?? calls[0]!).at!.invoked;
-      if (from === 0 && successes.length > 0)
-        this.pace = Math.max(this.pace, successes[0]!.at!.returned! - calls[0]!.at!.invoked);
-      const serves = unserved.length === 0 && successes.length >= SUCCESSES && !cluster.isStarting;
-      const isSilent =
-        calls.length > 0 &&
-        cluster.now - (successes.at(-1)?.at!.returned ?? calls[0]!.at!.invoked) > PATIENCE_US + SECOND;
-      const isHopeless = isSilent || (waited >= PATIENCE_US && successes.length >= 10 * SUCCESSES);
-      if (serves || isHopeless || run.found !== null || this.clock.now() >= deadline) return { serves, from, waited };
-    }
+    const isLate = (): boolean => this.clock.now() >= deadline;
+    const demand = { from: run.calls.length, patience: PATIENCE_US, everyKind: true };
+    const { agreement } = rulesOf(run.config.command);
+    const late = agreement && (yield* until(lateAgreement(run, agreement), isLate));
+    const serves = (yield* until(awaitingService(run, demand), isLate)) === true;
+    const { calls } = run;
+    const first = calls.find(isSuccess);
+    if (first) this.pace = Math.max(this.pace, first.at!.returned! - calls[0]!.at!.invoked);
+    const patience = Math.min(PATIENCE_US, Math.max(LAST_CHANCE.us, LAST_CHANCE.paces * this.pace));
+    const failure = (serves ? null : lackOfService(run, { ...demand, patience })) ?? late;
+    if (failure) run.report(failure);
+    return { serves: serves && !failure, from: demand.from };
   }
 
-  private lackOfService(executed: ExecutedRun, { from, waited }: Wait): ExecutedRun['violation'] {
-    const patience = Math.min(PATIENCE_US, Math.max(LAST_CHANCE.us, LAST_CHANCE.paces * this.pace));
-    if (waited < patience) return null;
-    const { history, trail } = clientViewOf(executed);
-    const calls = history.calls.slice(from);
-    const stoppage = stoppageIn(history.calls, trail, executed.end, patience);
-    // A program that is starved of processor time has few successes of any kind.
-    const incident = stoppage ?? (calls.filter(isSuccess).length >= 2 * SUCCESSES ? unservedIn(calls, trail) : null);
-    return (
-      incident && {
-        check: LIVENESS,
-        slot: 0,
-        text: `${incident.headline}${from === 0 ? '' : ' after healing'}`,
-        events: [incident.seq],
-      }
-    );
+  private *recovering(run: RealTimeRun, { request }: TestRound): Generator<void, Recovery> {
+    if (rulesOf(run.config.command).agreement) return 'recovered';
+    this.isPrompt ??= run.highestCommit > 0 && (yield* laggardOf(run, 1.5 * SECOND)) === null;
+    if (!this.isPrompt) return 'reports';
+    return yield* reportedRecovery(run, { faults: request.program.faults, patience: PATIENCE_US });
   }
 }
 
-/** A wait for service, which began with operation number `from` and lasted `waited` µs. */
+/** A wait for service, which began with operation number `from`. */
 interface Wait {
   readonly serves: boolean;
   readonly from: number;
-  readonly waited: number;
 }
 
 function doubtText(executed: ExecutedRun, { from }: Wait): string {

@@ -3,6 +3,7 @@ import { countAnswers } from '../../../check/linearizability/answered.ts';
 import { historyOf } from '../../../check/linearizability/history.ts';
 import { programHeader } from '../../../engine/cluster/program.ts';
 import type { TimedCommand } from '../../../engine/cluster/script/scripted.ts';
+import { messagesToSynod } from '../../../protocols/program/journal.ts';
 import { createRandom, nextFloat, nextInteger, nextItem } from '../../../util/random.ts';
 import type { FuzzRequest } from '../../job.ts';
 import { withScript } from '../../shrink/commands.ts';
@@ -30,11 +31,12 @@ const PACES_US = [0.25, 0.5, 1, 2, 4, 8, 16].map((seconds) => seconds * SECOND);
 const ROUND_TRIPS_US = [10_000, 30_000, 100_000, 300_000, SECOND];
 
 /** The fault-free run. It always checks liveness and exceptions: a program that fails here is not worth fuzzing. */
-export function trialRun({ program, nodes = PROGRAM_NODES_DEFAULT, only }: FuzzRequest): FuzzRun {
+export function trialRun({ program, nodes = PROGRAM_NODES_DEFAULT, only, plan }: FuzzRequest): FuzzRun {
   const { command, firstName } = program!;
   return {
     header: programHeader({ command, firstName, mode: 'lock-step', nodes, seed: 1 }),
     until: 0,
+    ...(plan === 'full' && { recovery: { faults: [] } }),
     liveness: null,
     ...(only && { only: [...only, LIVENESS, NO_EXCEPTION] }),
   };
@@ -44,10 +46,8 @@ export function pacesOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): Paces
   const paceFor = (us: number): number => PACES_US.find((pace) => 1.5 * pace >= us) ?? PACES_US.at(-1)!;
   const usual = paceFor(firstSuccessAt);
   let slow = 2 * usual;
-  for (const { command } of run.journal) {
-    const answer = command.type === 'output' ? (command.stdout?.at(-1) ?? '') : '';
-    for (const [, ms] of answer.matchAll(/"after"\s*:\s*(\d+)/g)) slow = Math.max(slow, Number(ms) * 1000);
-  }
+  for (const { type, after } of messagesToSynod(run))
+    if (type === 'set_timer' && typeof after === 'number') slow = Math.max(slow, Math.floor(after) * 1000);
   const all = [...events()];
   const waits = historyOf(all)
     .calls.filter((call) => countAnswers([call]).succeeded > 0)
@@ -58,8 +58,13 @@ export function pacesOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): Paces
   return { usual, slow: paceFor(slow), roundTrip, traffic: profileOf(all, run.header.nodes.length, firstSuccessAt) };
 }
 
-/** Draws a seed's run. The plans `deep` and `full` are the same for a program. */
+/** Draws a seed's run. */
 export function drawProgramRun(request: FuzzRequest, paces: Paces, seed: number): FuzzRun {
+  const fuzzed = drawFaults(request, paces, seed);
+  return request.plan === 'full' ? { ...fuzzed, recovery: { faults: request.program!.faults } } : fuzzed;
+}
+
+function drawFaults(request: FuzzRequest, paces: Paces, seed: number): FuzzRun {
   const { plan = 'basic', program } = request;
   const random = createRandom(seed, SEED_AIMED);
   if (plan === 'basic' || program!.faults.length === 0 || nextFloat(random) < BASIC_SHARE)

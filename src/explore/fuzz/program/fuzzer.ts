@@ -2,6 +2,7 @@
 import { programExactness, type ProgramDifference } from '../../../engine/cluster/program.ts';
 import type { JobPrograms } from '../../../kit/programs.ts';
 import { nameOf } from '../../../kit/protocol.ts';
+import { messagesToSynod } from '../../../protocols/program/journal.ts';
 import { Refusal } from '../../../util/refusal.ts';
 import type { Finding, FuzzRequest, Job, JobUpdate, RunSize } from '../../job.ts';
 import { shrinkingProgram } from '../../shrink/program.ts';
@@ -93,7 +94,10 @@ export class ProgramFuzzer {
     yield { type: 'draft', finding: explainedFinding(found, seed, null) };
     let fewest = before.commands;
     const drafts: JobUpdate[] = [];
-    const executing = (run: FuzzRun) => this.executing(run, 'reused', false);
+    // Waiting in vain is expensive, so candidates wait briefly, and only the result gets the whole time.
+    const isBrief = found.executed.recovery === 'stuck';
+    const executing = (run: FuzzRun) =>
+      this.executing(isBrief ? { ...run, recovery: { ...run.recovery!, isBrief } } : run, 'reused', false);
     // Do not shrink after a hang: each hanging run costs many seconds.
     const mayShrink = (): boolean => shrink && !this.programs.hasHung() && !isLate();
     const shrinks = mayShrink();
@@ -101,7 +105,7 @@ export class ProgramFuzzer {
       *execute(fuzzed) {
         const executed = yield* executing(fuzzed);
         const { violation } = executed;
-        if (violation?.check !== check) return executed;
+        if (violation?.check !== check || isBrief) return executed;
         const { commands } = sizeOf(executed);
         fewest = Math.min(fewest, commands);
         if (commands === fewest)
@@ -113,7 +117,9 @@ export class ProgramFuzzer {
     };
     const update = (): JobUpdate => drafts.shift() ?? progress();
     const { fuzzed } = shrinks ? yield* withProgressUpdates(shrinkingProgram(found, how), update) : found;
-    const executed = yield* withProgressUpdates(this.executing(fuzzed, 'fresh', true), update);
+    const confirming = (run: FuzzRun) => withProgressUpdates(this.executing(run, 'fresh', true), update);
+    let executed = yield* confirming(fuzzed);
+    if (isBrief && executed.violation?.check !== check) executed = yield* confirming(found.fuzzed);
     const { violation } = executed;
     if (violation?.check !== check)
       throw new NotDeterministic(
@@ -146,7 +152,7 @@ export function differenceText({ node, line, input, first, second }: ProgramDiff
 function explainedFinding({ executed, violation: found }: FailingRun, seed: number, before: RunSize | null): Finding {
   const forgets =
     executed.run.journal.some(({ command, refused }) => command.type === 'restart' && !refused) &&
-    !answersIn(executed).some((answer) => answer.includes('"save"'));
+    ![...messagesToSynod(executed.run)].some(({ type }) => type === 'save');
   const text = explained(found, executed).text + (forgets ? `\n${NOTHING_SAVED}` : '');
   return findingOf({ executed, violation: { ...found, text } }, seed, before);
 }

@@ -1,0 +1,142 @@
+/** A program's cluster under test. Subclasses only decide how time passes: in lock-step, or by the wall clock. */
+import { isSuccess, unservedKinds } from '../../check/incident/no-service.ts';
+import { countAnswers } from '../../check/linearizability/answered.ts';
+import { checkHistory, LINEARIZABILITY } from '../../check/linearizability/check.ts';
+import { watchHistory } from '../../check/linearizability/history-watch.ts';
+import { historyBefore, type Call, type HistoryRecorder } from '../../check/linearizability/history.ts';
+import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
+import type { RunEvent } from '../../engine/cluster/events/events.ts';
+import type { RunHeader, RunPlace } from '../../engine/cluster/run.ts';
+import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
+import type { Violation } from '../../kit/proofs/checker.ts';
+import type { NodeId } from '../../kit/protocol.ts';
+import { programOf, type ProgramConfig } from '../../protocols/program/config.ts';
+import { partitionPoint } from '../../util/bisect.ts';
+import { watchExceptions } from '../fuzz/deep/exceptions.ts';
+import { contradictionIn, type ExecutedRun } from '../fuzz/execute.ts';
+import { repairsOf, usualClients } from './healing.ts';
+
+interface JudgeOptions extends InlineOptions {
+  /** State limit of the linearizability check. */
+  readonly statesMax: number;
+  /** Reports only these checks. @default all */
+  readonly only?: readonly string[] | undefined;
+}
+
+export abstract class JudgedRun {
+  readonly cluster: InlineCluster;
+  readonly config: ProgramConfig;
+  readonly nodes: readonly NodeId[];
+  /** The first violation other than a wrong reply, or failure of a process. */
+  found: Violation | null = null;
+  /** The places at which the run can be cut, with the length of the journal there. */
+  readonly places: (RunPlace & { readonly entries: number })[] = [];
+  private readonly options: JudgeOptions;
+  private readonly beginning: LogMark;
+  private readonly recorder: HistoryRecorder;
+  private violationsRead = 0;
+
+  constructor(header: RunHeader, options: JudgeOptions) {
+    this.cluster = new InlineCluster(header, { ...options, unwatched: true, keepBytes: Infinity });
+    const { log } = this.cluster.scheduler;
+    this.config = programOf(header)!;
+    this.nodes = header.nodes;
+    this.options = options;
+    this.beginning = log.mark();
+    this.recorder = watchHistory(log);
+    watchExceptions(log, (violation) => this.report(violation), 'failed:');
+  }
+
+  /** Lets a little time pass, at most `us`. @returns whether the run may continue */
+  abstract advance(us: number): Generator<void, boolean>;
+
+  get calls(): readonly Call[] {
+    return this.recorder.history().calls;
+  }
+
+  events(): Iterable<RunEvent> {
+    return readEvents(this.cluster.scheduler.log.since(this.beginning)!);
+  }
+
+  /** The commit index that a server's process has reported; 0 if none. */
+  commitOf(node: NodeId): number {
+    return this.cluster.reported!.servers.get(node)?.commit ?? 0;
+  }
+
+  get highestCommit(): number {
+    return Math.max(this.cluster.reported!.highestCommit, ...this.nodes.map((node) => this.commitOf(node)));
+  }
+
+  /** Ends every fault, and starts the usual clients. */
+  heal(): void {
+    const { cluster } = this;
+    for (const command of [...repairsOf(cluster.scheduler), ...usualClients(cluster.scheduler)])
+      cluster.command(command);
+    this.restart();
+  }
+
+  /** Restarts those that are down. A crash that waits for its crash point can still occur after healing. */
+  restart(nodes = this.nodes): void {
+    const { cluster } = this;
+    for (const node of nodes)
+      if (this.found === null && !cluster.scheduler.stateOf(node).up)
+        cluster.command({ type: 'restart', node, disk: 'kept' });
+  }
+
+  counts(check: string): boolean {
+    return this.options.only?.includes(check) ?? true;
+  }
+
+  report({ check, slot, text, events }: Violation): void {
+    if (this.counts(check)) this.found ??= { check, slot, text, events };
+  }
+
+  hasWrongReply(): boolean {
+    return this.wrongReplyBefore(Infinity) !== null;
+  }
+
+  /** Checks the history, and returns the run up to its first wrong reply. */
+  judged(): ExecutedRun {
+    const { places, calls, cluster } = this;
+    const { header, journal } = cluster.scheduler;
+    const { type } = this.verdictBefore(Infinity);
+    const wrong =
+      type === 'violation'
+        ? places[partitionPoint(0, places.length, (i) => this.wrongReplyBefore(places[i]!.seq) === null)]
+        : undefined;
+    const { entries, ...end } = wrong ?? places.at(-1)!;
+    return {
+      violation: (wrong && this.wrongReplyBefore(end.seq)) ?? this.found,
+      run: { header, journal: journal.slice(0, entries) },
+      end,
+      events: () => this.events(),
+      live: null,
+      history: calls.length === 0 ? 'none' : type === 'unknown' ? 'unknown' : 'judged',
+      answered: countAnswers(calls),
+      unserved: unservedKinds(calls).map(({ name }) => name),
+      checked: cluster.checked,
+      coverage: cluster.reported!.coverage,
+      warnings: cluster.warnings.map(({ text }) => text),
+      firstSuccessAt: calls.find(isSuccess)?.at?.returned ?? 0,
+    };
+  }
+
+  /** Records the current place, and the violations of the live checks up to it. */
+  protected mark(at: number): void {
+    const { log, journal, violations } = this.cluster.scheduler;
+    this.places.push({ at, seq: log.seq, entries: journal.length });
+    while (this.violationsRead < violations.length) this.report(violations[this.violationsRead++]!);
+  }
+
+  private verdictBefore(seq: number) {
+    const history = historyBefore(this.recorder.history(), Math.min(seq, this.cluster.scheduler.log.seq));
+    const statesMax = this.options.statesMax + history.calls.length;
+    return { history, ...checkHistory(history, { model: 'register', statesMax }) };
+  }
+
+  private wrongReplyBefore(seq: number): Violation | null {
+    if (!this.counts(LINEARIZABILITY)) return null;
+    const verdict = this.verdictBefore(seq);
+    return verdict.type === 'violation' ? contradictionIn(verdict.history, verdict.failure) : null;
+  }
+}

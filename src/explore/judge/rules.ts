@@ -1,0 +1,16 @@
+import { goLabOf } from '../../host/go-lab/command.ts';
+
+/** What is known or demanded of a program beyond the protocol. */
+export interface ProgramRules {
+  /** After healing, every server must commit a new entry in this time. `source` says whose rule that is. */
+  readonly agreement?: { readonly withinUs: number; readonly source: string };
+  /** The number of entries between two snapshots; null if there are none. @default measured in a fault-free run */
+  readonly snapshotEvery?: number | null;
+}
+
+export function rulesOf(command: string): ProgramRules {
+  const lab = goLabOf(command);
+  if (lab === null) return {};
+  const source = 'The course gives every peer 10 s to apply a new command. The protocol itself sets no limit.';
+  return { agreement: { withinUs: 10_000_000, source }, snapshotEvery: lab.takesSnapshots ? 10 : null };
+}
