@@ -90,3 +90,23 @@ test('a solution and a comparison of engine 5 open in the window @long', async (
   const { page } = await launch({ args: [resolve(files, '../engine-5/comparison-on-one.synod')] });
   await expect(page.getByRole('status', { name: 'Note' })).toContainText('Only Raft lost n1');
 });
+
+test('the data folder of engine 6 keeps its interrupted run, theme and lesson progress', async ({
+  launch,
+  folder: userData,
+}) => {
+  cpSync(resolve(files, '../engine-6/data'), userData, { recursive: true });
+  const app = await launch({ userData });
+  const offers = await app.request('recent:list', undefined);
+  expect(offers).toHaveLength(3);
+  await app.request('recent:open', { id: offers.find(({ closed }) => !closed)!.id });
+  const path = join(userData, 'again.synod');
+  await app.chooseFile(path);
+  await app.request('run:save', { as: true });
+  const released = readJson('../engine-6/data-crashed-restored.synod') as object;
+  expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ ...released, app: expect.any(String) });
+
+  await expect(app.page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await app.page.getByRole('button', { name: 'Learn…' }).click();
+  await expect(app.page.getByRole('dialog').getByRole('button', { name: /What a majority.* Step 3 of/ })).toBeVisible();
+});

@@ -19,8 +19,8 @@ it.each(['cli.txt', 'engine-4/help.txt'])('the help still lists every flag of %s
   expect(flags.filter(([owner, flag]) => !helpText(owner).includes(`\n  ${flag} `))).toEqual([]);
 });
 
-it('every command of engine 5 keeps its arguments, flags and choices', () => {
-  const pages = readFileSync(join(import.meta.dirname, 'engine-5/help.txt'), 'utf8')
+it.each([5, 6])('every command of engine %i keeps its arguments, flags and choices', (engine) => {
+  const pages = readFileSync(join(import.meta.dirname, `engine-${engine}/help.txt`), 'utf8')
     .split(/^(?=Usage: synod [a-z])/m)
     .filter((page) => /^Usage: synod [a-z]/.test(page));
   expect(pages.length).toBeGreaterThan(15);

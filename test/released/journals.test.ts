@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { parseSession } from '../../src/engine/cluster/run-file/read-journal.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { replayTo } from '../../src/host/replay.ts';
-import { ENGINE_4, ENGINE_5, FILES, readJson } from './released.ts';
+import { ENGINE_4, ENGINE_5, ENGINE_6, FILES, readJson } from './released.ts';
 
 interface ExpectedJournal {
   readonly branches: readonly {
@@ -46,6 +46,17 @@ it.each([
   const session = parseSession(readFileSync(join(ENGINE_5, 'data', 'sessions', file), 'utf8'), file);
   expect(session).toMatchObject({ readOnly: '', extras: { notes: notes.map((text) => ({ text })) } });
   expect(session.branches.map(({ run }) => run.journal.length)).toEqual([1]);
+  expectExact(session);
+});
+
+it.each([
+  ['20261229T195810184Z-17518-615b16d8.journal', []],
+  ['20261229T195926752Z-17518-66f595e9.journal', ['n2 is down']],
+  ['20261229T195935190Z-17518-4a0451df.journal', ['Before the crash']],
+])('the engine 6 journal %s keeps its notes and replays exactly', (file, notes) => {
+  const session = parseSession(readFileSync(join(ENGINE_6, 'data', 'sessions', file), 'utf8'), file);
+  expect(session).toMatchObject({ readOnly: '', extras: { notes: notes.map((text) => ({ text })) } });
+  expect(session.branches).toHaveLength(1);
   expectExact(session);
 });
 

@@ -1,7 +1,20 @@
 /** Released runs replay to their digests, inline and on threads. These expectations never change. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { filesEnding, ENGINE_4, ENGINE_5, FILES, jsonLines, readJson, synod } from './released.ts';
+import { expect, it } from 'vitest';
+import { changedFields, fieldsOf, readFields, type Fields } from './fields.ts';
+import { inProcess } from './in-process.ts';
+import {
+  filesEnding,
+  ENGINE_4,
+  ENGINE_5,
+  ENGINE_6,
+  FILES,
+  jsonLines,
+  readJson,
+  synod,
+  type CliResult,
+} from './released.ts';
 import { breadth } from '../support/breadth.ts';
 
 interface Summary {
@@ -11,14 +24,15 @@ interface Summary {
   readonly exact: boolean;
 }
 
-const runs = [FILES, ENGINE_4, ENGINE_5].flatMap((folder) =>
+const FINDING = join(ENGINE_6, 'finding');
+const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING].flatMap((folder) =>
   filesEnding('.synod', folder)
     .filter((name) => !/-restored$|^comparison-|^solution$/.test(name))
     .map((name) => [name, folder]),
 );
 
 it('there are runs of every released engine', () => {
-  expect(runs.length).toBeGreaterThanOrEqual(42);
+  expect(runs.length).toBeGreaterThanOrEqual(48);
 });
 
 /** A sample that covers every protocol and engine. */
@@ -29,30 +43,47 @@ const SOME = [
   'figure-8',
   'zab-truncated',
   'coordinator-gone',
+  'tcp-cut',
 ];
 const onThreads = breadth(
   runs.filter(([name]) => SOME.includes(name)),
   // A program's servers are processes, not threads.
-  runs.filter(([name]) => name !== 'lock-step'),
+  runs.filter(([name, folder]) => name !== 'lock-step' && folder !== FINDING),
 );
 
-describe.each([
-  ['inline', runs],
-  ['threads', onThreads],
-])('on the host %s', (host, replayed) => {
-  it.each(replayed)('the released run %s replays to its digest', async (name, folder) => {
-    const saved = readJson<Summary>(join(folder, `${name}.json`));
-    const { output, errors } = await synod(['replay', `${name}.synod`, '--json', '--host', host], { cwd: folder });
-    expect(errors).toBe('');
-    const summary = jsonLines(output).at(-1);
-    // No engine 5 verdict has been corrected, so its summaries must match in full.
-    if (folder === ENGINE_5) expect(summary).toMatchObject(saved);
-    const { digest, events, at, exact } = summary as unknown as Summary;
-    expect({ digest, events, at, exact }).toEqual({
-      digest: saved.digest,
-      events: saved.events,
-      at: saved.at,
-      exact: true,
-    });
-  });
+function expectReleased(name: string, folder: string, { code, output, errors }: CliResult): void {
+  const saved = readJson<Summary>(join(folder, `${name}.json`));
+  const summary = jsonLines(output).at(-1)!;
+  const { digest, events, at } = saved;
+  expect({ errors, ...summary }, name).toMatchObject({ errors: '', digest, events, at, exact: true });
+  // No verdict since engine 5 has been corrected, so those summaries must match in full.
+  if (folder !== FILES && folder !== ENGINE_4) expect(summary).toMatchObject(saved);
+  expect(folder === FINDING ? [6] : [0, 5, 6, 7], name).toContain(code);
+}
+
+it('the runs of the first release replay to their digests, and print every released JSON field', async () => {
+  const found: Fields = new Map();
+  for (const [name] of runs.filter(([, folder]) => folder === FILES)) {
+    const result = await inProcess('replay', join(FILES, `${name}.synod`));
+    expectReleased(name, FILES, result);
+    for (const line of jsonLines(result.output)) fieldsOf('replay', line, found);
+  }
+  const text = readFileSync(join(import.meta.dirname, 'cli.txt'), 'utf8');
+  const released = [...readFields(text.slice(text.indexOf('== Fields of --json')))];
+  const changed = changedFields(new Map(released.filter(([line]) => line.startsWith('replay: '))), found);
+  // None of these runs diverges; cli.test.ts replays one that does.
+  expect(changed.filter((change) => !change.includes(': divergence.'))).toEqual([]);
 });
+
+it.each(runs.filter(([, folder]) => folder !== FILES))(
+  'the released run %s replays to its digest',
+  async (name, folder) => expectReleased(name, folder, await inProcess('replay', join(folder, `${name}.synod`))),
+);
+
+it.each(onThreads)('the released run %s replays to its digest on threads', async (name, folder) =>
+  expectReleased(
+    name,
+    folder,
+    await synod(['replay', `${name}.synod`, '--json', '--host', 'threads'], { cwd: folder }),
+  ),
+);

@@ -1,0 +1,25 @@
+import { vi } from 'vitest';
+import { readArguments } from '../../src/cli/arguments.ts';
+import { replay } from '../../src/cli/replay/replay.ts';
+import { run } from '../../src/cli/run/run.ts';
+import type { CliResult } from './released.ts';
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** Runs a command with `--json` on the inline host. Starting a process would take longer than most runs do. */
+export async function inProcess(command: 'run' | 'replay', ...args: string[]): Promise<CliResult> {
+  const printed = { output: '', errors: '' };
+  const spies = [
+    vi.spyOn(process.stdout, 'write').mockImplementation((text) => ((printed.output += String(text)), true)),
+    vi.spyOn(process.stderr, 'write').mockImplementation((text) => ((printed.errors += String(text)), true)),
+  ];
+  const listening = new Set(SIGNALS.flatMap((signal) => process.listeners(signal)));
+  try {
+    const request = readArguments([command, ...args, '--json', '--host', 'inline']);
+    return { code: await { run, replay }[command](request as never), ...printed };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    for (const signal of SIGNALS)
+      for (const listener of process.listeners(signal)) if (!listening.has(listener)) process.off(signal, listener);
+  }
+}
