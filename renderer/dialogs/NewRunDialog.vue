@@ -82,6 +82,15 @@ const defaults = computed(
   () => (isProgram.value ? {} : chosen.value.config({}, voters.value)) as Record<string, number>,
 );
 const wanted = ref<Record<string, number>>({});
+/** A real system keeps its own options. */
+const extensions = computed(() =>
+  Object.entries(cluster.value.like === undefined ? chosen.value.settingTable.declarations : {}).flatMap(
+    ([field, setting]) =>
+      setting.type === 'flag' && setting.extension
+        ? { field, label: setting.label ?? field, meaning: setting.tooltip ?? setting.help }
+        : [],
+  ),
+);
 const busyClient = ref(true);
 const paused = ref(false);
 const busy = ref(false);
@@ -121,6 +130,7 @@ function startProgram(): Promise<boolean> {
 function startProtocol(): Promise<boolean> {
   const { request, timing, choices, roundTrip } = plan.value;
   const config = {
+    ...Object.fromEntries(extensions.value.map(({ field }) => [field, false])),
     ...cluster.value.config,
     ...(hasQuorums(defaults.value) && { quorum: quorums.value }),
     ...fixedValues(),
@@ -206,19 +216,29 @@ function startProtocol(): Promise<boolean> {
           :model-value="wanted[field] ?? defaults[field]!"
           @update:model-value="(next) => (wanted = { ...wanted, [field]: next })"
         />
-        <UiSwitch
-          v-if="hasClients"
-          v-model="busyClient"
-          label="Clients send requests"
-          meaning="When this is off, only you send requests to the database."
-        />
-        <UiSwitch
-          v-else
-          v-model="busyClient"
-          label="A client keeps proposing"
-          meaning="When this is off, nothing happens until you propose a value."
-        />
-        <UiSwitch v-model="paused" label="Start paused" meaning="The run waits at 0 until you press play." />
+        <div class="switches">
+          <UiSwitch
+            v-for="{ field, label, meaning } in extensions"
+            :key="field"
+            :label="label"
+            :meaning="meaning"
+            :model-value="cluster.config[field] === true"
+            @update:model-value="(on) => (cluster = { ...cluster, config: { ...cluster.config, [field]: on } })"
+          />
+          <UiSwitch
+            v-if="hasClients"
+            v-model="busyClient"
+            label="Clients send requests"
+            meaning="When this is off, only you send requests to the database."
+          />
+          <UiSwitch
+            v-else
+            v-model="busyClient"
+            label="A client keeps proposing"
+            meaning="When this is off, nothing happens until you propose a value."
+          />
+          <UiSwitch v-model="paused" label="Start paused" meaning="The run waits at 0 until you press play." />
+        </div>
       </template>
     </form>
     <template #buttons>
@@ -248,6 +268,12 @@ function startProtocol(): Promise<boolean> {
 form {
   display: grid;
   gap: var(--space-3);
+}
+
+.switches {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: var(--space-2) var(--space-5);
 }
 
 .more {

@@ -39,7 +39,11 @@ interface Control extends Conditional {
 
 type Scalar<Value> = Common<Value> & History<Value> & Control & { readonly default: Value };
 
-export type FlagDeclaration = Scalar<boolean> & { readonly type: 'flag' };
+export type FlagDeclaration = Scalar<boolean> & {
+  readonly type: 'flag';
+  /** Marks an addition to the protocol's paper. *New run* offers it as a switch that starts off. */
+  readonly extension?: true;
+};
 
 export type NumberDeclaration = Scalar<number> & {
   readonly type: 'integer' | 'number';

@@ -18,6 +18,7 @@ export const raftSettings = defineSettings(
       default: true,
       group: 'Elections',
       label: 'PreVote',
+      extension: true,
       tooltip:
         'A server checks that it could win before it starts an election. Without PreVote, a server returning from a partition can depose a healthy leader.',
       help: 'Whether a server asks who would vote for it before it starts an election.',
@@ -29,6 +30,7 @@ export const raftSettings = defineSettings(
       default: true,
       group: 'Elections',
       label: 'CheckQuorum',
+      extension: true,
       tooltip:
         'A leader steps down when it loses contact with a majority, and followers reject candidates while they hear from a leader. Without CheckQuorum, an isolated leader does not step down.',
       help: 'Whether a leader steps down after `electionMin` without replies from a majority, and followers reject candidates while they hear from a leader.',
