@@ -30,7 +30,12 @@ async function propose(): Promise<void> {
   const text = value.value.trim();
   const node = Number(selectedProposer.value);
   const done = await run.command(
-    { type: 'propose', node, ...(text !== '' && { value: text }) },
+    {
+      type: 'propose',
+      node,
+      ...(text !== '' && { value: text }),
+      ...(run.world?.client.enabled && { priority: true }),
+    },
     `Propose at ${nameOf(node)}`,
   );
   if (done === null) return;

@@ -63,6 +63,7 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died' | 
     fields: {
       value: '1 to 256 characters; without it, the next word of a list.',
       slot: 'Instance; without it, the one after the highest that is known to be chosen.',
+      priority: 'The built-in client does not compete with this value, as in the window.',
     },
   },
   request: {

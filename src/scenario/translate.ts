@@ -56,7 +56,10 @@ export function commandFor(protocol: AnyProtocol, command: Plain): Plain | strin
   }
 }
 
-function operationFor({ title }: AnyProtocol, { node, value, slot, type: _, ...when }: Plain): Plain | string {
+function operationFor(
+  { title }: AnyProtocol,
+  { node, value, slot, type: _, priority: _priority, ...when }: Plain,
+): Plain | string {
   if (value === undefined) return `must have a value: ${title} has no default value`;
   if (slot !== undefined) return 'must leave the slot out: in a log the leader decides where a value goes';
   const server = typeof node === 'string' ? (actorNamed(node) ?? node) : node;

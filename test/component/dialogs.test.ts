@@ -36,6 +36,19 @@ describe('the New run dialog', () => {
     expect(closed).toBe(1);
   });
 
+  it.each([
+    ['raft', 'PreVote', { preVote: true, checkQuorum: false }],
+    ['etcd', null, { preVote: true, checkQuorum: true }],
+  ])('the New run dialog starts %s, with the switch %s, as %o', async (protocol, label, config) => {
+    const on = await scene();
+    show(NewRunDialog, { protocol });
+    await settled();
+    if (label !== null) document.getElementById(one<HTMLLabelElement>('label', label).htmlFor)!.click();
+    submit();
+    await settled();
+    expect(on.run.session!.header.config).toMatchObject(config);
+  });
+
   it('the New run dialog rejects an invalid seed and states the valid range', async () => {
     const on = await scene();
     show(NewRunDialog);
@@ -82,7 +95,7 @@ describe('the Propose dialog', () => {
     type(one('#propose-value'), ' mine ');
     submit();
     await settled();
-    expect(on.bridge.commands.at(-1)).toEqual({ type: 'propose', node: 2, value: 'mine' });
+    expect(on.bridge.commands.at(-1)).toEqual({ type: 'propose', node: 2, value: 'mine', priority: true });
     expect(closed).toBe(1);
     on.bridge.play(20_000_000);
     await settled();
@@ -91,7 +104,7 @@ describe('the Propose dialog', () => {
 
   it('the Propose dialog lets the engine pick the value when the field is empty', async () => {
     const on = await scene({ us: 1_000_000 });
-    show(ProposeDialog, { node: 1 });
+    show(ProposeDialog, { node: 1, priority: true });
     await settled();
     submit();
     await settled();

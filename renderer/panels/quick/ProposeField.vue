@@ -43,7 +43,7 @@ async function submit(): Promise<void> {
   isSending = true;
   const place = await run.command(
     operation === null
-      ? { type: 'propose', node, value }
+      ? { type: 'propose', node, value, ...(run.world.client.enabled && { priority: true }) }
       : { type: 'request', node, request: { type: 'operate', operation } },
     `${verb.value} the value through ${nameOf(node)}`,
   );

@@ -13,7 +13,15 @@ export const proposalWords: readonly string[] = [
 
 const STREAM = 0x434c;
 
+/** A proposal with priority, made at `at` (µs). */
+export interface Reservation {
+  readonly node: NodeId;
+  readonly slot: number;
+  readonly at: number;
+}
+
 export interface AutoClientState {
+  readonly reservations: readonly Reservation[];
   readonly random: Random;
   readonly turn: number;
   readonly settings: ClientSettings;
@@ -26,16 +34,19 @@ export class AutoClient {
   settings: ClientSettings;
   /** Time of the next proposal, µs; Infinity while disabled. */
   next: number;
+  reservations: readonly Reservation[];
 
   constructor(seed: number, settings: ClientSettings, from?: AutoClientState) {
     this.random = from === undefined ? createRandom(seed, STREAM) : [...from.random];
+    this.reservations = from?.reservations ?? [];
     this.turn = from?.turn ?? 0;
     this.settings = from?.settings ?? settings;
     this.next = from?.next ?? (settings.enabled ? Math.floor(settings.interval / 10) : Infinity);
   }
 
   save(): AutoClientState {
-    return { random: [...this.random], turn: this.turn, settings: this.settings, next: this.next };
+    const { turn, settings, next, reservations } = this;
+    return { random: [...this.random], turn, settings, next, reservations };
   }
 
   change(settings: ClientSettings, at: number): void {

@@ -39,6 +39,8 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
       node: server,
       value: z.string().trim().min(1).max(TEXT_LENGTH_MAX).optional(),
       slot: z.int().min(1).max(1_000_000_000).optional(),
+      /** The automatic client does not compete with this value (client/client-turn.ts). */
+      priority: z.boolean().optional(),
     }),
     z.strictObject({ type: z.literal('request'), node, request: plain }),
     /**

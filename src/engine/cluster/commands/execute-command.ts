@@ -11,6 +11,7 @@ import { executeOnNetwork, isNetworkCommand } from './network-commands.ts';
 import { setConditions } from '../scheduler/node-state.ts';
 import { addServer, removeServer } from '../members/population.ts';
 import { retire, cancelRetirement } from '../members/retire.ts';
+import { isContested, reserve } from '../client/client-turn.ts';
 import type { Cluster } from '../cluster.ts';
 import { foundersOf } from '../deployment.ts';
 import { takeOutput, whyRefused } from './program-commands.ts';
@@ -25,7 +26,7 @@ export function executeCommand(cluster: Cluster, command: Command): void {
   const at = cluster.now;
   switch (command.type) {
     case 'propose':
-      return propose(cluster, command.node, command.value, command.slot);
+      return propose(cluster, command);
     case 'request': {
       const state = cluster.stateOf(command.node);
       if (!state.up) throw new CommandError(`${nameOf(command.node)} is down; restart it, or ask another`);
@@ -112,7 +113,10 @@ export function executeCommand(cluster: Cluster, command: Command): void {
   }
 }
 
-function propose(cluster: Cluster, node: NodeId, value: string | undefined, wanted: number | undefined): void {
+function propose(
+  cluster: Cluster,
+  { node, value, slot: wanted, priority }: Extract<Command, { type: 'propose' }>,
+): void {
   const state = cluster.stateOf(node);
   if (!state.up) throw new CommandError(`${nameOf(node)} is down; restart it, or ask another node`);
   const proposers = cluster.protocol.proposers(cluster.config, cluster.servers);
@@ -125,13 +129,15 @@ function propose(cluster: Cluster, node: NodeId, value: string | undefined, want
   if (requestOf === null)
     throw new CommandError(`servers of ${cluster.protocol.title} take requests from clients; ask a client`);
   let slot = wanted ?? cluster.slotNext;
-  if (wanted === undefined) while (state.asked.has(slot)) slot++;
+  const isTaken = (one: number) => state.asked.has(one) || (priority && isContested(cluster, one));
+  if (wanted === undefined) while (isTaken(slot)) slot++;
   const request = cluster.ask(
     state,
     'you',
     withCommandErrors(() => requestOf(slot, value ?? cluster.client.nextWord())),
   );
   state.asked.set(slot, request);
+  if (priority) reserve(cluster, node, slot);
 }
 
 function assertDynamicMembership({ protocol }: Cluster): void {

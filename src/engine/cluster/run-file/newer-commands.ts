@@ -19,6 +19,8 @@ function isNewerCommand(command: Command, settings: SettingTable): boolean {
     case 'restore-region':
     case 'retire':
       return true;
+    case 'propose':
+      return command.priority !== undefined;
     case 'crash':
       return command.power !== undefined;
     case 'hold':
