@@ -50,8 +50,8 @@ describe('the Checks panel', () => {
       expect(row(name).querySelector('.meaning')!.textContent).toBe(meaning);
       expect(stateOf(name)).toBe('holds');
     }
-    expect(one('h2').textContent).toBe(`All ${checks.length} checks hold`);
-    expect(document.querySelector('.badge')).toBeNull();
+    expect(one('.figure h2').textContent).toBe(`All ${checks.length} checks hold`);
+    expect(document.querySelector('.alert-dot')).toBeNull();
     expect(card()).toBeNull();
   });
 
@@ -81,7 +81,7 @@ describe('the Checks panel', () => {
     );
     expect(one('section.group:first-of-type h3').textContent).toContain('Violated in this run');
     const failed = new Set(on.run.world!.violations.map(({ check }) => check));
-    expect(one('.badge').textContent).toBe(String(failed.size));
+    expect(one('.alert-dot').title).toBe('A check has failed');
     expect(one('.figure h2').textContent).toContain(`${failed.size} of ${checksOf('paxos').length} checks`);
     expect(stateOf('P1a')).toBe('holds');
   });
@@ -93,7 +93,7 @@ describe('the Checks panel', () => {
     expect(stateOf('Agreement')).toBe('holds here');
     expect(row('Agreement').querySelector('.since')!.textContent).toContain('violated at');
     expect(one('.figure').textContent).toMatch(/All \d+ checks hold.*Later in this run/);
-    expect(document.querySelector('.badge')).toBeNull();
+    expect(document.querySelector('.alert-dot')).toBeNull();
     on.history.seek(violation.seq + 1);
     await settled();
     expect(stateOf('Agreement')).toBe('violated');

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import FindDialog from '../../renderer/dialogs/FindDialog.vue';
 import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
 import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
-import StagePicture from '../../renderer/stage/StagePicture.vue';
+import StageTools from '../../renderer/stage/StageTools.vue';
 import { presets } from '../../src/contract/index.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from './mounting.ts';
@@ -43,7 +43,10 @@ it('Find runs an action on a typed node, and finds views', async () => {
   for (const [typed, title] of [
     ['diagram', 'Diagram'],
     ['show everything', 'Events'],
-    ['ballots', 'Chosen'],
+    ['ballots', 'Ballots'],
+    ['help', 'Manual'],
+    ['tutorial', 'Tutorial'],
+    ['seed', 'Copy seed 3'],
     ['zoom in', 'Zoom in'],
     ['raft', 'New run of Raft…'],
     ['partition', 'Heal the network'],
@@ -69,11 +72,11 @@ it('Find runs an action on a typed node, and finds views', async () => {
 it.each([
   ['copy as command', 'Copy as command'],
   ['take a picture', 'Copy picture of the stage'],
-  ['full height', 'Full height for Events'],
+  ['full height', 'Full height for Ballots'],
   ['exponential', 'Latency'],
 ])('Find locates “%s” in a menu or panel', async (typed, title) => {
   await scene({ seed: 3 });
-  show(StagePicture);
+  show(StageTools);
   show(LowerPanel);
   show(FindDialog);
   await settled();
@@ -162,7 +165,7 @@ it.each([
   ['n3', 'Show n3'],
   ['4x', '4× speed'],
   ['inspector', 'Node'],
-  ['how to read', 'How to read the stage'],
+  ['how to read', 'Legend'],
 ])('the first match for “%s” is “%s”', async (typed, title) => {
   await scene();
   show(FindDialog);

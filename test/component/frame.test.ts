@@ -123,7 +123,7 @@ describe('the quick controls', () => {
 
 it('the title of a run like etcd says so', async () => {
   const { run } = await scene();
-  await run.newRun({ protocol: 'raft', like: 'etcd', nodes: 3, seed: 1 });
+  await run.newRun({ protocol: 'raft', presets: { like: 'etcd' }, nodes: 3, seed: 1 });
   show(RunMenu);
   expect(one('h1').textContent).toContain('like etcd');
 });

@@ -316,7 +316,7 @@ describe('timeline', () => {
     show(TimelineStrip);
     on.history.seek(300);
     await settled();
-    expect(one('.where').textContent).toMatch(/\d+\.\d{3} s · event 300 of [\d,]+ — the past/);
+    expect(one('.where').textContent).toMatch(/The past: event 300 of [\d,]+/);
     one('[data-action="go-live"]').click();
     await settled();
     expect(on.run.past).toBeNull();

@@ -15,10 +15,10 @@ async function tutorialStep(words: string, follow: () => Promise<void>): Promise
 
 const click = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true }).click();
 
-async function propose(page: Page, value: string, button = 'Propose'): Promise<void> {
+async function propose(page: Page, value: string): Promise<void> {
   const field = page.getByRole('textbox', { name: 'Your own value' });
   await field.fill(value);
-  await click(page, button);
+  await field.press('Enter');
   await expect(field).toHaveValue('');
 }
 
@@ -26,16 +26,16 @@ test("the tutorial's steps for a value, partitions, a crash, packet loss and tim
   const { app, page } = person;
   await person.begin({ seed: 7, client: {} });
   await app.advance(5);
-  await tutorialStep('Type a word into *Your value*, at the bottom, and click *Propose*', async () => {
+  await tutorialStep('Type a word into *Your value* and press `Enter`', async () => {
     await propose(page, 'mine');
-    await app.advance(5);
-    await expect(page.getByRole('list', { name: 'Story' })).toContainText('Mine is chosen');
+    await app.advanceUntil(page.locator('.fate', { hasText: 'Mine is chosen' }));
   });
-  await tutorialStep('Click the tab *Chosen*', async () => {
-    await page.getByRole('tab', { name: 'Chosen' }).click();
-    await expect(page.getByRole('list', { name: 'Chosen values' })).toContainText('mine');
+  await tutorialStep('Click its column in the rows', async () => {
+    await person.selectColumn((await app.chosen()).find(({ value }) => value === 'mine')!.slot);
+    await expect(person.panel('chosen')).toContainText('mine');
+    await click(page, 'Close Instance');
   });
-  await tutorialStep('Drag a node off its island', async () => {
+  await tutorialStep('Drag a node into the water', async () => {
     await person.dragOffIsland(3);
     await expect(person.island(1, 2, 4, 5)).toContainText(/can choose/i);
   });
@@ -43,19 +43,22 @@ test("the tutorial's steps for a value, partitions, a crash, packet loss and tim
     for (const node of [4, 5]) await person.dragOffIsland(node);
     for (const nodes of [[1, 2], [3], [4], [5]]) await expect(person.island(...nodes)).toContainText(/cannot choose/i);
   });
-  await tutorialStep('the promised ballots on the nodes keep rising', async () => {
-    const round = async () => Number(/\d+/.exec(await app.node(2).locator('.promise').innerText())![0]);
+  await tutorialStep('the promised ballots keep rising', async () => {
+    const round = async () =>
+      Math.max(...[...(await person.rows.innerText()).matchAll(/promised (\d+)\./g)].map((match) => Number(match[1])));
     await propose(page, 'stuck');
     await app.advance(2);
     const before = await round();
     await app.advance(15);
     await expect.poll(round).toBeGreaterThan(before);
   });
-  await tutorialStep('Press `Shift+J`', async () => {
-    await page.keyboard.press('Shift+J');
+  await tutorialStep('Click *Heal*, and your word gets through', async () => {
+    await page.getByRole('button', { name: /^Heal/ }).click();
     await app.expectIslands([[1, 2, 3, 4, 5]]);
+    await app.advanceUntil(page.locator('.fate', { hasText: 'Stuck is chosen' }), 10);
+    await person.waitForStillStage();
   });
-  await tutorialStep('Select a node and press `C`', async () => {
+  await tutorialStep('Click a node and press `C`', async () => {
     await app.node(2).locator('.disc').click();
     await page.keyboard.press('c');
     await expect.poll(() => promiseOf(person)).toEqual({ memory: '', disk: expect.stringMatching(/^\d+\.\d$/) });
@@ -64,18 +67,19 @@ test("the tutorial's steps for a value, partitions, a crash, packet loss and tim
     await page.keyboard.press('r');
     await expect.poll(async () => (await promiseOf(person))?.memory).toMatch(/^\d+\.\d$/);
   });
-  await tutorialStep('Move the *Loss* slider to 30 %, and *Latency* a little to the right', async () => {
-    const loss = page.getByRole('slider', { name: 'Loss' });
-    for (let i = 0; i < 6; i++) await loss.press('ArrowRight');
-    await page.getByRole('slider', { name: 'Latency' }).press('ArrowRight');
+  await tutorialStep('Set *Loss* to 30 %, with the slider or by typing', async () => {
+    const number = page.getByRole('textbox', { name: 'Loss as a number' });
+    await number.fill('25');
+    await number.press('Enter');
+    await page.getByRole('slider', { name: 'Loss' }).press('ArrowRight');
     await app.advance(5);
-    await expect(page.getByRole('group', { name: 'Quick controls' })).toHaveText(/30 %.*550–950 ms/);
+    await expect(number).toHaveValue('30 %');
   });
   await tutorialStep('Click the timeline to see a past moment', async () => {
     await page.getByRole('slider', { name: 'Moment of the run' }).click();
-    await expect(page.getByText('— the past')).toBeVisible();
+    await expect(page.getByText('The past:')).toBeVisible();
     await click(page, 'Go live');
-    await expect(page.getByText('— the past')).toHaveCount(0);
+    await expect(page.getByText('The past:')).toHaveCount(0);
   });
 });
 
@@ -83,7 +87,7 @@ async function promiseOf(person: Person) {
   return [...(await person.inspectorRows())].find(([path]) => path.endsWith('.promised'))?.[1];
 }
 
-test("the tutorial's steps for a replicated log, an election, an unsafe story and the lessons work", async ({
+test("the tutorial's steps for two leaders, a stale entry, an unsafe story and the lessons work", async ({
   person,
 }) => {
   const { app, page } = person;
@@ -99,18 +103,31 @@ test("the tutorial's steps for a replicated log, an election, an unsafe story an
     await expect(dialog).toHaveCount(0);
     await app.advance(6);
   });
-  await tutorialStep('Send `x = 42`', async () => {
-    await propose(page, 'x = 42', 'Send');
-    await app.advance(6);
-    await expect(page.locator('[data-logs]')).toContainText(/x ?= ?42/);
-  });
-  await tutorialStep('Click *Why?* and pick the winner under *Elections*', async () => {
-    const leader = Number(await page.locator('button[data-node]:has(.leader)').getAttribute('data-node'));
+  const crowned = page.locator('button[data-node]:has(.leader)');
+  await app.advanceUntil(crowned);
+  const leader = Number(await crowned.getAttribute('data-node'));
+  const ownWrite = person.rows.locator(`[data-log-cell^="${leader}:"]`, { hasText: /x ?= ?42/ });
+  await tutorialStep('Drag the leader, which wears the crown', async () => {
     await person.dragOffIsland(leader);
     await app.advance(20);
-    await page.locator('.questions').getByRole('button', { name: /^Why/ }).click();
+    await expect(crowned).toHaveCount(2);
+  });
+  await tutorialStep('Click *Send it a write*', async () => {
+    await click(page, 'Send it a write');
+    await app.advanceUntil(ownWrite, 1);
+  });
+  await tutorialStep('Click *Why?* and pick the winner under *Elections*', async () => {
+    await page.locator('#stage').getByRole('button', { name: /^Why/ }).click();
     await page.getByRole('group', { name: 'Elections' }).getByRole('button', { name: / won / }).first().click();
     await expect(page.getByRole('region', { name: 'Why' })).toContainText(`n${leader} was cut off`);
+  });
+  await tutorialStep('its stale entry is replaced', async () => {
+    const stale = await ownWrite.first().getAttribute('data-log-cell');
+    await page.locator('#stage').getByRole('button', { name: /^Heal/ }).click();
+    await app.advanceUntil(page.locator('.fate.chosen'));
+    await app.advance(2);
+    await expect(crowned).toHaveCount(1);
+    await expect(ownWrite.first()).not.toHaveAttribute('data-log-cell', stale!);
   });
   await tutorialStep('with `Ctrl+L`, choose *A node that forgets*, and press `Space`', async () => {
     await page.keyboard.press('Control+l');
@@ -119,12 +136,11 @@ test("the tutorial's steps for a replicated log, an election, an unsafe story an
     await expect(page.getByRole('banner')).toContainText('A node that forgets');
     await app.request('transport:set', { speed: 'max' });
     await page.keyboard.press('Space');
-    await expect(page.getByRole('alert')).toContainText('Two values are chosen');
+    await expect(page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-    expect(await page.locator('body').innerText()).not.toMatch(/PromisedNeverFalls|Stutter|Agreement/);
+    await expect(page.getByRole('alert')).not.toContainText(/PromisedNeverFalls|Stutter|Agreement/);
   });
-  await tutorialStep('*Open Checks* shows which rules were broken', async () => {
-    await click(page, 'Open Checks');
+  await tutorialStep('*Checks* shows which rules were broken', async () => {
     await expect(page.locator('[data-check="PromisedNeverFalls"]')).toContainText('violated');
   });
   await tutorialStep('Click *Learn…*', async () => {

@@ -12,6 +12,7 @@ import { useColumn } from '../../stores/column.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import type { SideTab } from '../../stores/panes.ts';
 import { useRun } from '../../stores/run.ts';
+import { useSelection } from '../../stores/selection.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
 import { labelOfPanel } from '../lower/views.ts';
@@ -40,6 +41,7 @@ const ui = useUi();
 const column = useColumn();
 const lesson = useLesson();
 const checks = useChecks();
+const selection = useSelection();
 const why = useWhy();
 
 const labelOf = (tab: SideTab): string => labelOfPanel(tab, run.protocol);
@@ -50,6 +52,12 @@ const isStoryOpen = computed(() => (column.card === null ? !ui.presenting : ui.s
 function open(tab: SideTab): void {
   why.close();
   ui.tab = tab;
+}
+
+/** A selected slot pins the stage to it, so closing its panel returns to the latest, or to the lesson's. */
+function close(): void {
+  if (panel.value === 'chosen') selection.selectSlot(lesson.shown ? lesson.view!.slot : null);
+  open('story');
 }
 
 function toggleStory(): void {
@@ -71,12 +79,7 @@ function toggleStory(): void {
     <section v-else-if="panel !== null" class="detail" :aria-label="`${labelOf(panel)} panel`" :data-panel="panel">
       <div class="heading">
         <h2>{{ labelOf(panel) }}</h2>
-        <button
-          type="button"
-          class="button ghost square"
-          :aria-label="`Close ${labelOf(panel)}`"
-          @click="open('story')"
-        >
+        <button type="button" class="button ghost square" :aria-label="`Close ${labelOf(panel)}`" @click="close">
           <X aria-hidden="true" />
         </button>
       </div>
