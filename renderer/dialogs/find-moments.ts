@@ -1,7 +1,7 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times. */
 import type { TimelineMark } from '../../src/contract/index.ts';
 import { capital, preciseTime } from '../../src/view/model/moment-text.ts';
-import { hasClickableTitle, withoutVerdicts } from '../panels/story/groups.ts';
+import { withoutVerdicts } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useHistory } from '../stores/history.ts';
 import type { useRun } from '../stores/run.ts';
@@ -32,16 +32,12 @@ function markEntries(history: HistoryStore): PaletteEntry[] {
 export function sentenceEntries(run: RunStore, history: HistoryStore): PaletteEntry[] {
   const { rows, session, world } = run;
   if (session === null || world === null) return [];
-  const story = new Story(run.protocol, run.face, new Set(), session);
+  const story = new Story(run.protocol, session);
   for (let position = rows.start; position < rows.end; position++) story.addRow(rows.at(position)!, world);
-  const groups = story.latestGroups(world.chosen.values());
-  const told = (run.withholds ? withoutVerdicts(groups) : groups).flatMap((group) => [
-    ...(hasClickableTitle(group) ? [group] : []),
-    ...group.lines.map((line) => ({ ...line, title: `${group.title}: ${line.text}` })),
-  ]);
-  return told.reverse().map(({ seq, at, title }, i) => ({
+  const entries = story.entries(world);
+  return (run.withholds ? withoutVerdicts(entries) : entries).toReversed().map(({ seq, at, title, detail }, i) => ({
     id: `sentence ${i}`,
-    title,
+    title: detail ? `${title}: ${detail}` : title,
     kind: preciseTime(at),
     perform: () => history.seek(seq + 1),
   }));

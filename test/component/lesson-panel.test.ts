@@ -9,8 +9,7 @@ import { useProgress } from '../../renderer/stores/progress.ts';
 import { useQuorums } from '../../renderer/stores/quorums.ts';
 import { useWhy } from '../../renderer/stores/why.ts';
 import { lessonTexts } from '../../src/protocols/lessons.ts';
-import { headlineOf } from '../../src/view/model/headline.ts';
-import { slotInFocus } from '../../src/view/model/slots.ts';
+import { situationOf } from '../../src/view/model/situation.ts';
 import { LONG, sample } from '../support/breadth.ts';
 import { advanceClock, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
@@ -155,9 +154,7 @@ describe('while a question is open', () => {
 
     await answer(on, 1);
     expect(verdictsShown()).toContain('<chosen>');
-    expect(one('.headline .now').textContent).toContain(
-      headlineOf(on.run.world!, slotInFocus(on.run.world!, null), false).rest,
-    );
+    expect(one('.headline .now').textContent).toContain(situationOf(on.run.world!).text);
     useWhy().explain(1, true);
     expect(useWhy().question).not.toBeNull();
   });

@@ -123,15 +123,15 @@ it('the headline credits a committed entry to the leader’s own term and the vo
 
 describe('the story', () => {
   it.each([
-    ['majority', 2, 'It is asked to propose red.'],
+    ['majority', 2, 'wants red'],
     ['split-vote', 2, 'n2 is asked to start an election'],
-    ['broken-memory', 7, 'restarted with its disk intact'],
+    ['broken-memory', 7, 'restarted'],
     ['lost-promise', 1, 'Loss: 100 %.'],
     ['raft-deaf-leader', 21, 'CheckQuorum: on.'],
-    ['stale-read', 20, 'It got a reply: old. That is stale: new was written before the read began.'],
-    ['lying-disk', 7, 'A rule is broken'],
+    ['stale-read', 20, 'That is stale: new was written before the read began.'],
+    ['lying-disk', 7, 'went back on its promise'],
     ['broken-memory', 4, 'Red is only believed to be chosen'],
-    ['lost-disk', 14, 'members n1 n2 n3 (new disk)'],
+    ['lost-disk', 14, 'Members n1 n2 n3 (new disk)'],
     ['figure-8', 20, 'The leader does not have c1: put x = red.'],
     ['zab-broken-connection', 16, 'follows n3'],
   ])('the story describes %s at %i s', async (name, seconds, text) => {

@@ -24,19 +24,16 @@ const cardsOf = ({ run }: TestScene, slot = 1) =>
   );
 
 describe('the story', () => {
-  it('the story keeps a crash visible after a hundred entries, marks the gap, and seeks to the crash', async () => {
+  it('the story keeps a crash visible after a hundred entries, folds them, and seeks to the crash', async () => {
     const on = await begun('raft', 5);
     await play(on, 9 * SECOND);
     await on.run.command({ type: 'crash', node: 1 });
     await play(on, 400 * SECOND);
     expect(on.run.world!.chosenCount).toBeGreaterThan(100);
     show(StoryPanel);
-    await eventually(() => expect(texts('.story h3').slice(-2)).toEqual(['n1 crashed', 'Entries are committed']));
-    expect(
-      texts('.story li:last-child .line').map((text) => Number(/\d+/.exec(text)![0]) - on.run.world!.chosenCount),
-    ).toEqual([-3, -2, -1, 0]);
-    expect(texts('.story li:last-child .line.gap')).toEqual(texts('.story li:last-child .line').slice(0, 1));
-    one('.story h3 button', 'n1 crashed').click();
+    const folded = expect.stringMatching(`^\\d+ to ${on.run.world!.chosenCount} are committed$`);
+    await eventually(() => expect(texts('.story .title').slice(-2)).toEqual(['n1 crashed', folded]));
+    one('.story .title', 'n1 crashed').click();
     await eventually(() =>
       expect(on.run.liveRows().at(on.run.past!.seq - 1)!.event).toMatchObject({ type: 'crash', node: 1 }),
     );
@@ -54,9 +51,9 @@ describe('the story', () => {
     await play(on, SECOND);
     show(StoryPanel);
     await eventually(() =>
-      expect(texts('.story .fault h3')).toEqual([expect.stringMatching(/^n1 /), expect.stringMatching(/^n4 /)]),
+      expect(texts('.story .fault .title')).toEqual([expect.stringMatching(/^n1 /), expect.stringMatching(/^n4 /)]),
     );
-    expect(texts('.story .fault .line')).toEqual([expect.stringContaining('The same applies to n2 and n3.')]);
+    expect(texts('.story .fault .detail')).toEqual([expect.stringContaining('The same applies to n2 and n3.')]);
   });
 
   it('the story reports a fault each time that it hits the same node', async () => {
@@ -66,19 +63,17 @@ describe('the story', () => {
       await play(on, 2 * SECOND);
     }
     show(StoryPanel);
-    await eventually(() => expect(texts('.story .fault h3')).toHaveLength(3));
+    await eventually(() => expect(texts('.story .fault .title')).toHaveLength(3));
   });
 
-  it('the story keeps the first line of a proposal that is retried many times', async () => {
+  it('the story has one entry for a proposal that is retried many times', async () => {
     const on = await begun('paxos', 3, { client: { enabled: false } });
     await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 200 * SECOND);
     show(StoryPanel);
-    await eventually(() => expect(texts('.story li:last-child .line')).toHaveLength(8));
-    const [first, second] = document.querySelectorAll('.story li:last-child .line');
-    expect(first!.textContent).toContain('You ask it to propose red.');
-    expect(second!.classList).toContain('gap');
+    await eventually(() => expect(texts('.story .title')).toEqual(['You cut off n1', 'You ask n1 for red']));
+    expect(texts('.story .detail')).toEqual(['It has 1 of 2 promises.']);
   });
 
   it('the story lists a conditional command of a scenario as next until it has run', async () => {
@@ -101,25 +96,18 @@ describe('the story', () => {
 });
 
 describe('the order of the story', () => {
-  it('the story keeps retries under the first proposal when a node refuses a second', async () => {
+  it('the story keeps the tally under the first proposal when a node refuses a second', async () => {
     const on = await begun('paxos', 3, { client: { enabled: false } });
     await on.run.command({ type: 'partition', groups: [[1], [2, 3]] });
     for (const value of ['red', 'blue']) await on.run.command({ type: 'propose', node: 1, value, slot: 1 });
     await play(on, 5 * SECOND);
     show(StoryPanel);
     await eventually(() =>
-      expect(texts('.story li').slice(-2)).toEqual([
-        expect.stringMatching(/^n1 wants red.*in ballot 2\.1/),
-        expect.stringMatching(/^n1 wants blue.*already proposing "red" in instance 1\.[\d.]+$/),
+      expect(texts('.story li').slice(-3)).toEqual([
+        expect.stringMatching(/^You ask n1 for red.*1 of 2 promises/),
+        expect.stringMatching(/^You ask n1 for blue[\d. ]+$/),
+        expect.stringMatching(/^n1 refuses.*already proposing "red" in instance 1\.$/),
       ]),
-    );
-  });
-
-  it('the story does not backdate learning to the moment of the decision', async () => {
-    await play(await opened('crash-before-accepted'), 12 * SECOND);
-    show(StoryPanel);
-    await eventually(() =>
-      expect(texts('.story .chosen .line')[0]).toMatch(/accepted it in ballot 1\.1\. Later, n\d was the first to know/),
     );
   });
 

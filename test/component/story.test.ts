@@ -13,7 +13,7 @@ import { sentencesOf } from '../../src/protocols/paxos/machine/sentences.ts';
 import { eventually } from '../support/eventually.ts';
 import { one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 import { opened, fullHeadline } from './headline.ts';
-import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
+import { clearStage } from './stage/stage-scene.ts';
 
 const SECOND = 1_000_000;
 
@@ -38,6 +38,10 @@ async function twoPhase(): Promise<TestScene> {
 
 const ask = (on: TestScene, node: number, value: string) => on.run.command({ type: 'propose', node, value, slot: 1 });
 const headline = (on: TestScene) => fullHeadline(on, 1);
+const told = () =>
+  [...document.querySelectorAll('.story li')].map((entry) =>
+    [...entry.querySelectorAll('.title, .detail')].map(({ textContent }) => textContent),
+  );
 
 describe('the headline', () => {
   it('the headline follows a value from proposal through votes and decision to learning', async () => {
@@ -104,10 +108,10 @@ describe('the headline', () => {
     const on = await opened('broken-heedless');
     await play(on, 1000);
     show(StageHeadline, { slotNumber: 0 });
-    await eventually(() => expect(one('.why').textContent).toBe('The scenario proposes a value as it plays.'));
     await on.run.setTransport({ playing: false });
+    await eventually(() => expect(one('.why').textContent).toContain('The scenario proposes a value as it plays.'));
     await play(on, 6.1 * SECOND);
-    expect(one('.now').textContent).toMatch(/^A rule is broken\./);
+    expect(one('.now').textContent).toBe('n3 proposed a value that its promises do not allow.');
     expect(one('.why').textContent).toMatch(/^n3 proposed 1\.3 = "blue" .*\.$/);
   });
 
@@ -179,7 +183,7 @@ describe('the story', () => {
     const on = await opened('quorums-that-miss');
     await play(on, 6 * SECOND);
     show(StoryPanel);
-    await eventually(() => expect(document.body.textContent).toContain('accepted by n1, n2'));
+    await eventually(() => expect(document.body.textContent).toContain('n1 and n2 accepted it.'));
     expect(document.body.textContent).not.toMatch(/N\d/);
     expect(['n1 voted', 'c2 asks', 'nobody'].map(capital)).toEqual(['n1 voted', 'c2 asks', 'Nobody']);
   });
@@ -203,9 +207,10 @@ describe('the story', () => {
       await ask(on, 4, 'blue');
       await play(on, 2 * SECOND);
       await flushThrottled();
-      expect(document.body.textContent).toContain(
-        `It gives up blue: a promise reports a vote for ${value} in ballot 1.1, so ${value} may be chosen already.`,
-      );
+      expect(told()).toContainEqual([
+        'n4 gives up blue',
+        `A promise reports a vote for ${value} in ballot 1.1, so ${value} may be chosen already.`,
+      ]);
     },
   );
 
@@ -217,8 +222,8 @@ describe('the story', () => {
   });
 
   it.each([
-    ['paxos', quiet, ['n1 wants red', 'Red is chosen', 'n1 wants blue', 'Blue is chosen in instance 2']],
-    ['twophase', twoPhase, ['n1 wants red', 'Red is committed', 'n1 wants blue', 'Blue is committed']],
+    ['paxos', quiet, ['You ask n1 for red', 'Red is chosen', 'You ask n1 for blue', 'Blue is chosen']],
+    ['twophase', twoPhase, ['You ask n1 for red', 'Red is committed', 'You ask n1 for blue', 'Blue is committed']],
   ])('the story keeps two decisions of %s apart', async (_, begin, titles) => {
     const on = await begin();
     show(StoryPanel);
@@ -231,16 +236,8 @@ describe('the story', () => {
     }
     await flushThrottled();
     const groups = [...document.querySelectorAll('.story li')];
-    expect(groups.map((group) => group.querySelector('h3')!.textContent)).toEqual(titles);
+    expect(groups.map((group) => group.querySelector('.title')!.textContent)).toEqual(titles);
     expect(groups.map(({ textContent }) => /blue/i.test(textContent))).toEqual([false, false, true, true]);
-  });
-
-  it('the story names the coordinator in a line that follows lines about other nodes', async () => {
-    const on = await opened('coordinator-gone');
-    show(StoryPanel);
-    await play(on, 5 * SECOND);
-    await flushThrottled();
-    expect(one('.story').textContent).toMatch(/can commit red\.[\d.]+n1 crashed\./);
   });
 
   it("the story places a server's later note after the events that preceded it", async () => {
@@ -254,7 +251,7 @@ describe('the story', () => {
     expect(placeOf('started a membership change')).toBeGreaterThan(placeOf('was added'));
   });
 
-  it('the story lists proposals, steps, faults and decisions, and seeks to a clicked line', async () => {
+  it('the story lists proposals, faults and decisions, and seeks to a clicked line', async () => {
     const on = await quiet();
     show(StoryPanel);
     await ask(on, 1, 'red');
@@ -269,86 +266,56 @@ describe('the story', () => {
     await on.run.command({ type: 'crash', node: 1, point: 'now' });
     await play(on, SECOND);
     await flushThrottled();
-    const titles = [...document.querySelectorAll('.story h3')].map(({ textContent }) => textContent);
-    expect(titles).toEqual(['n1 wants red', 'Red is chosen', 'n4 and n5 are cut off', 'n1 crashed']);
-    const first = [...document.querySelector('.story li')!.querySelectorAll('.line')].map(
-      (line) => line.firstElementChild!.textContent,
-    );
-    expect(first).toEqual(
-      expect.arrayContaining([
-        'You ask it to propose red.',
-        'It asks for promises in ballot 1.1.',
-        'It asks for votes for red in ballot 1.1.',
-      ]),
-    );
-    document.querySelector<HTMLButtonElement>('.story li .line')!.click();
+    expect(told()).toEqual([
+      ['You ask n1 for red'],
+      ['Red is chosen', expect.stringMatching(/^n1, n\d and n\d accepted it\.$/)],
+      ['You cut off n4 and n5'],
+      ['n1 crashed'],
+    ]);
+    document.querySelector<HTMLButtonElement>('.story li button')!.click();
     await settled();
     expect(on.run.past).not.toBeNull();
   });
 });
 
-describe('a long story', () => {
-  const parts = () => document.querySelectorAll('.story li').length;
-  const told = () => Number(one('.head').getAttribute('data-parts'));
-
-  async function long(): Promise<TestScene> {
-    stubStageLayout();
-    const on = await scene({ seed: 3 });
-    show(StoryPanel);
-    for (let step = 0; step < 10; step++) await play(on, 6 * SECOND);
-    await flushThrottled();
-    expect(on.run.playing).toBe(true);
-    expect(parts()).toBeGreaterThan(3);
-    expect(parts()).toBeLessThan(told());
-    return on;
-  }
-
-  it.each([
-    ['pointerenter', 'pointerleave'],
-    ['focusin', 'focusout'],
-  ])('a long story is rendered in full from %s to %s', async (begin, end) => {
-    await long();
-    const [few, last] = [parts(), one('.story li:last-child').textContent];
-    one('.story').dispatchEvent(new Event(begin));
-    await settled();
-    expect([parts(), one('.story li:last-child').textContent]).toEqual([told(), last]);
-    one('.story').dispatchEvent(new Event(end));
-    await settled();
-    expect(parts()).toBe(few);
-  });
-
-  it('a long story is rendered in full while the user has scrolled back', async () => {
-    await long();
-    Object.defineProperty(one('.story'), 'scrollTop', { value: -40 });
-    one('.story').dispatchEvent(new Event('scroll'));
-    await settled();
-    expect(parts()).toBe(told());
-  });
+it("the story folds the automatic client's earlier values", async () => {
+  const on = await scene({ seed: 3, us: SECOND });
+  await play(on, 60 * SECOND);
+  show(StoryPanel);
+  await flushThrottled();
+  expect(told()[0]).toEqual([`Instances 1 to ${on.run.world!.chosenCount - 2} are chosen`]);
+  expect(told().length).toBeLessThanOrEqual(4);
 });
 
 describe('the story of a log', () => {
-  const told = () =>
-    [...document.querySelectorAll('.story li')].map((group) => [
-      group.querySelector('h3')!.textContent,
-      ...[...group.querySelectorAll('.line')].map((line) => line.firstElementChild!.textContent),
-    ]);
   const about = (title: RegExp) => told().filter(([first]) => title.test(first!));
 
-  it("the story summarises a client's retries in one entry, before and after the reply", async () => {
+  it("the story summarises a client's retries in one entry, until the reply", async () => {
     const on = await scene({ protocol: 'raft', seed: 3, us: 8 * SECOND });
     show(StoryPanel);
     for (const node of [1, 2, 3]) await on.run.command({ type: 'crash', node, point: 'now' });
     await play(on, 40 * SECOND);
     await flushThrottled();
-    const [silent, ...others] = about(/^c1 gets no answer$/);
-    expect(others).toEqual([]);
-    expect(silent).toHaveLength(2);
-    expect(silent![1]).toMatch(/^It has asked \d+ times for .+ since [\d.]+ s, without an answer\.$/);
-    expect(about(/^n3 crashed$/)).toHaveLength(1);
+    expect(about(/c1.* no answer$/)).toHaveLength(1);
+    expect(about(/crashed$/)).toEqual([['n1, n2 and n3 crashed']]);
     for (const node of [1, 2, 3]) await on.run.command({ type: 'restart', node, disk: 'kept' });
     await play(on, 25 * SECOND);
     await flushThrottled();
-    expect(about(/^c1 had to ask again$/)[0]![1]).toMatch(/^It asked \d+ times for .+\.$/);
+    expect(about(/no answer$/)).toEqual([]);
+  });
+
+  it("the story tells the reply to the user's write after its commit", async () => {
+    const on = await scene({ protocol: 'raft', seed: 7, config: { load: { sessions: 0 } }, us: 12 * SECOND });
+    show(StoryPanel);
+    const request = { type: 'operate', operation: { type: 'put', key: 'x', value: '42' } };
+    await on.run.command({ type: 'request', node: on.run.clients[0]!, request });
+    await play(on, 8 * SECOND);
+    await flushThrottled();
+    expect(
+      told()
+        .slice(-3)
+        .map(([title]) => title),
+    ).toEqual(['You send x = 42', 'x = 42 is committed', 'c1 gets a reply: done']);
   });
 
   it('the story reports a membership change once, and the removed server', async () => {
@@ -363,7 +330,7 @@ describe('the story of a log', () => {
     await on.run.command({ type: 'remove', node: 3 });
     await play(on, SECOND);
     await flushThrottled();
-    expect(about(/members/i).map(([title]) => title)).toEqual(['Members n1 n2 are committed']);
-    expect(about(/^n3 /).map(([title]) => title)).toEqual(['n3 was removed']);
+    expect(about(/^(Members|From)/).map(([title]) => title)).toEqual(['Members n1 n2 are committed']);
+    expect(about(/^n3 (crashed|was)/).map(([title]) => title)).toEqual(['n3 was removed']);
   });
 });

@@ -2,6 +2,8 @@
 import { CircleCheck, CircleHelp, CircleX, Hourglass } from '@lucide/vue';
 import { computed } from 'vue';
 import { programVerdict } from '../../../src/contract/index.ts';
+import { useChecks } from '../../stores/checks.ts';
+import { useHistory } from '../../stores/history.ts';
 import { useLinearizability } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -12,9 +14,15 @@ const icons = { none: Hourglass, linearizable: CircleCheck, violation: CircleX, 
 const words = { passed: 'Linearizable', violation: 'Not linearizable', unanswered: 'Not passed', unknown: 'Undecided' };
 
 const run = useRun();
+const checks = useChecks();
+const history = useHistory();
 const ui = useUi();
 const linearizability = useLinearizability();
 const state = computed(() => verdictStateOf(linearizability.judged));
+/** Another check has failed, so a pass here would seem to deny it. *History* still has this verdict. */
+const isEclipsed = computed(
+  () => state.value === 'linearizable' && (checks.known.length > 0 || history.incident !== null),
+);
 const tip = computed(() => {
   const { judged } = linearizability;
   return judged === null ? undefined : `${verdictHeadline(judged)}. Click to see the history.`;
@@ -31,7 +39,7 @@ const text = computed(() => {
 
 <template>
   <button
-    v-if="run.clients.length > 0"
+    v-if="run.clients.length > 0 && !isEclipsed"
     type="button"
     class="button program-verdict"
     :class="state"
@@ -43,8 +51,14 @@ const text = computed(() => {
 </template>
 
 <style scoped>
-.button {
+button.button.program-verdict {
+  max-width: 152px;
+  height: auto;
+  padding: 3px 8px;
   font-size: var(--size-s);
+  line-height: 15px;
+  text-align: left;
+  white-space: normal;
 }
 
 .linearizable svg {

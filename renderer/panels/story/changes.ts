@@ -40,8 +40,8 @@ export class ChangeDescriber {
     this.hasAllEvents = false;
   }
 
-  partition(groups: Groups): string {
-    const title = partitionTitle(this.groups, groups);
+  partition(groups: Groups, isUsers = false): string {
+    const title = partitionTitle(this.groups, groups, isUsers);
     this.groups = groups;
     return title;
   }

@@ -1,105 +1,87 @@
 import {
   countUpTo,
-  faceOf,
-  nameOf,
-  nodeList,
   phrase,
+  protocolNamed,
   say,
-  type Statement,
-  type AnyProtocol,
+  shortList,
   type ChosenWorld,
   type Face,
+  type Statement,
+  type World,
 } from '../../../src/contract/index.ts';
-import { isDecided, knowIt, onlyBelieved } from '../../../src/view/model/chosen.ts';
+import { isDecided, onlyBelieved } from '../../../src/view/model/chosen.ts';
+import { clusterOf, faceIn } from '../../../src/view/model/cluster.ts';
+import { carrierOf } from '../../../src/view/model/entries.ts';
 import { groundsOf, quorumVoted } from '../../../src/view/model/grounds.ts';
-import { commandClause, fateOf, isPlainWord, placeText, readable, slotWord } from '../../../src/view/model/words.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
-import type { StoryGroup } from './groups.ts';
+import { fateOf, isPlainWord, slotWord, withoutClient } from '../../../src/view/model/words.ts';
+import type { StoryEntry } from './entries.ts';
 
-const LINES_IN_LOG = 4;
+/** Without a log, this many of the latest decisions keep their own entries. */
+const NAMED_LATEST = 2;
 
-const knewFirst = phrase('firstKnower', ({ node }) => `${nameOf(node)} was the first to know.`);
+const haveVoted = phrase('quorum', ({ nodes }, { words }: Face) => `${shortList(nodes)} ${words.held} it`);
 
-/**
- * Describes which nodes decided a slot and which learned it first.
- * @param carrier the later slot whose votes decided it, if any
- */
-export function decisionStatement(protocol: AnyProtocol, chosen: ChosenWorld, carrier: number | null): Statement {
-  const { at, value, slot, rank, learnedFirst, knownTo } = chosen;
-  if (!isDecided(chosen)) return onlyBelieved({ slot, value }, faceOf(protocol));
-  const by =
-    rank === null ? `In ${slotWord(protocol)} ${slot}` : quorumVoted(groundsOf(chosen, carrier), protocol, nodeList);
-  if (learnedFirst === null) return say`${by}. ${knowIt({ slot, value, nodes: [], extent: 'never' })}`;
-  const later = rank !== null && (knownTo.get(learnedFirst) ?? at) > at ? 'Later, ' : '';
-  return say`${by}. ${later}${knewFirst({ slot, node: learnedFirst })}`;
-}
-
-export function decisionGroupOf(protocol: AnyProtocol, chosen: ChosenWorld, carrier: number | null): StoryGroup {
-  const { seq, at, slot } = chosen;
-  const lines = [{ seq, at, slot, text: decisionStatement(protocol, chosen, carrier).text }];
-  return {
-    seq,
-    at,
-    title: titleOf(protocol, chosen),
-    node: null,
-    tone: isDecided(chosen) ? 'chosen' : 'broken',
-    lines,
-  };
-}
-
-function titleOf(protocol: AnyProtocol, chosen: ChosenWorld): string {
-  const { name, fate } = subjectOf(faceOf(protocol), chosen.value);
-  const clause = commandClause(faceOf(protocol), chosen.value);
-  if (!isDecided(chosen)) return `${name} is only believed to be ${fate}`;
-  if (clause !== null) return `${capital(slotWord(protocol))} ${chosen.slot} is ${fate}: ${clause}`;
-  return chosen.sort === 'members'
-    ? `${capital(name)} are ${fate}`
-    : `${name} is ${fate}${placeText(protocol, chosen)}`;
+/** Says what decided a slot. */
+export function decisionStatement(world: World, chosen: ChosenWorld): Statement {
+  const face = faceIn(world);
+  if (!isDecided(chosen)) return onlyBelieved({ slot: chosen.slot, value: chosen.value }, face);
+  if (chosen.rank === null) return face.whyDecided?.(clusterOf(world), chosen) ?? say``;
+  const grounds = groundsOf(chosen, carrierOf(world, chosen));
+  const isDirect = grounds.carrier === null && !grounds.isTakeover;
+  return say`${isDirect ? haveVoted(grounds, face) : quorumVoted(grounds, protocolNamed(world.protocol), shortList)}.`;
 }
 
 /**
- * Merges a log's consecutive decisions into one group, which lists only the latest.
- * @param others the story's other groups, which separate the decisions
- * @param tell builds the group of a single decision
+ * Returns the decisions' entries. Routine decisions fold into one entry until something else happens.
+ * @param others the story's other entries
+ * @param isAsked whether the user or a script asked for the decision, which then never folds
  */
-export function groupLogDecisions(
-  protocol: AnyProtocol,
-  chosen: readonly ChosenWorld[],
-  others: readonly StoryGroup[],
-  tell: (chosen: ChosenWorld) => StoryGroup,
-): StoryGroup[] {
-  const face = faceOf(protocol);
-  const title = `${face.entries === undefined ? 'Commands' : capital(slotWord(protocol, 2))} are ${face.words.chosen}`;
-  const stretches = new Map<number, ChosenWorld[]>();
-  const mistaken = chosen.filter((one) => !isDecided(one));
-  const between = [...others, ...mistaken].sort((a, b) => a.seq - b.seq);
-  for (const one of chosen.filter(isDecided).sort((a, b) => a.seq - b.seq)) {
-    const place = countUpTo(between, one.seq, ({ seq }) => seq);
-    if (stretches.get(place)?.push(one) === undefined) stretches.set(place, [one]);
+export function decisionEntries(
+  world: World,
+  others: readonly StoryEntry[],
+  isAsked: (chosen: ChosenWorld) => boolean,
+): StoryEntry[] {
+  const isLog = protocolNamed(world.protocol).propose === null;
+  const all = [...world.chosen.values()].sort((a, b) => a.seq - b.seq || a.slot - b.slot);
+  const stretches: { place: number | null; members: ChosenWorld[] }[] = [];
+  for (const [i, one] of all.entries()) {
+    const isNamed =
+      !isDecided(one) || one.sort === 'members' || isAsked(one) || (!isLog && i >= all.length - NAMED_LATEST);
+    const place = isNamed ? null : countUpTo(others, one.seq, ({ seq }) => seq);
+    if (place !== null && stretches.at(-1)?.place === place) stretches.at(-1)!.members.push(one);
+    else stretches.push({ place, members: [one] });
   }
-  const together = [...stretches.values()].map((all): StoryGroup => {
-    const first = all[0]!;
-    if (all.length === 1) return tell(first);
-    const lines = all.slice(-LINES_IN_LOG).map(({ seq, at, slot, value }) => ({
-      seq,
-      at,
-      slot,
-      text: `${capital(slotWord(protocol))} ${slot} · ${subjectOf(face, value).name}`,
-    }));
+  return stretches.map(({ place, members }) => {
+    const last = members.at(-1)!;
+    const isFolded = place !== null && (isLog || members.length > 1);
+    const hasDetail = !isFolded && (last === all.at(-1) || !isDecided(last) || isAsked(last));
     return {
-      seq: first.seq,
-      at: first.at,
-      title,
+      seq: last.seq,
+      at: last.at,
+      title: isFolded ? foldedTitle(world, members, isLog) : titleOf(world, last),
+      detail: hasDetail ? decisionStatement(world, last).text : undefined,
       node: null,
-      tone: 'chosen',
-      lines,
-      ...(all.length > LINES_IN_LOG && { gap: 0 }),
+      tone: isDecided(last) ? 'chosen' : 'broken',
     };
   });
-  return [...mistaken.map(tell), ...together];
 }
 
-function subjectOf(face: Face, value: string): { readonly name: string; readonly fate: string } {
-  const { value: subject, fate } = fateOf(face, readable(face, value));
-  return { name: isPlainWord(subject) ? capital(subject) : subject, fate };
+function foldedTitle(world: World, members: readonly ChosenWorld[], isLog: boolean): string {
+  const slots = members.map(({ slot }) => slot);
+  const [first, last] = [Math.min(...slots), Math.max(...slots)];
+  const noun = slotWord(protocolNamed(world.protocol), slots.length);
+  const { chosen } = faceIn(world).words;
+  if (first === last) return `${capital(noun)} ${first} is ${chosen}`;
+  if (last - first >= slots.length) return `${slots.length} more ${noun} are ${chosen}`;
+  return `${isLog ? '' : `${capital(noun)} `}${first} ${slots.length === 2 ? 'and' : 'to'} ${last} are ${chosen}`;
+}
+
+function titleOf(world: World, chosen: ChosenWorld): string {
+  const face = faceIn(world);
+  const text = withoutClient(face, chosen.value);
+  const { value, fate } = fateOf(face, text === chosen.value ? text : text.replace(/^put /, ''));
+  const name = isPlainWord(value) ? capital(value) : value;
+  if (!isDecided(chosen)) return `${name} is only believed to be ${fate}`;
+  return chosen.sort === 'members' ? `${capital(name)} are ${fate}` : `${name} is ${fate}`;
 }

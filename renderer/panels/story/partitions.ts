@@ -1,8 +1,10 @@
 /** Describes what a partition changed, since its event holds only the new islands. */
 import { cutOff, nodeList, sameGroups, type Groups, type NodeId } from '../../../src/contract/index.ts';
 
-export function partitionTitle(before: Groups | null, now: Groups): string {
-  if (now.length === 1) return 'All islands are joined';
+export function partitionTitle(before: Groups | null, now: Groups, isUsers = false): string {
+  const cutText = (nodes: readonly NodeId[]): string =>
+    isUsers ? `You cut off ${nodeList(nodes)}` : `${nodeList(nodes)} ${nodes.length === 1 ? 'is' : 'are'} cut off`;
+  if (now.length === 1) return isUsers ? 'You heal the network' : 'All islands are joined';
   const moved = before === null ? undefined : movedBetween(before, now);
   if (before === null || moved === undefined)
     return cutText(
@@ -20,10 +22,6 @@ export function partitionTitle(before: Groups | null, now: Groups): string {
   return left.length > 0 && left.length < moved.length
     ? cutText(left)
     : `${nodeList(moved)} ${moved.length === 1 ? 'joins' : 'join'} ${nodeList(hosts)}`;
-}
-
-function cutText(nodes: readonly NodeId[]): string {
-  return `${nodeList(nodes)} ${nodes.length === 1 ? 'is' : 'are'} cut off`;
 }
 
 /** Returns the smallest set of nodes whose joint move explains the whole change, if there is one. */

@@ -1,11 +1,8 @@
-/**
- * Turns log rows into the story: groups of sentences about requests, protocol steps, faults and decisions. Each row is
- * read once.
- */
+/** Turns log rows into the story: short entries about requests, elections, faults and decisions. */
 import {
   createSaves,
-  describeOperation,
   describeResult,
+  faceOf,
   isClient,
   isUserSession,
   nameOf,
@@ -14,88 +11,83 @@ import {
   savedBy,
   sentence,
   type AnyProtocol,
-  type Rank,
   type ChosenWorld,
-  type EntryWords,
   type Face,
   type LogRow,
   type NodeId,
+  type RunEvent,
   type SessionInfo,
   type World,
 } from '../../../src/contract/index.ts';
 import { breachText, isHarm } from '../../../src/view/model/disaster.ts';
-import { votersOf } from '../../../src/view/model/voters.ts';
-import { namesOf } from '../../../src/view/model/why/reason.ts';
-import { rankPhrase, readable, slotWord } from '../../../src/view/model/words.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
-import { factsText } from '../checks/violation-text.ts';
+import { isScripted, ownValueOf, wantedText } from '../../../src/view/model/own-value.ts';
+import { slotOf, tallyAt } from '../../../src/view/model/slots.ts';
+import { votersOf } from '../../../src/view/model/voters.ts';
+import { fateOf, readable, slotWord } from '../../../src/view/model/words.ts';
 import { operationsOf } from '../database/operations.ts';
 import { valueMissedByRead } from '../database/stale-reads.ts';
 import { ChangeDescriber } from './changes.ts';
-import { decisionGroupOf, groupLogDecisions } from './decisions.ts';
-import { addLine, type OpenGroup, type StoryGroup } from './groups.ts';
+import { decisionEntries } from './decisions.ts';
+import { mergeAlike, type StoryEntry } from './entries.ts';
 import { OverwriteTracker } from './overwrites.ts';
-import { RetryTracker } from './retry-tracker.ts';
+import { trackVoters } from './voters.ts';
 
-const GROUPS_MAX = 60;
+type Event<Type extends RunEvent['type']> = Extract<RunEvent, { type: Type }>;
+
+interface Draft extends StoryEntry {
+  /** A later entry with the same topic replaces this one, so that a repeated step stands once. */
+  readonly topic?: string;
+  /** Updates the entry for the shown moment; `null` if it no longer needs telling. */
+  readonly revise?: (world: World) => Partial<StoryEntry> | null;
+}
+
+const ENTRIES_MAX = 60;
 const CHANGES_MAX = 3;
-/** After a longer pause, a server's notes start a new group. */
-const GROUP_GAP_US = 3_000_000;
-/** Must match the prefix of the log's sentence for a dropped packet. */
 const DROPPED = 'Dropped by hand';
+/** Housekeeping, which would split the folded decisions every few entries. */
+const ROUTINE_NOTE = /^(took|takes) a snapshot/;
 
 export class Story {
   private readonly protocol: AnyProtocol;
   private readonly face: Face;
-  private readonly proven: SessionInfo['proven'];
-  private readonly hidden: ReadonlySet<number>;
-  private readonly groups: OpenGroup[] = [];
-  private readonly current = new Map<NodeId, OpenGroup>();
-  private readonly requestGroups = new Map<NodeId, OpenGroup>();
-  /**
-   * The node's current group from before the latest request opened a new one. It is restored if that request is
-   * refused.
-   */
-  private interrupted: { readonly request: number; readonly group: OpenGroup } | null = null;
-  /** The latest action reported for each leader or candidate, to skip repeats. */
-  private readonly lastActions = new Map<NodeId, string>();
-  /** Nodes that have written a note since they last began to follow. */
-  private readonly notedSinceFollowing = new Set<NodeId>();
-  /** Nodes whose next reply only confirms a configuration change. */
-  private readonly configured = new Set<NodeId>();
-  /** Whether the run has a script. Events do not distinguish its requests from the user's. */
-  private readonly scripted: boolean;
+  private readonly session: Pick<SessionInfo, 'header' | 'proven' | 'title'>;
   private readonly changes: ChangeDescriber;
   private readonly overwrites: OverwriteTracker;
-  private readonly unanswered: RetryTracker;
-  private lastFault: { readonly text: string; readonly group: OpenGroup; readonly nodes: NodeId[] } | null = null;
-  private given: OpenGroup | null = null;
+  private readonly voters: ReturnType<typeof trackVoters> | undefined;
+  private drafts: Draft[] = [];
+  /** The slots that the user or a script proposed for, and the first words of their operations in the log. */
+  private readonly asked = new Set<number | string>();
+  /** Each server's latest campaign. A candidate repeats its request to every node, sometimes much later. */
+  private readonly campaigns = new Map<NodeId, string>();
+  /** Servers that have written a note since they last began to follow. */
+  private readonly noted = new Set<NodeId>();
   private saves = createSaves();
   /** The next expected event number, to detect gaps. */
   private next = 0;
-  /** The number of the latest `chosen` or `decided` event. */
-  private decided = -1;
 
-  constructor(
-    protocol: AnyProtocol,
-    face: Face,
-    hidden: ReadonlySet<number>,
-    { header, proven }: Pick<SessionInfo, 'header' | 'proven'>,
-  ) {
+  constructor(protocol: AnyProtocol, session: Story['session']) {
     this.protocol = protocol;
-    this.face = face;
-    this.proven = proven;
-    this.hidden = hidden;
-    this.scripted = header.script !== undefined;
-    this.changes = new ChangeDescriber(protocol, header);
+    this.face = faceOf(protocol);
+    this.session = session;
+    this.changes = new ChangeDescriber(protocol, session.header);
     this.overwrites = new OverwriteTracker(protocol);
-    this.unanswered = new RetryTracker(protocol);
+    this.voters = protocol.leaders && this.face.elections ? trackVoters(protocol, this.face.elections) : undefined;
   }
 
-  /**
-   * Adds a row to the story.
-   * @param world the world at this row's event or later
-   */
+  /** Returns the latest entries in order of time. */
+  entries(world: World): readonly StoryEntry[] {
+    const told = this.drafts.flatMap((draft) => {
+      const revision = draft.revise?.(world);
+      return revision === null ? [] : { ...draft, ...revision };
+    });
+    const isAsked = ({ slot, value }: ChosenWorld): boolean =>
+      this.asked.size > 0 && (this.asked.has(slot) || this.asked.has(value.split(' ', 1)[0]!));
+    const all = [...told, ...decisionEntries(world, told, isAsked)].sort((a, b) => a.seq - b.seq);
+    return mergeAlike(all).slice(-ENTRIES_MAX);
+  }
+
+  /** @param world the world at this row's event or later */
   addRow(row: LogRow, world: World): void {
     const { event } = row;
     if (event.seq !== this.next) {
@@ -105,378 +97,242 @@ export class Story {
     this.next = event.seq + 1;
     const losesSave = event.type === 'crash' && this.saves.waiting.has(event.node);
     const records = savedBy(this.saves, event);
+    this.voters?.take(event);
     switch (event.type) {
       case 'request':
-        this.interrupted = this.requestGroups.has(event.node)
-          ? { request: event.request, group: this.requestGroups.get(event.node)! }
-          : null;
-        return this.reportRequest(row, event.node, event.client, event.body);
+        // Requests that need no telling must not push faults out of a long story.
+        if (this.drafts.length > ENTRIES_MAX) this.drafts = this.drafts.filter((one) => one.revise?.(world) !== null);
+        return this.onRequest(event);
       case 'invoke':
-        return this.unanswered.onInvoke(
-          event,
-          isUserSession(event.session)
-            ? this.openGroup(
-                event,
-                `${nameOf(event.node)} asks: ${describeOperation(JSON.parse(event.operation))}`,
-                event.node,
-                'node',
-              )
-            : null,
-        );
-      case 'return': {
-        const group = this.unanswered.onEnd(event);
-        if (group !== null)
-          addLine(group, {
-            seq: event.seq,
-            at: event.at,
-            text: `It got a reply: ${describeResult(JSON.parse(event.result))}.${staleText(world, event)}`,
-          });
+        if (isUserSession(event.session)) this.asked.add(`${nameOf(event.node)}.${event.session}#${event.sequence}`);
         return;
-      }
-      case 'abandon': {
-        const group = this.unanswered.onEnd(event);
-        if (group !== null) addLine(group, { seq: event.seq, at: event.at, text: `${sentence(this.protocol, row)}.` });
-        return;
-      }
-      case 'send': {
-        this.unanswered.onSend(event, (title) => this.openGroup(event, title, event.node, 'node'));
-        const kind = this.protocol.messages[event.kind]?.name ?? '';
-        if (this.hidden.has(event.kind)) return;
-        if (kind === this.face.followKind && this.notedSinceFollowing.delete(event.node))
-          return this.reportNote(event, `follows ${nameOf(event.to)}`);
-        const phraseOf = this.face.storyPhrases[kind];
-        if (phraseOf === undefined) return;
-        const text = phraseOf(this.protocol.decode(event.kind, new Reader(event.body)) as never);
-        if (this.face.replyKinds?.includes(kind)) return this.reportReplyMessage(event, text);
-        if (!this.protocol.leaders) return this.addNodeLine(event, event.node, text);
-        // A leader sends the same message to each node, sometimes much later. Report it only once.
-        if (this.lastActions.get(event.node) !== text) this.reportTurningPoint(event, event.node, text);
-        this.lastActions.set(event.node, text);
-        return;
-      }
+      case 'return':
+        this.retract(`${event.node} unanswered`);
+        if (!isUserSession(event.session)) return;
+        return this.add(event, `${nameOf(event.node)} gets a reply: ${describeResult(JSON.parse(event.result))}`, {
+          detail: staleText(world, event),
+        });
+      case 'abandon':
+        return isUserSession(event.session) ? this.add(event, this.textOf(row)) : undefined;
+      case 'reply':
+        if (event.reply.ok || isClient(event.node)) return;
+        return this.add(event, `${nameOf(event.node)} ${event.reply.outcome === 'unknown' ? 'gives up' : 'refuses'}`, {
+          detail: `${capital(event.reply.text)}.`,
+        });
+      case 'send':
+        return this.onSend(event);
       case 'note':
         // A program's notes are mostly calls of services, far too many for a story.
-        if (this.face.isOpaque) return;
-        // A client writes a note only when a request times out, just before it retries.
-        if (isClient(event.node)) return this.unanswered.onTimeout(event.node);
-        this.notedSinceFollowing.add(event.node);
-        return this.reportNote(event, this.rewordNote(event.text));
+        return this.face.isOpaque ? undefined : this.onNote(event);
       case 'lead':
-        return event.on
-          ? this.begin(event, `${nameOf(event.node)} leads ${this.rankText(event.rank)}`, event.node, 'node')
-          : this.reportTurningPoint(event, event.node, `no longer leads ${this.rankText(event.rank)}`);
+        return this.onLead(event);
       case 'given':
         this.overwrites.onSave({ ...event, type: 'save' });
-        if (event.seq === 0) this.given = this.openGroup(event, 'The run starts from a given state', null, 'node');
-        if (this.given !== null)
-          addLine(this.given, { seq: event.seq, at: event.at, text: sentence(this.protocol, row) });
-        return;
+        return event.seq === 0 ? this.add(event, 'The run starts from a given state', { node: null }) : undefined;
       case 'save':
       case 'synced':
-        return this.face.entries === undefined || records === null
-          ? undefined
-          : this.reportOverwrites({ ...event, type: 'save', records }, this.face.entries);
+        return this.face.entries && records ? this.onSave({ ...event, type: 'save', records }) : undefined;
       case 'crash':
-        this.unanswered.forget(event.node);
-        this.reportTurningPoint(
-          event,
-          event.node,
-          this.textOf({ ...row, event: { ...event, error: event.error.split('\n')[0]! } }, event.node),
-        );
-        return losesSave ? this.addNodeLine(event, event.node, 'lost what its disk had not synced') : undefined;
+        return this.add(event, this.textOf({ ...row, event: { ...event, error: event.error.split('\n')[0]! } }), {
+          detail: losesSave ? 'It lost what its disk had not synced.' : undefined,
+        });
       case 'start':
         if (event.disk !== 'kept' && event.incarnation > 1) this.overwrites.forget(event.node);
         if (event.disk === 'new') return;
-        // A log server whose disk was erased returns as a new member, so its restart gets a special text.
-        return this.reportTurningPoint(
-          event,
-          event.node,
-          event.disk === 'erased' && this.protocol.leaders
-            ? 'restarted with an erased disk'
-            : this.textOf(row, event.node),
-        );
+        if (event.disk === 'kept') return this.add(event, `${nameOf(event.node)} restarted`);
+        // A log server whose disk was erased returns as a new member, which is safe.
+        return event.disk === 'erased' && this.protocol.leaders
+          ? this.add(event, `${nameOf(event.node)} restarted with an erased disk`)
+          : this.add(event, this.textOf(row));
       case 'violation':
-        return this.reportViolation(event);
-      case 'reply':
-        return this.face.pendingProposal === undefined || this.configured.delete(event.node)
-          ? undefined
-          : this.reportReply(event, this.textOf(row, event.node));
-      case 'powerCut':
-        return this.reportTurningPoint(event, event.node, this.textOf(row, event.node));
+        return this.onViolation(event, world);
       case 'waiting':
       case 'lost':
-        return event.cause === 'dropped' ? this.reportDrop(row) : undefined;
-      case 'partition':
-        return this.begin(event, this.changes.partition(event.groups), null, 'fault');
+        return event.cause === 'dropped' ? this.onDrop(row) : undefined;
+      case 'partition': {
+        // In a scenario or a finding, the faults are not the user's.
+        const isUsers = this.session.header.script === undefined && this.session.title === '';
+        return this.add(event, this.changes.partition(event.groups, isUsers), { tone: 'fault' });
+      }
+      case 'powerCut':
       case 'fault':
-        return this.reportFault(event, this.textOf(row, event.node));
       case 'tcpEnded':
       case 'cut':
       case 'mend':
       case 'added':
       case 'removed':
       case 'retiring':
-        if (event.type === 'removed') this.retractCrash(event);
-        return this.begin(event, capital(sentence(this.protocol, row)), null, 'fault');
+        // The crash that a removal causes is no fault.
+        if (event.type === 'removed') this.takeBackStep(event);
+        return this.add(event, this.textOf(row), { tone: 'fault' });
       case 'network':
       case 'link':
-      case 'configure': {
-        const changed = this.changes.describeSettings(event, votersOf(world));
-        const more = changed.length > CHANGES_MAX ? `, and ${changed.length - CHANGES_MAX} more` : '';
-        return this.begin(
-          event,
-          capital(sentence(this.protocol, row)),
-          null,
-          'fault',
-          changed.length === 0 ? undefined : `${changed.slice(0, CHANGES_MAX).join(', ')}${more}.`,
-        );
-      }
+      case 'configure':
+        return this.onSettings(row, this.changes.describeSettings(event, votersOf(world)));
       case 'members': {
-        const text = membersText(row, this.protocol);
-        // Every server reports the change, so list it only once.
-        if (this.groups.findLast(({ from }) => from !== undefined)?.title !== text)
-          this.openGroup(event, text, null, 'fault').from = event.slot;
-        return;
+        const topic = `members ${event.slot}`;
+        // Every server reports the change. If it applies from its own slot, that slot's decision tells it.
+        if (this.drafts.some((one) => one.topic === topic)) return;
+        const revise = ({ special }: World) => (special.get(event.slot) === 'members' ? null : {});
+        const title = capital(this.textOf(row).replace(/^n\d+ learned that /, ''));
+        return this.add(event, title, { node: null, tone: 'fault', topic, revise });
       }
-      case 'chosen':
-      case 'decided':
-        this.decided = event.seq;
     }
   }
 
-  /**
-   * Returns the latest groups, merged with the decisions in event order.
-   * @param carrierOf returns the later slot whose votes decided a value, if any
-   */
-  latestGroups(
-    chosen: Iterable<ChosenWorld>,
-    carrierOf: (chosen: ChosenWorld) => number | null = () => null,
-  ): readonly StoryGroup[] {
-    const first = this.groups[0]?.seq ?? 0;
-    const known = [...chosen];
-    // If a membership change applies from its own slot, that slot's decision already reports it.
-    const places = new Set(known.flatMap(({ sort, slot }) => (sort === 'members' ? [slot] : [])));
-    const groups = this.groups
-      .filter(({ from }) => from === undefined || !places.has(from))
-      .map((group) => {
-        const slot = group.violation && known.find((one) => one.slot === group.violation!.slot);
-        return slot ? { ...group, title: breachText(this.protocol, this.proven, group.violation!.check, slot) } : group;
-      });
-    const since = known.filter(({ seq }) => seq >= first);
-    const tell = (one: ChosenWorld): StoryGroup => decisionGroupOf(this.protocol, one, carrierOf(one));
-    const decisions = this.protocol.leaders
-      ? groupLogDecisions(this.protocol, since, groups, tell)
-      : since.slice(-GROUPS_MAX).map(tell);
-    return [...groups, ...decisions].sort((a, b) => a.seq - b.seq).slice(-GROUPS_MAX);
+  private onRequest(event: Event<'request'>): void {
+    const { node, client, request } = event;
+    const body = JSON.parse(event.body);
+    const name = nameOf(node);
+    const wanted = body.operation ?? body.value;
+    // A change of configuration has its own event.
+    if (body.type === 'configure') return;
+    if (wanted === undefined) return this.add(event, `${name} is asked to ${this.protocol.describeRequest(body)}`);
+    const slot: number | undefined = body.slot ?? body[this.protocol.slotName];
+    const isRoutine = client !== 'you';
+    if (!isRoutine && slot !== undefined) this.asked.add(slot);
+    const revise = (world: World): Partial<StoryEntry> | null => {
+      if (slot === undefined)
+        return { detail: world.userRequest?.request === request ? this.copies(world) : undefined };
+      const chosen = world.chosen.get(slot);
+      const isOpen = world.requests.has(request);
+      const hasWon = chosen ? fateOf(this.face, chosen.value).value === wanted : slot <= world.chosenLetGo && !isOpen;
+      if (hasWon) return isRoutine ? null : {};
+      const tally = isOpen ? tallyAt(world, world.nodes.get(node)!, slot) : null;
+      return { detail: tally ? `It has ${tally.text}.` : undefined };
+    };
+    const text = wantedText(wanted);
+    if (isRoutine || isScripted(this.session.header, wanted))
+      return this.add(event, `${name} ${isClient(node) ? 'sends' : 'wants'} ${text}`, { revise });
+    const to = body.server === undefined ? '' : ` to ${nameOf(body.server)}`;
+    this.add(event, isClient(node) ? `You send ${text}${to}` : `You ask ${name} for ${text}`, { tone: 'own', revise });
   }
 
-  private rewordNote(note: string): string {
-    return (this.face.rewordNote?.(note) ?? note).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) =>
+  /** Says how far the leader that holds the latest requested write has got with it. */
+  private copies(world: World): string | undefined {
+    const { slot, fate } = ownValueOf(world)!;
+    if (slot === null || fate !== 'open') return undefined;
+    const [tally] = [...world.nodes.values()].flatMap((node) => {
+      const view = slotOf(node, slot);
+      const holds = view && this.face.held(view)?.value.startsWith(world.userRequest!.prefix!);
+      return (holds && tallyAt(world, node, slot)) || [];
+    });
+    return tally && `${capital(slotWord(this.protocol))} ${slot} has ${tally.text}.`;
+  }
+
+  private onSend(event: Event<'send'>): void {
+    const { node, to, kind, body } = event;
+    const name = this.protocol.messages[kind]?.name ?? '';
+    if (name === this.face.followKind && this.noted.delete(node))
+      return this.add(event, `${nameOf(node)} follows ${nameOf(to)}`, { topic: `${node} looks for a leader` });
+    const text = this.face.storyPhrases?.[name]?.(this.protocol.decode(kind, new Reader(body)) as never);
+    if (text === undefined || this.campaigns.get(node) === text) return;
+    this.campaigns.set(node, text);
+    this.add(event, `${nameOf(node)} ${text}`, { topic: `${node} campaigns` });
+  }
+
+  private onNote(event: Event<'note'>): void {
+    const { node } = event;
+    // A client writes a note only when a request times out.
+    if (isClient(node)) {
+      const topic = `${node} unanswered`;
+      if (!this.drafts.some((one) => one.topic === topic)) this.add(event, `${nameOf(node)} gets no answer`, { topic });
+      return;
+    }
+    const text = (this.face.rewordNote?.(event.text) ?? event.text).replace(/\bmembers( n\d+(@\d+)?)+$/, (members) =>
       readable(this.face, members),
     );
+    if (text === '' || ROUTINE_NOTE.test(text)) return;
+    this.noted.add(node);
+    const [action = '', reason] = text.split(/: (.*)/s);
+    const detail = reason && `${capital(reason)}.`;
+    this.add(event, `${nameOf(node)} ${action}`, { detail, topic: `${node} ${withoutNumbers(action)}` });
   }
 
-  private rankText(rank: Rank): string {
-    return rankPhrase(this.face.rank(rank), 'with');
+  private onLead(event: Event<'lead'>): void {
+    const { node, rank, on } = event;
+    const { words, isOpaque } = this.face;
+    if (!on) {
+      const note = this.takeBackStep(event);
+      const detail = note && (note.detail ?? `${note.title.replace(/^\S+/, 'It')}.`);
+      return this.add(event, `${nameOf(node)} no longer leads`, { detail });
+    }
+    this.retract(`${node} campaigns`);
+    this.retract(`${node} looks for a leader`);
+    const office = rank.round === 0 ? '' : ` ${words.rank} ${this.face.rank(rank).text}`;
+    const detail = this.voters?.sentence(node, rank.round);
+    this.add(event, `${nameOf(node)} ${isOpaque ? 'leads' : 'wins'}${office}`, { detail });
   }
 
-  /**
-   * Reports a violation. One step often violates several checks, so further violations at the same time are skipped,
-   * unless they are actual harm and not just a risk.
-   */
-  private reportViolation(event: Extract<LogRow['event'], { type: 'violation' }>): void {
-    const last = this.groups.at(-1);
-    const { at, check } = event;
-    const title = breachText(this.protocol, this.proven, check);
-    if (last?.tone === 'broken' && last.at === at && !isHarm(this.proven, check)) return;
-    this.openGroup(event, title, null, 'broken', factsText(event)).violation = event;
+  /** One step often violates several checks. Only the first is told, and any that is actual harm. */
+  private onViolation(event: Event<'violation'>, world: World): void {
+    const { proven } = this.session;
+    const last = this.drafts.at(-1);
+    if (last?.tone === 'broken' && last.at === event.at && !isHarm(proven, event.check)) return;
+    const second = event.check === proven.disaster && world.chosen.get(event.slot)?.alsoChosen?.[0];
+    const title = second
+      ? `${capital(readable(this.face, second))} is ${this.face.words.chosen} as well`
+      : breachText(world, proven, event);
+    this.add(event, title, { tone: 'broken' });
   }
 
-  private reportDrop(row: LogRow): void {
-    const { seq, at } = row.event;
-    const last = this.groups.at(-1);
-    const group =
-      last?.title === DROPPED && last.seq > this.decided ? last : this.openGroup(row.event, DROPPED, null, 'fault');
-    addLine(group, { seq, at, text: `${sentence(this.protocol, row).replace(/^.*?: /, '')}.` });
+  private onDrop(row: LogRow): void {
+    const last = this.drafts.at(-1);
+    const before = last?.title === DROPPED && last.at === row.event.at ? `${this.drafts.pop()!.detail} ` : '';
+    this.add(row.event, DROPPED, { tone: 'fault', detail: `${before}${this.textOf(row).replace(/^.*?: /, '')}.` });
   }
 
-  private reportFault(event: Extract<LogRow['event'], { type: 'fault' }>, text: string): void {
-    const { seq, at, node } = event;
-    const last = this.lastFault;
-    if (
-      last?.text === text &&
-      !last.nodes.includes(node) &&
-      last.group === this.groups.at(-1) &&
-      last.group.seq > this.decided
-    ) {
-      last.nodes.push(node);
-      last.group.lines[0] = { seq, at, text: `The same applies to ${namesOf(last.nodes.slice(1))}.` };
-    } else
-      this.lastFault = {
-        text,
-        nodes: [node],
-        group: this.openGroup(event, capital(`${nameOf(node)} ${text}`), null, 'fault'),
-      };
+  private onSettings(row: LogRow, changed: readonly string[]): void {
+    const title = this.textOf(row);
+    const more = changed.length > CHANGES_MAX ? `, and ${changed.length - CHANGES_MAX} more` : '';
+    const detail = changed.length === 0 ? '' : `${changed.slice(0, CHANGES_MAX).join(', ')}${more}.`;
+    const last = this.drafts.at(-1);
+    // A slider sends many values in one drag.
+    const isSameDrag = last?.title === title && row.event.at - last.at < 500_000;
+    if (isSameDrag && withoutNumbers(last.detail!) === withoutNumbers(detail)) this.drafts.pop();
+    this.add(row.event, title, { tone: 'fault', detail });
   }
 
-  private reportOverwrites(event: Extract<LogRow['event'], { type: 'save' }>, { replacedVerb }: EntryWords): void {
+  private onSave(event: Event<'save'>): void {
     const gone = this.overwrites.onSave(event);
-    const [first] = gone;
-    if (first === undefined) return;
-    const which =
-      gone.length === 1 ? `${first.slot}` : `${first.slot} ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)!.slot}`;
+    if (gone.length === 0) return;
+    const last = gone.length === 1 ? '' : ` ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)!.slot}`;
+    const which = `${slotWord(this.protocol, gone.length)} ${gone[0]!.slot}${last}`;
     const what = gone.map(({ command }) => readable(this.face, this.protocol.votes!.valueOf(command)));
-    const text = `The ${this.face.words.proposer} does not have ${gone.length <= 2 ? what.join(' or ') : 'them'}.`;
-    this.begin(
-      event,
-      `${nameOf(event.node)} ${replacedVerb} ${slotWord(this.protocol, gone.length)} ${which}`,
-      event.node,
-      'node',
-      text,
-    );
+    this.add(event, `${nameOf(event.node)} ${this.face.entries!.replacedVerb} ${which}`, {
+      detail: `The ${this.face.words.proposer} does not have ${gone.length <= 2 ? what.join(' or ') : 'them'}.`,
+    });
   }
 
-  private reportRequest(row: LogRow, node: NodeId, client: string, body: string): void {
-    const { type, value } = JSON.parse(body) as { readonly type?: unknown; readonly value?: unknown };
-    // Operations are reported by their `invoke` events, and configuration changes by their `configure` events.
-    if (type === 'configure') this.configured.add(node);
-    if (type === 'operate' || type === 'configure') return;
-    const isOpen = client === 'you' && this.scripted;
-    const who = isOpen
-      ? 'It is asked'
-      : client === 'you'
-        ? 'You ask it'
-        : client === 'client'
-          ? 'A client asks it'
-          : capital(`${client} asks it`);
-    if (typeof value !== 'string')
-      return this.begin(
-        row.event,
-        isOpen
-          ? `${nameOf(node)} is asked to ${this.protocol.describeRequest(JSON.parse(body))}`
-          : capital(sentence(this.protocol, row)),
-        node,
-        'node',
-      );
-    this.requestGroups.set(
-      node,
-      this.openGroup(
-        row.event,
-        `${nameOf(node)} ${isClient(node) ? 'asks for' : 'wants'} ${value}`,
-        node,
-        'node',
-        `${who} to propose ${value}.`,
-      ),
-    );
+  private add(event: RunEvent, title: string, more: Partial<Draft> = {}): void {
+    if (more.topic !== undefined) this.retract(more.topic);
+    const node = 'node' in event ? event.node : null;
+    this.drafts.push({ seq: event.seq, at: event.at, title, node, tone: 'node', ...more });
+    if (this.drafts.length > 3 * ENTRIES_MAX) this.drafts.splice(0, ENTRIES_MAX);
   }
 
-  private reportReply(event: Extract<LogRow['event'], { type: 'reply' }>, text: string): void {
-    const { node, request, reply } = event;
-    // In a protocol that decides an outcome, a successful reply only acknowledges the request.
-    if (!reply.ok || this.face.outcome === undefined) this.addNodeLine(event, node, text);
-    if (reply.ok || this.interrupted?.request !== request) return;
-    for (const groups of [this.current, this.requestGroups]) groups.set(node, this.interrupted.group);
+  private retract(topic: string): void {
+    const index = this.drafts.findLastIndex((draft) => draft.topic === topic);
+    if (index >= 0) this.drafts.splice(index, 1);
   }
 
-  private begin(
-    event: LogRow['event'],
-    title: string,
-    node: NodeId | null,
-    tone: StoryGroup['tone'],
-    text?: string,
-  ): void {
-    this.openGroup(event, title, node, tone, text);
+  /** Removes and returns the last entry, if it is about the same node and moment. */
+  private takeBackStep({ node, at }: Event<'lead' | 'removed'>): Draft | undefined {
+    const last = this.drafts.at(-1);
+    return last?.node === node && last.at === at ? this.drafts.pop() : undefined;
   }
 
-  private openGroup(
-    { seq, at }: LogRow['event'],
-    title: string,
-    node: NodeId | null,
-    tone: StoryGroup['tone'],
-    text?: string,
-  ): OpenGroup {
-    const group: OpenGroup = {
-      seq,
-      at,
-      title,
-      node,
-      tone,
-      lines: text === undefined ? [] : [{ seq, at, text: capital(text) }],
-    };
-    this.groups.push(group);
-    if (this.groups.length > 2 * GROUPS_MAX) this.groups.splice(0, GROUPS_MAX);
-    if (node !== null) this.current.set(node, group);
-    return group;
-  }
-
-  private textOf(row: LogRow, node: NodeId): string {
-    return sentence(this.protocol, row).replace(new RegExp(`^${nameOf(node)} `), '');
-  }
-
-  /**
-   * Reports a major event at the end of the story, in a new group if needed. If the node's previous line is from the
-   * same step, it moves to the new group too.
-   */
-  private reportTurningPoint(event: LogRow['event'], node: NodeId, text: string): void {
-    const group = this.current.get(node);
-    if (group === undefined || (group === this.groups.at(-1) && group.seq > this.decided))
-      return this.addNodeLine(event, node, text);
-    const reason = group.lines.at(-1)?.at === event.at ? [group.lines.pop()!] : [];
-    this.openGroup(event, `${nameOf(node)} ${text}`, node, 'node').lines.push(...reason);
-  }
-
-  /** Removes the crash that a server's removal causes, since it is not a fault. */
-  private retractCrash({ node, at }: Extract<LogRow['event'], { type: 'removed' }>): void {
-    const group = this.current.get(node);
-    if (group?.lines.at(-1)?.at === at) group.lines.pop();
-    else if (group === this.groups.at(-1) && group?.title === `${nameOf(node)} crashed`) this.groups.pop();
-  }
-
-  /**
-   * Reports a note. A log server writes notes throughout the run, so a note long after its group's last line goes to
-   * the end of the story instead.
-   */
-  private reportNote(event: Extract<LogRow['event'], { type: 'note' | 'send' }>, text: string): void {
-    const group = this.current.get(event.node);
-    const isPast =
-      this.protocol.leaders && group !== undefined && event.at - (group.lines.at(-1)?.at ?? group.at) > GROUP_GAP_US;
-    if (isPast) this.reportTurningPoint(event, event.node, text);
-    else this.addNodeLine(event, event.node, text);
-  }
-
-  private reportReplyMessage(event: Extract<LogRow['event'], { type: 'send' }>, text: string): void {
-    const { seq, at, node, to } = event;
-    const group = this.requestGroups.get(to);
-    if (group !== undefined && this.groups.includes(group))
-      addLine(group, { seq, at, text: `${nameOf(node)} ${text}.` });
-    else this.begin(event, `${nameOf(node)} ${text}`, node, 'node');
-  }
-
-  private addNodeLine(event: LogRow['event'], node: NodeId, text: string): void {
-    const group = this.current.get(node);
-    const { seq, at } = event;
-    if (group === undefined || !this.groups.includes(group))
-      return this.begin(event, `${nameOf(node)} ${text}`, node, 'node');
-    // After a line about another node, “It” would refer to that node.
-    const last = /^n\d+\b/.exec(group.lines.at(-1)?.text ?? '')?.[0];
-    const line = { seq, at, text: `${last === undefined || last === nameOf(node) ? 'It' : nameOf(node)} ${text}.` };
-    if (
-      group.lines.at(-1)?.text === line.text ||
-      (group.lines.length === 0 && group.title === `${nameOf(node)} ${text}`)
-    )
-      return;
-    addLine(group, line);
+  private textOf(row: LogRow): string {
+    return capital(sentence(this.protocol, row));
   }
 }
 
-/** Returns a sentence to append if the operation was a stale read, otherwise an empty string. */
-function staleText(world: World, { node, session, sequence }: Extract<LogRow['event'], { type: 'return' }>): string {
+const withoutNumbers = (text: string): string => text.replaceAll(/[\d.]+/g, '');
+
+/** Returns a remark if the operation was a stale read. */
+function staleText(world: World, { node, session, sequence }: Event<'return'>): string | undefined {
   const all = operationsOf(world);
   const read = all.find(({ key }) => key === operationKey({ client: node, session, sequence }));
   const missed = read === undefined ? null : valueMissedByRead(read, all);
-  return missed === null ? '' : ` That is stale: ${missed} was written before the read began.`;
-}
-
-function membersText(row: LogRow, protocol: AnyProtocol): string {
-  return capital(sentence(protocol, row).replace(/^n\d+ learned that /, ''));
+  return missed === null ? undefined : `That is stale: ${missed} was written before the read began.`;
 }

@@ -42,21 +42,22 @@ const shown = computed(() => {
 <style scoped>
 h3 {
   margin: var(--space-5) 0 var(--space-2);
-  font-size: var(--size-m);
+  font-size: inherit;
   font-weight: 650;
 }
 
 .election {
   display: flex;
+  flex-wrap: wrap;
   justify-content: space-between;
-  gap: var(--space-3);
+  column-gap: var(--space-3);
   width: 100%;
   margin-bottom: var(--space-1);
   padding: 6px 8px;
   border: 1px solid var(--line);
   border-radius: var(--radius-1);
   background: none;
-  font-size: var(--size-s);
+  font-size: var(--size-m);
   text-align: left;
 }
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Explains an outcome as numbered reasons. Each jumps to its moment and is highlighted in the diagram. */
-import { ArrowLeft, Copy, GitFork } from '@lucide/vue';
+import { ArrowLeft, Copy, Telescope } from '@lucide/vue';
 import { computed } from 'vue';
 import { clockText, nameOf } from '../../../src/contract/index.ts';
 import { useActions } from '../../actions.ts';
@@ -111,7 +111,7 @@ async function copy(): Promise<void> {
         />
         <p v-else-if="why.futureBlocked !== null">{{ why.futureBlocked }}</p>
         <button v-else type="button" class="button" @click="why.searchOutcomes(slot)">
-          <GitFork aria-hidden="true" />Search the futures
+          <Telescope aria-hidden="true" />Search the futures
         </button>
       </template>
       <ElectionList />
@@ -144,22 +144,24 @@ header .button:first-child {
 .body {
   flex: 1;
   min-height: 0;
-  padding: var(--space-4) var(--space-5) var(--space-5);
+  padding: var(--space-3) 20px var(--space-5);
+  font-size: 14px;
+  line-height: 20px;
   overflow-y: auto;
 }
 
 h2 {
-  font-size: 18px;
+  font-size: 16px;
   font-weight: 680;
   letter-spacing: -0.01em;
-  line-height: 24px;
+  line-height: 22px;
   text-wrap: balance;
   overflow-wrap: anywhere;
 }
 
 h3 {
   margin: var(--space-5) 0 var(--space-2);
-  font-size: var(--size-m);
+  font-size: inherit;
   font-weight: 650;
 }
 
@@ -176,15 +178,14 @@ h3 {
 
 .reason {
   display: grid;
-  grid-template-columns: 22px minmax(0, 1fr) auto;
-  gap: 10px;
+  grid-template-columns: 20px minmax(0, 1fr);
+  gap: 0 10px;
   width: 100%;
   padding: 7px 10px;
   border: 0;
   border-radius: var(--radius-1);
   background: none;
-  font-size: var(--size-m);
-  line-height: 19px;
+  font: inherit;
   text-align: left;
   overflow-wrap: anywhere;
   user-select: text;
@@ -207,6 +208,7 @@ h3 {
 }
 
 time {
+  grid-column: 2;
   color: var(--text-3);
   font-size: var(--size-s);
 }

@@ -52,7 +52,10 @@ export type ReplyState =
   | 'stalled'
   | 'answer stalled'
   | 'answer under way'
-  | 'answer lost';
+  | 'answer lost'
+  /** No request is known, and the node's log holds or lacks the entry. */
+  | 'holds'
+  | 'lacks';
 
 /** Why a node lacked a vote when it timed out. */
 export type MissingVote = 'request lost' | 'request late' | 'not cast' | 'lost' | 'late' | 'forgotten';
@@ -139,6 +142,16 @@ export interface ClaimFields {
   stopped: { node: NodeId; before: number; hasCrashed: boolean };
   /** Claims why a packet began to wait on its TCP connection at event `since`. */
   waited: { packet: number; since: number; cause: string };
+  /** A partition separates each of these nodes from each node of `from`. */
+  cutOff: { nodes: Nodes; from: Nodes };
+  /** The number of islands with a running server. */
+  split: { count: number };
+  /** The number of directions that are cut, apart from the partition. */
+  cuts: { count: number };
+  /** The cluster has this many servers. All run, and no partition or cut separates them. */
+  whole: { count: number };
+  /** These servers form a quorum for `node`. */
+  enough: { node: NodeId; nodes: Nodes };
   island: { nodes: Nodes; status: IslandStatus };
 }
 

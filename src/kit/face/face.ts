@@ -174,6 +174,8 @@ export interface FaceHeadline {
   readonly why: Statement;
   /** Whether this headline replaces the generic one that says that no side of a partition can decide. */
   readonly urgent?: boolean;
+  /** Whether `what` stays true long enough to be read while the run plays. */
+  readonly isLasting?: boolean;
 }
 
 /** A packet about an undecided slot. `forgotten`: it arrived, but its receiver has crashed since. */
@@ -243,14 +245,12 @@ export interface Face {
   whyFinal?(value: string): string;
   /** Formats a value for display. @default unchanged */
   readableValue?(value: string): string;
-  /** The message kinds that the Story panel reports, each with a verb phrase for its sender: `proposes epoch 2`. */
-  readonly storyPhrases: { readonly [kind: string]: (message: never) => string };
-  /** The kinds in `storyPhrases` that are replies. The story lists them under the request. @default none */
-  readonly replyKinds?: readonly string[];
+  /** The message kinds with which a server seeks to lead, each with a verb phrase for the story: `proposes epoch 2`. */
+  readonly storyPhrases?: { readonly [kind: string]: (message: never) => string };
   /** The message kind with which a server starts to follow a leader. The story reports it as a recovery. */
   readonly followKind?: string;
   /**
-   * Rewords a node's note for the Story panel. The stored note is part of the run's digest, so it cannot change.
+   * Rewords a node's note for the story, which omits an empty one. The stored note is part of the run's digest.
    * @default unchanged
    */
   rewordNote?(note: string): string;
@@ -281,6 +281,11 @@ export interface Face {
   readonly countdown?: string;
   /** A timer that only triggers gossip, and the kind of that message. Hiding the message also hides the timer. */
   readonly gossip?: { readonly timer: string; readonly kind: string };
+  /**
+   * What a violation means, by check, as a short sentence. `{node}` is the server with which the violation's text
+   * begins, and `{slot}` is its slot with the noun. @default names the check
+   */
+  readonly breaches?: { readonly [check: string]: string };
   island(cluster: FaceCluster, nodes: readonly NodeId[]): IslandStatus;
   /** The headline when no island can decide: `no island can choose`. */
   readonly stuck: string;

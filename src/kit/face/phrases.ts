@@ -56,7 +56,7 @@ export const haveStatus = phrase(
 );
 
 /** Lists the nodes by name. The caller adds the words for their status. */
-export const nodesWithStatus = phrase('status', ({ nodes }) => nodeList(nodes));
+export const nodesWithStatus = phrase('status', ({ nodes }, list: typeof nodeList = nodeList) => list(nodes));
 
 /** Says who leads: `n2 leads in term 3`, or `n2 leads` if the protocol's vocabulary is not given. */
 export const leads = phrase('leader', ({ rank }, face?: Pick<Face, 'words' | 'rank'>) => {

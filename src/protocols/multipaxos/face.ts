@@ -9,11 +9,11 @@ import type {
 import { say } from '../../kit/face/claim.ts';
 import { haveStatus, leads, tallied } from '../../kit/face/phrases.ts';
 import { nameOf, type ReplicaView } from '../../kit/protocol.ts';
-import { compareBallots } from '../paxos-family/ballot.ts';
+import { compareBallots, type Ballot } from '../paxos-family/ballot.ts';
 import { commandOfClient, leaderHeadline, leadersIn, progressFact } from '../../service/log-face.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
-import { logStoryPhrases, logDuel } from '../paxos-family/face/now.ts';
+import { logDuel } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
 import {
   ACCEPTED,
@@ -29,6 +29,7 @@ import {
 } from '../paxos-family/face/words.ts';
 import type { PaxosReplica, PaxosSlot } from '../paxos-family/view.ts';
 import type { MultiPaxosMessage } from './machine/messages.ts';
+import { breaches } from '../paxos-family/face/breaches.ts';
 import { elections } from './elections.ts';
 
 const slotMeaning = (slot: number): string =>
@@ -49,7 +50,8 @@ export const multipaxosFace: Face = {
   rank: rankOf,
   promised: ({ replica }) => fact('promised', promisedBy(replica!)),
   elections,
-  storyPhrases: logStoryPhrases,
+  breaches,
+  storyPhrases: { prepare: ({ ballot }: { readonly ballot: Ballot }) => `prepares ballot ${rankOf(ballot).text}` },
   reported(given, slot) {
     const message = given as MultiPaxosMessage;
     return message.type === 'promise' ? (message.items.find((item) => item.slot === slot)?.ballot ?? null) : null;

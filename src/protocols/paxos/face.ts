@@ -2,7 +2,7 @@ import type { Face, LabelledValue, FaceServer } from '../../kit/face/face.ts';
 import type { SlotView } from '../../kit/protocol.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
-import { storyPhrases, instanceHeadline, pendingProposalOf } from '../paxos-family/face/now.ts';
+import { instanceHeadline, pendingProposalOf } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
 import {
   ACCEPTED,
@@ -20,6 +20,7 @@ import type { PaxosSlot, PaxosRole } from '../paxos-family/view.ts';
 import { LEARN } from './machine/learner.ts';
 import { LATEST_SHOWN } from './machine/view.ts';
 import type { PaxosMessage } from './machine/messages.ts';
+import { breaches } from '../paxos-family/face/breaches.ts';
 import { elections } from './elections.ts';
 
 const slotMeaning = (instance: number): string => `Instance ${instance}: one run of Paxos, which chooses one value.`;
@@ -45,7 +46,7 @@ export const paxosFace: Face = {
   rank: rankOf,
   promised: (view, slot) => fact('promised', at({ view }, slot)?.promised ?? null),
   elections,
-  storyPhrases,
+  breaches,
   asks(given, slot) {
     const message = given as PaxosMessage;
     return (message.type === 'prepare' || message.type === 'accept') && message.instance === slot;
@@ -92,7 +93,9 @@ export const paxosFace: Face = {
 
 function rewordNote(note: string): string {
   const [, ballot, ...values] = FORCED.exec(note) ?? [];
-  if (ballot === undefined) return note;
+  // The story shows a retrying proposer's tally instead of each timeout.
+  if (ballot === undefined)
+    return /^(timed out|heard of no)/.test(note) ? '' : note.replace(/, (overtaken by \S+);.*/, ': $1');
   const [reported, wanted] = values.map((value) => JSON.parse(value) as string);
   return `gives up ${wanted}: a promise reports a vote for ${reported} in ballot ${ballot}, so ${reported} may be chosen already`;
 }

@@ -116,7 +116,12 @@ export const programFace: Face = {
   whyDecided: (_, { slot, learnedFirst: node }) =>
     node === null ? say`` : say`${reportedFirst({ slot, node })}. Synod cannot see the votes behind a report.`,
   readableValue: readableEntry,
-  storyPhrases: {},
+  breaches: {
+    Durability: '{node} lost committed {slot}',
+    ElectionSafety: 'One term has two leaders',
+    LogMatching: 'Two logs agree on the term of an entry, but differ up to it',
+    LeaderCompleteness: '{node} leads without committed {slot}',
+  },
   owner(message, from, to) {
     const kind = messageKinds[(message as ProgramMessage).kind]!;
     if ('ofClients' in kind || isClient(to)) return null;

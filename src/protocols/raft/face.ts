@@ -27,6 +27,7 @@ import {
 } from '../log-family/face.ts';
 import type { RaftMessage, RequestVote } from './machine/messages.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
+import { breaches } from './breaches.ts';
 import { elections } from './elections.ts';
 
 const slotMeaning = (slot: number): string =>
@@ -230,6 +231,7 @@ export const raftFace: Face = {
   rank: rankOf,
   promised: ({ replica }) => fact('term', termOf(replica as RaftReplica)),
   elections,
+  breaches,
   explain,
   held: (slot) => (slot as RaftSlot).entry,
   replaced: (slot) => (slot as RaftSlot).overwritten,
@@ -245,6 +247,14 @@ export const raftFace: Face = {
   },
   election,
   attempt,
+  asks(given, slot) {
+    const message = given as RaftMessage;
+    return (
+      message.type === 'append-entries' &&
+      message.prevIndex < slot &&
+      slot <= message.prevIndex + message.entries.length
+    );
+  },
   focus,
   trying: (slot) => {
     const { copies, entry } = slot as RaftSlot;

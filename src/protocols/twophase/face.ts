@@ -15,7 +15,7 @@ import { nodeList } from '../../kit/face/listing.ts';
 import { haveStatus, headCount } from '../../kit/face/phrases.ts';
 import { nameOf, type NodeId, type SlotView } from '../../kit/protocol.ts';
 import { namesOf } from '../../kit/rules/rules.ts';
-import { rules, waitText, type TwoPhaseMessage, type TwoPhaseSlot } from './machine.ts';
+import { rules, waitText, type TwoPhaseSlot } from './machine.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
 const fact = (text: string, what = ''): LabelledValue => ({ what, rank: null, text });
@@ -199,12 +199,6 @@ export const twophaseFace: Face = {
       },
     ],
   },
-  storyPhrases: {
-    prepare: ({ value }: TwoPhaseMessage) => `asks whether everybody can commit ${value}`,
-    yes: ({ value }: TwoPhaseMessage) => `can commit ${value}`,
-    no: ({ value }: TwoPhaseMessage) => `cannot commit ${value}`,
-  },
-  replyKinds: ['yes', 'no'],
   owner: (_, from, to) => Math.min(from, to),
   pendingProposal: wish,
   outcome,

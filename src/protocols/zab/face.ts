@@ -26,6 +26,7 @@ import {
 import type { ZabMessage, Zxid } from './machine/messages.ts';
 import { zxidText } from './machine/zxid.ts';
 import type { EntryView, ZabReplica, ZabSlot } from './machine/view.ts';
+import { breaches } from './breaches.ts';
 import { elections } from './elections.ts';
 
 const slotMeaning = (slot: number): string =>
@@ -177,6 +178,7 @@ export const zabFace: Face = {
   rank: rankOf,
   promised: ({ replica }) => fact('epoch', { round: (replica as ZabReplica).accepted, node: 0 }),
   elections,
+  breaches,
   explain,
   held: (slot) => (slot as ZabSlot).entry,
   replaced: (slot) => (slot as ZabSlot).removed,

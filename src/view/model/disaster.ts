@@ -4,11 +4,15 @@ import {
   clientHarms,
   faceOf,
   isHarm,
+  protocolNamed,
   type AnyProtocol,
   type ChosenWorld,
   type SessionInfo,
+  type ViolationWorld,
+  type World,
 } from '../../contract/index.ts';
-import { chosenWord } from './words.ts';
+import { capital } from './moment-text.ts';
+import { chosenWord, isBrief, slotWord } from './words.ts';
 
 export { isHarm };
 
@@ -34,8 +38,27 @@ export function disasterTitle(protocol: Named): string {
   return `T${what.slice(1)} ${faceOf(protocol).words.chosen}${where}`;
 }
 
-export function breachText(protocol: Named, proven: SessionProofs, check: string, slot?: ChosenWorld): string {
-  return isHarm(proven, check) ? consequenceOf(protocol, proven, check, 0, slot) : 'A rule is broken';
+/** Says what broke, in a short sentence without a full stop. */
+export function breachText(
+  world: Pick<World, 'protocol' | 'chosen'>,
+  { disaster }: SessionProofs,
+  { check, slot, text }: Pick<ViolationWorld, 'check' | 'slot' | 'text'>,
+): string {
+  const protocol = protocolNamed(world.protocol);
+  const { breaches, words, outcome } = faceOf(protocol);
+  const place = `${slotWord(protocol)} ${slot}`;
+  if (check === disaster) {
+    const chosen = world.chosen.get(slot);
+    const [one, other] = chosen === undefined ? [] : chosenValues(chosen);
+    if (other === undefined) return `Nodes disagree about ${place}`;
+    if (outcome !== undefined) return `${capital(place)} is both ${outcome(one!).fate} and ${outcome(other).fate}`;
+    return isBrief(one!) && isBrief(other)
+      ? `Both ${one} and ${other} are ${words.chosen} in ${place}`
+      : `${capital(place)} is ${words.chosen} twice, with different values`;
+  }
+  if (check === 'WellFormed') return 'A record or a message cannot be read';
+  const template = clientHarms[check] ?? breaches?.[check] ?? `The check ${check} failed`;
+  return template.replace('{node}', /^n\d+/.exec(text)?.[0] ?? 'A server').replace('{slot}', place);
 }
 
 /**

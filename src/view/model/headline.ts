@@ -31,6 +31,7 @@ import {
   abridged,
   commandClause,
   fateOf,
+  isBrief,
   isMembershipChange,
   isPlainWord,
   placeText,
@@ -177,6 +178,14 @@ const isChosen = phrase('chosen', ({ slot, value }, protocol: AnyProtocol, rival
     ? `${nameOfValue(subject, rivals)} is ${fate}`
     : `${capital(slotWord(protocol))} ${slot} is ${fate}: ${abridged(clause, VALUE_MAX)}`;
 });
+
+/** States a decision in a few words; `null` if its value is too long for that, or disputed. */
+export function briefDecision(world: World, chosen: ChosenWorld): Statement | null {
+  const { slot, value, conflict } = chosen;
+  if (conflict !== null || !isDecided(chosen) || !isBrief(fateOf(faceIn(world), value).value)) return null;
+  const protocol = protocolNamed(world.protocol);
+  return say`${isChosen({ slot, value }, protocol, [])}${placeText(protocol, chosen)}.`;
+}
 
 function chosenLine(world: World, face: Face, chosen: ChosenWorld, rivals: readonly string[] = []): HeadlineDraft {
   const { slot, value, rank } = chosen;

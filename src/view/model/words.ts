@@ -38,6 +38,11 @@ export function isPlainWord(value: string): boolean {
   return /^[a-z]+( [a-z]+)?$/.test(value);
 }
 
+/** Whether a value is short enough for a one-line headline. */
+export function isBrief(value: string): boolean {
+  return /^[\w -]{1,12}$/.test(value);
+}
+
 export function fateOf(face: Face, value: string): { readonly value: string; readonly fate: string } {
   return face.outcome?.(value) ?? { value, fate: face.words.chosen };
 }

@@ -8,6 +8,10 @@ import type { AuditedRun } from './runs.ts';
 import { AuditScene } from './scene.ts';
 import { checkComparePane, checkDatabasePanel, checkNodePanel } from './servers.ts';
 import { ServiceAudit } from './service.ts';
+import { Story } from '../../../renderer/panels/story/story.ts';
+import { proofSummaryOf } from '../../../src/protocols/proofs.ts';
+import { HEADLINE_MAX, situationOf } from '../../../src/view/model/situation.ts';
+import { checkStory } from './story.ts';
 import { checkSummary } from './summary.ts';
 import { checkTransaction } from './transactions.ts';
 import { checkStatement } from './truth.ts';
@@ -25,14 +29,20 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
   const scene = new AuditScene(header);
   const { world, ledger } = scene;
   const service = new ServiceAudit(scene);
+  const story = new Story(scene.protocol, { header, proven: proofSummaryOf(header.protocol), title: '' });
   const random = createRandom(header.seed);
   for (let continues = true; continues && world.seq < eventsMax;) {
-    continues = scene.advance(nextInteger(random, 1, strideMax), until!, (event) => service.take(event));
+    continues = scene.advance(nextInteger(random, 1, strideMax), until!, (event, row) => {
+      service.take(event);
+      story.addRow(row, world);
+    });
     service.check();
     const focus = slotInFocus(world, null);
     const latest = ledger.decided.at(-1)?.entry.slot ?? 1;
     const slots = [...new Set([focus || 1, latest, nextInteger(random, 1, focus + 1)])];
     checkHeadline(scene, focus, false);
+    checkSituation(scene);
+    checkStory(scene, story.entries(world));
     checkWhyStuck(scene);
     checkElections(scene, focus, 1);
     checkPromises(scene, focus);
@@ -60,6 +70,12 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
 function checkHeadline(scene: AuditScene, slot: number, picked: boolean): void {
   const { lead, rest, why, claims } = headlineOf(scene.world, slot, picked);
   checkStatement(scene, 'headline', { text: `${lead} ${rest} ${why}`, claims });
+}
+
+function checkSituation(scene: AuditScene): void {
+  const situation = situationOf(scene.world);
+  checkStatement(scene, 'situation', situation);
+  scene.recordClaim('situation: fits', situation.text !== '' && situation.text.length <= HEADLINE_MAX, situation.text);
 }
 
 function checkIslands(scene: AuditScene): void {

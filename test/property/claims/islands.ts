@@ -70,3 +70,15 @@ export function configurationsOf({ ledger, protocol, face }: AuditScene, nodes: 
   const applied = Math.max(0, ...servers.map((server) => server.applied));
   return [ledger.groupsAt(Infinity), ledger.groupsAt(applied + (face.entries === undefined ? 1 : 0)), ...own];
 }
+
+/** Returns a quorum test for each configuration and phase that a node may be in. */
+export function quorumTests(scene: AuditScene, node: NodeId): ((nodes: readonly NodeId[]) => boolean)[] {
+  const { ledger } = scene;
+  const island = [...ledger.servers.keys()].filter((other) => scene.shareIsland(node, other));
+  return configurationsOf(scene, island).flatMap((groups) =>
+    ([[2], [1, 2]] as const).map((phases) => (nodes: readonly NodeId[]) => {
+      const holders = nodes.flatMap((one) => ledger.servers.get(one) ?? []);
+      return phases.every((phase) => ledger.formQuorum(groups, holders, phase));
+    }),
+  );
+}

@@ -6,7 +6,9 @@ const ALL = [
   ...at('island', 'island'),
   ...at('node', 'status'),
   ...at('panel', 'cell', 'knowers'),
-  ...at('story', 'firstKnower'),
+  ...at('story', 'order'),
+  ...at('situation', 'cutOff', 'down', 'island'),
+  ...at('why', 'remedy', 'no remedy'),
   ...at('summary', 'chosen', 'knowers', 'packets'),
   ...at('why', 'has reasons', 'undecided', 'reply answer under way', 'down', 'separated', 'waited'),
   ...at('violation', 'learner'),
@@ -22,12 +24,14 @@ const QUORUMS = [
   ...at('story', 'quorum'),
   ...at('summary', 'decision', 'voters'),
   ...at('tooltip', 'vote', 'holders'),
-  ...at('why', 'quorum', 'decider', 'reply answered', 'reply cut off'),
+  ...at('why', 'quorum', 'decider', 'every follower', 'enough', 'reply answered', 'reply cut off'),
 ];
 const LOGS = [
   ...QUORUMS,
   'decision with a new disk',
   'logs: cells',
+  ...at('situation', 'leader', 'split'),
+  ...at('story', 'folded', 'voter'),
   ...at('compare', 'promises', 'can decide', 'cannot decide'),
   ...at('service', 'operations', 'no leader', 'failover'),
   ...at('database', 'leader', 'counters', 'value'),
@@ -56,6 +60,8 @@ export const requiredKinds: Readonly<Record<string, readonly string[]>> = {
   raft: [
     ...ENTRIES,
     'region',
+    ...at('situation', 'deposed', 'cuts'),
+    'why: reply lacks',
     'headline: copies',
     ...at('why', 'one subject', 'voter already voted', 'voter newer log'),
     ...at('violation', 'holder', 'leader'),
@@ -70,6 +76,7 @@ export const requiredKinds: Readonly<Record<string, readonly string[]>> = {
   twophase: [
     ...ALL,
     'outcome',
+    ...at('situation', 'awaits', 'whole', 'chosen'),
     ...at('headline', 'sent', 'firstKnower', 'awaits'),
     ...at('headline', 'vote late', 'vote lost', 'vote forgotten', 'vote request late', 'vote request lost'),
     ...at('why', 'awaits', 'sent'),

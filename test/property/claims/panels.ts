@@ -1,5 +1,5 @@
 import { chosenStatement, conflictOf, isDecided, votersFor } from '../../../src/view/model/chosen.ts';
-import { carrierOf, chosenEntry } from '../../../src/view/model/entries.ts';
+import { chosenEntry } from '../../../src/view/model/entries.ts';
 import { serverRows } from '../../../src/view/model/server-rows.ts';
 import { readable } from '../../../src/view/model/words.ts';
 import { slotTipFactsOf } from '../../../renderer/panels/rows/slot-facts.ts';
@@ -15,7 +15,7 @@ export function checkChosen(scene: AuditScene, slot: number): void {
   const chosen = world.chosen.get(slot);
   if (chosen !== undefined) {
     checkStatement(scene, 'panel', chosenStatement(world, chosen));
-    checkStatement(scene, 'story', decisionStatement(scene.protocol, chosen, carrierOf(world, chosen)));
+    checkStatement(scene, 'story', decisionStatement(world, chosen));
     if (chosen.conflict !== null) checkStatement(scene, 'panel', conflictOf(world, chosen).detail);
   }
   if (world.votes === null || chosen?.conflict) return;

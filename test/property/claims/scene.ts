@@ -4,7 +4,7 @@ import { readEvents } from '../../../src/engine/cluster/events/event-log.ts';
 import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
 import type { RunHeader } from '../../../src/engine/cluster/run.ts';
 import { applyEvent, applyView, createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
-import { logRow } from '../../../src/contract/log.ts';
+import { logRow, type LogRow } from '../../../src/contract/log.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
 import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
 import { directionKey } from '../../../src/engine/network/topology.ts';
@@ -44,16 +44,17 @@ export class AuditScene {
   }
 
   /** Plays at least `events` events. Returns false at the end of the run. */
-  advance(events: number, until: number, onEvent?: (event: RunEvent) => void): boolean {
+  advance(events: number, until: number, onEvent?: (event: RunEvent, row: LogRow) => void): boolean {
     const { cluster, world } = this;
     const { log } = cluster.scheduler;
     let continues = true;
     while (continues && log.seq < world.seq + events) continues = cluster.window(until);
     for (const event of readEvents(log.since(this.#mark)!)) {
-      this.trace.take(event, logRow(world, event).packet);
+      const row = logRow(world, event);
+      this.trace.take(event, row.packet);
       applyEvent(world, event);
       this.ledger.take(event);
-      onEvent?.(event);
+      onEvent?.(event, row);
     }
     this.#mark = log.mark();
     cluster.refreshViews();
@@ -78,6 +79,10 @@ export class AuditScene {
     return [...this.ledger.packets.values()]
       .filter(({ node, kind }) => node === from && this.protocol.messages[kind]!.name === name)
       .map((packet) => ({ ...packet, message: this.decode(packet) }));
+  }
+
+  shareIsland(a: NodeId, b: NodeId): boolean {
+    return this.cluster.scheduler.router.groups.some((group) => group.includes(a) && group.includes(b));
   }
 
   losesAll(from: NodeId, to: NodeId): boolean {

@@ -2,7 +2,7 @@ import { isDeepStrictEqual as equal } from 'node:util';
 import type { Claim, ClaimFields, ClaimType, Statement } from '../../../src/kit/face/claim.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
 import { compareRanks, sameRank, type Rank } from '../../../src/kit/votes/rank.ts';
-import { isTrueIsland } from './islands.ts';
+import { isTrueIsland, quorumTests } from './islands.ts';
 import { holdersIn, nodesOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 import { isAwaiting, lackedVotes, outcomesOf } from './transactions.ts';
@@ -207,7 +207,7 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
     ),
 
   replies({ node, slot, since, nodes, state }, scene) {
-    const { ledger, cluster } = scene;
+    const { ledger } = scene;
     const between = (from: NodeId, to: NodeId) =>
       [...ledger.packets.values()].filter((packet) => {
         if (packet.node !== from || packet.to !== to || packet.seq < since) return false;
@@ -235,14 +235,15 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
           return between(node, other).some(({ lost }) => lost !== undefined);
         case 'under way':
           return between(node, other).some(({ lost }) => lost === undefined);
+        case 'holds':
+        case 'lacks': {
+          const [own, its] = [node, other].map((one) => ledger.servers.get(one)!.log.get(slot!));
+          return !scene.isSound || (state === 'holds') === Boolean(own && its && sameRank(own.rank, its.rank));
+        }
         case 'all lost':
           return scene.losesAll(node, other) || scene.losesAll(other, node);
         case 'cut off':
-          return (
-            ledger.isCut(node, other) ||
-            ledger.isCut(other, node) ||
-            !cluster.scheduler.router.groups.some((group) => group.includes(node) && group.includes(other))
-          );
+          return ledger.isCut(node, other) || ledger.isCut(other, node) || !scene.shareIsland(node, other);
         default:
           return hasStatus(scene, other, state);
       }
@@ -287,5 +288,18 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
       )
     );
   },
+  cutOff: ({ nodes, from }, scene) =>
+    from.length > 0 && nodes.every((node) => from.every((other) => !scene.shareIsland(node, other))),
+  split: ({ count }, { cluster, ledger }) =>
+    count ===
+    cluster.scheduler.router.groups.filter((group) => group.some((one) => ledger.servers.get(one)?.up)).length,
+  cuts: ({ count }, { cluster: { scheduler }, ledger }) =>
+    count === scheduler.actors.flatMap((from) => scheduler.actors.filter((to) => ledger.isCut(from, to))).length,
+  whole({ count }, scene) {
+    const nodes = nodesOf(scene.ledger.responsiveServers());
+    const isLinked = nodes.every((a) => nodes.every((b) => scene.shareIsland(a, b) && !scene.ledger.isCut(a, b)));
+    return isLinked && nodes.length === count && scene.ledger.servers.size === count;
+  },
+  enough: ({ node, nodes }, scene) => quorumTests(scene, node).some((suffice) => suffice(nodes)),
   island: isTrueIsland,
 };

@@ -3,6 +3,9 @@ import { whyLost } from '../../../src/view/model/why/loss.ts';
 import type { Explanation } from '../../../src/view/model/why/reason.ts';
 import { isStuck, whyStuck } from '../../../src/view/model/why/stuck.ts';
 import { whyWaiting } from '../../../src/view/model/why/waiting.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
+import { nodesOf } from './ledger.ts';
+import { checkFollowers, checkRemedies } from './remedies.ts';
 import type { AuditScene } from './scene.ts';
 import { checkStatement, chosenIn, leadingRank } from './truth.ts';
 import { campaignsOf } from '../../../src/view/model/why/campaigns.ts';
@@ -19,6 +22,11 @@ export function checkWhy(scene: AuditScene, slot: number): void {
   const explanation = chosen === undefined ? whyWaiting(scene, slot) : whyChosen({ world, trace, protocol, chosen });
   const { summary, reasons } = explanation;
   checkExplanation(scene, explanation);
+  if (chosen === undefined) {
+    const askers = reasons.flatMap(({ node }) => (node === null || isClient(node) ? [] : node));
+    checkFollowers(scene, explanation);
+    checkRemedies(scene, explanation, askers.length > 0 || protocol.votes === undefined ? askers : seekersIn(scene));
+  }
   // The trace covers the whole run, so no reason can have expired.
   if (chosen !== undefined && chosenIn(scene, slot).includes(chosen.value))
     scene.recordClaim('why: has reasons', reasons.length > 0, summary);
@@ -36,13 +44,26 @@ export function checkWhy(scene: AuditScene, slot: number): void {
 }
 
 export function checkWhyStuck(scene: AuditScene): void {
-  if (isStuck(scene.world)) checkExplanation(scene, whyStuck(scene));
+  if (!isStuck(scene.world)) return;
+  const explanation = whyStuck(scene);
+  checkExplanation(scene, explanation);
+  checkRemedies(scene, explanation, seekersIn(scene));
+}
+
+/** The leader or, without one, every voter. */
+function seekersIn(scene: AuditScene): NodeId[] {
+  const leader = leadingRank(scene);
+  return nodesOf(leader === null ? scene.ledger.groupsAt(Infinity).flat() : [leader]);
 }
 
 /** @param count how many of the latest elections to check */
 export function checkElections(scene: AuditScene, slot: number, count: number): void {
   const all = campaignsOf(scene, slot);
-  for (const campaign of all.slice(-count)) checkExplanation(scene, whyElection(scene, campaign, all));
+  for (const campaign of all.slice(-count)) {
+    const explanation = whyElection(scene, campaign, all);
+    checkExplanation(scene, explanation);
+    if (campaign.outcome === 'open') checkRemedies(scene, explanation, [campaign.start.node]);
+  }
 }
 
 export function checkLosses(scene: AuditScene): void {

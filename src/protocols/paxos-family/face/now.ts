@@ -86,20 +86,6 @@ function bindingVote({ servers }: FaceCluster, slot: number, { ballot, value, pr
   return bound;
 }
 
-interface BallotRequest {
-  readonly ballot: Ballot;
-  readonly value?: string;
-}
-
-const prepare = ({ ballot }: BallotRequest): string => `asks for promises in ballot ${formatBallot(ballot)}`;
-
-/** Multi-Paxos sends an accept for every slot, so its Story panel reports only prepares. */
-export const logStoryPhrases = { prepare };
-export const storyPhrases = {
-  prepare,
-  accept: ({ ballot, value }: BallotRequest): string => `asks for votes for ${value} in ballot ${formatBallot(ballot)}`,
-};
-
 export function instanceHeadline(cluster: FaceCluster, slot: number): FaceHeadline | null {
   const attempts = cluster.servers.flatMap(({ node, responsive, view }): ProposerAttempt[] => {
     const proposing = responsive ? (slotIn(view, slot)?.proposing ?? null) : null;
@@ -136,7 +122,8 @@ export function logDuel({ servers }: FaceCluster): FaceHeadline | null {
 
 function duelOf(duellists: readonly { readonly node: NodeId }[]): FaceHeadline {
   return {
-    what: say`${nodesWithStatus({ nodes: duellists.map(({ node }) => node), status: 'campaigning' })} keep overtaking each other.`,
+    what: say`${nodesWithStatus({ nodes: duellists.map(({ node }) => node), status: 'campaigning' }, shortList)} keep overtaking each other.`,
+    isLasting: true,
     why: say`Each new ballot preempts the previous one before it gets enough votes.`,
   };
 }

@@ -9,7 +9,7 @@ import { isErased, lostDisks } from './erased.ts';
 import { namesOf, reasonOf, type Explanation, type Reason } from './reason.ts';
 import { responsesTo, type VoterResponse } from './stances.ts';
 import { isStuck } from './stuck.ts';
-import { serversDown, type WhyContext } from './waiting.ts';
+import { shortfall, type WhyContext } from './waiting.ts';
 
 const outcomeVerbs = { won: 'won', lost: 'did not win', crashed: 'crashed during', open: 'is trying to win' };
 
@@ -77,7 +77,7 @@ export function whyElection(known: WhyContext, campaign: Campaign, all: readonly
         : `Why did ${candidate} ${outcome === 'won' ? 'win' : 'not win'} ${name}?`,
     summary: say`${campaignResult(known, campaign)}. ${goal}`,
     reasons: stages.flatMap((stage) => reasonsOf(known, stage, all)),
-    remedies: outcome === 'open' ? serversDown(known).remedies : [],
+    remedies: outcome === 'open' ? shortfall(known, [candidacy.rank]).remedies : [],
   };
 }
 

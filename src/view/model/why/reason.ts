@@ -1,6 +1,21 @@
 /** One sentence of an explanation. Reasons are ordered from the effect back to the root cause. */
-import { nodeList, type Flight, type NodeId, type Statement, type TraceStep } from '../../../contract/index.ts';
+import {
+  nodeList,
+  type AnyProtocol,
+  type Flight,
+  type NodeId,
+  type Statement,
+  type Trace,
+  type TraceStep,
+  type World,
+} from '../../../contract/index.ts';
 import { capital } from '../moment-text.ts';
+
+export interface WhyContext {
+  readonly trace: Trace;
+  readonly world: World;
+  readonly protocol: AnyProtocol;
+}
 
 export interface Reason extends Statement {
   /** The event described and its virtual time, µs; `null` for a statement about the present. */

@@ -19,15 +19,14 @@ import { isFrozen } from '../freeze.ts';
 import { leaderObstacle } from '../islands.ts';
 import { leaderOf, termOf } from '../leader.ts';
 import { reasonOf, type Explanation, type Reason, type Remedy } from './reason.ts';
+import { uniqueRemedies } from './remedies.ts';
 import {
   clientsWait,
   flightFate,
   isSent,
   obstacleOf,
-  remediesFor,
-  serversDown,
+  shortfall,
   repliesTo,
-  uniqueRemedies,
   isAwaited,
   type WhyContext,
 } from './waiting.ts';
@@ -42,10 +41,10 @@ export function whyStuck(known: WhyContext): Explanation {
   const { world } = known;
   const remedies: Remedy[] = [];
   const servers = [...world.nodes.values()].flatMap((node) =>
-    isAwaited(world, node.node) && mayAsk(world, node) ? (serverWaits(known, node, remedies) ?? []) : [],
+    isAwaited(world, node.node) && mayAsk(world, node) ? (serverWaits(known, node) ?? []) : [],
   );
   const reasons = [...servers, ...clientsWait(known, remedies)];
-  const down = serversDown(known);
+  const down = shortfall(known);
   const leader = leaderOf(world);
   const summary =
     leader === null
@@ -68,11 +67,7 @@ function mayAsk(world: World, shown: NodeWorld): boolean {
 }
 
 /** Explains a server's last broadcast request; null if it is obsolete or fully answered. */
-function serverWaits(
-  { trace, world, protocol }: WhyContext,
-  { node, view }: NodeWorld,
-  remedies: Remedy[],
-): Reason | null {
+function serverWaits({ trace, world, protocol }: WhyContext, { node, view }: NodeWorld): Reason | null {
   const asksOf = (step: TraceStep, kind: number): readonly Flight[] =>
     step.sent.filter((flight) => flight.kind === kind && flight.to !== node);
   const term = termOf(world, node);
@@ -113,7 +108,6 @@ function serverWaits(
     }),
   );
   if ([...states.values()].every((state) => state === 'answered')) return null;
-  remedies.push(...remediesFor(world, states));
   return reasonOf(
     last.sentBy!,
     say`${nameOf(node)} ${actionText(protocol, last, isLeader)}. ${repliesTo(last.sentBy!, null, states)}.`,

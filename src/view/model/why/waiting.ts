@@ -1,6 +1,6 @@
 /**
  * Explains what a node waits for: which nodes it asked, which answered, what blocks the rest, and possible remedies. It
- * reads the packets of the node's last request, so it works for every protocol.
+ * reads the packets of the node's requests, so it works for every protocol.
  */
 import {
   connected,
@@ -10,37 +10,37 @@ import {
   joined,
   phrase,
   Reader,
+  sameRank,
   say,
   type Face,
   type ReplyState,
   type Statement,
-  type TraceStep,
   type AnyProtocol,
   type Flight,
   type NodeId,
   type NodeWorld,
-  type Trace,
   type World,
 } from '../../../contract/index.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isFrozen } from '../freeze.ts';
-import { leaderOf } from '../leader.ts';
+import { leaderOf, leadingOf, termOf } from '../leader.ts';
 import { slotOf, urgentSlot } from '../slots.ts';
 import { slotWord } from '../words.ts';
-import { namesOf, reasonOf, type Explanation, type Reason, type Remedy } from './reason.ts';
+import { namesOf, reasonOf, type Explanation, type Reason, type Remedy, type WhyContext } from './reason.ts';
+import { prospectOf, uniqueRemedies, type Need } from './remedies.ts';
+import { islandStatus, leaderObstacle } from '../islands.ts';
 import { votersOf } from '../voters.ts';
 import { isErased, lostDisks } from './erased.ts';
 
-export interface WhyContext {
-  readonly trace: Trace;
-  readonly world: World;
-  readonly protocol: AnyProtocol;
-}
+export type { WhyContext };
 
 const nothingYet = phrase('undecided', (_, { words }: Face) => `Nothing is ${words.chosen} in it yet.`);
 const awaitsReply = phrase('unanswered', ({ node }) => `${nameOf(node)} waits for an answer`);
 const theLeader = phrase('leader', ({ rank }) => `${nameOf(rank!.node)}, which leads,`);
 const elsewhere = phrase('separated', () => 'is on another island');
+const areEnough = phrase('enough', () => 'The others are enough.');
+
+const OUT_OF_REACH: ReadonlySet<ReplyState> = new Set(['cut off', 'all lost', 'down', 'frozen']);
 
 export function whyWaiting(known: WhyContext, slot: number): Explanation {
   const { trace, world, protocol } = known;
@@ -48,6 +48,7 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
   const cluster = clusterOf(world);
   const reasons: Reason[] = [];
   const remedies: Remedy[] = [];
+  const needs: Need[] = [];
   const rule = urgentSlot(world) === slot ? face.now(cluster, slot) : null;
   for (const shown of world.nodes.values()) {
     // The protocol's explanation concerns the leader's entry, so skip a deposed leader, which counts votes for another
@@ -58,13 +59,23 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
     const attempt = face.attempt(cluster, view, shown.node)!;
     const flights = questionOf(known, shown.node, slot);
     const question = flights[0]?.sentBy ?? null;
+    const awaited = attempt.claims.find((claim) => claim.type === 'awaits')?.nodes;
     const since =
       question ??
       trace.signs.findLast((sign) => sign.type === 'asked' && sign.node === shown.node && sign.seq < world.seq);
-    const states = statesOf(world, protocol, flights);
-    const replies = states.size === 0 ? '' : say` ${repliesTo(question!, slot, states)}.`;
+    const states = statesOf(known, shown, slot, flights, awaited);
+    const replies =
+      states.size === 0 ? '' : say` ${repliesTo({ node: shown.node, seq: question?.seq ?? 0 }, slot, states)}.`;
+    const need = {
+      node: shown.node,
+      awaited,
+      answered: [...states.keys()].filter((one) => states.get(one) === 'answered'),
+    };
+    const missesSome = [...states.values()].some((state) => OUT_OF_REACH.has(state));
+    const isCurrent = awaited === undefined && leadingOf(world, shown.node) !== 'deposed';
+    const enough = missesSome && isCurrent ? prospectOf(known, need).enough : null;
     reasons.push({
-      ...say`${nameOf(shown.node)} ${attempt}.${replies}`,
+      ...say`${nameOf(shown.node)} ${attempt}.${replies}${enough === null ? '' : say` ${areEnough({ node: shown.node, nodes: enough })}`}`,
       seq: since?.seq ?? null,
       at: since?.at ?? null,
       node: shown.node,
@@ -73,7 +84,7 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
         isSent(world, flight),
       ),
     });
-    remedies.push(...remediesFor(world, states));
+    needs.push(need);
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
   const idle = face.isOpaque
@@ -85,12 +96,27 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
   const pending = reasons.length > 0 || isInSomeLog ? nothingYet({ slot }, face) : idle;
   const summary = rule === null ? pending : say`${rule.what} ${rule.why}`;
   if (reasons.length === 0) reasons.push(...clientsWait(known, remedies));
-  const down = serversDown(known);
+  const down = shortfall(known, needs);
   return { title, summary: say`${summary}${down}`, reasons, remedies: uniqueRemedies([...remedies, ...down.remedies]) };
 }
 
-/** Returns sentences to append about servers that are down or have lost their vote; empty if there are none. */
-export function serversDown({ trace, world }: WhyContext): Statement & { readonly remedies: readonly Remedy[] } {
+/**
+ * Returns sentences to append about servers that are down or have lost their vote, and the remedies. Both are empty if
+ * a quorum can be reached anyway.
+ * @param needs the nodes that seek a quorum; if there are none, the leader or else any voter may
+ */
+export function shortfall(known: WhyContext, needs: readonly Need[] = []): Statement & Pick<Explanation, 'remedies'> {
+  const { trace, world } = known;
+  const leader = leaderOf(world);
+  const servers = [...world.nodes.keys()].filter((node) => !isClient(node));
+  const anyone = votersOf(world)
+    .filter((node) => world.nodes.has(node))
+    .map((node) => ({ node }));
+  const usual = world.votes === null ? [{ node: servers[0]!, awaited: servers }] : leader ? [leader] : anyone;
+  const prospects = (needs.length > 0 ? needs : usual).map((need) => prospectOf(known, need));
+  // One quorum decides for all. Without quorums, each node waits for itself.
+  const isMet = prospects[world.votes === null ? 'every' : 'some'](({ enough }) => enough !== null);
+  if (isMet || faceIn(world).isOpaque) return { ...say``, remedies: [] };
   const down = [...world.nodes.values()]
     .filter(({ node, up }) => !up && !isClient(node) && isAwaited(world, node))
     .map(({ node }) => node);
@@ -100,7 +126,7 @@ export function serversDown({ trace, world }: WhyContext): Statement & { readonl
       down.length === 0 ? '' : say` ${haveStatus({ nodes: down, status: 'down' }, namesOf)}.`,
       erased.length === 0 ? '' : say` ${lostDisks({ nodes: erased, before: world.seq })}.`,
     ]),
-    remedies: down.map((node) => ({ action: 'restart', node })),
+    remedies: uniqueRemedies(prospects.flatMap(({ remedies }) => remedies)),
   };
 }
 
@@ -112,16 +138,11 @@ function clientWaits({ trace, world }: WhyContext, { node, view }: NodeWorld, re
   const [oldest] = view?.client?.waiting ?? [];
   const last = oldest && trace.flights.findLast((flight) => flight.from === node && isSent(world, flight));
   if (oldest === undefined || last === undefined) return null;
-  const isSame = ({ from, kind, body }: Flight): boolean =>
-    from === node &&
-    kind === last.kind &&
-    body.length === last.body.length &&
-    body.every((byte, at) => byte === last.body[at]);
-  const first = trace.flights.find(isSame)!;
+  const first = trace.flights.find((flight) => isSameMessage(flight, last))!;
   const often = oldest.attempts > 1 ? `, and has asked ${oldest.attempts} times` : '';
   const leader = leaderOf(world)?.rank;
   const isApart = leader !== undefined && !connected(world.groups, node, leader.node);
-  if (isApart) remedies.push({ action: 'heal', node: null });
+  if (isApart && leaderObstacle(world) === null) remedies.push({ action: 'heal', node: null });
   const apart = isApart
     ? say` ${theLeader({ rank: leader })} ${elsewhere({ nodes: [node, leader.node], since: world.seq, until: world.seq, isApart })}.`
     : '';
@@ -144,20 +165,46 @@ export function isStalled({ packets }: World, { packet }: Flight): boolean {
   return packets.get(packet)?.waits !== undefined;
 }
 
+/** An open explanation rereads a node's requests in every frame. */
+const decoded = new WeakMap<Flight, unknown>();
+
+/** Returns one request per receiver, oldest first: the one that got furthest. A node may ask each at another time. */
 function questionOf({ trace, world, protocol }: WhyContext, node: NodeId, slot: number): readonly Flight[] {
   const { asks } = faceIn(world);
   const { messages } = protocol;
   const questions = ['phase1', 'phase2'].map((phase) => messages.findIndex(({ family }) => family === phase));
-  const isQuestion = ({ kind, body }: Flight): boolean => {
+  const isQuestion = (flight: Flight): boolean => {
+    const { kind, body } = flight;
     if (!messages[kind]!.family.startsWith('phase')) return false;
-    const message = protocol.decode(kind, new Reader(body)) as { readonly slot?: number };
+    if (!decoded.has(flight)) decoded.set(flight, protocol.decode(kind, new Reader(body)));
+    const message = decoded.get(flight) as { readonly slot?: number };
     return asks?.(message, slot) ?? (questions.includes(kind) && (message.slot ?? slot) === slot);
   };
-  const last = trace.flights.findLast(
-    (flight) =>
-      flight.from === node && flight.to !== node && !flight.isCopy && isSent(world, flight) && isQuestion(flight),
+  const begun = termOf(world, node)?.from ?? world.nodes.get(node)!.startedAt;
+  const asked = trace.flights.filter(
+    (one) =>
+      one.from === node &&
+      one.to !== node &&
+      one.sentAt >= begun &&
+      !one.isCopy &&
+      isSent(world, one) &&
+      isQuestion(one),
   );
-  return last?.sentBy!.sent.filter((flight) => flight.kind === last.kind && isQuestion(flight)) ?? [];
+  const progress = (flight: Flight): number =>
+    ['answer under way', 'answered'].indexOf(stateOf(world, protocol, flight));
+  const furthest = new Map<NodeId, Flight>();
+  for (const flight of asked) {
+    // Without a leader, a different message belongs to an earlier attempt.
+    if (protocol.leaders ? messages[flight.kind]!.family !== 'phase2' : !isSameMessage(flight, asked.at(-1)!)) continue;
+    const before = furthest.get(flight.to);
+    if (before === undefined || progress(flight) >= progress(before)) furthest.set(flight.to, flight);
+  }
+  return [...furthest.values()].sort((a, b) => a.sentSeq - b.sentSeq);
+}
+
+function isSameMessage({ from, kind, body }: Flight, other: Flight): boolean {
+  const isAlike = from === other.from && kind === other.kind && body.length === other.body.length;
+  return isAlike && body.every((byte, at) => byte === other.body[at]);
 }
 
 function answersTo({ takenBy, from }: Flight, { messages }: AnyProtocol): readonly Flight[] {
@@ -169,11 +216,31 @@ export function isAwaited({ nodes, nonVoting }: World, node: NodeId): boolean {
   return nodes.has(node) && !nonVoting.includes(node);
 }
 
-function statesOf(world: World, protocol: AnyProtocol, question: readonly Flight[]): Map<NodeId, ReplyState> {
+/** Returns the state of every other voter, whether or not it has been asked yet. */
+function statesOf(
+  { world, protocol }: WhyContext,
+  asker: NodeWorld,
+  slot: number,
+  question: readonly Flight[],
+  awaited: readonly NodeId[] | undefined,
+): Map<NodeId, ReplyState> {
+  const rankAt = (node: NodeWorld) => {
+    const view = slotOf(node, slot);
+    return view && faceIn(world).held(view)?.rank;
+  };
+  const unasked = (node: NodeId): ReplyState | null => {
+    if (world.saves.waiting.has(node)) return 'saving';
+    const [own, its] = [rankAt(asker), rankAt(world.nodes.get(node)!)];
+    return !protocol.leaders ? null : own && its && sameRank(own, its) ? 'holds' : 'lacks';
+  };
+  const island = world.groups.find((nodes) => nodes.includes(asker.node))!;
+  const voters = awaited ?? islandStatus(world, island).shares.flatMap(({ members }) => members);
   const states = new Map<NodeId, ReplyState>();
-  for (const flight of question) {
-    if (flight.to !== flight.from && isAwaited(world, flight.to))
-      states.set(flight.to, stateOf(world, protocol, flight));
+  for (const node of new Set([...voters, ...question.map(({ to }) => to)])) {
+    if (node === asker.node || !isAwaited(world, node)) continue;
+    const flight = question.find(({ to }) => to === node);
+    const state = flight ? stateOf(world, protocol, flight) : (barrierOf(world, asker.node, node) ?? unasked(node));
+    if (state !== null) states.set(node, state);
   }
   return states;
 }
@@ -185,15 +252,19 @@ function stateOf(world: World, protocol: AnyProtocol, flight: Flight): ReplyStat
   return obstacleOf(world, flight, answers);
 }
 
-export function obstacleOf(world: World, flight: Flight, answers: readonly Flight[]): ReplyState {
-  const other = world.nodes.get(flight.to);
+function barrierOf(world: World, from: NodeId, to: NodeId): ReplyState | null {
+  const other = world.nodes.get(to);
   if (other?.up !== true) return 'down';
   if (isFrozen(other, world.at)) return 'frozen';
   const { reaches } = clusterOf(world);
-  const isLinked = (lossless: boolean): boolean =>
-    reaches(flight.from, flight.to, lossless) && reaches(flight.to, flight.from, lossless);
-  if (!connected(world.groups, flight.from, flight.to) || !isLinked(true)) return 'cut off';
-  if (!isLinked(false)) return 'all lost';
+  const isLinked = (lossless: boolean): boolean => reaches(from, to, lossless) && reaches(to, from, lossless);
+  if (!connected(world.groups, from, to) || !isLinked(true)) return 'cut off';
+  return isLinked(false) ? null : 'all lost';
+}
+
+export function obstacleOf(world: World, flight: Flight, answers: readonly Flight[]): ReplyState {
+  const barrier = barrierOf(world, flight.from, flight.to);
+  if (barrier !== null) return barrier;
   const sent = answers.filter((one) => isSent(world, one));
   if (sent.some((one) => isStalled(world, one))) return 'answer stalled';
   if (isStalled(world, flight)) return 'stalled';
@@ -218,6 +289,8 @@ const replyVerbs: Record<ReplyState, readonly [string, string?]> = {
     'have not been reached: the packets wait for TCP resends',
   ],
   'under way': ['has not answered yet', 'have not answered yet'],
+  holds: ['has it', 'have it'],
+  lacks: ['does not have it yet', 'do not have it yet'],
   saving: ['waits for its disk', 'wait for their disks'],
   'cut off': ['is cut off from it', 'are cut off from it'],
   'all lost': ['cannot be reached: every packet is lost'],
@@ -232,7 +305,7 @@ const replied = phrase(
 );
 
 export function repliesTo(
-  { node, seq }: TraceStep,
+  { node, seq }: { readonly node: NodeId; readonly seq: number },
   slot: number | null,
   states: ReadonlyMap<NodeId, ReplyState>,
 ): Statement {
@@ -241,18 +314,4 @@ export function repliesTo(
     return nodes.length === 0 ? [] : replied({ node, slot, since: seq, nodes, state });
   });
   return joined(clauses, '; ');
-}
-
-export function remediesFor(world: World, states: ReadonlyMap<NodeId, ReplyState>): Remedy[] {
-  return [...states].flatMap(([node, state]): Remedy[] => {
-    if (state === 'down') return [{ action: 'restart', node }];
-    if (state === 'cut off') return [{ action: world.groups.length > 1 ? 'heal' : 'mend', node: null }];
-    return [];
-  });
-}
-
-export function uniqueRemedies(remedies: readonly Remedy[]): readonly Remedy[] {
-  return remedies.filter(
-    (one, i) => remedies.findIndex(({ action, node }) => action === one.action && node === one.node) === i,
-  );
 }

@@ -253,8 +253,33 @@ describe('the explanation of a pending slot or a lost packet', () => {
       }),
       1,
     );
-    expect(explanation.summary.text).toBe('No proposal is pending in this instance. n1 and n2 are down.');
-    expect(explanation.remedies.map(({ node }) => node)).toEqual([1, 2]);
+    expect(explanation.summary.text).toBe('No proposal is pending in this instance.');
+    expect(explanation.remedies).toEqual([]);
+  });
+
+  it.each(['multipaxos', 'raft', 'zab'])('%s offers to heal only if its leader reaches no quorum', (protocol) => {
+    const base = { protocol, seed: 7 };
+    const leader = traced({ ...base, until: 12 * SECOND, commands: [] }).world.terms.at(-1)!.node;
+    const others = [1, 2, 3, 4, 5].filter((node) => node !== leader);
+    const request = { type: 'operate', operation: { type: 'put', key: 'x', value: '1' }, server: leader };
+    const [few, most] = [1, 3].map((count) => {
+      const groups = [others.slice(0, count), [leader, ...others.slice(count), 16, 17]];
+      const run = traced({
+        ...base,
+        until: 12.75 * SECOND,
+        commands: [
+          [12 * SECOND, { type: 'partition', groups }],
+          [12 * SECOND, { type: 'request', node: 16, request }],
+        ],
+      });
+      return whyWaiting(run, run.world.nodes.get(leader)!.view!.replica!.highest);
+    });
+    for (const node of others) for (const one of [few!, most!]) expect(texts(one)[0]).toContain(`n${node}`);
+    expect([texts(few!)[0], few!.remedies]).toEqual([expect.stringMatching(/The others are enough\.$/), []]);
+    expect([texts(most!)[0], most!.remedies]).toEqual([
+      expect.stringMatching(/cut off from it\.$/),
+      [{ action: 'heal', node: null }],
+    ]);
   });
 
   it('the Why explanation names the fault that lost a packet', () => {

@@ -1,0 +1,40 @@
+import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
+import { situationOf, stillHolds, type Situation } from '../../src/view/model/situation.ts';
+import { useRun } from '../stores/run.ts';
+import { throttledTogether } from '../throttle.ts';
+
+/** How long a situation stays while time passes, unless it becomes false or the user acts, wall ms. */
+const READING_MS = 3000;
+/** In a fast run, the situation is worked out only this often, wall ms. */
+const FAST_THROTTLE_MS = 400;
+
+/** The situation for the headline, held long enough to be read. */
+export function useSituation(isMoving: Readonly<Ref<boolean>>): Readonly<Ref<Situation | null>> {
+  const run = useRun();
+  const shown = shallowRef<Situation | null>(null);
+  let hold: ReturnType<typeof setTimeout> | undefined;
+
+  function update(): void {
+    const [before, now] = [shown.value, run.world && situationOf(run.world)];
+    if (before?.text === now?.text || (hold !== undefined && before && now && stillHolds(before, now))) return;
+    shown.value = now;
+    clearTimeout(hold);
+    hold = isMoving.value ? setTimeout(release, READING_MS) : undefined;
+  }
+
+  function release(): void {
+    clearTimeout(hold);
+    hold = undefined;
+    update();
+  }
+
+  const updateSoon = throttledTogether<null>(() => run.updateInterval(0, FAST_THROTTLE_MS), update);
+  // Views can change without an event, so this follows every trigger of the world.
+  watch(
+    () => [run.world?.seq ?? 0],
+    ([seq], [before]) => (seq! < before! ? release() : updateSoon(null)),
+  );
+  watch([() => run.frameRun, () => run.changes, isMoving], release, { immediate: true });
+  onUnmounted(() => clearTimeout(hold));
+  return shown;
+}

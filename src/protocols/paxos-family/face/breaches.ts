@@ -1,0 +1,25 @@
+import type { Face } from '../../../kit/face/face.ts';
+
+export const breaches: Face['breaches'] = {
+  Validity: 'A value that nobody asked for counts as chosen',
+  ChosenByQuorum: '{node} took a value as chosen without the votes for it',
+  ChosenStays: 'A higher ballot proposes another value in {slot}',
+  ShowsSafe: '{node} proposed a value that its promises do not allow',
+  ShowsSafeAt: '{node} proposed a value that its promises do not allow',
+  NoOpOnlyInGaps: '{node} proposed a no-op in place of a reported vote',
+  OneValuePerBallot: 'One ballot has two values in {slot}',
+  BallotsUnique: '{node} used a ballot that was not new, or not saved',
+  P1a: '{node} accepted a ballot below its promise',
+  PromiseTruthful: '{node} sent a promise that is untrue or unsaved',
+  VoteDurable: '{node} has a vote that is not on its disk',
+  PromisedNeverFalls: '{node} went back on its promise',
+  OnlyMembersVote: '{node} took part without being a member',
+  AppliedInOrder: '{node} applied a slot out of turn',
+  SameState: 'Snapshots of the same slots differ',
+  Phase1a: '{node} sent a prepare that the protocol forbids',
+  Phase1b: '{node} made a promise that the protocol forbids',
+  Phase2a: '{node} made a proposal that the protocol forbids',
+  Phase2b: '{node} cast a vote that the protocol forbids',
+  Stutter: '{node} lost or changed a promise or a vote',
+  Consensus: 'The value of {slot} changed, or lacks a quorum',
+};

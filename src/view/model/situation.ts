@@ -1,0 +1,201 @@
+/** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
+import {
+  connected,
+  haveStatus,
+  isClient,
+  joined,
+  leads,
+  nameOf,
+  nodeList,
+  numberText,
+  phrase,
+  say,
+  shortList,
+  type Face,
+  type IslandStatus,
+  type NodeId,
+  type Statement,
+  type World,
+} from '../../contract/index.ts';
+import { clusterOf, faceIn } from './cluster.ts';
+import { isFrozen } from './freeze.ts';
+import { briefDecision, type HeadlineText } from './headline.ts';
+import { islandStatus, leaderObstacle } from './islands.ts';
+import { leaderOf, termOf } from './leader.ts';
+import { capital } from './moment-text.ts';
+import { programLine } from './program-line.ts';
+import { slotInFocus } from './slots.ts';
+
+/** The most characters in a headline. Its type is sized so that they fit on one line. */
+export const HEADLINE_MAX = 70;
+
+export interface Situation extends Statement {
+  readonly sentences: readonly Statement[];
+  /** Every sentence that is true now, including those for which there was no room. */
+  readonly truths: ReadonlySet<string>;
+}
+
+interface Island {
+  readonly nodes: readonly NodeId[];
+  readonly status: IslandStatus;
+}
+
+type List = typeof nodeList;
+
+const counted: List = (nodes) => (nodes.length === 1 ? nodeList(nodes) : `${nodes.length} nodes`);
+const are = (nodes: readonly unknown[]): string => (nodes.length === 1 ? 'is' : 'are');
+
+const leadsRank = phrase(
+  'leader',
+  ({ rank }, face: Face) => `${nameOf(rank!.node)} leads ${face.words.rank} ${face.rank(rank!).text}`,
+);
+const areCutOff = phrase('cutOff', ({ nodes }, list: List) => `${list(nodes)} ${are(nodes)} cut off`);
+const cutOffWith = phrase('cutOff', ({ nodes: [, ...others] }, list: List) =>
+  others.length === 0 ? 'is cut off' : `is cut off, as ${are(others)} ${list(others)}`,
+);
+const thinksItLeads = phrase('status', ({ nodes }, isBrief: boolean) =>
+  nodes.length > 1 ? 'think they lead' : isBrief ? 'thinks it leads' : 'still thinks that it leads',
+);
+const isSplit = phrase('split', ({ count }) => `The servers are split in ${numberText(count)}.`);
+const linksCut = phrase('cuts', () => 'Some links are cut.');
+const allConnected = phrase('whole', ({ count }) =>
+  count === 1 ? 'The only node is up' : `${count === 2 ? 'Both' : `All ${numberText(count)}`} nodes are connected`,
+);
+const can = phrase('island', ({ status }, still: boolean) =>
+  still && !status.leaderless ? status.verdict.replace('can', 'can still') : status.verdict,
+);
+
+export function situationOf(world: World): Situation {
+  const wordings = wordingsOf(world);
+  const fits = (some: readonly Statement[]): boolean => joined(some, ' ').text.length <= HEADLINE_MAX;
+  // Names matter more than the closing remark, and every fault matters more than names.
+  const choices = wordings.flatMap(({ facts, remark }) => [[...facts, ...remark], facts]);
+  let sentences = choices.find(fits) ?? choices.at(-1)!;
+  while (sentences.length > 1 && !fits(sentences)) sentences = sentences.slice(0, -1);
+  return { ...joined(sentences, ' '), sentences, truths: new Set(choices.flat().map(({ text }) => text)) };
+}
+
+/** Whether an earlier situation of the run is still true. A decision stays true for ever. */
+export function stillHolds({ sentences }: Situation, { truths }: Situation): boolean {
+  return sentences.every(({ text, claims }) => truths.has(text) || claims[0]?.type === 'chosen');
+}
+
+/** Returns the sentences of a moment's full account that the situation does not already say. */
+export function detailOf({ lead, rest, why }: HeadlineText, { text }: Situation): string[] {
+  const isSaid = (sentence: string): boolean => text.includes(sentence) || /^n\d+ leads\b/.test(sentence);
+  const told = [lead, rest].filter((part) => !isSaid(part));
+  const reasons = why
+    .split(/(?<=\.) /)
+    .filter((one) => !isSaid(one) && !(/ thinks? /.test(text) && / still believe/.test(one)));
+  return [...told, ...reasons];
+}
+
+/** Returns the sentences by importance: once with the names of nodes, and once with their number. */
+function wordingsOf(world: World): { facts: Statement[]; remark: Statement[] }[] {
+  const face = faceIn(world);
+  const servers = [...world.nodes.values()].filter(({ node }) => !isClient(node));
+  const unstarted = servers.filter(({ incarnation, error }) => incarnation === 0 && error === null);
+  if (world.at === 0 && unstarted.length > 0) return [{ facts: [say`The nodes are starting.`], remark: [] }];
+  const running = servers.filter(({ up }) => up).map(({ node }) => node);
+  const down = servers.filter(({ up, view }) => !up && view !== null).map(({ node }) => node);
+  const frozen = servers.filter((one) => isFrozen(one, world.at)).map(({ node }) => node);
+  const islands = world.groups
+    .filter((nodes) => nodes.some((node) => running.includes(node)))
+    .map((nodes): Island => ({ nodes, status: islandStatus(world, nodes) }));
+  const able = islands.filter(({ status }) => status.able);
+  const main = mainIsland(islands, able, face);
+  const from = main?.nodes.filter((node) => running.includes(node)) ?? [];
+  const outside = main === undefined ? [] : [...world.nodes.keys()].filter((node) => !main.nodes.includes(node));
+  const servesOutside = outside.filter((node) => running.includes(node));
+  const away = servesOutside.length > 0 ? servesOutside : outside.filter(isClient);
+  const leader = leaderOf(world);
+  const deposed = running.filter((node) => (termOf(world, node) ?? leader) !== leader);
+  const obstacle = leaderObstacle(world);
+  const isLeaderAway = obstacle !== null && away.includes(leader!.node);
+  const opening = openingOf(world);
+  const blocked = blockedOf(world);
+  const stuck = { text: `${capital(face.stuck)}.`, claims: islands.flatMap((one) => can(one, false).claims) };
+
+  function leaderSentence(list: List): Statement | null {
+    if (opening !== null || leader === null) return opening;
+    const who = leadsRank({ rank: leader.rank }, face);
+    if (obstacle === null || able.length === 0) return say`${who}.`;
+    const nodes = [leader.node, ...away.filter((node) => node !== leader.node)];
+    return say`${who} but ${isLeaderAway ? cutOffWith({ nodes, from }, list) : { ...obstacle.why, text: obstacle.brief }}.`;
+  }
+
+  function outsiders(list: List): Statement | null {
+    const cut = away.length === 0 || (isLeaderAway && opening === null) ? null : areCutOff({ nodes: away, from }, list);
+    if (deposed.length === 0) return cut && say`${cut}.`;
+    const thinks = (isBrief: boolean) => thinksItLeads({ nodes: deposed, status: 'deposed' }, isBrief);
+    if (cut === null) return say`${list(deposed)} ${thinks(false)}.`;
+    return String(away) === String(deposed)
+      ? say`${cut}, and ${thinks(list === counted)}.`
+      : say`${cut}; ${list(deposed)} ${thinks(true)}.`;
+  }
+
+  function remarkOn(facts: readonly Statement[]): Statement[] {
+    if (face.isOpaque || !main?.status.able || !main.status.verdict.startsWith('can ')) return [];
+    const rest = from.filter((node) => !frozen.includes(node)).length;
+    if (facts.length === 0) return [say`${allConnected({ count: rest })} and ${can(main, false)}.`];
+    if (rest === servers.length || (leader !== null && !isLeaderAway)) return [];
+    return [say`The other ${numberText(rest)} ${can(main, true)}.`];
+  }
+
+  return [shortList, counted].map((list) => {
+    const facts = [
+      leaderSentence(list),
+      able.length === 0 && !face.isOpaque && blocked.length === 0 ? stuck : null,
+      main === undefined && islands.length > 1 ? isSplit({ count: islands.length }) : null,
+      outsiders(list),
+      down.length > 0 && opening?.claims.some((one) => one.type === 'status' && one.status === 'down') !== true
+        ? say`${haveStatus({ nodes: down, status: 'down' }, list)}.`
+        : null,
+      frozen.length > 0 ? say`${haveStatus({ nodes: frozen, status: 'frozen' }, list)}.` : null,
+      blocked.length > 0
+        ? { text: `${list(blocked.map(({ node }) => node))} ${are(blocked)} blocked.`, claims: blocked }
+        : null,
+      world.cuts.size > 0 ? linksCut({ count: world.cuts.size }) : null,
+    ].filter((one) => one !== null);
+    const remark = remarkOn(facts);
+    if (facts.length + remark.length === 0) facts.push(say`${allConnected({ count: running.length })}.`);
+    return { facts, remark };
+  });
+}
+
+/** The island from which the others are cut off; `undefined` if none stands out. */
+function mainIsland(islands: readonly Island[], able: readonly Island[], face: Face): Island | undefined {
+  if (able.length > 0) return able.length === 1 ? able[0] : undefined;
+  const [first, second] = islands.toSorted((a, b) => b.status.strength - a.status.strength);
+  // Without quorums, losing a single server stops every island.
+  return second === undefined || (face.words.rank === '' && first!.status.strength > second.status.strength)
+    ? first
+    : undefined;
+}
+
+/** The first sentence, unless it names the leader of a built-in protocol. */
+function openingOf(world: World): Statement | null {
+  const face = faceIn(world);
+  if (face.isOpaque) return programLine(world, 0).what;
+  const isLog = face.logRows !== undefined;
+  const slot = isLog ? 0 : slotInFocus(world, null);
+  const chosen = world.chosen.get(slot);
+  // The automatic client's decisions follow each other too quickly to be read.
+  if (chosen !== undefined) return world.client.enabled ? null : briefDecision(world, chosen);
+  const own = face.now(clusterOf(world), slot);
+  if (own?.isLasting) return own.what;
+  return isLog && leaderOf(world) === null ? say`${leads({ rank: null })}.` : null;
+}
+
+/** The waits of servers that have given their vote, and need the word of a server that is down or on another island. */
+function blockedOf(world: World) {
+  const face = faceIn(world);
+  if (face.outcome === undefined) return [];
+  const cluster = clusterOf(world);
+  return cluster.servers.flatMap(({ node, responsive, view }) => {
+    const slot = responsive ? view?.slots.find((one) => face.held(one) !== null) : undefined;
+    const isGone = (other: NodeId): boolean => !world.nodes.get(other)?.up || !connected(world.groups, node, other);
+    const claims = (slot && face.attempt(cluster, slot, node)?.claims) ?? [];
+    return claims.flatMap((claim) => (claim.type === 'awaits' && claim.nodes.some(isGone) ? claim : []));
+  });
+}
