@@ -68,7 +68,7 @@ const cardLines = computed(() => {
   const card = props.card;
   if (card === null || !rested.value) return null;
   const lines = isClient(card.node) ? clientLines(card) : serverLines(card);
-  const roles = Object.entries(run.face.roles).filter(([, { letter }]) => card.roles.includes(letter));
+  const roles = Object.entries(run.face.roles).filter(([role]) => card.roles.split(', ').includes(role));
   const named = isClient(card.node) ? 'client' : roles.map(([role]) => role).join(', ');
   const deeds = isClient(card.node) ? '' : roles.map(([, { deed }]) => deed).join(', ');
   return {
@@ -79,7 +79,7 @@ const cardLines = computed(() => {
 
 function clientLines(card: NodeCard): string[] {
   if (!card.up) return [crashText(card)];
-  return [card.status, ...card.waits.split('\n'), ...troubles(card)];
+  return [card.status, ...(card.waits || card.exchange.split('\n')[0]!).split('\n'), ...troubles(card)];
 }
 
 function serverLines(card: NodeCard): string[] {
@@ -89,6 +89,8 @@ function serverLines(card: NodeCard): string[] {
     card.outdated === '' ? '' : `outdated: ${card.outdated}`,
     standings[card.standing],
     card.leaving,
+    card.wish && `wants ${card.wish}${card.instead && ` but must ask for ${card.instead}`}`,
+    card.wishText,
     ...rowTexts(card).map(run.face.inFull),
     card.chosen === '' ? '' : `${card.mistaken ? 'wrongly believes' : 'knows'} that “${value}” is ${fate}`,
     ...troubles(card),

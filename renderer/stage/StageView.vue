@@ -48,6 +48,9 @@ import { focusedNode, subjectAt, type StageSubject } from './gestures/subject.ts
 import { regionStatuses } from '../../src/view/model/regions.ts';
 import { aboveRegionBar } from '../../src/view/stage/regions.ts';
 import { onDemand } from '../on-demand.ts';
+import { hasRoomForRoles } from '../../src/view/stage/nodes/figure.ts';
+import { rolesLine } from '../../src/view/stage/nodes/roles.ts';
+import PartitionActions from './islands/PartitionActions.vue';
 import RegionBands from './regions/RegionBands.vue';
 
 const RegionBar = onDemand(() => import('./regions/RegionBar.vue'));
@@ -75,11 +78,11 @@ const regions = stableList(
   () => (run.world === null ? [] : regionStatuses(run.world)),
   (a, b) => JSON.stringify(a) === JSON.stringify(b),
 );
-const hasDock = computed(() => members.supportsChanges && ui.membersShown && !ui.presenting);
+const hasDock = computed(() => members.supportsChanges && ui.membersShown);
 const dockWidth = computed(() => (hasDock.value ? DOCK_WIDTH : 0));
 const edgeWidth = computed(() => dockWidth.value + (run.holding ? HOLD_WIDTH : 0));
 const room = computed(() =>
-  aboveRegionBar(roomOf(size.value.width, size.value.height, edgeWidth.value, !ui.presenting), regions.value),
+  aboveRegionBar(roomOf(size.value.width, size.value.height, edgeWidth.value), regions.value),
 );
 const arrangement = useArrangement(size, room);
 const { layout, shown } = arrangement;
@@ -116,7 +119,7 @@ const threads = stableList(() => threadsOf(cards.value), isSameThread);
 const preview = usePreview(drag.drag, shown);
 const { cuts, heals, text: previewText } = preview;
 const dock = useDock(drag.drag, arrangement);
-const islands = useIslands({ shown, layout, preview, held: drag.held, regroup: scene.regroup });
+const { islands, memberChange } = useIslands({ shown, layout, preview, held: drag.held, regroup: scene.regroup });
 const roving = computed(() => (run.actors.includes(last.value) ? last.value : run.actors[0]));
 const isInspected = computed(() => ui.tab === 'node' && selection.node === hovered.value);
 const hoveredCard = computed(() =>
@@ -131,6 +134,20 @@ const held = computed(() => heldCount(run.world));
 const hasWorld = computed(() => run.world !== null);
 const pointing = computed(() => scene.tip.value !== null || scene.linkTip.value !== null);
 const isParted = computed(() => shown.value.length > 1);
+const cast = computed(() => {
+  // The controls of held packets take this line's place.
+  if (run.world === null || layout.value === null || (!run.holding && (run.world.holding || held.value > 0))) return '';
+  return (!hasDock.value && memberChange.value) || rolesLine(run.world, hasRoomForRoles(layout.value.look));
+});
+const lengths = computed(() => {
+  const { fontSize = 0, lineHeight = 0, plateGap = 0 } = layout.value?.look ?? {};
+  return {
+    '--dock': `${edgeWidth.value}px`,
+    '--font-size': `${fontSize}px`,
+    '--line-height': `${lineHeight}px`,
+    '--plate-gap': `${plateGap}px`,
+  };
+});
 
 watch(shown, () => drag.follow());
 watch([cuts, heals], () => scene.showChanges(cuts.value, heals.value));
@@ -331,10 +348,11 @@ function showMenuFor(event: MouseEvent): void {
             binning: preview.onBin.value,
             hall: ui.presenting,
             hulled: quorums !== null,
+            picked: selection.slot !== null,
             pointing,
           },
         ]"
-        :style="{ '--dock': `${edgeWidth}px` }"
+        :style="lengths"
         aria-label="Stage"
         @pointerdown="pointerDown"
         @pointermove="pointerMove"
@@ -387,6 +405,7 @@ function showMenuFor(event: MouseEvent): void {
             :ref="scene.captionRef(island.id)"
             :class="{ away: !isReady }"
             :island="island"
+            :font-size="layout.look.fontSize"
           />
           <div class="nodes" role="group" aria-label="Nodes">
             <StageNode
@@ -394,8 +413,8 @@ function showMenuFor(event: MouseEvent): void {
               :key="card.node"
               :ref="scene.nodeRef(card.node)"
               :card="card"
-              :form="layout.look.form"
-              :large="ui.presenting"
+              :look="layout.look"
+              :standalone="ui.compared"
               :side="sideOf(card.node)"
               :selected="selection.node === card.node"
               :together="together.has(card.node)"
@@ -405,6 +424,12 @@ function showMenuFor(event: MouseEvent): void {
               :tabindex="roving === card.node ? 0 : -1"
             />
           </div>
+          <PartitionActions
+            v-if="isReady"
+            :class="{ away: drag.held.value.length > 0 }"
+            :layout="layout"
+            :cards="cards"
+          />
           <StageGhost
             v-if="dock.ghost.value !== null"
             :ref="(el) => scene.bindGhost(dock.ghost.value ?? 0, el)"
@@ -413,6 +438,7 @@ function showMenuFor(event: MouseEvent): void {
         </template>
         <StageDock
           v-if="hasDock && isReady"
+          :change="memberChange"
           :empty="dock.ghost.value !== null"
           :open="drag.binFits.value"
           :on="preview.onBin.value"
@@ -434,6 +460,7 @@ function showMenuFor(event: MouseEvent): void {
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">
           {{ knife.text.value }}
         </p>
+        <p v-else-if="cast !== '' && isReady" class="cast">{{ cast }}</p>
         <StageTip
           :packet="scene.tip.value"
           :link="scene.linkTip.value"

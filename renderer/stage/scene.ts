@@ -2,7 +2,6 @@ import type { InjectionKey } from 'vue';
 import type { StageScene } from '../../src/view/stage/scene.ts';
 import type { IslandStatus, PacketWorld } from '../../src/contract/index.ts';
 import type { LinkPair } from '../../src/view/model/links.ts';
-import type { CaptionForm } from '../../src/view/stage/layout/look.ts';
 import type { ShownIsland } from './islands/shores.ts';
 
 /** Injects a function that returns the stage's current scene. */
@@ -12,7 +11,6 @@ export const SHOWN_SCENE: InjectionKey<() => StageScene> = Symbol('scene');
 export interface IslandView extends ShownIsland {
   readonly key: string;
   readonly status: IslandStatus;
-  readonly captionForm: CaptionForm;
   /** The width available to the caption, px. */
   readonly captionWidth: number;
   readonly receives: boolean;

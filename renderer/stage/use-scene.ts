@@ -7,7 +7,7 @@ import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { useRun } from '../stores/run.ts';
 import { useTrace } from '../stores/trace.ts';
 import { useUi } from '../stores/ui.ts';
-import { clamp, type Point } from '../../src/view/stage/layout/geometry.ts';
+import type { Point } from '../../src/view/stage/layout/geometry.ts';
 import type { StageLayout } from '../../src/view/stage/layout/layout.ts';
 import type { NodeForm } from '../../src/view/stage/layout/look.ts';
 import { NodeMotion } from '../../src/view/stage/layout/motion.ts';
@@ -43,9 +43,8 @@ type Bound = Element | ComponentPublicInstance | null;
 const packetRadii: Record<NodeForm, number> = { full: 9.5, medium: 9, small: 8, tiny: 6.5 };
 /** The packet radius in a presentation, px. At this size, a packet's letter is as large as the smallest other text. */
 const HALL_RADIUS = 10.7;
-/** Half the width, and the height, of an island's caption, px. */
-const CAPTION_ROOM = { x: 92, y: 46 };
-const SHORT_CAPTION_ROOM = { x: 42, y: 28 };
+/** The height of an island's caption, px. */
+const CAPTION_HEIGHT = 32;
 const gestures = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const;
 /** The highest device pixel ratio used. More costs time without a visible gain. */
 const RATIO_MAX = 2;
@@ -232,9 +231,8 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       const caption = captions.get(id);
       if (caption === undefined) continue;
       // Keep the caption on the stage when its island is dragged to the edge.
-      const room = caption.classList.contains('short') ? SHORT_CAPTION_ROOM : CAPTION_ROOM;
-      const { width, height } = size.value;
-      caption.style.transform = translation(clamp(foot.x, room.x, width - room.x), Math.min(foot.y, height - room.y));
+      caption.style.setProperty('--x', `${Math.round(foot.x)}px`);
+      caption.style.transform = translation(0, Math.min(foot.y, size.value.height - CAPTION_HEIGHT));
     }
   }
 

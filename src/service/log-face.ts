@@ -14,7 +14,7 @@ export function progressFact(
   what: string,
   { applied, highest }: { readonly applied: number; readonly highest: number },
 ): LabelledValue {
-  return { what, rank: null, text: highest > applied ? `${applied} of ${highest}` : String(applied), progress: true };
+  return { what, rank: null, text: highest > applied ? `${applied} of ${highest}` : String(applied) };
 }
 
 export function leadersIn({ servers }: FaceCluster): FaceServer[] {

@@ -1,9 +1,10 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '../../src/view/model/headline.ts';
-import { briefText, countTexts, islandStatus } from '../../src/view/model/islands.ts';
+import { countTexts, islandStatus } from '../../src/view/model/islands.ts';
 import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
 import { ChangeDescriber } from '../../renderer/panels/story/changes.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
+import { captionOf } from '../../src/view/stage/captions.ts';
 import { cardOf } from '../../src/view/stage/nodes/cards.ts';
 import StageNews from '../../renderer/stage/StageNews.vue';
 import { useChecks } from '../../renderer/stores/checks.ts';
@@ -174,11 +175,11 @@ describe('an island', () => {
     expect([[1], [2]].map((nodes) => islandStatus(run.world!, nodes).missing)).toEqual([1, 3]);
   });
 
-  it('even the shortest island caption says whether the island can decide', async () => {
+  it('even a short island caption says whether the island can decide', async () => {
     const { run } = await playedTo('majority-and-minority', 7);
-    expect(run.world!.groups.map((nodes) => briefText(islandStatus(run.world!, nodes)))).toEqual([
-      'can choose',
-      'needs 1 more',
+    expect(run.world!.groups.map((nodes) => captionOf(islandStatus(run.world!, nodes), 12, 100).verdict)).toEqual([
+      'Can choose',
+      'Cannot choose',
     ]);
   });
 });

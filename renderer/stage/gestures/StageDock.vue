@@ -13,8 +13,10 @@ import { useRun } from '../../stores/run.ts';
 import { memberCountText } from '../../../src/view/model/member-texts.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
 
-defineProps<{
+const props = defineProps<{
   empty: boolean;
+  /** The change of members that is under way, such as `3 → 4 members`; empty if none. */
+  change: string;
   /** `open`: the bin accepts the dragged servers. `on`: they are over it. */
   open: boolean;
   on: boolean;
@@ -34,7 +36,10 @@ const binTip = computed(
 );
 const membersTip = computed(() => {
   const { members: now, next } = members.membership;
-  const soon = next === null ? '' : ` From ${slotWord(run.protocol)} ${next.slot} on: ${nodeList(next.members)}.`;
+  const soon =
+    next === null
+      ? props.change && ` A change is under way: ${props.change}.`
+      : ` From ${slotWord(run.protocol)} ${next.slot} on: ${nodeList(next.members)}.`;
   return `Voting members: ${nodeList(now)}.${soon}`;
 });
 </script>
@@ -71,9 +76,9 @@ const membersTip = computed(() => {
     </UiTip>
     <UiTip :text="membersTip" side="left">
       <button type="button" class="members" :aria-label="membersTip">
-        <span>{{ memberCountText(members.membership.members) }}</span>
+        <span>{{ change || memberCountText(members.membership.members) }}</span>
         <b v-if="members.membership.next !== null">
-          {{ members.membership.next.members.length }} from {{ slotWord(run.protocol) }}
+          from {{ slotWord(run.protocol) }}
           {{ members.membership.next.slot }}
         </b>
       </button>
@@ -84,7 +89,7 @@ const membersTip = computed(() => {
 <style scoped>
 .dock {
   position: absolute;
-  top: 10px;
+  top: 56px;
   right: 8px;
   display: flex;
   flex-direction: column;
@@ -191,7 +196,7 @@ const membersTip = computed(() => {
 }
 
 /* On a short stage, the member count would overlap the tools. */
-@container (max-height: 259px) {
+@container (max-height: 279px) {
   .members {
     display: none;
   }

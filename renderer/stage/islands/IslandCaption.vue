@@ -2,27 +2,18 @@
 /** The caption under an island: its number of voters, and whether they can decide. */
 import { computed } from 'vue';
 import { nodeList } from '../../../src/contract/index.ts';
-import { briefText, countTexts } from '../../../src/view/model/islands.ts';
-import { capital } from '../../../src/view/model/moment-text.ts';
+import { countTexts } from '../../../src/view/model/islands.ts';
+import { captionOf } from '../../../src/view/stage/captions.ts';
 import type { IslandView } from '../scene.ts';
 
-const props = defineProps<{ island: IslandView }>();
+const props = defineProps<{ island: IslandView; fontSize: number }>();
 
 const name = computed(() => {
   const { nodes, status } = props.island;
   return `Island of ${nodeList(nodes)}: ${[countTexts(status)[0], status.verdict].filter(Boolean).join(', ')}`;
 });
 
-/** Average character width, px. */
-const LETTER = { line: 6.9, stack: 6.3, short: 6 } as const;
-/** Total horizontal padding, px. */
-const PADDING = 12;
-const count = computed(() => {
-  const { status, captionForm, captionWidth } = props.island;
-  return (
-    countTexts(status).find((text) => text.length * LETTER[captionForm] <= captionWidth - PADDING) ?? status.countShort
-  );
-});
+const caption = computed(() => captionOf(props.island.status, props.fontSize, props.island.captionWidth));
 
 /** Opens the island's context menu on Enter or Space. Pointer clicks are ignored. */
 function openMenu(event: MouseEvent): void {
@@ -43,46 +34,36 @@ function openMenu(event: MouseEvent): void {
   <button
     type="button"
     class="caption"
-    :class="[island.captionForm, { able: island.status.able, receives: island.receives }]"
-    :style="{ maxWidth: `${island.captionWidth}px` }"
+    :class="{ able: island.status.able, receives: island.receives }"
     :data-island="island.key"
     :aria-label="name"
     aria-haspopup="menu"
     @click.stop="openMenu"
   >
-    <template v-if="island.captionForm === 'short'">{{ capital(briefText(island.status)) }}</template>
-    <template v-else>
-      <b>{{ capital(island.status.verdict) }}</b>{{ ' ' }}
-      <span class="count">{{ count }}</span>
-    </template>
+    <b>{{ caption.verdict }}</b>{{ ' ' }}<span class="count">{{ caption.count }}</span>
   </button>
 </template>
 
 <style scoped>
-/*
- * The height must match look.ts. If the text on whether the island can decide takes two lines, the voter count is cut
- * off.
- */
+/* The animation loop moves the caption to its island's foot, at `--x`. It stays on the stage near an edge. */
 .caption {
   position: absolute;
-  top: 9px;
+  top: 8px;
   left: 0;
   width: max-content;
-  max-height: 36px;
-  padding: 0 6px;
-  overflow: hidden;
+  padding: 4px 0;
   border: 0;
   border-radius: var(--radius-1);
   background: none;
   color: var(--text-2);
-  font-size: var(--size-s);
-  line-height: 18px;
-  text-align: center;
+  font-size: var(--font-size);
+  line-height: var(--line-height);
+  white-space: nowrap;
   /* A background-coloured stroke keeps the text readable over a quorum's outline. */
   paint-order: stroke;
   -webkit-text-stroke: 3px var(--sea);
   cursor: grab;
-  translate: -50% 0;
+  translate: calc(clamp(50% + 12px, var(--x, 0px), 100cqw - 50% - 12px) - 50%) 0;
   touch-action: none;
 }
 
@@ -90,36 +71,9 @@ function openMenu(event: MouseEvent): void {
   color: var(--text);
 }
 
-b {
-  display: block;
+b:not(:empty) {
+  margin-right: 4px;
   color: var(--text);
-  font-size: 16px;
-  font-weight: 600;
-  text-wrap: balance;
-}
-
-.count {
-  display: block;
-  font-size: var(--size-m);
-  white-space: nowrap;
-}
-
-.stack {
-  max-height: 34px;
-  line-height: 17px;
-}
-
-.stack b {
-  font-size: 14px;
-}
-
-.stack .count {
-  font-size: var(--size-s);
-}
-
-.short {
-  white-space: nowrap;
-  font-size: var(--size-xs);
   font-weight: 600;
 }
 </style>

@@ -1,14 +1,15 @@
-import { shallowRef, watch, type Ref } from 'vue';
+import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { Groups, NodeId } from '../../../src/contract/index.ts';
 import { stableList } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
-import { islandStatus } from '../../../src/view/model/islands.ts';
-import { withheldStatus } from '../../../src/view/model/withheld.ts';
+import { captionStatus, changeText, pendingChange } from '../../../src/view/stage/captions.ts';
 import { islandKey, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
-import { captionInPreview } from '../../../src/view/stage/layout/look.ts';
 import type { IslandView } from '../scene.ts';
 import type { ShownIsland } from './shores.ts';
 import type { usePreview } from '../gestures/use-preview.ts';
+
+/** The width of the caption of an island that a drop would create, px. */
+const PREVIEW_CAPTION = 240;
 
 interface IslandOptions {
   readonly shown: Ref<Groups>;
@@ -21,19 +22,17 @@ interface IslandOptions {
 export function useIslands({ shown, layout, preview, held, regroup }: IslandOptions) {
   const run = useRun();
   const shownIslands = shallowRef(regroup(shown.value));
+  const change = computed(() => (run.world === null ? null : pendingChange(run.world)));
   const islands = stableList(
     () =>
       shownIslands.value.map((island): IslandView => {
         const key = islandKey(island.nodes);
         const place = layout.value?.islands.find((candidate) => islandKey(candidate.nodes) === key);
-        const before = layout.value?.islands.find(({ nodes }) => nodes.includes(island.nodes[0]!));
-        const caption = captionInPreview(island.nodes.length, layout.value?.look.form ?? 'full', before?.captionForm);
         return {
           ...island,
           key,
-          status: (run.withholds ? withheldStatus : islandStatus)(run.world!, island.nodes),
-          captionForm: place?.captionForm ?? caption.form,
-          captionWidth: Math.round(place === undefined ? caption.width : place.caption.right - place.caption.left),
+          status: captionStatus(run.world!, island.nodes, change.value, run.withholds),
+          captionWidth: Math.round(place === undefined ? PREVIEW_CAPTION : place.caption.right - place.caption.left),
           receives: preview.changes.value && held.value.some((node) => island.nodes.includes(node)),
         };
       }),
@@ -44,19 +43,14 @@ export function useIslands({ shown, layout, preview, held, regroup }: IslandOpti
     () => run.session?.run,
     () => (shownIslands.value = regroup(shown.value)),
   );
-  return islands;
+  return { islands, memberChange: computed(() => changeText(change.value)) };
 }
 
-/** Equal keys imply equal nodes, so the nodes need no comparison. */
+/** Equal keys imply equal nodes, and the texts say all that is shown of `shares`. */
 function isSame(a: IslandView, b: IslandView): boolean {
   const { status } = b;
-  const said = (Object.keys(status) as (keyof typeof status)[]).every((field) => a.status[field] === status[field]);
-  return (
-    said &&
-    a.id === b.id &&
-    a.key === b.key &&
-    a.captionForm === b.captionForm &&
-    a.captionWidth === b.captionWidth &&
-    a.receives === b.receives
+  const said = (Object.keys(status) as (keyof typeof status)[]).every(
+    (field) => field === 'shares' || a.status[field] === status[field],
   );
+  return said && a.id === b.id && a.key === b.key && a.captionWidth === b.captionWidth && a.receives === b.receives;
 }

@@ -3,17 +3,19 @@
  * px.
  */
 import { overlaps, type Rect } from '../../../src/view/stage/layout/geometry.ts';
-import { layOut, type StageLayout, type LayoutRequest } from '../../../src/view/stage/layout/layout.ts';
-import { looks } from '../../../src/view/stage/layout/look.ts';
+import {
+  layOut,
+  lookScore,
+  roomOf,
+  type StageLayout,
+  type LayoutRequest,
+} from '../../../src/view/stage/layout/layout.ts';
 
 /** The smallest usable area: a height in px, and a fraction of the width. */
 const HEIGHT_MIN = 110;
 const WIDTH_SHARE_MIN = 0.5;
 const GAP = 8;
-/**
- * The range and step of the minimum height that a short stage can request. The headline takes the same space throughout
- * this range.
- */
+/** The range and step of the minimum height that a short stage can request. */
 const SHORT_STAGE_HEIGHTS = { least: 180, most: 420, step: 20 };
 
 /** Lays out the islands so that no card covers them. They move to the side of a card that allows the largest nodes. */
@@ -32,7 +34,7 @@ export function layOutAroundCards(
     .sort(
       (a, b) =>
         Number(a.overflows ?? false) - Number(b.overflows ?? false) ||
-        looks.indexOf(a.look) - looks.indexOf(b.look) ||
+        lookScore(b.look) - lookScore(a.look) ||
         areaOf(b.room) - areaOf(a.room),
     );
   return best ?? layOutAroundCards(others, request, layout);
@@ -54,7 +56,7 @@ export function heightNeeded({
         regions,
         width,
         height: tried,
-        room: { ...room, bottom: room.bottom + tried - height },
+        room: { ...room, top: roomOf(width, tried).top, bottom: room.bottom + tried - height },
         memory: null,
         drop: null,
       }).overflows

@@ -100,8 +100,6 @@ export interface LabelledValue {
   readonly what: string;
   readonly rank: ShownRank | null;
   readonly text: string;
-  /** Set if the text shows how far the server has committed its log. */
-  readonly progress?: true;
 }
 
 export interface ReplyTally extends Statement {

@@ -20,9 +20,6 @@ import { leaderOf, successorOf } from './leader.ts';
 import { quorumsOf } from './voters.ts';
 import { rankPhrase } from './words.ts';
 
-/** The maximum number of characters in an island's smallest caption. */
-const BRIEF_MAX = 13;
-
 /** Returns what an island's nodes can decide together. Only nodes that are up and not frozen count. */
 export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
   const cluster = clusterOf(world);
@@ -38,11 +35,6 @@ export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStat
   const { heard, answering } = reachableVoters(world, leader, nodes);
   const isDeaf = answering.length < heard.length && statusOf(heard).able && !statusOf(answering).able;
   return isDeaf ? { ...status, verdict: `${nameOf(leader)} leads, but hears no quorum` } : status;
-}
-
-export function briefText({ verdict, missing = 0, countShort }: IslandStatus): string {
-  if (missing > 0) return `needs ${missing} more`;
-  return verdict.length <= BRIEF_MAX ? verdict : countShort;
 }
 
 /** Returns alternative texts for an island's voter count, from longest to shortest. */

@@ -4,8 +4,8 @@
  */
 import type { IslandStatus, World } from '../../contract/index.ts';
 import { headlineOf, type HeadlineText } from '../model/headline.ts';
-import { islandStatus } from '../model/islands.ts';
-import { questionHeadline, withheldStatus } from '../model/withheld.ts';
+import { captionStatus, pendingChange } from './captions.ts';
+import { questionHeadline } from '../model/withheld.ts';
 import type { Island, StageLayout } from './layout/layout.ts';
 import { cardsOf, type Focus, type NodeCard } from './nodes/cards.ts';
 import { regionStatuses, type RegionStatus } from '../model/regions.ts';
@@ -23,6 +23,7 @@ export interface StageScene {
 /** @param previous the scene just before this one, so that long values keep their abbreviations */
 export function sceneOf(world: World, layout: StageLayout, focus: Focus, previous?: StageScene): StageScene {
   const cards = cardsOf(world, focus, previous?.focus.slot === focus.slot ? previous.cards : []);
+  const change = pendingChange(world);
   return {
     world,
     focus,
@@ -33,7 +34,7 @@ export function sceneOf(world: World, layout: StageLayout, focus: Focus, previou
     regions: regionStatuses(world),
     islands: layout.islands.map((island) => ({
       ...island,
-      status: (focus.withholds ? withheldStatus : islandStatus)(world, island.nodes),
+      status: captionStatus(world, island.nodes, change, focus.withholds),
     })),
     cards,
   };

@@ -9,11 +9,12 @@ import {
   type Groups,
   type NodeId,
 } from '../../../src/contract/index.ts';
-import { boundingBox, overlaps, type Rect } from '../../../src/view/stage/layout/geometry.ts';
+import { boundingBox, overlaps, rectAround, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 import { centred, layOut, layoutMemoryOf, roomOf, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
 import { layOutAroundCards } from '../../../renderer/stage/layout/make-room.ts';
 import { discRect, plateRect, reachOf } from '../../../src/view/stage/layout/plate.ts';
 import { contains, DIRECTIONS, outline } from '../../../src/view/stage/layout/shore.ts';
+import { HEAL_SIZE } from '../../../src/view/stage/layout/water.ts';
 import { breadth } from '../../support/breadth.ts';
 
 const nodesUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1);
@@ -48,6 +49,7 @@ function expectNothingOverlaps(layout: StageLayout): void {
     { island, rect: island.caption },
   ]);
   plots.forEach(({ island, rect }, i) => {
+    if (layout.islands.length > 1) expect(overlaps(rect, rectAround(layout.heal!, HEAL_SIZE))).toBe(false);
     expect(rect.left).toBeGreaterThanOrEqual(room.left - 0.5);
     expect(rect.top).toBeGreaterThanOrEqual(room.top - 0.5);
     expect(rect.right).toBeLessThanOrEqual(room.right + 0.5);
@@ -142,7 +144,7 @@ describe('layout', () => {
       drop: { nodes: [2], at },
     });
     const place = layout.nodes.get(2)!;
-    expect(Math.hypot(place.x - at.x, place.y - at.y)).toBeLessThan(60);
+    expect(Math.hypot(place.x - at.x, place.y - at.y)).toBeLessThan(1);
   });
 
   it('the layout leaves an island where it is when another one changes far away', () => {
@@ -158,7 +160,7 @@ describe('layout', () => {
     expect(Math.hypot(was.x - is.x, was.y - is.y)).toBeLessThan(12);
   });
 
-  it('the layout places clients outside the ring of servers, in the lower corners first', () => {
+  it('the layout places clients outside the ring of servers, left and right in turn', () => {
     const layout = layOut({
       groups: unpartitioned([...nodesUpTo(5), 16, 17]),
       width: 1000,
@@ -224,10 +226,10 @@ it('off-centre islands are centred together, keeping their relative positions', 
   const request = { groups: [[1, 2], [3]], width: 1080, height: 780, drop: null };
   const aside = layOut({
     ...request,
-    memory: { islands: { '1,2': { x: 0.45, y: 0.6 }, '3': { x: 0.1, y: 0.85 } }, nodes: {} },
+    memory: { islands: { '1,2': { x: 0.45, y: 0.6 }, '3': { x: 0.1, y: 0.7 } }, nodes: {} },
   });
   const { islands, room } = layOut({ ...request, memory: centred(aside) });
-  const all = boundingBox(islands.flatMap(({ box, caption }) => [box, caption]));
+  const all = boundingBox(islands.map(({ box, caption }) => ({ ...box, bottom: caption.bottom })));
   expect(all.left - room.left).toBeCloseTo(room.right - all.right, 0);
   expect(all.top - room.top).toBeCloseTo(room.bottom - all.bottom, 0);
   expect(islands[0]!.centre.x - islands[1]!.centre.x).toBeCloseTo(
@@ -244,7 +246,7 @@ it('a low stage stretches a large ring to fit its labels, and keeps a margin', (
     memory: null,
     drop: null,
   });
-  expect(look.form).toBe('small');
+  expect(look.plateWidth).toBeGreaterThan(0);
   expect(islands[0]!.box.left).toBeGreaterThan(90);
 });
 

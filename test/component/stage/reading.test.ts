@@ -3,7 +3,6 @@ import { isHollow, protocolNamed } from '../../../src/contract/index.ts';
 import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
 import { briefCount, detailWithin } from '../../../renderer/stage/packets/legend.ts';
 import StageLegend from '../../../renderer/stage/packets/StageLegend.vue';
-import { distinctPart, proposalLine } from '../../../src/view/stage/nodes/proposal-line.ts';
 import { defaultPaneSizes, useUi } from '../../../renderer/stores/ui.ts';
 import { eventually } from '../../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from '../mounting.ts';
@@ -65,34 +64,6 @@ describe('the stage primer', () => {
   });
 });
 
-it.each([
-  ['red', '', 'full', { word: true, tight: false, own: '', asked: 'red' }],
-  ['blue', 'red', 'full', { word: true, tight: false, own: 'blue', asked: 'red' }],
-  ['walnut', 'heron', 'full', { word: true, tight: true, own: 'walnut', asked: 'heron' }],
-  ['a value that is long', 'red', 'full', { word: false, tight: true, own: 'a value that…', asked: 'red' }],
-  ['a value that is long', 'and so is this one', 'medium', { word: false, tight: true, own: 'a va…', asked: 'and s…' }],
-  [
-    'transfer 100 euros to Bob',
-    'transfer 100 euros to Alice',
-    'full',
-    { word: false, tight: true, own: '…Bob', asked: '…Alice' },
-  ],
-  [
-    'transfer 100 euros to Bob today',
-    'transfer 100 euros to Alice now',
-    'small',
-    { word: false, tight: true, own: 'Bo…', asked: 'Ali…' },
-  ],
-  ['order-2026-000017', 'order-2026-000018', 'medium', { word: false, tight: true, own: '…017', asked: '…018' }],
-  ['🙂'.repeat(20), '', 'small', { word: false, tight: true, own: '', asked: `${'🙂'.repeat(9)}…` }],
-] as const)('the line for a proposal of %s that was forced to %s fits a %s node label', (wish, instead, form, line) => {
-  expect(proposalLine({ wish, instead }, form)).toEqual(line);
-});
-
-it('in a presentation, the line for a proposal omits its verb but keeps its value', () => {
-  expect(proposalLine({ wish: 'blue', instead: '' }, 'small', true)).toMatchObject({ word: false, asked: 'blue' });
-});
-
 it('the panels on the right keep any width that is set, until the layout is reset', async () => {
   const { ui } = await scene();
   const own = ui.rightWidth;
@@ -112,15 +83,4 @@ it.each([
       .messages.filter(isHollow)
       .map(({ name }) => name),
   ).toEqual(hollow);
-});
-
-it('long values with a common prefix are shortened to where they differ', () => {
-  const values = ['transfer 100 to Bob', 'transfer 100 to Alice', 'transfer 7 to Bob', 'something else'];
-  expect(values.map((value) => distinctPart(value, values.join('\n')))).toEqual([
-    '…Bob',
-    '…Alice',
-    '…7 to Bob',
-    'something else',
-  ]);
-  expect(distinctPart(values[0]!)).toBe(values[0]);
 });

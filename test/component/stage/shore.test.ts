@@ -56,7 +56,7 @@ describe('shore', () => {
     expect(shorePath(shore)).toMatch(/^M[\d. -]+(Q[\d. -]+)+Z$/);
   });
 
-  it("an island's outline is rounded to an oval within the same bounding box", () => {
+  it("an island's outline is a rounded rectangle, while a hull follows the nodes", () => {
     const look = looks[0]!;
     const ring = [
       { node: 1, x: 0, y: -150, side: 'above' },
@@ -68,7 +68,7 @@ describe('shore', () => {
     outline(ring, look, look.radius, full);
     outline(ring, look, look.radius, close, false);
     const box = boxOf(close);
-    for (const side of ['left', 'top', 'right', 'bottom'] as const) expect(boxOf(full)[side]).toBeCloseTo(box[side], 6);
+    for (const side of ['top', 'bottom'] as const) expect(boxOf(full)[side]).toBeCloseTo(box[side], 6);
     const corner = { x: 0.75 * box.right, y: 0.75 * box.bottom };
     expect([contains(full, corner), contains(close, corner)]).toEqual([true, false]);
   });

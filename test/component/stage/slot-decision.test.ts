@@ -27,7 +27,7 @@ describe.each([
     const on = await stage(20_000_000, { protocol, config: { load: { sessions: 0 } } });
     const world = () => on.run.world!;
     const slot = world().chosenCount + 1;
-    expect(all('.chip, .tally, .decider')).toEqual([]);
+    expect(all('.decider')).toEqual([]);
     await on.run.command({
       type: 'request',
       node: 16,
@@ -42,19 +42,17 @@ describe.each([
     expect(fullHeadline(on)).toMatch(
       new RegExp(`^n${leader} leads .* n${leader} has 1 of 3 ${answers} for \\w+ ${slot}\\.$`),
     );
-    expect(node(leader).querySelectorAll('.tally circle')).toHaveLength(3);
     expect(node(leader).getAttribute('aria-label')).toContain(` x = 3, has 1 of 3 ${answers}`);
 
     await until(on, () => world().chosen.has(slot));
     const { quorum } = world().chosen.get(slot)!;
     expect(fullHeadline(on)).toContain(`${slot} is ${chosen}: c1 sets x = 3. Nobody knows it yet.`);
     expect(all('.decider').map(({ dataset }) => Number(dataset.node))).toEqual(quorum);
-    for (const voter of quorum)
-      expect(node(voter).querySelector('.chip.vote')!.getAttribute('style')).toContain(`--node-${leader})`);
+    for (const voter of quorum) expect(node(voter).getAttribute('aria-label')).toContain(' x = 3');
 
     await play(on, 8_000_000);
     expect(fullHeadline(on)).toMatch(new RegExp(`^n${leader} leads`));
-    expect(all('.chip, .tally, .decider')).toEqual([]);
+    expect(all('.decider')).toEqual([]);
   });
 
   it('the stage keeps the voters of an unlearned decision marked after the leader crashes', async () => {

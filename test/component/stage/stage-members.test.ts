@@ -36,7 +36,7 @@ describe('clients on the stage', () => {
       request: { type: 'operate', operation: { type: 'put', key: 'x', value: '3' } },
     });
     await play(made, 1000);
-    expect(node(16).textContent).toContain('put x = 3');
+    expect(node(16).textContent).toContain('x = 3 …');
     useActions().perform('propose', 16);
     expect(made.ui.lowerTab).toBe('database');
     expect(useActions().bind('propose', 1).title).toBe('Send it a request…');
@@ -65,7 +65,7 @@ describe('leaders on the stage', () => {
     // Turns checkQuorum off, so that the first leader does not step down.
     const made = await cluster(undefined, { ...quiet, checkQuorum: false });
     const first = made.run.world!.terms.at(-1)!.node;
-    expect(node(first).querySelector('.leader')!.textContent.trim()).toMatch(new RegExp(`^\\d+\\.${first}$`));
+    expect(node(first).querySelector('.promise')!.textContent.trim()).toMatch(new RegExp(`^\\d+\\.${first}$`));
     await made.run.command({
       type: 'partition',
       groups: [[first, 16], [1, 2, 3, 4, 5, 17].filter((other) => other !== first)],

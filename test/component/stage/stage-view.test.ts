@@ -24,14 +24,14 @@ describe('the stage', () => {
   it('the stage shows the roles of each node, and counts only acceptors', async () => {
     const roles = [['proposer'], ['acceptor'], ['acceptor'], ['acceptor', 'proposer'], ['learner']];
     await stage(8_000_000, { config: { roles } });
-    expect(node(1).querySelector('.roles')!.textContent).toBe('P');
-    expect(node(5).querySelector('.chip:not(.vote)')).not.toBeNull();
+    expect(node(1).querySelector('.plate')!.textContent).toContain('proposer');
+    expect(node(5).querySelector('.plate')!.textContent.trim()).toBe('learner');
     expect(one('.caption').textContent).toContain('3 of 3 acceptors');
   });
 
   it('the stage says whether each island can decide', async () => {
     const made = await stage();
-    expect(one('.caption').textContent.replace(/\s+/g, ' ').trim()).toBe('Can choose 5 of 5 acceptors, 3 needed');
+    expect(one('.caption').textContent.replace(/\s+/g, ' ').trim()).toBe('Can choose 5 of 5');
     await made.run.command({
       type: 'partition',
       groups: [
@@ -45,7 +45,7 @@ describe('the stage', () => {
       'Island of n1, n2 and n3: 3 of 5 acceptors, 3 needed, can choose',
       'Island of n4 and n5: 2 of 5 acceptors, 3 needed: one more would do, cannot choose',
     ]);
-    expect(one('[data-action="heal"]').textContent).toContain('Heal both islands');
+    expect(one('[data-action="heal"]').textContent).toBe('Heal');
   });
 
   it('the stage hides the gossip timer while gossip packets are hidden', async () => {
@@ -62,7 +62,7 @@ describe('the stage', () => {
     await settled();
     expect(node(3).classList).toContain('down');
     expect(node(3).getAttribute('aria-label')).toMatch(/^n3, proposer acceptor learner, crashed, /);
-    expect(one('.caption').textContent).toContain('4 of 5 acceptors');
+    expect(one('.caption').textContent).toContain('4 of 5');
     await made.run.command({ type: 'restart', node: 3 });
     await play(made, 1000);
     expect(node(3).getAttribute('aria-label')).toContain('started 2 times');

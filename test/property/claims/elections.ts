@@ -203,7 +203,10 @@ export function checkPromises(scene: AuditScene, slot: number): void {
   if (!scene.isSound || face.promised === undefined) return;
   for (const node of cluster.scheduler.servers.filter((one) => scene.isSteady(one))) {
     const card = cardOf(world, world.nodes.get(node)!, { slot, picked: false, now: world.at, leaving: new Map() });
-    const saved = promiseOn(Object.fromEntries(cluster.stored(node).map(({ key, value }) => [key, value])), slot);
+    const saved = promiseOn(
+      Object.fromEntries(cluster.stored(node).map(({ key, value }) => [key, value])),
+      card.promiseSlot,
+    );
     scene.equal('node: promise', card.promise, saved.round === 0 ? '' : face.rank(saved).text, node);
   }
 }

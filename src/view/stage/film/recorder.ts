@@ -26,6 +26,9 @@ import { element, resolveColours, line, span, type SvgLayer } from '../svg/marku
 import type { Film, FilmMove, FilmTrack } from './film.ts';
 import { aboveRegionBar } from '../regions.ts';
 
+/** A picture's headline has a second line, and a third if a rule is broken, px. */
+const HEADLINE_HEIGHT = 88;
+
 const STAGE = { width: 1100, height: 660 };
 /** The stage is lower in a protocol with a log, to leave room for the logs below it. */
 const STAGE_WITH_LOGS = { ...STAGE, height: 540 };
@@ -253,7 +256,7 @@ function nextLayout(
     ...stage,
     groups,
     regions,
-    room: aboveRegionBar(roomOf(stage.width, stage.height), regions),
+    room: aboveRegionBar({ ...roomOf(stage.width, stage.height), top: HEADLINE_HEIGHT }, regions),
     drop: null,
   };
   const islands = places.findLast((saved) => groups.every((nodes) => islandKey(nodes) in saved));

@@ -51,3 +51,11 @@ export function boundingBox(rects: readonly Rect[]): Rect {
     bottom: Math.max(...rects.map(({ bottom }) => bottom)),
   };
 }
+
+export function middleOf(rect: Rect): Point {
+  return { x: (rect.left + rect.right) / 2, y: (rect.top + rect.bottom) / 2 };
+}
+
+export function rectAround({ x, y }: Point, { width, height }: { width: number; height: number }): Rect {
+  return { left: x - width / 2, top: y - height / 2, right: x + width / 2, bottom: y + height / 2 };
+}

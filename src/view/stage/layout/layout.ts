@@ -1,14 +1,14 @@
 /**
- * Lays out nodes and islands. Each connected group is an island with its servers in a ring. Islands never overlap, and
- * move as little as possible.
+ * Lays out nodes and islands. Each connected group is an island with its servers in a ring. Islands stand side by
+ * side, and move as little as possible.
  */
 import { isClient, type Groups, type NodeId, type Region } from '../../../contract/index.ts';
-import { boundingBox, clamp, shifted, type Point, type Rect } from './geometry.ts';
-import { homeOfClient } from './client-placement.ts';
-import { captionFor, looks, type CaptionForm, type CaptionSize, type NodeForm, type NodeLook } from './look.ts';
-import { pushApart, setInRows, type Parcel } from './pack.ts';
+import { boundingBox, middleOf, overlaps, rectAround, shifted, type Point, type Rect } from './geometry.ts';
+import { looks, type NodeForm, type NodeLook } from './look.ts';
+import { keptIn, setInRows, type Parcel } from './pack.ts';
 import type { Side } from './plate.ts';
-import { ringOf, TOP, type Ring } from './ring.ts';
+import { inRingOrder, ringOf, turnOf, type Ring, type RingStyle } from './ring.ts';
+import { captionHeight, captionsUnder, HEAL_SIZE, spotBetween } from './water.ts';
 
 export interface NodePlace {
   readonly x: number;
@@ -21,8 +21,8 @@ export interface Island {
   readonly nodes: readonly NodeId[];
   readonly centre: Point;
   readonly box: Rect;
+  /** The strip that the caption may fill. */
   readonly caption: Rect;
-  readonly captionForm: CaptionForm;
 }
 
 export interface StageLayout {
@@ -33,6 +33,8 @@ export interface StageLayout {
   readonly nodes: ReadonlyMap<NodeId, NodePlace>;
   /** One island for each of the partition's groups, in the same order. */
   readonly islands: readonly Island[];
+  /** The centre of the button that heals the partition; `null` for a single island. */
+  readonly heal: Point | null;
   /** The area is too small, so islands exceed it or overlap. */
   readonly overflows?: true;
 }
@@ -58,81 +60,44 @@ export interface LayoutRequest {
   readonly room?: Rect;
 }
 
-/** The stage's margins and the height of its footer, px. */
-const MARGIN = { left: 12, right: 12, bottom: 4 };
-const FOOTER = 42;
-/**
- * The height reserved for the headline (StageHeadline.vue), px. Each `top` applies to a stage that is at least `from`
- * px high.
- */
-const HEADLINES = [
-  { from: 620, top: 88 },
-  { from: 430, top: 60 },
-  { from: 0, top: 30 },
-];
-/** The least gap between islands, including captions, px. */
-const ISLAND_GAP = 14;
-/** Candidate gaps between neighbouring nodes, in node radii. */
-const spreads = [4.4, 3.8, 3.2, 2.7, 2.2, 1.8, 1.4, 1.1, 0.8, 0.5, 0.3];
-/**
- * The bonus that each level of detail adds to a layout's score. One point is worth as much as one px of node radius.
- */
-const formScore: Record<NodeForm, number> = { full: 14, medium: 6, small: 0, tiny: -8 };
-/**
- * The bonus that gaps between nodes add to a layout's score. Each node radius of gap earns SPREAD_SCORE up to a gap of
- * SPREAD_ENOUGH, and then SPREAD_EXTRA_SCORE up to SPREAD_MOST.
- */
-const SPREAD_SCORE = 16;
-const SPREAD_ENOUGH = 1.6;
-const SPREAD_EXTRA_SCORE = 5;
-const SPREAD_MOST = 2.6;
-/** The largest disc radius, as a share of the stage's shorter side. */
-const RADIUS_SHARE = 0.075;
-/**
- * The margin around a single island, as a share of the area, so that a node can be dragged out. The margin shrinks if
- * there are more than `SEA_NODES` nodes.
- */
-const SEA_SHARE = 0.06;
-const SEA_NODES = 5;
-/** Scales down an island's vertical margin, because height is scarcer than width. */
-const SEA_UPRIGHT = 0.6;
-/** Above this aspect ratio the sides have enough margin, and the vertical margin is dropped. */
-const WIDE_ASPECT = 2;
-/** The largest aspect ratio of an unpartitioned cluster's ring. */
-const WHOLE_ASPECT_MAX = 1.5;
-/**
- * On a short stage, a ring of at least this many servers may be widened by the factor STRETCH to fit its labels. This
- * lowers the layout's score by STRETCH_COST.
- */
-const STRETCHED_FROM = 7;
-const STRETCH = 1.6;
-const STRETCH_COST = 3;
-/** The maximum share of the area's width for a widened ring, so that a node can still be dragged out. */
-const STRETCHED_SHARE_MAX = 0.82;
-/** The maximum gap between nodes in a partition, in radii. Compact islands displace each other less. */
-const PARTED_SPREAD_MAX = 2.7;
+/** The stage's margins, px. The headline is at the top, and takes less of a stage lower than `LOW_STAGE`. */
+const MARGIN = { side: 12, top: 62, lowTop: 44, bottom: 30 };
+const LOW_STAGE = 280;
+/** The least gap between islands, px. */
+const ISLAND_GAP = 16;
+/** The largest disc radius, as a share of the stage's height and of its width. */
+const RADIUS_SHARE = { height: 0.1, width: 0.06 };
+/** With up to this many servers, discs keep their size when the cluster is split in two. */
+const STEADY_MAX = 7;
+/** The share of the width that a whole cluster may take. The rest is water to drop a node in. */
+const WHOLE_SHARE = { steady: 0.68, crowded: 0.78 };
+const CROWDED_FROM = 11;
+/** What a gap between discs (in radii) and a level of detail are worth, in px of disc radius. */
+const spreadScores = new Map([
+  [3.1, 15],
+  [2.6, 14],
+  [2, 12],
+  [1.4, 8],
+  [0.7, 0],
+]);
+const formScores: Record<NodeForm, number> = { full: 40, medium: 35, small: 24, tiny: 0 };
+/** A dropped island yields only to the edges of the stage. */
+const DROP_WEIGHT = 1e6;
 
-interface Candidate {
-  readonly look: NodeLook;
-  readonly spread: number;
-  readonly stretched: boolean;
-}
-
-/** All combinations of look, spread and stretch, best first. */
-const candidates: readonly Candidate[] = looks
-  .flatMap((look) => spreads.flatMap((spread) => [false, true].map((stretched) => ({ look, spread, stretched }))))
-  .filter(({ look, stretched }) => !stretched || look.form !== 'full')
+/** All ways to draw a ring, best first. */
+const styles: readonly RingStyle[] = looks
+  .flatMap((look) => [...spreadScores.keys()].map((spread) => ({ look, spread, upright: false })))
+  .flatMap((style) => (style.look.form === 'tiny' ? [style] : [style, { ...style, upright: true }]))
   .sort((a, b) => scoreOf(b) - scoreOf(a));
 
-function scoreOf({ look, spread, stretched }: Candidate): number {
-  const room =
-    SPREAD_SCORE * Math.min(spread, SPREAD_ENOUGH) +
-    SPREAD_EXTRA_SCORE * Math.max(0, Math.min(spread, SPREAD_MOST) - SPREAD_ENOUGH);
-  return look.radius + formScore[look.form] + room + spread / 100 - (stretched ? STRETCH_COST : 0);
+function scoreOf({ look, spread }: RingStyle): number {
+  return lookScore(look) + spreadScores.get(spread)!;
 }
 
-/** When a command splits off nodes, their distance from the old island's centre grows by this factor. */
-const LEAVING = 2.4;
+/** Rates how well a look can be read. Beyond a radius of 32 px, room for packets matters more than size. */
+export function lookScore({ radius, form }: NodeLook): number {
+  return 1.5 * Math.min(radius, 32) + 0.45 * Math.max(0, radius - 32) + formScores[form];
+}
 
 export function islandKey(nodes: readonly NodeId[]): string {
   return nodes.join(',');
@@ -142,13 +107,13 @@ export function islandKey(nodes: readonly NodeId[]): string {
  * Returns the area available to islands.
  * @param dock extra space to keep clear on the right, px
  */
-export function roomOf(width: number, height: number, dock = 0, hasFooter = true): Rect {
-  const top = (HEADLINES.find(({ from }) => height >= from) ?? HEADLINES.at(-1)!).top;
+export function roomOf(width: number, height: number, dock = 0): Rect {
+  const top = height < LOW_STAGE ? MARGIN.lowTop : MARGIN.top;
   return {
-    left: MARGIN.left,
+    left: MARGIN.side,
     top,
-    right: Math.max(MARGIN.left + 1, width - MARGIN.right - dock),
-    bottom: Math.max(top + 1, height - MARGIN.bottom - (hasFooter ? FOOTER : 0)),
+    right: Math.max(MARGIN.side + 1, width - MARGIN.side - dock),
+    bottom: Math.max(top + 1, height - MARGIN.bottom),
   };
 }
 
@@ -161,80 +126,67 @@ export function layOut(request: LayoutRequest): StageLayout {
   const all = groups.flat().sort((a, b) => a - b);
   const regions = request.regions?.length === 1 ? [] : (request.regions ?? []);
   const home = homes(all, regions);
-  const wholeRoom = shrunk(room, SEA_SHARE * Math.min(1, SEA_NODES / all.length));
-  const wholeAspect = clamp((room.right - room.left) / (room.bottom - room.top), 1, WHOLE_ASPECT_MAX);
   const wishes = preferredPositions(request, room, home);
-
-  const attempt = (among: Groups, { look, spread, stretched }: Candidate, place: typeof pushApart) => {
-    if (stretched && !among.some(isStretchable)) return null;
-    const aspect = among.length === 1 ? wholeAspect : 1.15;
-    const rings = among.map((nodes) =>
-      ringOf(nodes, home, look, spread, stretched && isStretchable(nodes) ? STRETCH * aspect : aspect, regions),
-    );
-    if (stretched && rings.some(({ box }) => box.right - box.left > STRETCHED_SHARE_MAX * (room.right - room.left)))
-      return null;
-    const placed = (cramped: boolean) => {
-      const plots = rings.map((ring) => plotOf(ring, look, cramped));
-      const middles = place(
-        plots.map((plot, i) => parcelOf(plot, wishes[i]!)),
-        among.length === 1 ? wholeRoom : room,
-        ISLAND_GAP,
-      );
-      return middles === null ? null : { look, plots, middles };
-    };
-    // Give small islands full captions too, if that does not shrink the nodes.
-    const least = placed(true);
-    return least?.plots.some(({ caption }) => caption.form === 'short') ? (placed(false) ?? least) : least;
+  const ringIn = (nodes: readonly NodeId[], style: RingStyle, most: number, wish?: PreferredPosition): Ring | null => {
+    const { radius, plateGap, plateHeight, pad } = style.look;
+    const floor = room.bottom - captionHeight(style.look);
+    // A server that is dropped low has its plate above it, so that it need not move up.
+    const lowest = Math.max((room.top + floor) / 2, floor - pad - plateHeight - plateGap - radius);
+    const loneSide = wish?.byRing && wish.wanted.y > lowest + 1 ? 'above' : 'below';
+    return ringOf(nodes, style, { regions, width: most, height: floor - room.top, loneSide });
   };
 
+  const isSteady = home.size <= STEADY_MAX;
+  const radiusMax = Math.min(RADIUS_SHARE.height * height, RADIUS_SHARE.width * width);
+  const widthMax = WHOLE_SHARE[isSteady && all.length < CROWDED_FROM ? 'steady' : 'crowded'] * (room.right - room.left);
+  const [wholeOrder, ...orders] = [all, ...groups].map((nodes) => inRingOrder(nodes, home));
+  const whole =
+    styles.find((style) => style.look.radius <= radiusMax && ringIn(wholeOrder!, style, widthMax) !== null) ??
+    styles.at(-1)!;
   // Nodes are never larger in a partition than in the whole cluster, or they would swell whenever a link is cut.
-  const radiusMax = RADIUS_SHARE * Math.min(width / 1.3, height);
-  const fitting = candidates.filter(({ look }) => look.radius <= radiusMax);
-  const whole = fitting.find((candidate) => attempt([all], candidate, pushApart) !== null);
-  const largest = whole === undefined ? 0 : looks.indexOf(whole.look);
-  const smaller = fitting.filter(
-    ({ look, spread }) => looks.indexOf(look) >= largest && (groups.length === 1 || spread <= PARTED_SPREAD_MAX),
+  const smaller = styles.filter(
+    ({ look }) => look.radius <= whole.look.radius && look.plateWidth <= whole.look.plateWidth,
   );
-  const usable = groups.length === 1 && whole !== undefined ? [whole] : smaller;
-  for (const place of [pushApart, setInRows]) {
-    for (const candidate of usable) {
-      const found = attempt(groups, candidate, place);
-      if (found !== null) return finish(request, room, found.look, found.plots, found.middles);
+  const same = smaller.filter(({ look }) => isSteady && groups.length === 2 && look.radius === whole.look.radius);
+  // The largest island makes way for the others, and draws its ring tighter if that lets them stay.
+  const largest = groups.reduce((most, nodes) => (nodes.length > most.length ? nodes : most));
+  const displacement = ({ islands }: StageLayout): number =>
+    wishes.reduce((sum, { wanted, weight, byRing }, i) => {
+      const stays = byRing && (groups[i] !== largest || weight === DROP_WEIGHT);
+      return stays ? sum + Math.abs(islands[i]!.centre.x - wanted.x) : sum;
+    }, 0);
+  let best: StageLayout | null = null;
+  for (const style of groups.length === 1 ? [whole] : new Set([...same, ...smaller])) {
+    if (best !== null && (style.look !== best.look || style.spread < 1 || displacement(best) < 1)) continue;
+    const rings: Ring[] = [];
+    for (const [i, nodes] of orders.entries()) {
+      const ring = ringIn(nodes, style, room.right - room.left, wishes[i]);
+      if (ring === null) break;
+      rings.push(ring);
     }
+    const placement = rings.length < groups.length ? null : place(rings, wishes, style.look, room);
+    if (placement === null) continue;
+    const found = finish(request, room, style.look, rings, placement);
+    if (best === null || displacement(found) < displacement(best) - 1) best = found;
   }
+  if (best !== null) return best;
   // The stage is below the minimum size: use the preferred positions even if they overlap.
-  const look = looks.at(-1)!;
-  const plots = groups.map((nodes) => plotOf(ringOf(nodes, home, look, 0.3, 1, regions), look, true));
-  return {
-    ...finish(
-      request,
-      room,
-      look,
-      plots,
-      wishes.map((wish) => wish.wanted),
-    ),
-    overflows: true,
-  };
+  const least = styles.at(-1)!;
+  const rings = orders.map((nodes) =>
+    ringOf(nodes, least, { regions, width: Infinity, height: Infinity, loneSide: 'below' })!,
+  );
+  const placement = { centres: wishes.map(({ wanted }) => wanted), heal: groups.length > 1 ? middleOf(room) : null };
+  return { ...finish(request, room, least.look, rings, placement), overflows: true };
 }
 
-function isStretchable(nodes: readonly NodeId[]): boolean {
-  return nodes.filter((node) => !isClient(node)).length >= STRETCHED_FROM;
-}
-
-/** Returns each actor's angle in the unpartitioned cluster, radians: servers evenly spaced, clients in the corners. */
 function homes(all: readonly NodeId[], regions: readonly Region[]): ReadonlyMap<NodeId, number> {
   const regionIndex = (node: NodeId): number => regions.findIndex(({ nodes }) => nodes.includes(node));
   const servers = all.filter((node) => !isClient(node)).sort((a, b) => regionIndex(a) - regionIndex(b));
-  return new Map(
-    all.map((node) => [
-      node,
-      isClient(node) ? homeOfClient(node) : TOP + (servers.indexOf(node) / servers.length) * 2 * Math.PI,
-    ]),
-  );
+  return new Map(servers.map((node, i) => [node, turnOf(i, servers.length)]));
 }
 
 export function centred(layout: StageLayout): LayoutMemory {
-  const all = layout.islands.flatMap(({ box, caption }) => [box, caption]);
+  const all = layout.islands.map(({ box, caption }) => ({ ...box, bottom: caption.bottom }));
   const [wanted, now] = [middleOf(layout.room), middleOf(boundingBox(all))];
   return layoutMemoryOf(layout, { x: wanted.x - now.x, y: wanted.y - now.y });
 }
@@ -255,54 +207,75 @@ export function layoutMemoryOf(layout: StageLayout, shift: Point = { x: 0, y: 0 
   };
 }
 
-/** A plot is an island with its caption, in coordinates relative to the ring's centre. */
-interface Plot {
-  readonly ring: Ring;
-  readonly caption: CaptionSize;
-  readonly box: Rect;
-  readonly width: number;
-  readonly height: number;
+interface Placement {
+  /** The centre of each ring. */
+  readonly centres: readonly Point[];
+  readonly heal: Point | null;
 }
 
-function plotOf(ring: Ring, look: NodeLook, cramped: boolean): Plot {
-  const wide = ring.box.right - ring.box.left;
-  const caption = captionFor(look.form, wide, cramped);
-  const spare = Math.max(0, (caption.width - wide) / 2);
-  const box = {
-    left: ring.box.left - spare,
-    top: ring.box.top,
-    right: ring.box.right + spare,
-    bottom: ring.box.bottom + caption.height,
+/** Places the islands, with room for *Heal* between two of them; `null` if they do not fit. */
+function place(
+  rings: readonly Ring[],
+  wishes: readonly PreferredPosition[],
+  look: NodeLook,
+  room: Rect,
+): Placement | null {
+  const parcels = rings.map(({ box }, i) => {
+    const { wanted, weight, byRing } = wishes[i]!;
+    const plot = { ...box, bottom: box.bottom + captionHeight(look) };
+    const offset = middleOf(plot);
+    const middle = byRing ? { x: wanted.x + offset.x, y: wanted.y + offset.y } : wanted;
+    return { width: plot.right - plot.left, height: plot.bottom - plot.top, wanted: middle, weight, offset };
+  });
+  const placedAt = (middles: readonly Point[]): Placement => {
+    const centres = middles.map(({ x, y }, i) => ({ x: x - parcels[i]!.offset.x, y: y - parcels[i]!.offset.y }));
+    return { centres, heal: spotBetween(boxesAt(rings, centres), look, room) };
   };
-  return { ring, caption, box, width: box.right - box.left, height: box.bottom - box.top };
+
+  const plots = parcels.map((parcel) => rectAround(keptIn(parcel, room), parcel));
+  if (!plots.some((a, i) => plots.some((b, j) => j < i && overlaps(a, b, ISLAND_GAP)))) {
+    const unmoved = placedAt(plots.map(middleOf));
+    if (unmoved.heal !== null || rings.length === 1) return unmoved;
+  }
+
+  // On a wide stage, up to three islands always stand in one row.
+  const isWide = room.right - room.left > 1.6 * (room.bottom - room.top);
+  const rowsMax = isWide && rings.length <= 3 ? 1 : Infinity;
+  const orders: Parcel[][] = [
+    parcels.toSorted((a, b) => a.wanted.x - b.wanted.x),
+    parcels.toSorted((a, b) => b.height - a.height),
+  ];
+  for (const order of orders) {
+    const at = Math.floor(order.length / 2);
+    order.splice(at, 0, { ...HEAL_SIZE, wanted: middleOf(room), weight: 1 / DROP_WEIGHT });
+    const middles = setInRows(order, room, ISLAND_GAP, rowsMax);
+    if (middles === null) continue;
+    const { centres, heal } = placedAt(parcels.map((parcel) => middles[order.indexOf(parcel)]!));
+    return { centres, heal: heal ?? middles[at]! };
+  }
+  return null;
+}
+
+function boxesAt(rings: readonly Ring[], centres: readonly Point[]): Rect[] {
+  return rings.map(({ box }, i) => shifted(box, centres[i]!.x, centres[i]!.y));
 }
 
 function finish(
-  request: LayoutRequest,
+  { groups, width, height }: LayoutRequest,
   room: Rect,
   look: NodeLook,
-  plots: readonly Plot[],
-  middles: readonly Point[],
+  rings: readonly Ring[],
+  { centres, heal }: Placement,
 ): StageLayout {
   const nodes = new Map<NodeId, NodePlace>();
-  const islands = request.groups.map((group, i): Island => {
-    const plot = plots[i]!;
-    const boxMiddle = middleOf(plot.box);
-    const centre = { x: middles[i]!.x - boxMiddle.x, y: middles[i]!.y - boxMiddle.y };
-    for (const place of plot.ring.places) {
-      nodes.set(place.node, { x: centre.x + place.x, y: centre.y + place.y, side: place.side });
-    }
-    const box = shifted(plot.ring.box, centre.x, centre.y);
-    const across = (box.left + box.right) / 2;
-    const caption = {
-      left: across - plot.caption.width / 2,
-      right: across + plot.caption.width / 2,
-      top: box.bottom,
-      bottom: box.bottom + plot.caption.height,
-    };
-    return { nodes: group, centre, box, caption, captionForm: plot.caption.form };
+  const boxes = boxesAt(rings, centres);
+  const captions = captionsUnder(boxes, look, room, heal);
+  const islands = groups.map((group, i): Island => {
+    const centre = centres[i]!;
+    for (const { node, x, y, side } of rings[i]!.places) nodes.set(node, { x: centre.x + x, y: centre.y + y, side });
+    return { nodes: group, centre, box: boxes[i]!, caption: captions[i]! };
   });
-  return { width: request.width, height: request.height, room, look, nodes, islands };
+  return { width, height, room, look, nodes, islands, heal };
 }
 
 interface PreferredPosition {
@@ -310,16 +283,6 @@ interface PreferredPosition {
   readonly weight: number;
   /** Whether `wanted` is the position of the ring's centre, instead of the centre of the island with its caption. */
   readonly byRing?: boolean;
-}
-
-function parcelOf(plot: Plot, wish: PreferredPosition): Parcel {
-  const off = wish.byRing === true ? middleOf(plot.box) : { x: 0, y: 0 };
-  return {
-    width: plot.width,
-    height: plot.height,
-    wanted: { x: wish.wanted.x + off.x, y: wish.wanted.y + off.y },
-    weight: wish.weight,
-  };
 }
 
 function preferredPositions(
@@ -338,19 +301,17 @@ function preferredPositions(
   return groups.map((group): PreferredPosition => {
     const key = islandKey(group);
     if (drop !== null && islandKey([...drop.nodes].sort((a, b) => a - b)) === key) {
-      return { wanted: drop.at, weight: 8, byRing: true };
+      return { wanted: drop.at, weight: DROP_WEIGHT, byRing: true };
     }
     const kept = memory?.islands[heirs.get(key) ?? ''];
     if (kept !== undefined) return { wanted: unshare(kept), weight: 1 + group.length / 4, byRing: true };
     const stood = group.flatMap((node) => memory?.nodes[node] ?? []).map(unshare);
-    if (stood.length === 0) return { wanted: atHome(group, room, home), weight: 1 };
-    const from = mean(stood);
-    const old = Object.keys(memory?.islands ?? {}).find((key) => key.split(',').includes(String(group[0])));
-    const centre = old === undefined ? middle : unshare(memory!.islands[old]!);
-    return {
-      wanted: { x: centre.x + (from.x - centre.x) * LEAVING, y: centre.y + (from.y - centre.y) * LEAVING },
-      weight: 1,
-    };
+    // A new island leaves towards the side on which its nodes stood, and to the right from the middle.
+    const xs =
+      stood.length > 0
+        ? stood.map(({ x }) => x)
+        : group.map((node) => middle.x + Math.sin(2 * Math.PI * (home.get(node) ?? 0)));
+    return { wanted: { x: xs.reduce((sum, x) => sum + x, 1) / xs.length, y: middle.y }, weight: 1 };
   });
 }
 
@@ -371,34 +332,4 @@ function previousIslands(groups: Groups, memory: LayoutMemory): Map<string, stri
     taken.add(old);
   }
   return heirs;
-}
-
-/** Returns a group's default position: off centre, towards where its nodes are in the unpartitioned ring. */
-function atHome(group: readonly NodeId[], room: Rect, home: ReadonlyMap<NodeId, number>): Point {
-  const way = mean(group.map((node) => ({ x: Math.cos(home.get(node) ?? 0), y: Math.sin(home.get(node) ?? 0) })));
-  const middle = middleOf(room);
-  return {
-    x: middle.x + (way.x * (room.right - room.left)) / 3,
-    y: middle.y + (way.y * (room.bottom - room.top)) / 3,
-  };
-}
-
-function shrunk(rect: Rect, share: number): Rect {
-  const x = (rect.right - rect.left) * share;
-  const y =
-    rect.right - rect.left > WIDE_ASPECT * (rect.bottom - rect.top)
-      ? 0
-      : (rect.bottom - rect.top) * share * SEA_UPRIGHT;
-  return { left: rect.left + x, right: rect.right - x, top: rect.top + y, bottom: rect.bottom - y };
-}
-
-function mean(points: readonly Point[]): Point {
-  return {
-    x: points.reduce((sum, p) => sum + p.x, 0) / points.length,
-    y: points.reduce((sum, p) => sum + p.y, 0) / points.length,
-  };
-}
-
-function middleOf(rect: Rect): Point {
-  return { x: (rect.left + rect.right) / 2, y: (rect.top + rect.bottom) / 2 };
 }

@@ -1,98 +1,52 @@
 /** Node sizes and levels of detail. All nodes share one `NodeLook`, chosen to fit the available space. */
 
 /**
- * `full`: labelled rows beside the disc; `medium`: the same with shortened labels; `small`: one row; `tiny`: the disc
- * only. Omitted details remain in the tooltip and the accessible name.
+ * How much text stands beside a disc. `full` and `medium`: three lines; `small`: two short ones; `tiny`: none. Omitted
+ * details remain in the tooltip and the accessible name.
  */
 export type NodeForm = 'full' | 'medium' | 'small' | 'tiny';
 
+/** All lengths are in px. */
 export interface NodeLook {
   readonly form: NodeForm;
-  /** Radius of the disc, px. */
   readonly radius: number;
-  /** The size of the plate (the text beside the disc), px; zero if there is none. */
+  readonly fontSize: number;
+  readonly lineHeight: number;
+  /** The size of the plate (the text beside the disc); zero if there is none. */
   readonly plateWidth: number;
   readonly plateHeight: number;
-  /** The gap between disc and plate, px. */
+  /** The gap between disc and plate, which holds the timer ring. */
   readonly plateGap: number;
-  /** The padding between an island's contents and its outline, px. */
+  /** The padding between an island's contents and its outline. */
   readonly pad: number;
 }
 
-const plates: Record<
-  NodeForm,
-  { readonly width: number; readonly height: number; readonly gap: number; readonly pad: number }
-> = {
-  full: { width: 134, height: 36, gap: 17, pad: 16 },
-  medium: { width: 80, height: 32, gap: 14, pad: 12 },
-  small: { width: 62, height: 16, gap: 13, pad: 7 },
-  tiny: { width: 0, height: 0, gap: 0, pad: 9 },
+/** `ems` is the plate's width in font sizes. */
+const forms = {
+  full: { fontSize: 14, ems: 8.3, lines: 3, radiusMin: 26 },
+  medium: { fontSize: 13, ems: 7.6, lines: 3, radiusMin: 20 },
+  small: { fontSize: 12, ems: 6.4, lines: 2, radiusMin: 16 },
+  tiny: { fontSize: 12, ems: 0, lines: 0, radiusMin: 0 },
 };
+const RADII = [54, 48, 42, 36, 32, 29, 26, 23, 20, 18, 16, 14, 12];
 
-function look(form: NodeForm, radius: number): NodeLook {
-  const plate = plates[form];
+function lookOf(form: NodeForm, radius: number): NodeLook {
+  const { ems, lines } = forms[form];
+  const fontSize = Math.round(forms[form].fontSize * Math.max(1, radius / 40));
+  const lineHeight = fontSize + 2;
   return {
     form,
     radius,
-    plateWidth: plate.width,
-    plateHeight: plate.height,
-    plateGap: plate.gap,
-    pad: plate.pad,
+    fontSize,
+    lineHeight,
+    plateWidth: Math.round(ems * fontSize),
+    plateHeight: lines * lineHeight,
+    plateGap: radius < 26 ? 9 : 12,
+    pad: Math.max(9, Math.round(radius / 2)),
   };
 }
 
 /** All node sizes, largest first. The last fits fifteen nodes in any partition on the smallest stage. */
-export const looks: readonly NodeLook[] = [
-  look('full', 54),
-  look('full', 50),
-  look('full', 46),
-  look('full', 42),
-  look('full', 39),
-  look('full', 36),
-  look('full', 33),
-  look('medium', 33),
-  look('medium', 30),
-  look('medium', 27),
-  look('small', 25),
-  look('small', 22),
-  look('small', 20),
-  look('tiny', 20),
-  look('tiny', 18),
-  look('tiny', 16),
-  look('tiny', 14),
-  look('tiny', 12),
-];
-
-/** The size of an island's caption: large, small, or only the count. */
-export type CaptionForm = 'line' | 'stack' | 'short';
-
-export interface CaptionSize {
-  readonly form: CaptionForm;
-  readonly width: number;
-  readonly height: number;
-}
-
-const captions: Record<CaptionForm, CaptionSize> = {
-  line: { form: 'line', width: 262, height: 48 },
-  stack: { form: 'stack', width: 184, height: 44 },
-  short: { form: 'short', width: 84, height: 26 },
-};
-
-/**
- * Returns the caption size for an island `width` px wide.
- * @param cramped whether space is short, which allows the smallest caption
- */
-export function captionFor(form: NodeForm, width: number, cramped: boolean): CaptionSize {
-  if (width >= captions.line.width) return { ...captions.line, width };
-  if (!cramped || form === 'full' || form === 'medium') return captions.stack;
-  return width >= captions.stack.width ? captions.stack : captions.short;
-}
-
-/**
- * Returns the caption size for an island of `nodes` nodes in a drop preview.
- * @param before the caption form of the nodes' current island
- */
-export function captionInPreview(nodes: number, form: NodeForm, before: CaptionForm = 'line'): CaptionSize {
-  if (nodes > 2) return captions[before];
-  return form === 'full' || form === 'medium' ? captions.stack : captions.short;
-}
+export const looks: readonly NodeLook[] = RADII.flatMap((radius) =>
+  (Object.keys(forms) as NodeForm[]).flatMap((form) => (radius < forms[form].radiusMin ? [] : lookOf(form, radius))),
+);

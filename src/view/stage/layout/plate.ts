@@ -1,27 +1,26 @@
 /** The geometry of one actor, in px: its disc or square, and the plate of text beside it. */
 import { isClient, type NodeId } from '../../../contract/index.ts';
 import { shifted, squareAround, type Rect } from './geometry.ts';
-import type { NodeForm, NodeLook } from './look.ts';
+import type { NodeLook } from './look.ts';
 
 /** The side of a node on which its label is: outwards, so that no link crosses it. A client's label is below. */
 export type Side = 'above' | 'below' | 'left' | 'right';
 
 /** Half the side of a client's square, as a share of the disc radius, and its minimum in px. */
-const CLIENT_SHARE = 0.58;
+const CLIENT_SHARE = 0.54;
 const CLIENT_LEAST = 11;
 
-/** The size of the label below a client that shows its pending request. */
-const clientPlates: Record<NodeForm, { readonly width: number; readonly height: number; readonly gap: number }> = {
-  full: { width: 108, height: 30, gap: 12 },
-  medium: { width: 78, height: 14, gap: 11 },
-  small: { width: 0, height: 0, gap: 0 },
-  tiny: { width: 0, height: 0, gap: 0 },
-};
+/** The width of the line below a client, in font sizes. */
+const CLIENT_EMS = 6.2;
 
 interface ActorPosition {
   readonly node: NodeId;
   readonly x: number;
   readonly y: number;
+}
+
+export interface Resident extends ActorPosition {
+  readonly side: Side;
 }
 
 export function reachOf(node: NodeId, radius: number): number {
@@ -36,14 +35,8 @@ export function discRect(look: NodeLook, place: ActorPosition): Rect {
  * Returns an actor's plate, or null if the look has none.
  * @param radius the current disc radius
  */
-export function plateRect(
-  look: NodeLook,
-  place: ActorPosition & { readonly side: Side },
-  radius = look.radius,
-): Rect | null {
-  const own = isClient(place.node)
-    ? clientPlates[look.form]
-    : { width: look.plateWidth, height: look.plateHeight, gap: look.plateGap };
+export function plateRect(look: NodeLook, place: Resident, radius = look.radius): Rect | null {
+  const own = plateSize(look, place.node);
   if (own.width === 0) return null;
   const out = reachOf(place.node, radius) + own.gap;
   const w = own.width;
@@ -55,4 +48,16 @@ export function plateRect(
     right: { left: out, top: -h / 2 },
   }[place.side];
   return shifted({ left: at.left, top: at.top, right: at.left + w, bottom: at.top + h }, place.x, place.y);
+}
+
+export function plateSize(look: NodeLook, node: NodeId): { width: number; height: number; gap: number } {
+  return isClient(node) && look.plateWidth > 0
+    ? { width: CLIENT_EMS * look.fontSize, height: look.lineHeight, gap: 8 }
+    : { width: look.plateWidth, height: look.plateHeight, gap: look.plateGap };
+}
+
+/** Returns an actor's disc, followed by its plate if it has one. */
+export function rectsOf(look: NodeLook, place: Resident): Rect[] {
+  const plate = plateRect(look, place);
+  return plate === null ? [discRect(look, place)] : [discRect(look, place), plate];
 }

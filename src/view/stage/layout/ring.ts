@@ -1,150 +1,152 @@
 /** Arranges an island's servers in a ring, with its clients outside. Offsets are in px from the ring's centre. */
 import { isClient, type NodeId, type Region } from '../../../contract/index.ts';
-import { overlaps, type Rect } from './geometry.ts';
 import { placeClients } from './client-placement.ts';
+import { boundingBox, overlaps, type Point, type Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
-import type { RingPlace } from './place.ts';
-import { discRect, plateRect, type Side } from './plate.ts';
-import { boxOf, DIRECTIONS, outline } from './shore.ts';
+import { discRect, plateRect, rectsOf, type Resident, type Side } from './plate.ts';
+import { padded } from './shore.ts';
 
 export interface Ring {
-  readonly places: readonly RingPlace[];
+  readonly places: readonly Resident[];
   readonly box: Rect;
 }
 
-/** The least gap between discs or plates, px. */
-const CLEARANCE = 5;
-const GROWTH = 1.05;
-const GROWTH_STEPS_MAX = 60;
+export interface RingStyle {
+  readonly look: NodeLook;
+  /** The preferred gap between neighbouring discs, in radii. */
+  readonly spread: number;
+  /** Whether plates stand above and below the ring, which saves width, instead of beside it, which saves height. */
+  readonly upright: boolean;
+}
+
+export interface RingSite {
+  readonly regions: readonly Region[];
+  /** The greatest size of the island, px. */
+  readonly width: number;
+  readonly height: number;
+  /** The side of a single server's plate. */
+  readonly loneSide: Side;
+}
+
+/** The least gap around a plate, px, and between two discs, in radii. */
+const CLEARANCE = 3;
+const DISC_GAP = 0.55;
+/** The factors by which a ring is widened until nothing overlaps. */
+const WIDENINGS = [1, 1.12, 1.25, 1.4, 1.6, 1.9];
+/** A ring's height as a share of its width, if there is room. */
+const FLATNESS = 0.85;
+/** A larger ring is spaced by arc length, because equal angles would crowd the ends of a flat ellipse. */
+const POLYGON_MAX = 7;
+const SAMPLES = 48;
+
+/** Lays out one island, clockwise in the order of `nodes`; `null` if it does not fit the site in this style. */
+export function ringOf(nodes: readonly NodeId[], style: RingStyle, site: RingSite): Ring | null {
+  const { look } = style;
+  const servers = serverRing(
+    nodes.filter((node) => !isClient(node)),
+    style,
+    site,
+  );
+  if (servers === null) return null;
+  const inner = { width: site.width - 2 * look.pad, height: site.height - 2 * look.pad };
+  const clients = placeClients(nodes.filter(isClient), servers, look, inner, site.regions);
+  if (clients === null) return null;
+  const places = [...servers, ...clients];
+  const box = padded(boundingBox(places.flatMap((place) => rectsOf(look, place))), look);
+  return box.right - box.left > site.width || box.bottom - box.top > site.height + 0.01 ? null : { places, box };
+}
+
+/** Returns the place of a ring's node in turns. An even ring has a flat top, which makes it lower. */
+export function turnOf(index: number, count: number): number {
+  return (index - (count % 2 === 0 && count > 2 ? 0.5 : 0)) / count;
+}
 
 /**
- * Lays out one island.
- * @param nodes ascending
- * @param home each node's preferred angle, radians; the ring is rotated to stay near it
- * @param spread the least gap between neighbouring discs, in radii
- * @param aspect the ring's ratio of width to height, at least 1
+ * Orders an island's nodes so that its servers stay near their places in the whole cluster. Clients come last.
+ * @param home each server's place in the unpartitioned ring, in turns clockwise from the top
  */
-export function ringOf(
-  nodes: readonly NodeId[],
-  home: ReadonlyMap<NodeId, number>,
-  look: NodeLook,
-  spread: number,
-  aspect: number,
-  regions: readonly Region[] = [],
-): Ring {
-  const servers = nodes.filter((node) => !isClient(node));
-  if (regions.length > 0) servers.sort((a, b) => home.get(a)! - home.get(b)!);
-  const ring = serverRing(servers, home, look, spread, aspect);
-  return finish(look, [...ring, ...placeClients(nodes.filter(isClient), ring, look, aspect, regions)]);
+export function inRingOrder(nodes: readonly NodeId[], home: ReadonlyMap<NodeId, number>): readonly NodeId[] {
+  const sorted = nodes.filter((node) => !isClient(node)).sort((a, b) => home.get(a)! - home.get(b)!);
+  const nearness = (order: readonly NodeId[]): number =>
+    order.reduce((sum, node, i) => sum + Math.cos(2 * Math.PI * (turnOf(i, order.length) - home.get(node)!)), 0);
+  // The epsilon breaks ties in favour of the first rotation, regardless of rounding.
+  return sorted
+    .map((_, shift) => [...sorted.slice(shift), ...sorted.slice(0, shift)])
+    .reduce((best, order) => (nearness(order) > nearness(best) + 1e-6 ? order : best), sorted)
+    .concat(nodes.filter(isClient));
 }
 
-function serverRing(
-  nodes: readonly NodeId[],
-  home: ReadonlyMap<NodeId, number>,
-  look: NodeLook,
-  spread: number,
-  aspect: number,
-): readonly RingPlace[] {
+function serverRing(nodes: readonly NodeId[], style: RingStyle, site: RingSite): readonly Resident[] | null {
+  const { look, spread, upright } = style;
   const count = nodes.length;
-  if (count <= 1) return nodes.map((node) => ({ node, x: 0, y: 0, side: 'below' }));
-  const chord = look.radius * (2 + spread);
-  let size = chord / (2 * Math.sin(Math.PI / count));
-  const turned = turn(nodes, home);
-  for (let step = 0; ; step++) {
-    const places = onEllipse(turned, size * Math.sqrt(aspect), count === 2 ? 0 : size / Math.sqrt(aspect));
-    if (step === GROWTH_STEPS_MAX || isClear(look, places)) return places;
-    size *= GROWTH;
+  if (count <= 1) return nodes.map((node) => ({ node, x: 0, y: 0, side: site.loneSide }));
+  // With upright plates, a pair stands side by side, which also fits the lowest stage.
+  if (count === 2 && upright) {
+    const x = Math.max(look.radius * (2 + spread), look.plateWidth + 2 * CLEARANCE) / 2;
+    return nodes.map((node, i) => ({ node, x: i === 0 ? -x : x, y: 0, side: 'below' }));
   }
-}
-
-interface Turned {
-  readonly order: readonly NodeId[];
-  /**
-   * The first node's clockwise offset from the top, in units of the spacing between nodes. It is 0 or 0.5, except that
-   * a ring of two nodes uses 1.5 to start on the left.
-   */
-  readonly start: number;
-}
-
-function turn(nodes: readonly NodeId[], home: ReadonlyMap<NodeId, number>): Turned {
-  const count = nodes.length;
-  const step = (2 * Math.PI) / count;
-  let best: Turned = { order: nodes, start: 0 };
-  let least = Infinity;
-  for (const start of count === 2 ? [1.5] : [0, 0.5]) {
-    for (let shift = 0; shift < count; shift++) {
-      const order = nodes.map((_, i) => nodes[(i + shift) % count]!);
-      const cost = order.reduce(
-        (sum, node, i) => sum + angleBetween(TOP + (start + i) * step, home.get(node) ?? TOP) ** 2,
-        0,
-      );
-      // The epsilon breaks ties in favour of the first rotation, regardless of rounding.
-      if (cost < least - 1e-6) {
-        least = cost;
-        best = { order, start };
-      }
-    }
-  }
-  return best;
-}
-
-function angleBetween(a: number, b: number): number {
-  return Math.atan2(Math.sin(a - b), Math.cos(a - b));
-}
-
-const SAMPLES = 240;
-/** The angle of an unpartitioned cluster's first node, radians. */
-export const TOP = -Math.PI / 2;
-
-/** Spaces nodes evenly along an ellipse, clockwise from the top, so that left and right are symmetric. */
-function onEllipse(turned: Turned, rx: number, ry: number): RingPlace[] {
-  const count = turned.order.length;
+  const plate = upright ? look.plateGap + look.plateHeight : Math.max(0, look.plateHeight / 2 - look.radius);
+  const span = site.height - 2 * (look.pad + look.radius + plate);
+  if (span < (count === 3 ? 1 : 2 + DISC_GAP) * look.radius) return null;
   if (count === 2) {
-    return turned.order.map((node, i) => ({ node, x: i === 0 ? -rx : rx, y: 0, side: 'below' as const }));
+    // A staggered pair fills its island evenly, with one plate on each side.
+    const [x, y] = [look.plateWidth / 3, Math.min(span, look.radius * (2 + Math.min(spread, 2))) / 2];
+    return [
+      { node: nodes[0]!, x: -x, y: -y, side: 'right' },
+      { node: nodes[1]!, x, y, side: 'left' },
+    ];
   }
-  const at = (angle: number) => ({ x: rx * Math.cos(angle), y: ry * Math.sin(angle) });
+  const round = (look.radius * (2 + spread)) / (2 * Math.sin(Math.PI / count));
+  const ry = Math.min(Math.max(FLATNESS * round, 1.5 * look.radius), count > POLYGON_MAX ? 0.53 * span : Infinity);
+  // A large ring keeps its circumference when it is flattened.
+  const rx = count > POLYGON_MAX ? Math.sqrt(2 * round ** 2 - ry ** 2) : round;
+  for (const widening of WIDENINGS) {
+    if (count > POLYGON_MAX && 2 * (rx * widening + look.radius) > site.width) break;
+    const points = onEllipse(count, rx * widening, ry);
+    const [top, bottom] = [points[0]!.y, Math.max(...points.map(({ y }) => y))];
+    const squeeze = Math.min(1, span / (bottom - top));
+    const discs = points.map(({ x, y }, i) => ({ node: nodes[i]!, x, y: (y - (top + bottom) / 2) * squeeze }));
+    const places = withPlates(discs, style);
+    if (places !== null) return places;
+  }
+  return null;
+}
+
+function onEllipse(count: number, rx: number, ry: number): Point[] {
+  const at = (turn: number): Point => ({ x: rx * Math.sin(2 * Math.PI * turn), y: -ry * Math.cos(2 * Math.PI * turn) });
+  const turns = Array.from({ length: count }, (_, i) => turnOf(i, count));
+  if (count <= POLYGON_MAX) return turns.map(at);
   const lengths = [0];
-  for (let i = 1; i <= SAMPLES; i++) {
-    const a = at(TOP + ((i - 1) / SAMPLES) * 2 * Math.PI);
-    const b = at(TOP + (i / SAMPLES) * 2 * Math.PI);
-    lengths.push(lengths[i - 1]! + Math.hypot(b.x - a.x, b.y - a.y));
+  for (let i = 0; i < SAMPLES; i++) {
+    const angle = (2 * Math.PI * (i + 0.5)) / SAMPLES;
+    lengths.push(lengths[i]! + Math.sqrt((rx * Math.cos(angle)) ** 2 + (ry * Math.sin(angle)) ** 2));
   }
-  let sample = 0;
-  return turned.order.map((node, i) => {
-    const wanted = (lengths[SAMPLES]! * (i + turned.start)) / count;
-    while (lengths[sample + 1]! < wanted) sample++;
-    const part = (wanted - lengths[sample]!) / (lengths[sample + 1]! - lengths[sample]!);
-    const angle = TOP + ((sample + part) / SAMPLES) * 2 * Math.PI;
-    return { node, ...at(angle), side: sideAt(angle) };
+  return turns.map((turn) => {
+    const wanted = lengths[SAMPLES]! * ((turn + 1) % 1);
+    const i = lengths.findLastIndex((length) => length <= wanted);
+    return at((i + (wanted - lengths[i]!) / (lengths[i + 1]! - lengths[i]!)) / SAMPLES);
   });
 }
 
-function sideAt(angle: number): Side {
-  const across = Math.cos(angle);
-  if (across > 0.82) return 'right';
-  if (across < -0.82) return 'left';
-  return Math.sin(angle) < 0 ? 'above' : 'below';
-}
-
-function isClear(look: NodeLook, places: readonly RingPlace[]): boolean {
-  for (let i = 0; i < places.length; i++) {
-    const a = places[i]!;
-    const plateA = plateRect(look, a);
-    for (let j = 0; j < places.length; j++) {
-      if (i === j) continue;
-      const b = places[j]!;
-      if (Math.hypot(a.x - b.x, a.y - b.y) < 2 * look.radius + CLEARANCE) return false;
-      if (plateA === null) continue;
-      if (overlaps(plateA, discRect(look, b), CLEARANCE)) return false;
-      const plateB = plateRect(look, b);
-      if (j > i && plateB !== null && overlaps(plateA, plateB, CLEARANCE)) return false;
-    }
+/** Gives each plate a free side, outside the ring if possible; `null` if discs or plates would overlap. */
+function withPlates(discs: readonly Omit<Resident, 'side'>[], { look, upright }: RingStyle): Resident[] | null {
+  const isNearNext = (a: Point, i: number): boolean =>
+    Math.hypot(a.x - discs.at(i - 1)!.x, a.y - discs.at(i - 1)!.y) < (2 + DISC_GAP) * look.radius;
+  if (discs.some(isNearNext)) return null;
+  const taken = discs.map((disc) => discRect(look, disc));
+  const places: Resident[] = [];
+  for (const disc of discs) {
+    const at = (side: Side): Resident => ({ node: disc.node, x: disc.x, y: disc.y, side });
+    const beside: Side = disc.x < -1 ? 'left' : 'right';
+    const [outer, inner]: [Side, Side] = disc.y < 0 ? ['above', 'below'] : ['below', 'above'];
+    const sides = upright ? [outer, beside] : discs.length >= POLYGON_MAX ? [beside, inner] : [beside];
+    const side = sides.find((one) => {
+      const plate = plateRect(look, at(one));
+      return plate === null || !taken.some((rect) => overlaps(plate, rect, CLEARANCE));
+    });
+    if (side === undefined) return null;
+    places.push(at(side));
+    taken.push(...rectsOf(look, at(side)).slice(1));
   }
-  return true;
-}
-
-function finish(look: NodeLook, places: readonly RingPlace[]): Ring {
-  const shore = new Float64Array(DIRECTIONS);
-  outline(places, look, look.radius, shore, false);
-  return { places, box: boxOf(shore) };
+  return places;
 }

@@ -3,44 +3,34 @@
  * the origin in each of `DIRECTIONS` directions, px). Interpolating two of them morphs the shape (a Minkowski sum),
  * which animates a node leaving or joining.
  */
-import type { NodeId } from '../../../contract/index.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { NodeLook } from './look.ts';
-import { plateRect, reachOf, type Side } from './plate.ts';
+import { plateRect, reachOf, type Resident } from './plate.ts';
 
 export const DIRECTIONS = 72;
 
 const cosines = Float64Array.from({ length: DIRECTIONS }, (_, i) => Math.cos((i / DIRECTIONS) * 2 * Math.PI));
 const sines = Float64Array.from({ length: DIRECTIONS }, (_, i) => Math.sin((i / DIRECTIONS) * 2 * Math.PI));
+/** How far a rectangle's outline recedes in each direction, per px of its corners' radius. */
+const roundings = cosines.map((c, i) => Math.abs(c) + Math.abs(sines[i]!) - 1);
 const STEP_SINE = Math.sin((2 * Math.PI) / DIRECTIONS);
 
-export interface Resident extends Point {
-  readonly node: NodeId;
-  readonly side: Side;
-}
+export type { Resident };
 
-/** The number of directions on each side over which an outline is averaged to round its corners. */
-const SOFTNESS = 5;
-/** The least gap between an island's contents and its outline, as a share of the padding. */
-const NEAREST = 0.45;
-/** The averaging weights: a raised cosine that sums to 1. */
-const bell = Array.from(
-  { length: 2 * SOFTNESS + 1 },
-  (_, j) => 1 + Math.cos(((j - SOFTNESS) / (SOFTNESS + 1)) * Math.PI),
-).map((weight) => weight / (2 * SOFTNESS + 2));
-/**
- * The range of exponents of an oval's support function (2 is an ellipse, 1 a rectangle), and the bisection steps that
- * find one.
- */
-const OVAL_ROUNDEST = 1.65;
-const OVAL_SQUAREST = 1.2;
-const OVAL_STEPS = 6;
+/** The largest radius of an island's corners, in disc radii. */
+const CORNER_MAX = 3;
 const tight = new Float64Array(DIRECTIONS);
+
+/** Returns the box of an island with these contents. */
+export function padded({ left, top, right, bottom }: Rect, { pad, plateWidth }: NodeLook): Rect {
+  const side = plateWidth === 0 ? pad : 1.25 * pad;
+  return { left: left - side, top: top - pad, right: right + side, bottom: bottom + pad };
+}
 
 /**
  * Writes the outline around the residents (at least one) into `out`.
  * @param radius the current disc radius
- * @param full whether to expand the outline to an oval instead of following the residents
+ * @param full whether to expand the outline to a rounded rectangle instead of following the residents
  */
 export function outline(
   residents: readonly Resident[],
@@ -49,68 +39,35 @@ export function outline(
   out: Float64Array,
   full = true,
 ): void {
-  const middle = middleOf(residents);
-  tighten(residents, middle, look, radius);
-  // Averaging cuts corners. The padding grows by the amount cut, so that all contents stay inside.
-  let lost = 0;
+  tighten(residents, look, radius, full ? 2 * look.pad : 0);
+  if (!full) return out.set(tight.map((reach) => reach + look.pad));
+  const { left, top, right, bottom } = padded(boxOf(tight), look);
+  // The corners are as round as the contents allow.
+  let corner = Math.min(CORNER_MAX * radius, (right - left) / 2, (bottom - top) / 2);
   for (let i = 0; i < DIRECTIONS; i++) {
-    let sum = 0;
-    for (let j = 0; j < bell.length; j++) sum += tight[(i + j - SOFTNESS + DIRECTIONS) % DIRECTIONS]! * bell[j]!;
-    out[i] = sum;
-    lost = Math.max(lost, tight[i]! - sum);
+    out[i] = (cosines[i]! > 0 ? right : left) * cosines[i]! + (sines[i]! > 0 ? bottom : top) * sines[i]!;
+    if (roundings[i]! > 1e-6) corner = Math.min(corner, (out[i]! - tight[i]!) / roundings[i]!);
   }
-  const pad = Math.max(look.pad, lost + look.pad * NEAREST);
-  for (let i = 0; i < DIRECTIONS; i++) out[i] = out[i]! + pad + middle.x * cosines[i]! + middle.y * sines[i]!;
-  if (full) fillOval(out, look.pad * NEAREST);
+  for (let i = 0; i < DIRECTIONS; i++) out[i] = out[i]! - corner * roundings[i]!;
 }
 
-function tighten(residents: readonly Resident[], middle: Point, look: NodeLook, radius: number): void {
+/** @param rim squares the discs off by this many px, which keeps their badges away from a rounded corner */
+function tighten(residents: readonly Resident[], look: NodeLook, radius: number, rim: number): void {
   tight.fill(-Infinity);
   for (const resident of residents) {
-    const x = resident.x - middle.x;
-    const y = resident.y - middle.y;
-    const plate = plateRect(look, { node: resident.node, x, y, side: resident.side }, radius);
+    const { x, y } = resident;
+    const plate = plateRect(look, resident, radius);
     const disc = reachOf(resident.node, radius);
     for (let i = 0; i < DIRECTIONS; i++) {
       const c = cosines[i]!;
       const s = sines[i]!;
-      let reach = x * c + y * s + disc;
+      let reach = x * c + y * s + disc + rim * roundings[i]!;
       if (plate !== null) {
         reach = Math.max(reach, (c >= 0 ? plate.right : plate.left) * c + (s >= 0 ? plate.bottom : plate.top) * s);
       }
       if (reach > tight[i]!) tight[i] = reach;
     }
   }
-}
-
-/**
- * Expands an outline to the roundest superellipse in its bounding box that contains it, so that labels cause no
- * corners.
- * @param spare how much of the outline may be cut off, px
- */
-function fillOval(shore: Float64Array, spare: number): void {
-  const { left, top, right, bottom } = boxOf(shore);
-  const reach = (i: number, exponent: number): number => {
-    const [c, s] = [cosines[i]!, sines[i]!];
-    const own =
-      (Math.abs(((right - left) / 2) * c) ** exponent + Math.abs(((bottom - top) / 2) * s) ** exponent) **
-      (1 / exponent);
-    return own + ((left + right) / 2) * c + ((top + bottom) / 2) * s;
-  };
-  let [fits, cuts] = [OVAL_SQUAREST, OVAL_ROUNDEST];
-  for (let step = 0; step < OVAL_STEPS; step++) {
-    const exponent = (fits + cuts) / 2;
-    if (shore.every((far, i) => reach(i, exponent) >= far - spare)) fits = exponent;
-    else cuts = exponent;
-  }
-  for (let i = 0; i < DIRECTIONS; i++) shore[i] = Math.max(shore[i]! - spare, reach(i, fits));
-}
-
-function middleOf(residents: readonly Resident[]): Point {
-  return {
-    x: residents.reduce((sum, { x }) => sum + x, 0) / residents.length,
-    y: residents.reduce((sum, { y }) => sum + y, 0) / residents.length,
-  };
 }
 
 export function boxOf(shore: Float64Array): Rect {
@@ -122,19 +79,6 @@ export function boxOf(shore: Float64Array): Rect {
 export function contains(shore: Float64Array, p: Point, margin = 0): boolean {
   for (let i = 0; i < DIRECTIONS; i++) if (p.x * cosines[i]! + p.y * sines[i]! > shore[i]! + margin) return false;
   return true;
-}
-
-/**
- * Returns the distance from the origin along direction (`c`, `s`) to `margin` outside an outline that surrounds the
- * origin.
- */
-export function beyond(shore: Float64Array, c: number, s: number, margin: number): number {
-  let far = Infinity;
-  for (let i = 0; i < DIRECTIONS; i++) {
-    const along = c * cosines[i]! + s * sines[i]!;
-    if (along > 0) far = Math.min(far, (shore[i]! + margin) / along);
-  }
-  return far;
 }
 
 /**

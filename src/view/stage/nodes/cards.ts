@@ -1,5 +1,4 @@
 import {
-  connected,
   isClient,
   nameOf,
   regionOf,
@@ -23,20 +22,19 @@ import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
 import { shownText } from '../../model/withheld.ts';
 import { fateOf, isMembershipChange, rankPhrase, readable, withoutClient } from '../../model/words.ts';
+import { exchangeOf, waitsOf } from './client-text.ts';
+import { campaignOf, electionOf } from './election.ts';
+import { hasOwnRoles } from './roles.ts';
 
 /** With more servers than this, only leaders, candidates and proposers are coloured. */
 const COLOURED_MAX = 9;
 const SAVING = 'waits for its disk';
 
-/** A row beside a node, such as `accepted 2.3 red`. Missing parts are empty. */
+/** A fact in a node's tooltip, such as `accepted 2.3 red`. Missing parts are empty. */
 export interface CardRow {
   readonly label: string;
   readonly rank: string;
-  /** The node whose term or proposal the row shows, or 0. */
-  readonly owner: NodeId;
   readonly value: string;
-  /** Whether the value says how far the log is known to be chosen. */
-  readonly progress: boolean;
 }
 
 type CardRows = readonly [CardRow, CardRow];
@@ -57,20 +55,20 @@ export interface NodeCard {
   readonly leaving: string;
   /** A client's pending operations, one per line, oldest first; empty for a server. */
   readonly waits: string;
-  /** The letters of the node's roles, such as `PAL`. */
+  /** A client's pending request or last answer, one wording per line, longest first. */
+  readonly exchange: string;
+  /** The node's roles in words, and whether they stand beside it. */
   readonly roles: string;
+  readonly showsRoles: boolean;
   readonly status: string;
-  /**
-   * For a server, its state in the focused slot or its progress in the log; for a client, its pending request and
-   * server.
-   */
+  /** A server's state in the focused slot, or its progress in the log. */
   readonly rows: CardRows;
-  /**
-   * The term or proposal number below which the node rejects requests, and its label; empty before the first promise.
-   */
+  /** The rank below which the node rejects requests, bare and with its noun; empty before the first promise. */
   readonly promise: string;
-  readonly promiseLabel: string;
-  /** The value that the node wants in the slot in focus, and the value it must propose instead; empty if none. */
+  readonly promiseName: string;
+  /** The slot of `promise` and `wish`. */
+  readonly promiseSlot: number;
+  /** The value that the node wants, and the value it must propose instead; empty if none. */
   readonly wish: string;
   readonly instead: string;
   readonly wishText: string;
@@ -87,27 +85,27 @@ export interface NodeCard {
   /** The tally is for a non-binding pre-vote. */
   readonly trial: boolean;
   readonly stands: boolean;
+  /** What a server is called while it seeks a leader, and its votes so far; otherwise empty. */
+  readonly campaign: string;
+  readonly campaignTally: string;
   /** The other node that this one voted for in an open election; 0 if none. */
   readonly votedFor: NodeId;
-  /**
-   * The value that the node voted for in the focused slot, the vote's term or proposal number, and its proposer; empty
-   * if none.
-   */
+  /** The value that the node voted for in the focused slot, and the vote's rank; empty if none. */
   readonly vote: string;
   readonly voteRank: string;
-  readonly voteOf: NodeId;
+  readonly voteVerb: string;
   /** The node's vote was part of the deciding quorum. */
   readonly decider: boolean;
   /** Whether the node is drawn grey (see COLOURED_MAX). */
   readonly calm: boolean;
-  /** Whether the plate shows `rows` instead of the proposal. */
-  readonly showsRows: boolean;
-  /** The second row's value is a count, such as `3` or `3 of 4`. */
+  /** Whether `rows` describe a whole log instead of one slot. */
   readonly counts: boolean;
   /** The value that the node knows to be chosen in the slot in focus; empty if none. */
   readonly chosen: string;
   /** The badge text for `chosen`; if the decision has an outcome, only the outcome. */
   readonly chosenBrief: string;
+  /** Another value that is chosen or learned in the same slot, which violates agreement; otherwise empty. */
+  readonly rival: string;
   /**
    * The slot's long values, one per line. They are needed to abbreviate each value so that it differs from the others.
    */
@@ -119,6 +117,7 @@ export interface NodeCard {
   readonly error: string;
   /** Describes the damaged disk that the node restarted with, or is empty. */
   readonly diskText: string;
+  readonly diskBrief: string;
   readonly frozen: boolean;
   readonly saving: boolean;
   /** Active faults other than a freeze, one per line: badge text, then description. */
@@ -126,8 +125,8 @@ export interface NodeCard {
   readonly name: string;
 }
 
-/** The least number of a value's letters that a badge shows. */
-export const BADGE_LETTERS = 8;
+/** A longer value may have to be abbreviated. */
+const BADGE_LETTERS = 8;
 /** At most this many of a slot's latest values are compared to keep their abbreviations different. */
 const RIVALS_MAX = 16;
 
@@ -164,12 +163,17 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
   const isWhole = replica !== undefined && face.logRows !== undefined;
   const tally = showsSlot && replica !== undefined ? tallyAt(world, node, slot) : null;
   const election = electionOf(world, face, node);
+  const own = picked || replica !== undefined ? view : ownSlot(face, node, view);
   const wants =
-    leadingOf(world, node.node) !== null || election.stands || (view !== undefined && face.trying(view) !== null);
+    leadingOf(world, node.node) !== null || election.stands || (own !== undefined && face.trying(own) !== null);
   const known = showsSlot ? (knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
   const chosen = readable(face, known);
   const saving = world.saves.waiting.has(node.node);
-  const promise = node.view === null || isClient(node.node) ? undefined : face.promised?.(node.view, slot);
+  const promiseSlot = own?.slot ?? slot;
+  const promise = node.view === null || isClient(node.node) ? undefined : face.promised?.(node.view, promiseSlot);
+  const rows = rowsOf(
+    isClient(node.node) ? [] : isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? []),
+  );
   const card = {
     node: node.node,
     up: node.up,
@@ -181,36 +185,36 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
     standing: standingOf(node, leaving),
     leaving: leaving.get(node.node) ?? '',
     waits: waitsOf(node),
-    roles: replica === undefined ? roles.map((role) => face.roles[role]!.letter).join('') : '',
+    exchange: exchangeOf(world, node).join('\n'),
+    roles: hasRoles(node) ? roles.join(', ') : '',
+    showsRoles: hasRoles(node) && hasOwnRoles(world, node),
     status: saving ? SAVING : node.up ? (node.view?.status ?? '') : '',
-    rows: isClient(node.node)
-      ? clientRows(node)
-      : rowsOf(isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? [])),
+    rows,
     promise: promise?.rank?.order ? promise.rank.text : '',
-    promiseLabel: promise?.what ?? '',
-    ...proposalFieldsOf(world, face, replica === undefined ? view : undefined, node.up),
+    promiseSlot,
+    promiseName: promise?.rank?.name ?? promise?.rank?.text ?? '',
+    ...proposalFieldsOf(world, face, replica === undefined ? own : undefined, node.up),
     ...voteOf(
       world,
       face,
       showsSlot && (replica !== undefined || face.pendingProposal !== undefined) ? view : undefined,
     ),
     ...election,
+    ...campaignOf(world, node, election, rows[1]),
     ...(tally !== null && { have: tally.have, goal: tally.goal, wishText: `has ${tally.text}` }),
     decider: showsSlot && !withholds && world.chosen.get(slot)?.quorum.includes(node.node) === true,
     calm:
       !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
-    showsRows: isClient(node.node) || replica !== undefined || (face.pendingProposal === undefined && !face.isOpaque),
     counts: isWhole,
     chosen,
-    chosenBrief:
-      face.outcome === undefined
-        ? badgeText(world, known)
-        : chosen.slice(0, chosen.length - face.outcome(chosen).value.length).trim(),
+    chosenBrief: briefOf(world, known),
+    rival: withholds ? '' : briefOf(world, rivalOf(world.chosen.get(slot), known)),
     values: '',
     mistaken: !withholds && isMistaken(world.chosen.get(slot)),
     incarnation: node.incarnation,
     error: node.error ?? '',
-    diskText: shownText(diskTexts[node.disk], withholds),
+    diskText: shownText(diskTexts[node.disk][0], withholds),
+    diskBrief: diskTexts[node.disk][1],
     frozen: isFrozen(node, now),
     saving,
     faults: activeFaults(node, now)
@@ -235,6 +239,14 @@ export function withValues(cards: readonly NodeCard[], earlier = ''): readonly N
   return long.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
 }
 
+/** Returns the slot that a node is busy with. A node that is cut off may be stuck before the slot in focus. */
+function ownSlot(face: Face, { view }: NodeWorld, focused: SlotView | undefined): SlotView | undefined {
+  if (focused !== undefined && face.trying(focused) !== null) return focused;
+  const slots = view?.slots ?? [];
+  const begun = focused !== undefined && face.isBegun(focused) ? focused : undefined;
+  return slots.findLast((one) => face.trying(one) !== null) ?? begun ?? slots.findLast((one) => face.isBegun(one));
+}
+
 function outdatedText(world: World, own: Term): string {
   const leader = leaderOf(world);
   const other = leader?.node === own.node ? successorOf(world, own) : leader;
@@ -249,31 +261,12 @@ function standingOf({ node, view }: NodeWorld, leaving: Focus['leaving']): NodeC
   return standing === 'member' ? '' : standing;
 }
 
-function clientRows({ up, view }: NodeWorld): CardRows {
-  const client = view?.client;
-  const first = client?.waiting[0];
-  if (!up || client === undefined) return rowsOf([]);
-  if (first === undefined) return rowsOf([{}, { text: `${client.done} done` }]);
-  const more = client.waitingCount > 1 ? ` +${client.waitingCount - 1}` : '';
-  const again = first.attempts > 1 ? ` again, ${first.attempts}×` : '';
-  return rowsOf([{ text: first.text }, { text: `asks ${nameOf(first.server)}${again}${more}` }]);
-}
-
-function waitsOf({ up, view }: NodeWorld): string {
-  if (!up) return '';
-  return (view?.client?.waiting ?? [])
-    .map(
-      ({ text, server, attempts }) => `${text}, asked of ${nameOf(server)}${attempts > 1 ? `, ${attempts} times` : ''}`,
-    )
-    .join('\n');
-}
-
-const diskTexts: Record<NodeWorld['disk'], string> = {
-  new: '',
-  kept: '',
-  'last-lost': 'without its last save, unsafe',
-  'last-torn': 'with its last save torn, unsafe',
-  erased: 'with an erased disk, unsafe',
+const diskTexts: Record<NodeWorld['disk'], readonly [full: string, brief: string]> = {
+  new: ['', ''],
+  kept: ['', ''],
+  'last-lost': ['without its last save, unsafe', 'save lost'],
+  'last-torn': ['with its last save torn, unsafe', 'save torn'],
+  erased: ['with an erased disk, unsafe', 'disk erased'],
 };
 
 function badgeOf(fault: NodeFault, settings: FaultSettings): string {
@@ -285,8 +278,8 @@ function rowsOf([first, second]: readonly (Partial<LabelledValue> | undefined)[]
   return [rowOf(first), rowOf(second)];
 }
 
-function rowOf({ what = '', rank, text = '', progress }: Partial<LabelledValue> = {}): CardRow {
-  return { label: what, rank: rank?.text ?? '', owner: rank?.node ?? 0, value: text, progress: progress === true };
+function rowOf({ what = '', rank, text = '' }: Partial<LabelledValue> = {}): CardRow {
+  return { label: what, rank: rank?.text ?? '', value: text };
 }
 
 type ProposalFields = Pick<
@@ -318,39 +311,26 @@ function badgeText(world: World, value: string): string {
     : withoutClient(faceIn(world), value).replace(/^put (?=\S+ = )/, '');
 }
 
-/**
- * Returns a node's vote. If the vote's rank does not include a proposer, the `voteOf` field is the leader of that term.
- */
-function voteOf(world: World, face: Face, view: SlotView | undefined): Pick<NodeCard, 'vote' | 'voteRank' | 'voteOf'> {
-  const held = view === undefined ? null : face.held(view);
-  const rank = rankOf(face, held?.rank ?? null);
-  const owner =
-    rank === null ? 0 : rank.node || (world.terms.findLast((term) => term.rank.round === held!.rank!.round)?.node ?? 0);
-  return { vote: badgeText(world, held?.value ?? ''), voteRank: rank?.text ?? '', voteOf: owner };
+function briefOf(world: World, value: string): string {
+  const face = faceIn(world);
+  if (face.outcome === undefined) return badgeText(world, value);
+  const text = readable(face, value);
+  return text.slice(0, text.length - face.outcome(text).value.length).trim();
 }
 
-/**
- * Returns a node's election state. Its vote is shown only while the candidate is in the same round and on the same
- * island; across islands it would look like a link.
- */
-function electionOf(
+function rivalOf(chosen: ChosenWorld | undefined, known: string): string {
+  if (known === '' || chosen?.conflict == null) return '';
+  return known === chosen.value ? chosen.conflict.value : chosen.value;
+}
+
+function voteOf(
   world: World,
   face: Face,
-  { node, up, view }: NodeWorld,
-): Pick<NodeCard, 'trial' | 'votedFor' | 'stands'> & Partial<Pick<NodeCard, 'have' | 'goal'>> {
-  const election = !up || view?.replica === undefined ? null : (face.election?.(view.replica) ?? null);
-  if (election === null) return { trial: false, votedFor: 0, stands: false };
-  const { round, vote, have, goal, isPreVote: trial } = election;
-  const other =
-    vote === null || vote === node || !connected(world.groups, node, vote) ? undefined : world.nodes.get(vote);
-  const its = other?.up === true && other.view?.replica !== undefined ? face.election!(other.view.replica) : null;
-  return {
-    have,
-    goal,
-    trial,
-    stands: vote === node || trial,
-    votedFor: its !== null && its.round === round && its.vote === vote ? vote! : 0,
-  };
+  view: SlotView | undefined,
+): Pick<NodeCard, 'vote' | 'voteRank' | 'voteVerb'> {
+  const held = view === undefined ? null : face.held(view);
+  const rank = rankOf(face, held?.rank ?? null);
+  return { vote: badgeText(world, held?.value ?? ''), voteRank: rank?.text ?? '', voteVerb: face.words.held };
 }
 
 function isMistaken(chosen: ChosenWorld | undefined): boolean {
@@ -385,7 +365,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(card.saving ? [SAVING] : []),
     ...card.faults.split('\n').map((fault) => fault.slice(fault.indexOf(' ') + 1)),
     ...(isClient(card.node)
-      ? card.waits.split('\n').map((text) => (text === '' ? '' : `waits for ${text}`))
+      ? card.waits.split('\n').map((text) => (text === '' ? card.exchange.split('\n')[0]! : `waits for ${text}`))
       : rowTexts(card)),
     ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),
     ...(card.wish === ''
@@ -395,6 +375,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
     ...(card.chosen === ''
       ? []
       : [card.mistaken ? `wrongly believes ${known.value} is ${known.fate}` : `knows ${known.value} is ${known.fate}`]),
+    card.rival && `in conflict with ${card.rival}`,
     islandText(world.groups, card.node),
   ];
   return parts.filter((part) => part !== '').join(', ');

@@ -1,103 +1,112 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
-import { isClient, type NodeId } from '../../../contract/index.ts';
-import type { NodeForm } from '../layout/look.ts';
-import type { CardRow, NodeCard } from './cards.ts';
+import { isClient, nameOf } from '../../../contract/index.ts';
+import { clamp } from '../layout/geometry.ts';
+import type { NodeLook } from '../layout/look.ts';
+import { plateSize, reachOf } from '../layout/plate.ts';
+import type { NodeCard } from './cards.ts';
 import { faultBadges } from './fault-badges.ts';
-import { distinctPart, proposalLine } from './proposal-line.ts';
+import { fittedValue, widthOf, wrapped } from './fit-text.ts';
 
-interface Chip {
-  readonly type: 'wish' | 'chosen' | 'vote';
-  /** Empty if there is no room for words. */
+export type Tone = 'strong' | 'quiet' | 'danger' | 'warn' | 'chosen';
+
+interface Line {
   readonly text: string;
-  readonly rank: string;
-  /** The node whose colour the badge uses. */
-  readonly owner: NodeId;
+  readonly tone: Tone;
 }
 
-const PAIR_MAX = 10;
-/** The maximum number of letters in a row of a medium-sized node, and in an abbreviated label. */
-const ROW_MAX = 11;
-const LABEL_SHORT = 4;
-/** The length of a proposed value on the smallest disc. */
-const WISH_SHORT = 3;
-/** The share of the circle that the vote-count arc takes when it must leave room for the badge. */
-const ARC_BESIDE_CHIP = 0.72;
+/** One thing to say about a node, in wordings from longest to shortest. It is left out if the first is empty. */
+type Remark = readonly [tone: Tone, ...wordings: string[]];
 
-/** @param large whether presentation-size text is used */
-export function figureOf(card: NodeCard, form: NodeForm, large = false) {
-  const chip = chipOf(card, form);
-  // On a small disc, the ring that marks a deciding vote replaces the vote-count arc.
-  const hasTally = card.goal > 0 && !(card.decider && isSmall(form));
-  const rows = rowsOf(card, form);
-  const promise = rows.some(({ rank }) => rank === card.promise) ? '' : card.promise;
+/** The smallest font for a rank with its noun, and for the bare number, px. */
+const NAMED_SIZE_MIN = 12;
+const RANK_SIZE_MIN = 9;
+/** The width of a disc at its second line, in radii. */
+const RANK_WIDTH = 1.62;
+export const TAG_SIZE = 11;
+
+/** @param standalone no rows stand below the stage, so a node also says what it holds */
+export function figureOf(card: NodeCard, look: NodeLook, standalone = false) {
+  const radius = reachOf(card.node, look.radius);
   return {
-    chip,
-    /** The promise shown on the disc, unless a row shows it. On a small disc it replaces the roles. */
-    promise,
-    hasRoles: form !== 'tiny' && (promise === '' || form !== 'small'),
-    /** The share of the circle that the vote-count arc takes; 0 if there is none. */
-    tallyArc: !hasTally ? 0 : chip?.text && chip.type !== 'wish' ? ARC_BESIDE_CHIP : 1,
-    faults: faultBadges(card, form),
-    wish: proposalLine(card, form, large),
-    wishDetail: isSmall(form) ? '' : form === 'full' ? card.wishText : card.wishBrief,
-    rows,
+    nameSize: Math.round(clamp(radius * (isClient(card.node) ? 0.7 : 0.52), radius < 16 ? 11 : 13, 26)),
+    rank: rankOn(card, radius),
+    lines: linesOf(card, look, standalone),
+    /** One word on the rim of a disc that has no plate. */
+    tag: look.form === 'tiny' ? tagOf(card, radius, standalone) : null,
+    faults: faultBadges(card, look.form),
   };
 }
 
 export type Figure = ReturnType<typeof figureOf>;
 
-function isSmall(form: NodeForm): boolean {
-  return form === 'small' || form === 'tiny';
+function rankOn({ promise, promiseName }: NodeCard, radius: number): { text: string; size: number } | null {
+  if (promise === '' || radius < 16) return null;
+  const sizeOf = (text: string): number =>
+    Math.floor(
+      Math.min(
+        clamp(radius * 0.44, radius < 20 ? 10 : 13, Math.max(14, radius / 2.8)),
+        (RANK_WIDTH * radius) / widthOf(text, 1, true),
+      ),
+    );
+  const text = sizeOf(promiseName) >= NAMED_SIZE_MIN ? promiseName : promise;
+  return sizeOf(text) < RANK_SIZE_MIN ? null : { text, size: sizeOf(text) };
 }
 
-function chipOf(card: NodeCard, form: NodeForm): Chip | null {
-  const { node, wish, chosen, vote, values } = card;
-  if (form === 'tiny' && wish !== '')
-    return { type: 'wish', text: distinctPart(card.instead || wish, values, WISH_SHORT), rank: '', owner: node };
-  if ((chosen === '' && vote === '') || card.standing !== '') return null;
-  const hasRoom = form !== 'tiny' && !(card.counts && form === 'small');
-  const text = hasRoom ? distinctPart(chosen === '' ? vote : card.chosenBrief, values) : '';
-  return chosen === ''
-    ? { type: 'vote', text, rank: isSmall(form) ? '' : card.voteRank, owner: card.voteOf || node }
-    : { type: 'chosen', text, rank: '', owner: node };
-}
-
-function rowsOf(card: NodeCard, form: NodeForm): readonly CardRow[] {
-  if (!card.showsRows || form === 'tiny') return [];
-  const [first, second] = card.rows;
-  if (isClient(card.node)) {
-    const rows = card.rows.filter(({ value }) => value !== '');
-    return rows.slice(0, { full: 2, medium: 1, small: 0 }[form]);
+function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly Line[] {
+  const { width, height } = plateSize(look, card.node);
+  if (width === 0) return [];
+  const fitsAs = (tone: Tone) => (text: string) => widthOf(text, look.fontSize, tone !== 'quiet') <= width;
+  const short = (value: string): string => fittedValue(value, card.values ?? '', fitsAs('strong'));
+  const remarks = remarksOf(card, short, standalone).filter(([, text]) => text);
+  // Small plates leave the roles to the line under the stage.
+  const roles = card.showsRoles && hasRoomForRoles(look) ? wrapped(card.roles, fitsAs('quiet'))! : [];
+  const lines: Line[] = [];
+  const free = (): number => height / look.lineHeight - lines.length;
+  for (const [tone, ...wordings] of remarks) {
+    const room = free() - (lines.length === 0 || tone === 'warn' ? 0 : roles.length);
+    const texts = wordings.map((text) => wrapped(text, fitsAs(tone))).find((one) => one !== null && one.length <= room);
+    lines.push(...(texts ?? []).map((text) => ({ text, tone })));
   }
-  const value = countOf(card, form);
-  if (form === 'small') return [onlyRow(card, value)];
-  const rows = [first.value === '' ? first : { ...first, rank: '' }];
-  if (second.label !== '') rows.push({ ...second, value, progress: false });
-  return rows.map((row) => withDash({ ...row, label: labelOf(row.label, row.rank + row.value, form) }));
+  return roles.length > free() ? lines : [...lines, ...roles.map((text): Line => ({ text, tone: 'quiet' }))];
 }
 
-function countOf({ counts, goal, rows: [, { value, progress }] }: NodeCard, form: NodeForm): string {
-  if (!counts) return value;
-  const pair = value.replace(' of ', '/');
-  return (goal > 0 && !progress) || (form === 'full' && pair.length <= PAIR_MAX) ? pair : value.split(/(?<!,) /)[0]!;
+export function hasRoomForRoles({ form }: NodeLook): boolean {
+  return form === 'full' || form === 'medium';
 }
 
-/** Returns the single row shown beside a small node, without repeating its badge. */
-function onlyRow({ counts, chosen, rows: [first, second] }: NodeCard, count: string): CardRow {
-  const { label, progress } = second;
-  const value = count === '' || count === chosen ? first.value : count;
-  // A bare number or name is shown with its label instead of its term: `votes 2/5`.
-  if (counts && !progress && label !== '' && /^[\d/n]+$/.test(value))
-    return { ...second, label: '', rank: '', value: `${labelOf(label, value, 'small')} ${value}` };
-  return withDash({ ...(second.rank === '' ? first : second), label: '', value, progress });
+/** Returns what there is to say about a node, most important first. */
+function remarksOf(card: NodeCard, short: (value: string) => string, standalone: boolean): Remark[] {
+  const { wish, instead, chosenBrief, rival, vote, voteRank } = card;
+  const state: Remark = ['strong', !card.up && !card.starting ? 'down' : card.frozen ? 'frozen' : ''];
+  if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
+  const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
+  const count = `${card.have} of ${card.goal}`;
+  const held = `${card.voteVerb} ${short(vote)}`;
+  const holding: Remark =
+    chosenBrief === ''
+      ? ['quiet', vote && (voteRank === '' ? held : `${held} in ${voteRank}`), held]
+      : ['chosen', `✓ ${short(chosenBrief)}`, short(chosenBrief)];
+  return [
+    state,
+    ['warn', card.diskBrief],
+    ['danger', rival && `learned ${short(chosenBrief)}`, short(chosenBrief)],
+    about('danger', 'not', rival),
+    ['strong', card.standing],
+    about('strong', 'proposes', instead || wish),
+    ['quiet', instead && `instead of ${short(wish)}`, `not ${short(wish)}`],
+    ['quiet', wish && card.wishText, card.wishBrief, ...(card.wishBrief.includes(count) ? [count] : [])],
+    ['strong', card.campaign, 'candidate'],
+    card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
+    ...(standalone && !card.counts && rival === '' ? [holding] : []),
+  ];
 }
 
-function withDash(row: CardRow): CardRow {
-  return row.rank === '' && row.value === '' ? { ...row, rank: '–' } : row;
-}
-
-function labelOf(label: string, beside: string, form: NodeForm): string {
-  if (form === 'full' || label.length <= Math.max(LABEL_SHORT + 1, ROW_MAX - beside.length)) return label;
-  const noun = label.split(' ').at(-1)!;
-  return noun.length <= LABEL_SHORT + 1 ? noun : `${noun.slice(0, LABEL_SHORT).replace(/-$/, '')}.`;
+function tagOf(card: NodeCard, radius: number, standalone: boolean): Line | null {
+  const short = (value: string): string =>
+    fittedValue(value, card.values ?? '', (text) => widthOf(text, TAG_SIZE, true) <= 2 * radius + 12);
+  if (card.rival !== '') return { text: short(card.chosenBrief), tone: 'danger' };
+  if (card.wish !== '') return { text: short(card.instead || card.wish), tone: 'strong' };
+  if (card.campaignTally !== '') return { text: `${card.have} of ${card.goal}`, tone: 'quiet' };
+  if (!card.up && !card.starting) return { text: 'down', tone: 'quiet' };
+  return standalone && !card.counts && card.chosen !== '' ? { text: '✓', tone: 'chosen' } : null;
 }

@@ -1,7 +1,9 @@
 import { ownersOf, protocolNamed } from '../../../contract/index.ts';
 import { faceIn } from '../../model/cluster.ts';
-import { briefText, countTexts } from '../../model/islands.ts';
-import { capital } from '../../model/moment-text.ts';
+import { captionOf, COUNT_GAP } from '../captions.ts';
+import { clamp, middleOf } from '../layout/geometry.ts';
+import { hasRoomForRoles } from '../nodes/figure.ts';
+import { rolesLine } from '../nodes/roles.ts';
 import { widthBound } from '../../../picture/shapes.ts';
 import { Lanes } from '../layout/flight.ts';
 import { islandKey, type StageLayout } from '../layout/layout.ts';
@@ -61,7 +63,18 @@ export function* drawForeground(scene: StageScene): Generator<SvgLayer> {
     const draw = (): string[] => drawNode(card, layout.look, side).map((part) => translated(x, y, part));
     yield [`node ${card.node}`, JSON.stringify(card), draw];
   }
-  yield ['captions', JSON.stringify(islands.map(({ status }) => status)), () => islands.map(drawCaption)];
+  yield [
+    'captions',
+    JSON.stringify(islands.map(({ status }) => status)),
+    () => islands.map((island) => drawCaption(island, layout)),
+  ];
+  const roles = rolesLine(world, hasRoomForRoles(layout.look));
+  const quiet = { ...CENTRED, fill: '--text-2' };
+  yield [
+    'roles',
+    roles,
+    () => line(layout.width / 2, layout.height - 16, sizeFor(roles, 13, layout.width), quiet, span(roles)),
+  ];
   yield ['headline', JSON.stringify(headline), () => drawHeadline(scene)];
   const broken = new Set(world.violations.map(({ check }) => check)).size;
   const violated = broken === 1 ? 'A rule is broken' : `${broken} rules are broken`;
@@ -101,15 +114,11 @@ function drawIsland({ nodes, status }: StageScene['islands'][number], { look, no
   );
 }
 
-function drawCaption({ status, caption: { left, right, top }, captionForm }: StageScene['islands'][number]): string {
-  const [x, room] = [(left + right) / 2, right - left];
-  if (captionForm === 'short') return line(x, top + 18, 11, { ...BOLD, ...CENTRED }, span(capital(briefText(status))));
-  const verdict = capital(status.verdict);
-  const count = countTexts(status).find((text) => widthBound(text, 12) <= room) ?? status.countShort;
-  return (
-    line(x, top + 20, sizeFor(verdict, 15, room, true), { ...BOLD, ...CENTRED }, span(verdict)) +
-    line(x, top + 37, 12, { ...CENTRED, fill: '--text-2' }, span(count))
-  );
+function drawCaption({ status, box, caption }: StageScene['islands'][number], { look }: StageLayout): string {
+  const { verdict, count, width } = captionOf(status, look.fontSize, caption.right - caption.left);
+  const x = clamp(middleOf(box).x, caption.left + width / 2, caption.right - width / 2);
+  const spans = [span(verdict, BOLD), span(count, { fill: '--text-2', dx: COUNT_GAP / 2 })];
+  return line(x, caption.bottom - look.lineHeight / 2, look.fontSize, CENTRED, ...spans);
 }
 
 function drawHeadline({ headline: { lead, rest, why, tone }, layout }: StageScene): string[] {

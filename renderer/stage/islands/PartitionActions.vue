@@ -1,0 +1,64 @@
+<script setup lang="ts">
+/** What a partition offers: *Heal* between the islands, and a write for a leader that is cut off. */
+import { computed } from 'vue';
+import { nameOf } from '../../../src/contract/index.ts';
+import type { Point } from '../../../src/view/stage/layout/geometry.ts';
+import type { StageLayout } from '../../../src/view/stage/layout/layout.ts';
+import type { NodeCard } from '../../../src/view/stage/nodes/cards.ts';
+import { figureOf } from '../../../src/view/stage/nodes/figure.ts';
+import { offerRect } from '../../../src/view/stage/layout/offer.ts';
+import { useStaleWrite } from '../../actions/stale-write.ts';
+import ActionButton from '../../components/ActionButton.vue';
+import UiTip from '../../components/UiTip.vue';
+
+const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[] }>();
+
+const { leader, send } = useStaleWrite();
+const hasWords = computed(() =>
+  props.cards.some((card) => card.node === leader.value && figureOf(card, props.layout.look).lines.length > 0),
+);
+const offer = computed(() => (leader.value === null ? null : offerRect(props.layout, leader.value, hasWords.value)));
+const at = ({ x, y }: Point) => ({ left: `${Math.round(x)}px`, top: `${Math.round(y)}px` });
+</script>
+
+<template>
+  <div data-no-drag>
+    <div v-if="layout.heal !== null" class="heal" :style="at(layout.heal)">
+      <ActionButton name="heal" look="primary">Heal</ActionButton>
+    </div>
+    <div v-if="offer !== null" class="stale-write" :style="at({ x: offer.left, y: offer.top })">
+      <UiTip :text="`Sends a write to ${nameOf(leader!)}, which still believes that it leads.`">
+        <button type="button" class="button" @click="send()">Send it a write</button>
+      </UiTip>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+/* The buttons' sizes match HEAL_SIZE and OFFER_SIZE of the layout. */
+.heal,
+.stale-write {
+  position: absolute;
+  z-index: 2;
+  display: grid;
+  width: 112px;
+  height: 28px;
+}
+
+.heal {
+  width: 60px;
+  height: 30px;
+  margin: -15px -30px;
+}
+
+div :deep(.button) {
+  justify-content: center;
+  height: auto;
+  padding: 0;
+  font-size: 14px;
+}
+
+.heal :deep(svg) {
+  display: none;
+}
+</style>

@@ -1,0 +1,73 @@
+/** The line under an island, and the change of members that its numbers refer to. */
+import { isClient, type IslandStatus, type NodeId, type World } from '../../contract/index.ts';
+import { islandStatus } from '../model/islands.ts';
+import { leaderOf, successorOf } from '../model/leader.ts';
+import { membershipOf } from '../model/members.ts';
+import { capital } from '../model/moment-text.ts';
+import { withheldStatus } from '../model/withheld.ts';
+import { widthOf } from './nodes/fit-text.ts';
+
+interface MemberChange {
+  readonly from: readonly NodeId[];
+  readonly to: readonly NodeId[];
+}
+
+/** Returns the change of members that is decided but not in force, or that the leader already counts by; or `null`. */
+export function pendingChange(world: World): MemberChange | null {
+  const { members, next } = membershipOf(world);
+  if (next !== null) return { from: members, to: next.members };
+  const term = leaderOf(world);
+  if (term === null || successorOf(world, term) !== null) return null;
+  const [latest, old] = islandStatus(world, [term.node]).shares;
+  const [from, to] = [old?.members ?? members, latest?.members ?? members];
+  return from.join() === to.join() ? null : { from, to };
+}
+
+export function changeText(change: MemberChange | null): string {
+  return change === null ? '' : `${change.from.length} → ${change.to.length} members`;
+}
+
+/** Returns an island's status. During a change, its count says whether it is of the old or the new members. */
+export function captionStatus(
+  world: World,
+  nodes: readonly NodeId[],
+  change: MemberChange | null,
+  withholds = false,
+): IslandStatus {
+  if (withholds) return withheldStatus(world, nodes);
+  const status = islandStatus(world, nodes);
+  if (status.shares.length !== 1) return status;
+  if (change === null) {
+    // Beside five discs, `3 of 3` needs its noun.
+    const allVote = [...world.nodes.keys()].every((node) => isClient(node) || status.shares[0]!.members.includes(node));
+    return allVote ? status : { ...status, share: status.count };
+  }
+  const age = status.shares[0]!.members.join() === change.to.join() ? 'new' : 'old';
+  return { ...status, share: `${status.share} ${age} members` };
+}
+
+/** The space between a caption's verdict and its count, px. */
+export const COUNT_GAP = 8;
+
+/** Returns the fullest caption that fits `room` px, such as `Cannot commit` and `1 of 5, needs 3`, and its width. */
+export function captionOf(status: IslandStatus, size: number, room: number) {
+  const { able, needed, count, countShort, share = count } = status;
+  const verdict = capital(status.verdict);
+  const needs = needed.replace(/^(.+) needed/, 'needs $1');
+  const full = needed === '' || (able && /^\w+ needed$/.test(needed)) ? share : `${share}, ${needs}`;
+  const wordings = [
+    [verdict, full],
+    [verdict, share],
+    [verdict, share.replace(/ [a-z]+s$/, '')],
+    [verdict, ''],
+    [verdict.split(/:| without /)[0]!, ''],
+    ['', share],
+    ['', countShort.split(',')[0]!],
+  ] as const;
+  const captions = wordings.map(([bold, plain]) => ({
+    verdict: bold,
+    count: plain,
+    width: widthOf(bold, size, true) + widthOf(plain, size) + (bold && plain ? COUNT_GAP : 0),
+  }));
+  return captions.find(({ width }) => width <= room) ?? captions.at(-1)!;
+}

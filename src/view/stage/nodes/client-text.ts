@@ -1,0 +1,40 @@
+/** What a client waits for, or what it was last told. */
+import { describeResult, nameOf, type NodeWorld, type OperationWorld, type World } from '../../../contract/index.ts';
+import type { ObservedOperation, ObservedResult } from '../../../service/operation.ts';
+
+/** Returns the oldest pending request, or else the last answer, in wordings from longest to shortest. */
+export function exchangeOf(world: World, { node, up, view, startedAt }: NodeWorld): readonly string[] {
+  if (!up || view?.client === undefined) return [];
+  const request = view.client.waiting[0]?.text;
+  if (request !== undefined) {
+    const brief = request.replace(/^(put|write|cas) | in #\d+$/g, '');
+    return [request.replace(/^put /, ''), brief, request.split(' ')[0]].map((text) => `${text} …`);
+  }
+  let last: OperationWorld | undefined;
+  for (const one of world.operations.values()) {
+    if (one.client !== node || one.from < startedAt) continue;
+    if (last === undefined || (one.until ?? one.from) >= (last.until ?? last.from)) last = one;
+  }
+  if (last === undefined) return [];
+  return last.result === null ? ['no answer'] : answerTexts(JSON.parse(last.operation), JSON.parse(last.result));
+}
+
+function answerTexts(operation: ObservedOperation, result: ObservedResult): readonly string[] {
+  const text = describeResult(result);
+  if (result.type === 'begun') return [`ID ${result.transaction}`];
+  if (result.type === 'value' && result.value === null) return ['no value'];
+  if (result.type === 'value' && 'key' in operation) return [`${operation.key} is ${text}`, text, 'answered'];
+  if (result.type !== 'done') return [text, text.split(':')[0]!, 'failed'];
+  if (operation.type === 'put' || operation.type === 'write') return [`${operation.key} = ${operation.value} ✓`, text];
+  return [`${operation.type} ✓`, text];
+}
+
+/** Returns the pending operations, one per line, oldest first. */
+export function waitsOf({ up, view }: NodeWorld): string {
+  if (!up) return '';
+  return (view?.client?.waiting ?? [])
+    .map(
+      ({ text, server, attempts }) => `${text}, asked of ${nameOf(server)}${attempts > 1 ? `, ${attempts} times` : ''}`,
+    )
+    .join('\n');
+}

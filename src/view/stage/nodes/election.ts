@@ -1,0 +1,51 @@
+/** A server's part in an election, as the stage shows it. */
+import { connected, type Face, type NodeId, type NodeWorld, type World } from '../../../contract/index.ts';
+import { leadingOf } from '../../model/leader.ts';
+import { rolesOf } from '../../model/voters.ts';
+import { hasElectedRoles } from './roles.ts';
+
+interface Election {
+  readonly trial: boolean;
+  readonly stands: boolean;
+  readonly votedFor: NodeId;
+  readonly have?: number;
+  readonly goal?: number;
+}
+
+/**
+ * Returns a node's election state. Its vote is shown only while the candidate is in the same round and on the same
+ * island; across islands it would look like a link.
+ */
+export function electionOf(world: World, face: Face, { node, up, view }: NodeWorld): Election {
+  const election = !up || view?.replica === undefined ? null : (face.election?.(view.replica) ?? null);
+  if (election === null) return { trial: false, votedFor: 0, stands: false };
+  const { round, vote, have, goal, isPreVote: trial } = election;
+  const other =
+    vote === null || vote === node || !connected(world.groups, node, vote) ? undefined : world.nodes.get(vote);
+  const its = other?.up === true && other.view?.replica !== undefined ? face.election!(other.view.replica) : null;
+  return {
+    have,
+    goal,
+    trial,
+    stands: vote === node || trial,
+    votedFor: its !== null && its.round === round && its.vote === vote ? vote! : 0,
+  };
+}
+
+/** @param fact the server's progress, which names what it collects if it is the same tally */
+export function campaignOf(
+  world: World,
+  { node, up }: NodeWorld,
+  { have = 0, goal = 0, trial, stands }: Election,
+  fact: { readonly label: string; readonly value: string },
+): { readonly campaign: string; readonly campaignTally: string } {
+  const role = hasElectedRoles(world) ? rolesOf(world, node)[0] : undefined;
+  // A user's program reports its role, but no votes.
+  if (!up || (goal === 0 && role !== 'candidate') || leadingOf(world, node) !== null)
+    return { campaign: '', campaignTally: '' };
+  const count = `${have} of ${goal}`;
+  return {
+    campaign: trial ? 'pre-candidate' : (role ?? 'candidate'),
+    campaignTally: fact.value === count ? `${count} ${fact.label}` : stands ? `${count} votes` : '',
+  };
+}

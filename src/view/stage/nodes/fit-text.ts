@@ -1,0 +1,41 @@
+/** Fits text on the stage by wrapping it or choosing a shorter wording, so that no word or number is cut. */
+import { widthBound } from '../../../picture/shapes.ts';
+import { abridged, withoutSameStart } from '../../model/words.ts';
+
+/** Estimates a text's width in the window's font, px. `widthBound` allows for much wider fonts. */
+export function widthOf(text: string, size: number, bold = false): number {
+  return widthBound(text, size) * (bold ? 1 : 0.94);
+}
+
+/** Breaks a text between words; `null` if a word does not fit. */
+export function wrapped(text: string, fits: (line: string) => boolean): string[] | null {
+  if (fits(text)) return [text];
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    if (lines.length > 0 && fits(`${lines.at(-1)} ${word}`)) lines.push(`${lines.pop()} ${word}`);
+    else if (fits(word)) lines.push(word);
+    else return null;
+  }
+  return lines;
+}
+
+/** No line on a node holds more letters. */
+const LETTERS_MAX = 20;
+
+/**
+ * Shortens a user's value that is longer than a line, keeping the part in which it differs from its rivals.
+ * @param rivals one value per line
+ */
+export function fittedValue(value: string, rivals: string, fits: (line: string) => boolean): string {
+  let text = value;
+  for (let letters = Math.min(LETTERS_MAX, value.length); letters >= 3 && !fits(text); letters--) {
+    const parts = rivals
+      .split('\n')
+      .map((other) => (other === value ? value : withoutSameStart(value, other, Math.ceil(letters / 2))[0]));
+    text = abridged(
+      parts.reduce((least, part) => (part.length < least.length ? part : least), value),
+      letters,
+    );
+  }
+  return text;
+}

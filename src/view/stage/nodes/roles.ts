@@ -1,0 +1,42 @@
+/** Says which roles the servers have: on the nodes where they differ, otherwise once for the whole stage. */
+import { isClient, nodeList, type NodeWorld, type World } from '../../../contract/index.ts';
+import { faceIn } from '../../model/cluster.ts';
+import { capital } from '../../model/moment-text.ts';
+import { rolesOf } from '../../model/voters.ts';
+
+/** Whether a server's one role changes with elections. The crown and the word beside a candidate show such a role. */
+export function hasElectedRoles(world: World): boolean {
+  const face = faceIn(world);
+  return face.logRows !== undefined && face.rolesAt(world.config, 0).length <= 1;
+}
+
+/** Returns the roles that all founding servers have; `null` if they differ. */
+function commonRoles(world: World): readonly string[] | null {
+  const [first = [], ...others] = world.founders.map((_, i) => faceIn(world).rolesAt(world.config, i));
+  return others.every((roles) => roles.join() === first.join()) ? first : null;
+}
+
+export function hasOwnRoles(world: World, { node }: NodeWorld): boolean {
+  return !isClient(node) && !hasElectedRoles(world) && rolesOf(world, node).join() !== commonRoles(world)?.join();
+}
+
+/**
+ * Returns the line about roles, or nothing.
+ * @param onNodes whether the nodes have room for their own roles
+ */
+export function rolesLine(world: World, onNodes: boolean): string {
+  if (hasElectedRoles(world)) return '';
+  const common = commonRoles(world);
+  const servers = [...world.nodes.keys()].filter((node) => !isClient(node));
+  if (common !== null) {
+    const who = servers.every((node) => rolesOf(world, node).length === common.length) ? 'node' : 'voting member';
+    return `Every ${who} is ${common.join(', ').replace(/, (?=\S+$)/, ' and ')}`;
+  }
+  if (onNodes) return '';
+  return Object.keys(faceIn(world).roles)
+    .flatMap((role) => {
+      const nodes = servers.filter((node) => rolesOf(world, node).includes(role));
+      return nodes.length === 0 ? [] : `${capital(role)}${nodes.length > 1 ? 's' : ''}: ${nodeList(nodes)}`;
+    })
+    .join(' · ');
+}
