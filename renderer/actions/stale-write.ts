@@ -7,6 +7,7 @@ import { islandStatus } from '../../src/view/model/islands.ts';
 import { termOf } from '../../src/view/model/leader.ts';
 import { cutDirections, directionsOf } from '../../src/view/model/links.ts';
 import { useRun, type RunStore } from '../stores/run.ts';
+import { useUi } from '../stores/ui.ts';
 import type { Action } from './action.ts';
 import { moveToIsland } from './partition.ts';
 
@@ -68,7 +69,9 @@ export const staleWriteAction: Action = {
   icon: PenLine,
   perNode: true,
   offered: isOffered,
-  blocked({ run, node }) {
+  blocked({ run, ui, node }) {
+    // Compared clusters share their commands, but not their leaders.
+    if (ui.compared) return 'Open this cluster alone first.';
     if (run.withholds) return 'Answer the question first.';
     const leaders = cutOffLeaders(run);
     if (leaders.length === 0) return 'Cut off the leader first.';
@@ -81,7 +84,8 @@ export const staleWriteAction: Action = {
 
 export function useStaleWrite(): { leader: ComputedRef<NodeId | null>; send(): Promise<void> } {
   const run = useRun();
-  const leader = computed(() => (run.locked === null ? (cutOffLeaders(run)[0] ?? null) : null));
+  const ui = useUi();
+  const leader = computed(() => (run.locked === null && !ui.compared ? (cutOffLeaders(run)[0] ?? null) : null));
   return {
     leader,
     async send() {

@@ -62,7 +62,7 @@ useKeyboard();
   gap: var(--space-2);
   align-items: center;
   justify-content: space-between;
-  height: 34px;
+  min-height: 34px;
   padding: 0 var(--space-2) 0 var(--space-4);
   border-top: 1px solid var(--island-line);
 }
@@ -75,17 +75,12 @@ useKeyboard();
 
 .quick {
   flex: 1;
+  min-width: 0;
 }
 
 @container (max-width: 419px) {
   .foot {
-    height: 50px;
     padding-left: var(--space-3);
-  }
-
-  .foot .quick {
-    grid-template-columns: auto minmax(24px, 1fr) minmax(72px, max-content);
-    row-gap: 0;
   }
 
   .foot :deep(.button svg) {

@@ -2,10 +2,9 @@
 /** One compared cluster: its title, its leader, the votes in the latest round or term, and its stage. */
 import { Maximize2, SlidersHorizontal } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch } from 'vue';
-import { nameOf, type ComparisonInfo, type NodeId, type World } from '../../src/contract/index.ts';
+import { nameOf, type ComparisonInfo } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import UiTip from '../components/UiTip.vue';
-import { leaderOf } from '../../src/view/model/leader.ts';
 import { slotWord } from '../../src/view/model/words.ts';
 import { capital, asSentences } from '../../src/view/model/moment-text.ts';
 import { useUi } from '../stores/ui.ts';
@@ -14,6 +13,7 @@ import { throttled } from '../throttle.ts';
 import { latestVotes, type LatestVotes } from './latest-votes.ts';
 import { clusterBridge, NEEDS_SINGLE_RUN } from './cluster-bridge.ts';
 import { createClusterApp } from './cluster-app.ts';
+import { absentVoters, leaderIn } from './pane-header.ts';
 import { useComparison } from './store.ts';
 
 /** Minimum interval between updates of the leader and vote text, wall ms. */
@@ -52,11 +52,13 @@ const hasVotes = computed(() => scope.run.protocol.votes !== undefined);
 
 const title = computed(() => props.info.clusters[props.cluster]!.title);
 /** The leader and vote text is throttled, so that it stays readable and is not recomputed on every frame. */
-const leader = shallowRef<{ readonly node: NodeId | null; readonly text: string; readonly rank?: string } | null>(null);
+const leader = shallowRef<ReturnType<typeof leaderIn> | null>(null);
+const absent = shallowRef<ReturnType<typeof absentVoters>>(null);
 const votes = shallowRef<LatestVotes | null>(null);
 const look = throttled<null>(TEXT_THROTTLE_MS, () => {
   const { world } = scope.run;
-  leader.value = world === null ? null : leaderIn(world);
+  leader.value = world === null || !scope.run.protocol.leaders ? null : leaderIn(world);
+  absent.value = world && absentVoters(world);
   votes.value = world === null ? null : latestVotes(world);
 });
 watch(
@@ -64,22 +66,15 @@ watch(
   () => look(null),
 );
 
-function leaderIn(world: World) {
-  const { face, protocol } = scope.run;
-  if (!protocol.leaders) return null;
-  const term = leaderOf(world);
-  if (term === null) return { node: null, text: 'no leader' };
-  const { name, text } = face.rank(term.rank);
-  return { node: term.node, text: 'leads', rank: name ?? `in ${face.words.rank} ${text}` };
-}
-
 const slotText = computed(() =>
   (votes.value?.slot ?? 0) === 0 ? '' : `, ${slotWord(scope.run.protocol)} ${votes.value!.slot}`,
 );
 const tally = computed(() => {
   if (votes.value === null) return '';
   const { stage: at, given, needed } = votes.value;
-  return at === 'chosen' ? 'chosen' : `${given.length} of ${needed} ${at === 'promised' ? 'promises' : 'votes'}`;
+  return at === 'chosen'
+    ? scope.run.face.words.chosen
+    : `${given.length} of ${needed} ${at === 'promised' ? 'promises' : 'votes'}`;
 });
 
 function showTab(tab: string): void {
@@ -165,7 +160,10 @@ onUnmounted(scope.close);
   <section class="cluster" :aria-label="title" @pointerdown.capture="touch" @focusin="touch">
     <header>
       <h2 class="truncate">{{ title }}</h2>
-      <p class="truncate">
+      <p
+        class="truncate"
+        :title="leader?.node ? `${nameOf(leader.node)} ${leader.text} ${leader.rank ?? ''}` : undefined"
+      >
         <b v-if="leader?.node != null" :style="{ color: `var(--node-${leader.node})` }">{{ nameOf(leader.node) }}</b
         >{{ ' ' }}<span>{{ leader?.text }}</span>{{ ' '
         }}<span v-if="leader?.rank" class="rank">{{ leader.rank }}</span>
@@ -205,14 +203,15 @@ onUnmounted(scope.close);
           <li
             v-for="node in votes.voters"
             :key="node"
-            :class="{ given: votes.given.includes(node) }"
+            :class="absent?.nodes.includes(node) ? 'absent' : { given: votes.given.includes(node) }"
             :style="{ '--node': `var(--node-${node})` }"
           >
             {{ node }}
           </li>
         </ul>
         <span class="truncate about">{{ capital(votes.rank) }}<span class="slot">{{ slotText }}</span></span>
-        <b :class="votes.stage">{{ tally }}</b>
+        <b v-if="absent !== null">{{ absent.text }}</b>
+        <b v-else :class="votes.stage">{{ tally }}</b>
       </template>
       <span v-else>{{ !hasVotes ? 'No rounds to compare in this protocol' : 'No votes yet' }}</span>
     </div>
@@ -289,7 +288,6 @@ header b {
     max-width: none;
   }
 
-  header b + span,
   .about {
     display: none;
   }
@@ -343,6 +341,13 @@ header b {
   border-radius: 50%;
   color: var(--text-3);
   font-weight: 600;
+}
+
+.seats .absent {
+  order: 1;
+  border-color: transparent;
+  color: var(--text-2);
+  text-decoration: line-through;
 }
 
 .seats .given {

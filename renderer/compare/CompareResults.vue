@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A comparison's metrics: as a table, over time, or across seeds. Slot content goes beside the view switch. */
+/** A comparison's metrics: as a table, over time, or across seeds. The leaders' bars, in the slot, come first. */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { TitledMeasurement, ServiceSeries } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
@@ -18,6 +18,7 @@ const table = useTemplateRef<{ readonly shown: readonly TitledMeasurement[] }>('
 defineExpose({ shown: computed(() => table.value?.shown ?? props.rows) });
 
 const view = ref('table');
+const isFull = ref(false);
 const views = computed(() => [
   { value: 'table', label: 'Table' },
   { value: 'chart', label: 'Over time' },
@@ -49,20 +50,60 @@ watch([view, () => props.rows], async () => {
 </script>
 
 <template>
-  <div>
-    <div class="tools">
+  <div class="results" :class="{ full: isFull && view !== 'chart' }">
+    <div class="leaders">
+      <div class="tools"><slot name="faults" /></div>
       <slot />
-      <p v-if="view === 'seeds' && comparison.isRepeatOutdated" class="outdated">
-        The faults have changed since these repeats.
-      </p>
-      <UiSegments v-model="view" class="which" label="Results" :choices="views" />
     </div>
-    <div v-if="view === 'chart'" class="chart"><ServiceChart v-if="series.length > 0" :clusters="series" /></div>
-    <CompareTable v-else ref="table" :rows="rows" :repeated="view === 'seeds' ? comparison.repeated : null" />
+    <div class="numbers">
+      <div class="tools">
+        <button
+          v-if="view !== 'chart'"
+          type="button"
+          class="button ghost"
+          :aria-pressed="isFull"
+          @click="isFull = !isFull"
+        >
+          All columns and notes
+        </button>
+        <p v-if="view === 'seeds' && comparison.isRepeatOutdated" class="outdated">
+          The faults have changed since these repeats.
+        </p>
+        <UiSegments v-model="view" class="which" label="Results" :choices="views" />
+      </div>
+      <div v-if="view === 'chart'" class="chart"><ServiceChart v-if="series.length > 0" :clusters="series" /></div>
+      <CompareTable
+        v-else
+        ref="table"
+        :rows="rows"
+        :is-full="isFull"
+        :repeated="view === 'seeds' ? comparison.repeated : null"
+      />
+    </div>
   </div>
 </template>
 
 <style scoped>
+.results {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-6);
+}
+
+.leaders {
+  flex: 4 1 440px;
+  min-width: 0;
+}
+
+.numbers {
+  flex: 1 1 480px;
+  min-width: 0;
+}
+
+.full .numbers {
+  flex-basis: 100%;
+}
+
 .tools {
   display: flex;
   flex-wrap: wrap;

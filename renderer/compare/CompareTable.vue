@@ -3,31 +3,37 @@
 import { ArrowDown, ArrowUp } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import {
-  cellText,
   columns,
   medianText,
   singleRunNotes,
   sortedBy,
+  unchosenSettings,
   type MeasureColumn,
   type TitledMeasurement,
   type RepeatedComparison,
 } from '../../src/contract/index.ts';
 import UiTip from '../components/UiTip.vue';
+import { MAIN_COLUMNS, tableCell } from './table.ts';
 import { useComparison } from './store.ts';
 
 const props = defineProps<{
   rows: readonly TitledMeasurement[];
   /** Results across seeds, in row order; `null` shows the values of this run. */
   repeated: RepeatedComparison | null;
+  /** Whether all columns and notes are shown. A warning that the comparison is unfair always is. */
+  isFull: boolean;
 }>();
 
 const comparison = useComparison();
 const by = ref<string | null>(null);
 const reversed = ref(false);
-const column = computed(() => columns.find(({ id }) => id === by.value) ?? null);
+const visible = computed(() => (props.isFull ? columns : columns.filter(({ id }) => MAIN_COLUMNS.includes(id))));
+const faultAt = computed(() => Math.min(...(comparison.status?.deeds ?? []).map(({ at }) => at)));
+const column = computed(() => visible.value.find(({ id }) => id === by.value) ?? null);
 const shown = computed(() => sortedBy(props.rows, column.value, sortValue, reversed.value));
 const notes = computed(() => {
   const { repeated, rows } = props;
+  if (repeated === null && !props.isFull) return unchosenSettings(comparison.headers);
   if (repeated === null) return ['One run names no winner.', ...singleRunNotes(comparison.headers, rows)];
   if (repeated.unfair.length > 0) return repeated.notes;
   return ["Bold marks a winner: the middle half of its seeds overlaps no other's.", ...repeated.notes];
@@ -41,7 +47,9 @@ function sort(next: MeasureColumn): void {
 }
 
 function sortValue(row: TitledMeasurement): number | null {
-  return props.repeated === null ? column.value!.value(row.measured) : (spreadOf(column.value!, row)?.median ?? null);
+  return props.repeated === null
+    ? tableCell(column.value!, row.measured, faultAt.value).value
+    : (spreadOf(column.value!, row)?.median ?? null);
 }
 
 function wins(each: MeasureColumn, row: TitledMeasurement): boolean {
@@ -80,9 +88,9 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
     <table>
       <thead>
         <!-- v-memo keeps the header from re-rendering when the values change. -->
-        <tr v-memo="[by, reversed]">
+        <tr v-memo="[by, reversed, isFull]">
           <th scope="col"><span class="sr-only">Cluster</span></th>
-          <th v-for="each in columns" :key="each.id" scope="col" :aria-sort="direction(each)">
+          <th v-for="each in visible" :key="each.id" scope="col" :aria-sort="direction(each)">
             <UiTip :text="each.meaning" side="top">
               <button type="button" @click="sort(each)">
                 <component
@@ -99,8 +107,8 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
       <tbody>
         <tr v-for="row in shown" :key="row.title">
           <th scope="row">{{ row.title }}</th>
-          <td v-for="each in columns" :key="each.id" :class="{ best: wins(each, row) }">
-            <template v-if="repeated === null">{{ cellText(each, row.measured) }}</template>
+          <td v-for="each in visible" :key="each.id" :class="{ best: wins(each, row) }">
+            <template v-if="repeated === null">{{ tableCell(each, row.measured, faultAt).text }}</template>
             <template v-else-if="spreadOf(each, row) === null">–</template>
             <template v-else>
               {{ medianText(each, spreadOf(each, row)!) }}
@@ -124,7 +132,7 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
         </tr>
       </tbody>
     </table>
-    <p class="notes" :class="{ live: repeated === null }" tabindex="0">{{ notes.join(' ') }}</p>
+    <p v-if="notes.length > 0" class="notes" :class="{ live: repeated === null }" tabindex="0">{{ notes.join(' ') }}</p>
   </div>
 </template>
 
@@ -177,9 +185,9 @@ thead button {
   border: 0;
   background: none;
   color: var(--text-2);
-  font-size: var(--size-s);
-  font-weight: 500;
-  line-height: 14px;
+  font-size: var(--size-frame);
+  font-weight: 400;
+  line-height: 15px;
   text-align: right;
   white-space: normal;
 }

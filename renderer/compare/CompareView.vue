@@ -173,17 +173,17 @@ const remark = computed(() => {
       />
     </div>
 
-    <CompareLines
-      v-if="news !== null"
-      class="lines"
-      :news="news"
-      :clusters="present"
-      :past="comparison.past"
-      @seek="comparison.seek"
-      @release="comparison.release"
-    />
-
-    <CompareResults ref="results" class="table" :rows="rows"><LeaderButtons :clusters="panes" /></CompareResults>
+    <CompareResults ref="results" class="table" :rows="rows">
+      <template #faults><LeaderButtons :clusters="panes" /></template>
+      <CompareLines
+        v-if="news !== null"
+        :news="news"
+        :clusters="present"
+        :past="comparison.past"
+        @seek="comparison.seek"
+        @release="comparison.release"
+      />
+    </CompareResults>
 
     <CompareTime />
 
@@ -217,7 +217,7 @@ const remark = computed(() => {
   z-index: var(--layer-drawer);
   inset: 0;
   display: grid;
-  grid-template-rows: 48px max-content minmax(340px, 1fr) max-content max-content 56px;
+  grid-template-rows: 48px max-content minmax(340px, 1fr) max-content 56px;
   scroll-padding-block: 48px 56px;
   grid-template-columns: minmax(0, 1fr);
   overflow: hidden auto;
@@ -333,7 +333,7 @@ h1 {
 }
 
 @media (min-width: 740px) {
-  .inspecting > :is(.title, .clusters, .lines, .table) {
+  .inspecting > :is(.title, .clusters, .table) {
     margin-right: var(--side);
   }
 
@@ -358,19 +358,11 @@ h1 {
   }
 }
 
-.lines {
-  margin: var(--space-1) var(--space-6) 0;
-}
-
 .table {
   padding: 0 var(--space-6) var(--space-1);
 }
 
 @media (max-height: 799px) {
-  .compare {
-    grid-template-rows: 48px max-content minmax(330px, 1fr) max-content 56px;
-  }
-
   h1 {
     min-height: 28px;
     font-size: 22px;
@@ -378,10 +370,6 @@ h1 {
   }
 
   .title p {
-    display: none;
-  }
-
-  .lines {
     display: none;
   }
 }

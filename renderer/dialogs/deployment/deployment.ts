@@ -24,7 +24,7 @@ export interface DeploymentChoice {
   readonly moved: ReadonlyMap<NodeId, number>;
   /** The name of the network preset. Used only without regions. `null` selects one that suits what runs. */
   readonly network: string | null;
-  /** `null` selects TCP for real systems and realistic comparisons, and packets otherwise. */
+  /** `null` selects TCP for real systems and for comparisons, where the protocols' own transports would differ. */
   readonly transport: PresetChoice['transport'] | null;
   /** `null` selects the timers of a real system among the clusters, or else timers that suit the network. */
   readonly timers: TimerName | null;
@@ -71,8 +71,7 @@ export function planDeployment(
   const roundTrip = longestRoundTrip(network, regions);
   const timers =
     choice.timers ?? system?.timers ?? (regions.length === 0 && roundTrip >= CLASSROOM_FROM_US ? 'classroom' : 'auto');
-  const isRealistic = regions.length > 0 || timers !== 'classroom';
-  const transport = choice.transport ?? (system || (purpose === 'comparison' && isRealistic) ? 'tcp' : 'packets');
+  const transport = choice.transport ?? (system || purpose === 'comparison' ? 'tcp' : 'packets');
   const choices = clusters.map(({ protocol, like }) => ({
     protocol,
     ...(like === undefined ? (timers !== 'classroom' || choice.timers !== null) && { timers } : { like }),

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
+  columns,
   createWorld,
   readEvents,
   applyEvent,
@@ -11,6 +12,8 @@ import { createHeader } from '../../../src/engine/cluster/run.ts';
 import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { absentVoters, leaderIn } from '../../../renderer/compare/pane-header.ts';
+import { tableCell } from '../../../renderer/compare/table.ts';
 import { latestVotes } from '../../../renderer/compare/latest-votes.ts';
 import { firstViolationIn, latestFaultText, headline, canDecideAt } from '../../../renderer/compare/headline.ts';
 import {
@@ -42,6 +45,34 @@ function worldOf(
 }
 
 const alone: Command = { type: 'partition', groups: [[1], [2], [3], [4], [5, 16, 17]] };
+
+test('a cluster’s header says who is cut off or down, and that its leader is stuck', () => {
+  const whole = worldOf('raft', 12_000_000);
+  const { node, text } = leaderIn(whole);
+  expect([text, absentVoters(whole)]).toEqual(['leads', null]);
+  const after = (command: Command) => worldOf('raft', 12_100_000, {}, { at: 12_000_000, command });
+  const parted = after({ type: 'partition', groups: [[node!], whole.groups[0]!.filter((one) => one !== node)] });
+  expect(leaderIn(parted)).toEqual({ node, text: 'cannot reach a majority' });
+  expect(absentVoters(parted)).toEqual({ nodes: [node], text: `n${node} cut off` });
+  expect(absentVoters(after(alone))!.text).toBe('no quorum');
+  expect(absentVoters(after({ type: 'crash', node: 2, point: 'now' }))!.text).toBe('n2 down');
+});
+
+test.each([
+  ['the start-up', { firstAnswer: null }, Infinity, 'no reply yet'],
+  ['an ordinary wait before a fault', {}, 3_000_000, '–'],
+  ['a wait after a fault', {}, 1_000_000, '2.4 s'],
+  ['a timeout on a lossy network', { timedOut: 1 }, Infinity, '2.4 s'],
+])('the table’s outage for %s', (_, own, faultAt, text) => {
+  const service = { firstAnswer: 1, outage: { from: 9, us: 2_400_000 }, failover: null, timedOut: 0, ...own };
+  expect(
+    tableCell(
+      columns.find(({ id }) => id === 'outage')!,
+      { service } as never,
+      faultAt,
+    ).text,
+  ).toBe(text);
+});
 
 describe('votes of the latest ballot', () => {
   test.each([

@@ -1,0 +1,23 @@
+import { cellText, type MeasureColumn, type TitledMeasurement } from '../../src/contract/index.ts';
+
+export const MAIN_COLUMNS: readonly string[] = ['decisions', 'latency', 'outage', 'messages'];
+
+/**
+ * Returns a cell of the running comparison. Files count every wait as an outage, even the start-up or one ordinary round
+ * trip. The window shows it once the cluster has served and something has gone wrong.
+ * @param faultAt the time of the first fault, µs; Infinity if there is none
+ */
+export function tableCell(
+  column: MeasureColumn,
+  measured: TitledMeasurement['measured'],
+  faultAt: number,
+): { readonly value: number | null; readonly text: string } {
+  const { firstAnswer, outage, failover, timedOut } = measured.service;
+  if (column.id === 'outage' && outage !== null) {
+    if (firstAnswer === null) return { value: null, text: 'no reply yet' };
+    const troubleAt = Math.min(faultAt, failover?.from ?? Infinity);
+    if (outage.from + outage.us <= troubleAt && (timedOut === 0 || outage.from < firstAnswer))
+      return { value: null, text: '–' };
+  }
+  return { value: column.value(measured), text: cellText(column, measured) };
+}
