@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** The note at the current moment. A question also counts the audience's answers, by click or digit key. */
 import { Pencil, Play, X } from '@lucide/vue';
-import { computed, onMounted, onUnmounted, useTemplateRef } from 'vue';
+import { onMounted, onUnmounted, useTemplateRef } from 'vue';
 import UiTip from '../components/UiTip.vue';
 import { isTakingKeys } from '../keys.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useRun } from '../stores/run.ts';
-import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
 import { useCardBounds } from './layout/use-card-bounds.ts';
 import VoteTally from './VoteTally.vue';
@@ -16,13 +15,7 @@ const notes = useNotes();
 const ui = useUi();
 const members = useMembers();
 const run = useRun();
-const stage = useStage();
-/** The offset that lifts the card above the open legend, px. */
-const raised = computed(() => {
-  const legend = stage.cards.get('legend');
-  return legend === undefined ? 0 : legend.bottom - legend.top;
-});
-useCardBounds('note', useTemplateRef<HTMLElement>('card'), [raised, () => ui.presenting, () => run.holding]);
+useCardBounds('note', useTemplateRef<HTMLElement>('card'), [() => ui.presenting, () => run.holding]);
 
 /** Takes the digits and Space before the window's shortcuts do. */
 function press(event: KeyboardEvent): void {
@@ -48,7 +41,6 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
       docked: members.supportsChanges && ui.membersShown && !ui.presenting,
       holding: run.holding,
     }"
-    :style="{ marginBottom: `${raised}px` }"
     role="status"
     :aria-label="notes.isAsking ? 'Question' : 'Note'"
   >

@@ -1,6 +1,6 @@
 /** Drives the stage's animation outside Vue's reactivity: node springs, island outlines and the painter. */
 import { nextTick, onMounted, onUnmounted, shallowRef, watch, type ComponentPublicInstance, type Ref } from 'vue';
-import { CLIENT_FIRST, ownersOf, packetLabel, type Groups, type NodeId, type Phase } from '../../src/contract/index.ts';
+import { CLIENT_FIRST, ownersOf, type Groups, type NodeId, type Phase } from '../../src/contract/index.ts';
 import { useCone } from '../stores/cone.ts';
 import { useHistory } from '../stores/history.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
@@ -13,6 +13,7 @@ import type { NodeForm } from '../../src/view/stage/layout/look.ts';
 import { NodeMotion } from '../../src/view/stage/layout/motion.ts';
 import { linkAt } from './gestures/link-at.ts';
 import type { LinkPair } from '../../src/view/model/links.ts';
+import { pillLabels } from './packets/packet-text.ts';
 import type { PacketHit } from './packets/packets.ts';
 import { Painter, type PaintTargets, type PaintScene } from './paint/painter.ts';
 import { paletteOf, type Palette } from '../../src/view/stage/paint/palette.ts';
@@ -40,9 +41,7 @@ interface SceneOptions {
 
 type Bound = Element | ComponentPublicInstance | null;
 
-const packetRadii: Record<NodeForm, number> = { full: 9.5, medium: 9, small: 8, tiny: 6.5 };
-/** The packet radius in a presentation, px. At this size, a packet's letter is as large as the smallest other text. */
-const HALL_RADIUS = 10.7;
+const packetRadii: Record<NodeForm, number> = { full: 8, medium: 7.5, small: 7, tiny: 6 };
 /** The height of an island's caption, px. */
 const CAPTION_HEIGHT = 32;
 const gestures = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const;
@@ -108,7 +107,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
             run.protocol.messages,
             readPalette(root.value!),
             ownersOf(run.protocol, run.face),
-            run.program && ((packet) => packetLabel(run.protocol, packet)),
+            pillLabels(run.protocol, run.face),
           );
     resize();
     aim();
@@ -124,7 +123,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     const now = layout.value;
     if (now === null || motion === null) return;
     motion.aim(now, atOnce);
-    painter?.usePacketRadius(ui.isPresentation ? HALL_RADIUS : packetRadii[now.look.form]);
+    painter?.usePacketRadius(packetRadii[now.look.form]);
     place();
   }
 
@@ -155,7 +154,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     if (painter === null) return isPlaying || touched || hulled ? 0 : null;
     const { losses, arrivals, speed } = run;
     const isEven = isPlaying && !run.fast && !moved && now !== paintedNow;
-    if (moved) painter.route(run.actors, motion);
+    painter.route(world, motion, shoreOf, moved || flowed);
     const scene: PaintScene = {
       world,
       motion,
@@ -177,10 +176,10 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       arrows,
       hidden: kinds.hidden,
       brief: brief(),
+      legible: legible(),
       countdown: run.face.countdown,
       hiddenTimer: kinds.hiddenTimer,
       reducedMotion: ui.reducedMotion,
-      inHall: ui.isPresentation,
       room: layout.value!.room,
       fast: run.fast,
       slow: !isPlaying || (speed !== 'max' && speed < 1),
@@ -191,12 +190,13 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
     return touched || hulled || (isPlaying && tip.value !== null) ? 0 : again;
   }
 
-  /**
-   * Returns the flight time (µs) below which a packet is too fast to see, so that a label retraces its path afterwards.
-   * This applies only to a user's program, whose latencies are milliseconds.
-   */
-  function brief(): number {
-    if (run.program === null || !(run.playing || history.replaying)) return 0;
+  const shoreOf = (node: NodeId) => shores.shoreOf(shown.find((island) => island.nodes.includes(node))?.id ?? 0);
+  /** Only a program's packets are retraced, since their latencies are always milliseconds. */
+  const brief = (): number => (run.program === null ? 0 : legible());
+
+  /** Returns the flight time (µs) below which a packet is too fast to follow. */
+  function legible(): number {
+    if (!(run.playing || history.replaying)) return 0;
     return run.speed === 'max' ? Infinity : BRIEF_MS * US_PER_MS * run.speed;
   }
 

@@ -26,7 +26,10 @@ function underPackets({ page }: Person): Promise<{ packets: number; covered: str
         return Math.hypot(left + width / 2 - x, top + width / 2 - y) < width / 2 + reach ? [disc.textContent] : [];
       }),
     ]);
-    return { packets: packets.length, covered };
+    const pills = [...document.querySelectorAll('[data-pill]')].filter((pill) =>
+      pill.checkVisibility({ visibilityProperty: true }),
+    );
+    return { packets: packets.length + pills.length, covered };
   });
 }
 
@@ -55,7 +58,8 @@ for (const nodes of sample([5, 9], 1)) {
 test('loss labels cover no node and no caption @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 41, client: { enabled: true } });
-  await app.request('session:command', { type: 'partition', groups: [[1], [2], [3], [4, 5]] });
+  await app.request('session:command', { type: 'partition', groups: [[1], [2, 3, 4, 5]] });
+  await app.request('session:command', { type: 'network', settings: { loss: { probability: 0.3 } } });
   await person.openPanels();
   // Loss labels are painted only during playback.
   await person.app.withMotion();
@@ -91,7 +95,7 @@ test('loss labels cover no node and no caption @long', async ({ person }) => {
         }),
     );
     const found = await painted;
-    expect(found.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^link to n\d cut$/));
+    expect(found.map(({ text }) => text)).toContain('lost');
     expect(
       found.filter(({ on }) => on.length > 0),
       `${width} × ${height}`,

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { lossCauses, type LossCause } from '../../../src/contract/index.ts';
-import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
 
 const words: Record<LossCause, string> = {
@@ -21,7 +20,6 @@ const causes = computed(() => {
     ? []
     : lossCauses.filter((cause) => lost[cause] > 0).map((cause) => ({ cause, count: lost[cause] }));
 });
-const total = computed(() => causes.value.reduce((sum, { count }) => sum + count, 0));
 const text = computed(() => `Lost ${causes.value.map(({ cause, count }) => `${count} ${words[cause]}`).join(', ')}.`);
 const tcp = computed(() => {
   const { world } = run;
@@ -33,25 +31,8 @@ const tcp = computed(() => {
 </script>
 
 <template>
-  <UiTip
-    v-if="tcp !== null"
-    text="A number on a packet counts the packets that wait there for a resend. ↻ marks a resent packet."
-    side="top"
-  >
-    <button type="button" class="lost">{{ tcp }}</button>
-  </UiTip>
-  <UiTip v-if="total > 0" :text="text" side="top">
-    <button type="button" class="lost" :aria-label="text">{{ total }} lost</button>
-  </UiTip>
+  <p v-if="causes.length > 0" class="lost">{{ text }}</p>
+  <p v-if="tcp !== null" class="lost">
+    {{ tcp }}. A number on a packet counts those that wait there for a resend. ↻ marks a resent packet.
+  </p>
 </template>
-
-<style scoped>
-.lost {
-  padding: 0 2px;
-  border: 0;
-  background: none;
-  color: var(--text-2);
-  font-size: var(--size-s);
-  white-space: nowrap;
-}
-</style>

@@ -1,5 +1,5 @@
 /** Places the cause labels of lost packets where they cover no other text. Sizes are in px. */
-import { nameOf, type LossCause, type NodeId } from '../../../src/contract/index.ts';
+import type { LossCause } from '../../../src/contract/index.ts';
 import type { RecentLoss } from '../../feed.ts';
 import { isWithin, overlaps, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 
@@ -19,7 +19,7 @@ interface Space {
 }
 
 /** Only the newest losses get a label; more would be unreadable. */
-const NAMED_MAX = 6;
+const NAMED_MAX = 3;
 const TRIED_MAX = 24;
 /** Average character width and line height, in em. */
 const LETTER = 0.58;
@@ -38,15 +38,14 @@ const sides = [
   [-1, 1],
 ] as const;
 
-/** The label of each loss cause. A cut's label names the link, because the packet may be drawn beside an intact one. */
-const words: Record<LossCause, (to: NodeId) => string> = {
-  loss: () => 'lost',
-  cut: (to) => `link to ${nameOf(to)} cut`,
-  dead: () => 'node down',
-  corrupt: () => 'wrong checksum',
-  queue: () => 'queue full',
-  dropped: () => 'dropped',
-  broken: () => 'connection broke',
+/** A cut needs no label: its cross stands at the shore, or in the gap of the link. */
+const words: Record<Exclude<LossCause, 'cut'>, string> = {
+  loss: 'lost',
+  dead: 'node down',
+  corrupt: 'wrong checksum',
+  queue: 'queue full',
+  dropped: 'dropped',
+  broken: 'connection broke',
 };
 
 /** @returns a label for each loss, in the same order; `undefined` where none fits */
@@ -59,8 +58,9 @@ export function placeLossLabels(
   const written: Rect[] = [];
   const pieces = places.map((place) => squareAround(place, PIECES * space.gap));
   for (let n = losses.length - 1; n >= Math.max(0, losses.length - TRIED_MAX) && written.length < NAMED_MAX; n--) {
-    const { cause, packet } = losses[n]!;
-    const text = words[cause](packet.to);
+    const { cause } = losses[n]!;
+    if (cause === 'cut') continue;
+    const text = words[cause];
     const box = boxFor(text, places[n]!, space);
     // Drop a label that overlaps a newer one or other fragments. Moving it to another side would make it jump.
     if (

@@ -3,8 +3,10 @@ import {
   nameOf,
   packetLabel,
   Reader,
+  shortened,
   waitText,
   type AnyProtocol,
+  type Face,
   type PacketWorld,
 } from '../../../src/contract/index.ts';
 
@@ -22,4 +24,22 @@ export function arrivalText({ waits }: PacketWorld, left: number): string {
 
 export function packetText(protocol: AnyProtocol, { kind, body }: PacketWorld): string {
   return protocol.describe(protocol.decode(kind, new Reader(body)));
+}
+
+const TYPE_MAX = 22;
+
+/** Returns a function that gives a packet's label, decoding each message only once. Clients show their own requests. */
+export function pillLabels(protocol: AnyProtocol, face: Face): (packet: PacketWorld) => string {
+  const cache = new WeakMap<Uint8Array, string>();
+  const labelOf = ({ kind, body }: PacketWorld): string => {
+    if (protocol.messages[kind]?.ofClients && !face.isOpaque) return '';
+    return (
+      face.pill?.(protocol.decode(kind, new Reader(body)) as never) ??
+      shortened(packetLabel(protocol, { kind, body }), TYPE_MAX)
+    );
+  };
+  return (packet) => {
+    if (!cache.has(packet.body)) cache.set(packet.body, labelOf(packet));
+    return cache.get(packet.body)!;
+  };
 }

@@ -11,11 +11,12 @@ import {
   type World,
 } from '../../../src/contract/index.ts';
 import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
-import { boundingBox, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
+import { boundingBox, isWithin, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';
 import { queueEndOf, queueLengths } from '../../../src/view/stage/queues.ts';
 import { colourOf, Sprites } from '../paint/sprites.ts';
 import { ABREAST_GAP, ABREAST_MAX, separatePackets, type Disc, type StationaryPacket } from './separate-packets.ts';
+import { pillBox, pillCentre, type Pill } from './pills.ts';
 import { Sticker } from '../paint/sticker.ts';
 
 export interface PacketScene {
@@ -29,7 +30,7 @@ export interface PacketScene {
   readonly rate: number;
   readonly marked: number | null;
   readonly hidden: ReadonlySet<number>;
-  /** Flights shorter than this (µs) would only flicker, so type-tags.ts shows them instead. @default 0 */
+  /** Flights shorter than this (µs) would only flicker, so retraces.ts shows them instead. @default 0 */
   readonly brief?: number;
 }
 
@@ -42,10 +43,7 @@ export interface PacketHit extends Point {
 const STICKERS_MAX = 48;
 /** If packets would fill more than this fraction of the area between the nodes, they are drawn as dots. */
 const FILL_MAX = 0.25;
-/**
- * Smaller packets count as having this radius (px) when compared with `FILL_MAX`, because their letters are harder to
- * read.
- */
+/** Smaller packets count as having this radius (px) when compared with `FILL_MAX`. */
 const READABLE = 9.5;
 /** The hit tolerance, px. */
 const HIT_TOLERANCE_PX = 13;
@@ -57,7 +55,7 @@ const FIRST_IN_ROW = 1.5;
 const NEXT_IN_ROW = 2.1;
 /** The longest row, as a fraction of the lane. Further packets are stacked. */
 const ROW_MAX = 0.8;
-/** The distance below which one packet covers another's letter, in packet radii. */
+/** The distance below which one packet covers another, in packet radii. */
 const COVERS = 1.5;
 /** The most that a packet is drawn behind its true position, as a fraction of the lane. */
 const LAG_MAX = 0.5;
@@ -69,7 +67,7 @@ const BADGE = 13;
 /** The number of keyframes in a packet's animation. With this many, the path is accurate to a pixel. */
 const GLIDE_KEYFRAMES = 5;
 /** A packet's animation restarts if its timing is off by more than this, about one frame. */
-const DRIFT_MS = 16;
+export const DRIFT_MS = 16;
 
 interface PacketSticker {
   readonly sticker: Sticker;
@@ -153,7 +151,11 @@ export class Packets {
     return colourOf(this.palette, this.ownerOf(packet));
   }
 
-  seen({ world, now, playing, hidden, brief = 0 }: PacketMoment): {
+  /** @param pills the packets that are drawn as pills instead */
+  seen(
+    { world, now, playing, hidden, brief = 0 }: PacketMoment,
+    pills: readonly Pill[] = [],
+  ): {
     readonly seen: VisiblePackets;
     readonly crowded: boolean;
   } {
@@ -164,7 +166,7 @@ export class Packets {
     for (const packet of world.packets.values()) {
       if (!this.stands(packet) && (packet.due - packet.sentAt < brief || queueEndOf(packet, now) !== null)) continue;
       const progress = hidden.has(packet.kind) ? null : this.progressOf(world, packet, now);
-      if (progress === null) continue;
+      if (progress === null || pills.some((pill) => pill.packet === packet)) continue;
       if (this.stands(packet) || !playing) still.set(seen.packets.length, { packet, progress });
       this.lanes.point(packet.from, packet.to, progress, this.spot);
       seen.packets.push(packet);
@@ -202,8 +204,10 @@ export class Packets {
     }
   }
 
-  at(moment: PacketMoment, at: Point): PacketHit | null {
-    const { packets, x, y } = this.seen(moment).seen;
+  at(moment: PacketMoment, at: Point, pills: readonly Pill[] = []): PacketHit | null {
+    const pill = pills.find((one) => isWithin(pillBox(one, moment.now), at));
+    if (pill !== undefined) return { packet: pill.packet, ...pillCentre(pill, moment.now) };
+    const { packets, x, y } = this.seen(moment, pills).seen;
     let nearest = -1;
     let least = HIT_TOLERANCE_PX * HIT_TOLERANCE_PX;
     for (let i = 0; i < packets.length; i++) {

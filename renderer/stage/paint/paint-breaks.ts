@@ -1,4 +1,4 @@
-/** Paints lost packets breaking into fragments, each with its cause. They fade, or stay while the run is paused. */
+/** Paints lost packets: a cross at a cut, otherwise fragments with the cause. They fade, or stay while paused. */
 import type { World } from '../../../src/contract/index.ts';
 import type { RecentLoss } from '../../feed.ts';
 import { placeLossLabels, type LossLabel } from '../packets/loss-labels.ts';
@@ -6,16 +6,17 @@ import { ageOf, BREAK_MS, brokeAt, easeOut, lossAge, type Lanes } from '../../..
 import type { Point, Rect } from '../../../src/view/stage/layout/geometry.ts';
 import { cross } from '../../../src/view/stage/paint/paint-links.ts';
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';
+import { directionState } from '../../../src/view/model/links.ts';
 import { Sticker } from './sticker.ts';
 
 const FRAGMENTS = 6;
-/** The font size of a cause, normally and in a presentation, px. */
-const TYPE = 10.5;
-const HALL_TYPE = 13;
+/** The font size of a cause, and the radius of a cut's cross with its backing, px. */
+const TYPE = 14;
+const CROSS = 10;
 /** With more losses than this, they are painted on the shared canvas instead of on stickers. */
 const STICKERS_MAX = 12;
 /** The sticker size, px. It must fit the fragments and the longest cause. */
-const WIDTH = 272;
+const WIDTH = 288;
 const HEIGHT = 76;
 
 export interface BreakScene {
@@ -30,7 +31,6 @@ export interface BreakScene {
   /** Wall time, ms. */
   readonly wall: number;
   readonly reducedMotion: boolean;
-  readonly inHall: boolean;
 }
 
 export class BreakPainter {
@@ -62,12 +62,13 @@ export class BreakPainter {
     readonly fading: boolean;
   } {
     const { world, losses, hidden, wall } = scene;
-    const breaks = losses
+    const recent = losses
       .filter((loss) => lossAge(loss, scene) < 1)
       .filter(
         ({ packet: { from, to, kind } }) =>
           !hidden.has(kind) && from !== to && world.nodes.has(from) && world.nodes.has(to),
       );
+    const breaks = this.withCrosses(recent, scene);
     return {
       breaks,
       crowded: breaks.length > STICKERS_MAX,
@@ -87,10 +88,10 @@ export class BreakPainter {
     radius: number,
   ): void {
     const { stickers } = this;
-    const { room, taken, reducedMotion, inHall } = scene;
-    const type = inHall ? HALL_TYPE : TYPE;
+    const { room, taken, reducedMotion } = scene;
     const places = breaks.map((loss) => this.placeOf(loss));
-    const causes = breaks.length === 0 ? [] : placeLossLabels(breaks, places, { type, gap: radius + 3, room, taken });
+    const causes =
+      breaks.length === 0 ? [] : placeLossLabels(breaks, places, { type: TYPE, gap: radius + 3, room, taken });
     for (let n = 0; n < breaks.length; n++) {
       const loss = breaks[n]!;
       const [spot, cause] = [places[n]!, causes[n]];
@@ -99,13 +100,17 @@ export class BreakPainter {
       if (context === null) continue;
       const { x, y } = crowd === null ? { x: 0, y: 0 } : spot;
       const age = lossAge(loss, scene);
+      if (loss.cause === 'cut') {
+        paintCut(context, { x, y }, this.colourOf(loss.packet), age, palette);
+        continue;
+      }
       context.fillStyle = this.colourOf(loss.packet);
       context.globalAlpha = (1 - age) ** 1.4;
       paintPieces(context, loss.packet.packet, x, y, radius, age, reducedMotion);
       context.strokeStyle = palette.danger;
       context.lineWidth = 1.75;
       cross(context, { x, y }, radius * 0.45);
-      context.font = `600 ${type}px ${palette.font}`;
+      context.font = `500 ${TYPE}px ${palette.font}`;
       if (cause !== undefined) paintCause(context, cause, { x: spot.x - x, y: spot.y - y }, palette);
       context.globalAlpha = 1;
     }
@@ -114,9 +119,37 @@ export class BreakPainter {
 
   placeOf(loss: RecentLoss): Point {
     const at = { x: 0, y: 0 };
-    this.lanes.point(loss.packet.from, loss.packet.to, brokeAt(loss), at);
+    const { from, to } = loss.packet;
+    this.lanes.point(from, to, this.lanes.isCut(from, to) ? 1 : brokeAt(loss), at);
     return at;
   }
+
+  /** Shows every loss on a cut lane as a cut. Drops the crosses on healed links, and those under a newer cross. */
+  private withCrosses(losses: readonly RecentLoss[], { world, now }: Pick<BreakScene, 'world' | 'now'>): RecentLoss[] {
+    const crosses: Point[] = [];
+    const shown = losses.toReversed().flatMap((loss): RecentLoss[] => {
+      const { from, to } = loss.packet;
+      if (!this.lanes.isCut(from, to))
+        return loss.cause === 'cut' && directionState(world, from, to, now) === 'open' ? [] : [loss];
+      const at = this.placeOf(loss);
+      if (crosses.some(({ x, y }) => Math.hypot(x - at.x, y - at.y) < 3 * CROSS)) return [];
+      crosses.push(at);
+      return [{ ...loss, cause: 'cut' }];
+    });
+    return shown.reverse();
+  }
+}
+
+function paintCut(c: CanvasRenderingContext2D, at: Point, colour: string, age: number, palette: Palette): void {
+  c.globalAlpha = 1 - age ** 3;
+  c.beginPath();
+  c.arc(at.x, at.y, CROSS, 0, 2 * Math.PI);
+  c.fillStyle = palette.island;
+  c.fill();
+  c.strokeStyle = colour;
+  c.lineWidth = 2.25;
+  cross(c, at, 0.55 * CROSS);
+  c.globalAlpha = 1;
 }
 
 function paintPieces(

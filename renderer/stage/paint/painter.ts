@@ -3,14 +3,23 @@
  * small canvases that the compositor moves and fades. One large canvas would instead be copied and blended whole on
  * every frame.
  */
-import type { MessageKind, NodeId, PacketWorld } from '../../../src/contract/index.ts';
+import {
+  directionKey,
+  packetProgress,
+  type MessageKind,
+  type NodeId,
+  type PacketWorld,
+  type World,
+} from '../../../src/contract/index.ts';
 import { SvgContext } from '../../../src/view/stage/paint/svg-context.ts';
 import { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { squareAround, type Point } from '../../../src/view/stage/layout/geometry.ts';
 import { Halos, type HaloScene } from './halos.ts';
 import { HIGHEST_ACTOR, type NodeMotion } from '../../../src/view/stage/layout/motion.ts';
 import { Packets, type PacketHit, type PacketMoment, type PacketScene } from '../packets/packets.ts';
-import { TypeTags } from '../packets/type-tags.ts';
+import { pillBox, Pills, type Pill } from '../packets/pills.ts';
+import { Retraces } from '../packets/retraces.ts';
+import { PillPainter } from './paint-pills.ts';
 import { BreakPainter, type BreakScene } from './paint-breaks.ts';
 import { LinkPainter, type LinkScene } from '../../../src/view/stage/paint/paint-links.ts';
 import { paintThreads, type Thread } from '../../../src/view/stage/paint/paint-threads.ts';
@@ -25,6 +34,8 @@ export interface PaintScene extends LinkScene, Omit<BreakScene, 'taken'>, HaloSc
   readonly threads: readonly Thread[];
   /** The packets behind the event or value being explained. */
   readonly arrows: readonly Arrow[];
+  /** The shortest flight on which a label can be read, µs. */
+  readonly legible: number;
 }
 
 export interface PaintTargets {
@@ -49,12 +60,20 @@ const GROUND_MS = 100;
 export class Painter {
   private readonly places: PaintTargets;
   private readonly lanes = new Lanes(HIGHEST_ACTOR);
+  /** The lanes of packets, which end at cuts. Arrows show past flights, so they keep the whole lanes. */
+  private readonly flights = new Lanes(HIGHEST_ACTOR);
   private readonly links = new LinkPainter(this.lanes);
   private readonly halos: Halos;
   private readonly pulses: Pulses;
   private readonly packets: Packets;
   private readonly breaks: BreakPainter;
-  private readonly tags: TypeTags | null;
+  private readonly retraces: Retraces;
+  private readonly retraced: Packets;
+  private readonly pills: Pills;
+  private readonly pillPainter: PillPainter;
+  /** The pills of packets that are still in flight. */
+  private labelled: readonly Pill[] = [];
+  private topology = '';
   private readonly layers: readonly Element[];
   private palette: Palette;
   private ratio = 1;
@@ -67,14 +86,14 @@ export class Painter {
 
   /**
    * @param ownerOf returns the node whose colour a packet has, or 0
-   * @param labelOf returns a packet's type; `null` if the shapes already show it
+   * @param labelOf returns a packet's label, or an empty string
    */
   constructor(
     places: PaintTargets,
     kinds: readonly MessageKind[],
     palette: Palette,
     ownerOf: (packet: Pick<PacketWorld, 'kind' | 'body' | 'from' | 'to'>) => NodeId,
-    labelOf: ((packet: PacketWorld) => string) | null,
+    labelOf: (packet: PacketWorld) => string,
   ) {
     this.places = places;
     this.palette = palette;
@@ -82,12 +101,15 @@ export class Painter {
       places.air.appendChild(Object.assign(document.createElement('div'), { className })),
     );
     const [halos, packets, breaks, tags] = this.layers as [Element, Element, Element, Element];
-    this.packets = new Packets(packets, kinds, palette, this.lanes, ownerOf);
+    this.packets = new Packets(packets, kinds, palette, this.flights, ownerOf);
+    this.retraced = new Packets(packets, kinds, palette, this.flights, ownerOf);
     const colourOf = (packet: PacketWorld): string => this.packets.colourOf(packet);
-    this.tags = labelOf && new TypeTags(tags, this.lanes, labelOf);
+    this.retraces = new Retraces(labelOf);
+    this.pills = new Pills(this.flights, labelOf, ownerOf);
+    this.pillPainter = new PillPainter(tags, kinds, colourOf);
     this.halos = new Halos(halos);
     this.pulses = new Pulses(halos, colourOf);
-    this.breaks = new BreakPainter(breaks, this.lanes, colourOf);
+    this.breaks = new BreakPainter(breaks, this.flights, colourOf);
   }
 
   remove(): void {
@@ -115,7 +137,7 @@ export class Painter {
   /** @param radius in px */
   usePacketRadius(radius: number): void {
     if (radius === this.packets.radius) return;
-    this.packets.radius = radius;
+    this.packets.radius = this.retraced.radius = radius;
     this.reset();
   }
 
@@ -124,9 +146,18 @@ export class Painter {
     this.pulses.pulseDecision(node, wall);
   }
 
-  /** Recomputes the lanes. Call whenever a node has moved. */
-  route(nodes: readonly NodeId[], motion: NodeMotion): void {
+  /** Recomputes the lanes if a node or a shore has `moved`, or the cuts have changed. */
+  route(world: World, motion: NodeMotion, shoreOf: (node: NodeId) => Float64Array | undefined, moved: boolean): void {
+    const topology = `${world.groups.join('|')} ${[...world.cuts].join()}`;
+    if (!moved && topology === this.topology) return;
+    this.topology = topology;
+    const nodes = [...world.nodes.keys()];
     this.lanes.route(nodes, motion);
+    this.flights.route(nodes, motion);
+    this.flights.partition(world.groups, shoreOf);
+    for (const a of nodes)
+      for (const b of nodes)
+        if (world.cuts.has(directionKey(a, b)) && !this.flights.isCut(a, b)) this.flights.cut(a, b);
     this.packets.discs = nodes.map((node) => ({
       node,
       x: motion.x[node]!,
@@ -149,19 +180,18 @@ export class Painter {
     const { taken } = this.places;
     const { radius } = this.packets;
     const broken = this.breaks.seen(scene);
-    if (broken.breaks.length > 0 || (!scene.playing && scene.world.packets.size > 0))
+    if (broken.breaks.some(({ cause }) => cause !== 'cut') || (!scene.playing && scene.world.packets.size > 0))
       taken.measure(wall, changed || !scene.playing);
     const pieces = scene.playing ? [] : broken.breaks.map((loss) => squareAround(this.breaks.placeOf(loss), radius));
-    this.packets.words = scene.playing ? [] : [...taken.words, ...pieces];
-    const { seen, crowded } = this.packets.seen(scene);
+    const retracing = this.paintRetracesAndPills(scene);
+    const pills = this.labelled.map((pill) => pillBox(pill, scene.now));
+    this.packets.words = scene.playing
+      ? this.labelled.flatMap(({ packet }, i) => (packet.held ? pills[i]! : []))
+      : [...taken.words, ...pieces, ...pills];
+    const { seen, crowded } = this.packets.seen(scene, this.labelled);
     const crowd = crowded || broken.crowded ? this.beginCrowd() : null;
     if (crowd === null && !this.places.crowd.hidden) this.places.crowd.hidden = true;
     this.packets.paint(seen, scene, crowded ? crowd : null);
-    this.tags?.label(
-      crowded ? [] : seen.packets.map((packet, i) => ({ packet, x: seen.x[i]!, y: seen.y[i]! })),
-      this.palette,
-    );
-    const retracing = this.tags?.retrace(scene, this.palette) ?? false;
     const pulsing = this.pulses.paint(scene, this.palette);
     if (changed || !scene.playing || wall - this.halosAt >= HALOS_MS) {
       this.halosAt = wall;
@@ -175,7 +205,9 @@ export class Painter {
       wall - this.breaksAt >= BREAKS_MS
     ) {
       this.breaksAt = wall;
-      const standing = scene.playing ? [] : seen.x.map((x, i) => squareAround({ x, y: seen.y[i]! }, radius));
+      const standing = scene.playing
+        ? []
+        : seen.x.map((x, i) => squareAround({ x, y: seen.y[i]! }, radius)).concat(pills);
       this.breaks.paint(
         broken.breaks,
         { ...scene, taken: [...taken.words, ...taken.discs, ...pieces, ...standing] },
@@ -184,13 +216,37 @@ export class Painter {
         radius,
       );
     }
-    const flying = scene.playing && seen.packets.length > 0;
-    if (broken.fading || (flying && (crowded || scene.rate === 0 || this.tags !== null))) return 0;
+    const flying = scene.playing && seen.packets.length + pills.length > 0;
+    if (broken.fading || (flying && (crowded || scene.rate === 0))) return 0;
     return flying || retracing || pulsing || (scene.playing && !this.halos.empty) ? RECHECK_MS : null;
   }
 
   packetAt(moment: PacketMoment, at: Point): PacketHit | null {
-    return this.packets.at(moment, at);
+    return this.packets.at(moment, at, this.labelled);
+  }
+
+  /** Retraced packets have their own clock, and get the pills if no other packet can. @returns whether there are any */
+  private paintRetracesAndPills(scene: PaintScene): boolean {
+    const { world, wall, now, hidden, legible } = scene;
+    const copies = this.retraces.flying(scene);
+    const late = { ...scene, world: { ...world, packets: copies }, now: wall, rate: 1, playing: true, brief: 0 };
+    const readable =
+      legible === Infinity
+        ? []
+        : [...world.packets.values()].filter(
+            (packet) =>
+              !hidden.has(packet.kind) &&
+              (packet.held || packet.due - packet.sentAt >= legible) &&
+              canCarryPill(world, packet, now),
+          );
+    const [packets, clock] = readable.length > 0 ? [readable, scene] : [[...copies.values()], late];
+    const { taken } = this.places;
+    const words = () => (taken.measure(wall, false), taken.words);
+    const pills = this.pills.place(packets, { discs: this.packets.discs, words }, clock.now, clock.playing);
+    this.pillPainter.paint(pills, clock, this.palette);
+    this.labelled = clock === scene ? pills : [];
+    this.retraced.paint(this.retraced.seen(late, pills).seen, late, null);
+    return copies.size > 0;
   }
 
   private paintGround(scene: PaintScene): void {
@@ -222,9 +278,17 @@ export class Painter {
 
   private reset(): void {
     this.packets.reset(this.palette, this.ratio);
-    this.tags?.reset(this.ratio);
+    this.retraced.reset(this.palette, this.ratio);
+    this.pillPainter.reset(this.ratio);
     this.halos.reset(this.ratio);
     this.pulses.reset(this.ratio);
     this.breaks.reset(this.ratio);
   }
+}
+
+/** A pill has no room for the sign of a duplicate, a queue, a resend, or a packet that is held while others fly. */
+function canCarryPill({ nodes, holding }: World, packet: PacketWorld, now: number): boolean {
+  const { from, to, duplicateOf, waits, resends, held } = packet;
+  const isPlain = duplicateOf === null && (waits ?? 'order') === 'order' && !resends && (holding || !held);
+  return isPlain && from !== to && nodes.has(from) && nodes.has(to) && packetProgress(packet, now) < 1;
 }

@@ -1,14 +1,6 @@
 /** Sprite sheets of packets, drawn once off screen and then copied. */
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';
-import {
-  hasLetter,
-  isHollow,
-  letterDrop,
-  NO_OWNER,
-  shapePath,
-  type MessageKind,
-  type NodeId,
-} from '../../../src/contract/index.ts';
+import { isHollow, NO_OWNER, shapePath, type MessageKind, type NodeId } from '../../../src/contract/index.ts';
 
 /** `duplicate` is a copy made by the network; `dot` is used in crowds. */
 type SpriteVariant = 'plain' | 'duplicate' | 'dot';
@@ -111,10 +103,4 @@ function drawPacket(
   if (hollow) context.fillStyle = palette.island;
   context.fill(path);
   context.stroke(path);
-  if (!hasLetter(kind.shape)) return;
-  context.fillStyle = hollow ? colour : palette.onNode;
-  context.font = `650 ${Math.round(radius * 1.22 * 10) / 10}px ${palette.font}`;
-  context.textAlign = 'center';
-  context.textBaseline = 'middle';
-  context.fillText(kind.letter, 0, radius * letterDrop(kind.shape) + radius * 0.06);
 }

@@ -264,6 +264,8 @@ export interface Face {
    * neutral colour.
    */
   owner(message: unknown, from: NodeId, to: NodeId): NodeId | null;
+  /** Returns a packet's label on the stage, such as `prepare 3.1`. @default the name of its kind */
+  pill?(message: never): string;
   /** Returns the rows of a node's card for one slot. `slot` is undefined if the node has no state for it. */
   slotRows?(roles: readonly string[], slot: SlotView | undefined): readonly [LabelledValue, LabelledValue?];
   /** Replaces `slotRows` for a replicated log. The view of a crashed server is rebuilt from its disk. */

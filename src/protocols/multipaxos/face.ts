@@ -15,6 +15,7 @@ import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { logDuel } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
+import { pill } from '../paxos-family/face/pill.ts';
 import {
   ACCEPTED,
   ALL_ROLES,
@@ -58,6 +59,7 @@ export const multipaxosFace: Face = {
   },
   readableValue: commandOfClient,
   owner: ownerOf,
+  pill,
   now,
   explain: (text) => explain(text, slotMeaning),
   inFull,

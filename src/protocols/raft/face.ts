@@ -26,6 +26,7 @@ import {
   replicating,
 } from '../log-family/face.ts';
 import type { RaftMessage, RequestVote } from './machine/messages.ts';
+import { pill } from './pill.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
 import { breaches } from './breaches.ts';
 import { elections } from './elections.ts';
@@ -266,6 +267,7 @@ export const raftFace: Face = {
     'request-vote': ({ term, transfer }: RequestVote) =>
       `asks for votes in term ${term}${transfer ? ', at the leader’s request' : ''}`,
   },
+  pill,
   owner: ownerBy<RaftMessage['type']>(
     ['request-vote', 'append-entries', 'install-snapshot'],
     ['vote', 'appended', 'mismatch', 'refuse'],

@@ -24,6 +24,7 @@ import {
   replicating,
 } from '../log-family/face.ts';
 import type { ZabMessage, Zxid } from './machine/messages.ts';
+import { pill } from './pill.ts';
 import { zxidText } from './machine/zxid.ts';
 import type { EntryView, ZabReplica, ZabSlot } from './machine/view.ts';
 import { breaches } from './breaches.ts';
@@ -207,6 +208,7 @@ export const zabFace: Face = {
     'new-epoch': ({ epoch }: { readonly epoch: number }) => `proposes epoch ${epoch}`,
   },
   followKind: 'follower-info',
+  pill,
   owner: ownerBy<ZabMessage['type']>(
     ['new-epoch', 'trunc', 'diff', 'snap', 'new-leader', 'propose', 'commit', 'up-to-date'],
     ['follower-info', 'ack-epoch', 'ack'],

@@ -11,10 +11,8 @@ const lost = (cause: RecentLoss['cause'], to = 3) => ({ cause, packet: { from: 1
 const boxAt = (place: typeof at, ...taken: Rect[]) =>
   placeLossLabels([lost('loss')], [place], { type: 10, gap: 12, room, taken })[0]?.box;
 
-it('a loss label names the link that was cut', () => {
-  expect(placeLossLabels([lost('cut', 4)], [at], { type: 10, gap: 12, room, taken: [] })[0]!.text).toBe(
-    'link to n4 cut',
-  );
+it('a cut gets no label, which could land on a healthy link', () => {
+  expect(placeLossLabels([lost('cut', 4)], [at], { type: 10, gap: 12, room, taken: [] })).toEqual([]);
 });
 
 it('a loss label goes above the packet, or below it to avoid a caption or the edge', () => {

@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { isHollow, protocolNamed } from '../../../src/contract/index.ts';
 import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
-import { briefCount, detailWithin } from '../../../renderer/stage/packets/legend.ts';
 import StageLegend from '../../../renderer/stage/packets/StageLegend.vue';
 import { defaultPaneSizes, useUi } from '../../../renderer/stores/ui.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -15,20 +14,26 @@ describe('the legend', () => {
     const on = await scene({ seed: 3 });
     await on.run.command({ type: 'client', settings: { enabled: false } });
     show(StageLegend);
+    one('.legend button').click();
     await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
     await play(on, 4_000_000);
     const counts = () => [...document.querySelectorAll('.count')].slice(0, 5).map(({ textContent }) => textContent);
     await eventually(() => expect(counts()).toEqual(['5', '5', '5', '25', '0']));
   });
 
-  it('the legend leaves out counts, and then names, where there is no room', () => {
-    expect([300, 220, 150, 80].map((width) => detailWithin(width, ['prepare', 'promise'], [120, 12_000]))).toEqual([
-      'counts',
-      'names',
-      'shapes',
-      'scrolled',
-    ]);
-    expect([999, 1000, 999_999, 3_200_000].map(briefCount)).toEqual(['999', '1k', '999k', '3M']);
+  it.each([
+    ['paxos', /Proposer.*Acceptor.*Learner.*enough promises.*2\.1 is round 2 of n1.*Each instance/],
+    ['raft', /^\s*The node leads.*a new term.*committed/],
+    ['twophase', /Coordinator.*Participant[^\d]*All servers commit a transaction/],
+  ])('the legend opens on request, with the packets and the vocabulary of %s', async (protocol, words) => {
+    const { run } = await scene({ protocol });
+    show(StageLegend);
+    expect(one('.legend').textContent.trim()).toBe('Legend');
+    one('.legend button').click();
+    await settled();
+    const names = [...document.querySelectorAll('.kinds .name')].map((name) => name.textContent);
+    expect(names).toEqual(run.protocol.messages.map((kind) => kind.name));
+    expect(one('.primer').textContent).toMatch(words);
   });
 });
 

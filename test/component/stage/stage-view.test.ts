@@ -207,10 +207,4 @@ describe('the stage', () => {
     expect(status).toMatch(/Instance 1: \w+ is chosen\./);
     expect(status).toContain('The network is partitioned. n1, n2 and n3: can choose; n4 and n5: cannot choose.');
   });
-
-  it('the stage lists every kind of packet in the legend', async () => {
-    const { run } = await stage();
-    const names = [...document.querySelectorAll('.kinds .name')].map((name) => name.textContent);
-    expect(names).toEqual(run.protocol.messages.map((kind) => kind.name));
-  });
 });

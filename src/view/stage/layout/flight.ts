@@ -1,5 +1,6 @@
-import { isClient, type LossCause, type NodeId } from '../../../contract/index.ts';
+import { isClient, type Groups, type LossCause, type NodeId } from '../../../contract/index.ts';
 import type { NodeMotion } from './motion.ts';
+import { contains } from './shore.ts';
 
 /** The duration of a lost packet's animation, wall ms. */
 export const BREAK_MS = 900;
@@ -28,6 +29,11 @@ export function easeOut(t: number): number {
   return 1 - (1 - t) ** 3;
 }
 
+/** A packet that is sent across a cut is lost at this share of its flight (network/router.ts). */
+const CUT_AT = 0.5;
+/** Enough bisections to find the shore to a pixel. */
+const SHORE_STEPS = 11;
+
 const STRIDE = 6;
 /** The most that a lane curves away from the straight line: in px, and as a share of its length. */
 const BOW_MAX = 11;
@@ -40,10 +46,13 @@ const BOW_SHARE = 0.07;
 export class Lanes {
   private readonly data: Float64Array;
   private readonly side: number;
+  /** 1 for each lane that ends before its receiver. */
+  private readonly ended: Uint8Array;
 
   constructor(highest: NodeId) {
     this.side = highest + 1;
     this.data = new Float64Array(this.side * this.side * STRIDE);
+    this.ended = new Uint8Array(this.side * this.side);
   }
 
   route(nodes: readonly NodeId[], motion: NodeMotion): void {
@@ -64,6 +73,7 @@ export class Lanes {
     const uy = dy / length;
     const bow = 2 * Math.min(BOW_MAX, length * BOW_SHARE);
     const i = (a * this.side + b) * STRIDE;
+    this.ended[a * this.side + b] = 0;
     this.data[i] = x[a]! + ux * Math.min(reachA, length / 2);
     this.data[i + 1] = y[a]! + uy * Math.min(reachA, length / 2);
     this.data[i + 2] = (x[a]! + x[b]!) / 2 - uy * bow;
@@ -72,23 +82,56 @@ export class Lanes {
     this.data[i + 5] = y[b]! - uy * Math.min(reachB, length / 2);
   }
 
-  /** Returns the straight distance between a lane's ends, px; at least 1. */
+  /** Ends a freshly routed lane at its sender's shore, or half-way if no water lies on it. Its packets stop there. */
+  cut(a: NodeId, b: NodeId, shore?: Float64Array): void {
+    const i = (a * this.side + b) * STRIDE;
+    const d = this.data;
+    const pointAt = (share: number) => ({
+      x: d[i]! + (d[i + 4]! - d[i]!) * share,
+      y: d[i + 1]! + (d[i + 5]! - d[i + 1]!) * share,
+    });
+    let end = CUT_AT;
+    if (shore !== undefined && !contains(shore, pointAt(1))) {
+      end = 0;
+      for (let step = 1; step <= SHORE_STEPS; step++) if (contains(shore, pointAt(end + 2 ** -step))) end += 2 ** -step;
+    }
+    const [middle, last] = [pointAt(end / 2), pointAt(end)];
+    d.set([middle.x, middle.y, last.x, last.y], i + 2);
+    this.ended[a * this.side + b] = 1;
+  }
+
+  /** Cuts every lane between two groups. */
+  partition(groups: Groups, shoreOf: (node: NodeId) => Float64Array | undefined): void {
+    for (const group of groups) {
+      const others = groups.filter((other) => other !== group).flat();
+      for (const a of group) for (const b of others) this.cut(a, b, shoreOf(a));
+    }
+  }
+
+  isCut(a: NodeId, b: NodeId): boolean {
+    return this.ended[a * this.side + b] === 1;
+  }
+
+  /** Returns the straight distance that a whole flight would cover, px; at least 1. */
   lengthOf(a: NodeId, b: NodeId): number {
     const i = (a * this.side + b) * STRIDE;
-    return Math.max(1, Math.hypot(this.data[i + 4]! - this.data[i]!, this.data[i + 5]! - this.data[i + 1]!));
+    const length = Math.hypot(this.data[i + 4]! - this.data[i]!, this.data[i + 5]! - this.data[i + 1]!);
+    return Math.max(1, this.isCut(a, b) ? length / CUT_AT : length);
   }
 
   /** Writes the point at `progress` (0 to 1) into `out`, to avoid allocating for thousands of packets. */
   point(a: NodeId, b: NodeId, progress: number, out: { x: number; y: number }): void {
     const i = (a * this.side + b) * STRIDE;
     const d = this.data;
-    const q = 1 - progress;
-    out.x = q * q * d[i]! + 2 * q * progress * d[i + 2]! + progress * progress * d[i + 4]!;
-    out.y = q * q * d[i + 1]! + 2 * q * progress * d[i + 3]! + progress * progress * d[i + 5]!;
+    const p = this.isCut(a, b) ? Math.min(1, progress / CUT_AT) : progress;
+    const q = 1 - p;
+    out.x = q * q * d[i]! + 2 * q * p * d[i + 2]! + p * p * d[i + 4]!;
+    out.y = q * q * d[i + 1]! + 2 * q * p * d[i + 3]! + p * p * d[i + 5]!;
   }
 
-  /** Shifts a point `by` px to the right of the lane, away from the return lane. */
+  /** Shifts a point `by` px to the right of the lane, away from the return lane. Beside a cut lane may be water. */
   aside(a: NodeId, b: NodeId, by: number, point: { x: number; y: number }): void {
+    if (this.isCut(a, b)) return;
     const i = (a * this.side + b) * STRIDE;
     const share = by / this.lengthOf(a, b);
     point.x -= (this.data[i + 5]! - this.data[i + 1]!) * share;

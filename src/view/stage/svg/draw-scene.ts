@@ -1,4 +1,4 @@
-import { ownersOf, protocolNamed } from '../../../contract/index.ts';
+import { ownersOf, protocolNamed, type NodeId } from '../../../contract/index.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { captionOf, COUNT_GAP } from '../captions.ts';
 import { clamp, middleOf } from '../layout/geometry.ts';
@@ -35,6 +35,9 @@ export function settledLayout(layout: StageLayout): SettledLayout {
   const [motion, lanes] = [new NodeMotion(), new Lanes(HIGHEST_ACTOR)];
   motion.aim(layout, true);
   lanes.route([...layout.nodes.keys()], motion);
+  const groups = layout.islands.map(({ nodes }) => nodes);
+  const shores = groups.map((nodes) => shoreAround(nodes, layout));
+  lanes.partition(groups, (node) => shores[groups.findIndex((nodes) => nodes.includes(node))]);
   return { layout, motion, lanes };
 }
 
@@ -101,11 +104,15 @@ export function drawStill(scene: StageScene, hidden: ReadonlySet<number>): strin
   return svgFile(layout.width, layout.height, `${protocol.title}: the cluster`, parts);
 }
 
-function drawIsland({ nodes, status }: StageScene['islands'][number], { look, nodes: places }: StageLayout): string {
+function shoreAround(nodes: readonly NodeId[], { look, nodes: places }: StageLayout): Float64Array {
   const shore = new Float64Array(DIRECTIONS);
   const residents = nodes.map((node) => ({ node, ...places.get(node)! }));
   outline(residents, look, look.radius, shore);
-  const d = shorePath(shore);
+  return shore;
+}
+
+function drawIsland({ nodes, status }: StageScene['islands'][number], layout: StageLayout): string {
+  const d = shorePath(shoreAround(nodes, layout));
   return element(
     'g',
     { 'data-island': islandKey(nodes) },

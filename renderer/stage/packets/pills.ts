@@ -1,0 +1,156 @@
+/**
+ * Picks one packet of each broadcast to carry its label, as a pill. A pill can be as wide as the gap between two discs,
+ * so it travels only the stretch of its lane on which it covers nothing. Sizes are in px.
+ */
+import { isClient, packetProgress, textWidth, type NodeId, type PacketWorld } from '../../../src/contract/index.ts';
+import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
+import { clamp, overlaps, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
+import type { Disc } from './separate-packets.ts';
+
+export const PILL = { height: 24, font: 14, padding: 5, widthMax: 190 };
+const PILLS_MAX = 4;
+/** The most packets of one broadcast for which room is sought. */
+const TRIED_MAX = 8;
+/** The number of steps in which a lane, or the time that two pills share, is searched. */
+const STEPS = 24;
+const GAP = 4;
+/** During playback, a packet that has come further than this would show its label too briefly. */
+const LATE = 0.4;
+/** Placements, best first: the share of each disc's radius that stays clear, and the offset from the lane. */
+const FITS = [
+  { clear: 1, aside: 0 },
+  { clear: 0.85, aside: 0 },
+  { clear: 0.85, aside: PILL.height },
+  { clear: 0.85, aside: -1.5 * PILL.height },
+] as const;
+
+export interface Pill {
+  readonly packet: PacketWorld;
+  readonly text: string;
+  readonly width: number;
+  /** The pill's centre when the packet leaves, and when it arrives. */
+  readonly start: Point;
+  readonly end: Point;
+}
+
+export interface PillSpace {
+  /** A new array whenever the lanes change. */
+  readonly discs: readonly Disc[];
+  /** Returns the bounds of the stage's text. This can force a layout. */
+  words(): readonly Rect[];
+}
+
+export function pillCentre({ packet, start, end }: Pill, at: number): Point {
+  const progress = packetProgress(packet, at);
+  return { x: start.x + (end.x - start.x) * progress, y: start.y + (end.y - start.y) * progress };
+}
+
+export function pillBox(pill: Pill, at: number): Rect {
+  return boxAround(pillCentre(pill, at), pill.width);
+}
+
+export class Pills {
+  private readonly lanes: Lanes;
+  private readonly labelOf: (packet: PacketWorld) => string;
+  private readonly ownerOf: (packet: PacketWorld) => NodeId;
+  private pills: Pill[] = [];
+  /** The discs that `pills` avoid for their whole flight; `null` if they were placed for one paused moment. */
+  private plannedFor: readonly Disc[] | null = null;
+  private tried = new WeakSet<PacketWorld>();
+
+  /** @param labelOf returns an empty string for a packet that stays plain */
+  constructor(lanes: Lanes, labelOf: Pills['labelOf'], ownerOf: Pills['ownerOf']) {
+    this.lanes = lanes;
+    this.labelOf = labelOf;
+    this.ownerOf = ownerOf;
+  }
+
+  /** Returns the pills at `now` (µs). A packet keeps its pill for as long as there is room. */
+  place(packets: readonly PacketWorld[], space: PillSpace, now: number, playing: boolean): readonly Pill[] {
+    const carriers = new Set(this.pills.map(({ packet }) => packet.packet));
+    if (!playing || this.plannedFor !== space.discs) [this.pills, this.tried] = [[], new WeakSet()];
+    this.plannedFor = playing ? space.discs : null;
+    this.pills = this.pills.filter(({ packet }) => packets.includes(packet));
+    const priority = ({ packet, from, to }: PacketWorld): number =>
+      carriers.has(packet) ? 2 : isClient(from) || isClient(to) ? 0 : 1;
+    const fresh = packets
+      .filter((packet) => !this.tried.has(packet) && !this.lanes.isCut(packet.from, packet.to))
+      .filter((packet) => !playing || carriers.has(packet.packet) || packetProgress(packet, now) <= LATE)
+      .sort((a, b) => priority(b) - priority(a) || b.due - a.due);
+    const broadcastOf = (packet: PacketWorld): string => `${this.ownerOf(packet)} ${this.labelOf(packet)}`;
+    for (const first of fresh) {
+      if (this.pills.length >= PILLS_MAX) break;
+      if (this.tried.has(first) || this.labelOf(first) === '') continue;
+      const isSame = (packet: PacketWorld): boolean =>
+        packet.kind === first.kind && broadcastOf(packet) === broadcastOf(first);
+      const broadcast = fresh.filter(isSame);
+      for (const packet of broadcast) this.tried.add(packet);
+      if (this.pills.some(({ packet }) => isSame(packet))) continue;
+      for (const pill of this.candidates(broadcast.slice(0, TRIED_MAX), space)) {
+        if (this.pills.some((other) => meet(pill, other, now, playing))) continue;
+        this.pills.push(pill);
+        break;
+      }
+    }
+    return this.pills;
+  }
+
+  /** Yields the pills that cover no node and no text, best first. The last resort is the name alone. */
+  private *candidates(broadcast: readonly PacketWorld[], space: PillSpace): Generator<Pill> {
+    const label = this.labelOf(broadcast[0]!);
+    const words = space.words();
+    for (const text of new Set([label, label.split(/[ ,]/)[0]!])) {
+      const width = Math.min(PILL.widthMax, Math.round(textWidth(text, PILL.font)) + 2 * PILL.padding);
+      for (const { clear, aside } of FITS) {
+        const isFree = (box: Rect): boolean =>
+          !space.discs.some((disc) => covers(box, disc, clear)) && !words.some((rect) => overlaps(box, rect));
+        for (const packet of broadcast) {
+          const stretch = longestRun(this.pointsOn(packet, aside), (point) => isFree(boxAround(point, width)));
+          if (stretch.length > 0) yield { packet, text, width, start: stretch[0]!, end: stretch.at(-1)! };
+        }
+      }
+    }
+  }
+
+  /** A pill follows the straight link, not the lane's curve. */
+  private pointsOn({ from, to }: PacketWorld, aside: number): Point[] {
+    const [a, b] = [0, 1].map((progress): Point => {
+      const point = { x: 0, y: 0 };
+      this.lanes.point(from, to, progress, point);
+      this.lanes.aside(from, to, aside, point);
+      return point;
+    }) as [Point, Point];
+    return Array.from({ length: STEPS + 1 }, (_, i) => ({
+      x: a.x + ((b.x - a.x) * i) / STEPS,
+      y: a.y + ((b.y - a.y) * i) / STEPS,
+    }));
+  }
+}
+
+function longestRun(points: readonly Point[], holds: (point: Point) => boolean): Point[] {
+  let [best, run]: [Point[], Point[]] = [[], []];
+  for (const point of points) {
+    if (!holds(point)) run = [];
+    else if (run.push(point) > best.length) best = run;
+  }
+  return best;
+}
+
+/** Whether two pills overlap now or, during playback, before the first of them arrives. */
+function meet(a: Pill, b: Pill, now: number, playing: boolean): boolean {
+  const arrivals = [a, b].flatMap(({ packet }) => (playing && !packet.held ? packet.due : []));
+  const left = arrivals.length === 0 ? 0 : Math.min(...arrivals) - now;
+  for (let step = 0; step <= STEPS; step++) {
+    const at = now + (left * step) / STEPS;
+    if (overlaps(pillBox(a, at), pillBox(b, at), GAP)) return true;
+  }
+  return false;
+}
+
+function covers({ left, top, right, bottom }: Rect, { x, y, reach }: Disc, share: number): boolean {
+  return (clamp(x, left, right) - x) ** 2 + (clamp(y, top, bottom) - y) ** 2 < (reach * share) ** 2;
+}
+
+function boxAround({ x, y }: Point, width: number): Rect {
+  return { left: x - width / 2, top: y - PILL.height / 2, right: x + width / 2, bottom: y + PILL.height / 2 };
+}

@@ -1,0 +1,119 @@
+import { afterEach, expect, it } from 'vitest';
+import { pillLabels } from '../../../renderer/stage/packets/packet-text.ts';
+import { pillBox, Pills } from '../../../renderer/stage/packets/pills.ts';
+import { Retraces } from '../../../renderer/stage/packets/retraces.ts';
+import { BreakPainter } from '../../../renderer/stage/paint/paint-breaks.ts';
+import type { PacketWorld } from '../../../src/contract/index.ts';
+import { defaultNetwork } from '../../../src/engine/network/settings.ts';
+import { Lanes } from '../../../src/view/stage/layout/flight.ts';
+import { overlaps, squareAround } from '../../../src/view/stage/layout/geometry.ts';
+import { DIRECTIONS } from '../../../src/view/stage/layout/shore.ts';
+import { clear, scene } from '../mounting.ts';
+
+afterEach(clear);
+
+const labelOf = ({ body }: PacketWorld) => new TextDecoder().decode(body);
+const packetOf = (label: string, from = 1, to = 2, due = 1000) =>
+  ({
+    packet: from * 16 + to,
+    from,
+    to,
+    kind: 0,
+    sentAt: 0,
+    gone: 0,
+    goneAt: 0,
+    due,
+    body: new TextEncoder().encode(label),
+  }) as PacketWorld;
+
+function lanesOf(places: readonly (readonly [x: number, y: number])[]) {
+  const discs = places.map(([x, y], i) => ({ node: i + 1, x, y, reach: 32 }));
+  const lanes = new Lanes(discs.length);
+  const [x, y] = [0, 1].map((axis) => [0, ...places.map((place) => place[axis])]);
+  for (const a of discs) for (const b of discs) if (a !== b) lanes.set(a.node, b.node, x, y, 34, 34);
+  return { discs, lanes };
+}
+
+it.each([3, 5, 9])('in a duel among %i nodes each broadcast keeps one pill, which covers no node or pill', (count) => {
+  const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count);
+  const { discs, lanes } = lanesOf(angles.map((angle) => [190 * Math.sin(angle), -120 * Math.cos(angle)]));
+  const labels = ['accept 14.1 kiwi', 'prepare 15.2'];
+  const packets = labels.flatMap((label, i) =>
+    discs.flatMap(({ node }) => (node === i + 1 ? [] : packetOf(label, i + 1, node))),
+  );
+  const pills = new Pills(lanes, labelOf, ({ from }) => from);
+  const carriers = new Set<PacketWorld>();
+  for (let now = 0; now < 1000; now += 30) {
+    const placed = pills.place(packets, { discs, words: () => [] }, now, true);
+    expect(placed.map(({ text }) => text)).toEqual(labels);
+    const boxes = placed.map((pill) => pillBox(pill, now));
+    expect(overlaps(boxes[0], boxes[1])).toBe(false);
+    expect(discs.filter((disc) => boxes.some((box) => overlaps(box, squareAround(disc, 19))))).toEqual([]);
+    for (const { packet } of placed) carriers.add(packet);
+  }
+  expect(carriers.size).toBe(2);
+});
+
+it('a packet stays plain if text leaves no room for its pill', () => {
+  const { discs, lanes } = lanesOf([
+    [0, 0],
+    [300, 0],
+  ]);
+  const words = () => [squareAround({ x: 150, y: 0 }, 150)];
+  expect(new Pills(lanes, labelOf, () => 1).place([packetOf('prepare 1.1')], { discs, words }, 0, false)).toEqual([]);
+});
+
+it.each([
+  ['paxos', [/^prepare 1\.1$/, /^promise 1\.1$/, /^accept 1\.1 [a-z]+$/, /^accepted 1\.1$/]],
+  ['multipaxos', [/^prepare 1\.\d$/, /^accept 1\.\d$/]],
+  ['raft', [/^request-vote, term 1$/, /^vote, term 1$/, /^append 1$/, /^appended 1$/]],
+  ['zab', [/^vote for n3$/, /^new-epoch 1$/, /^propose \(1, 1\)$/]],
+  ['twophase', [/^prepare$/, /^yes$/, /^commit$/]],
+])('pills use the words of %s', async (protocol, expected) => {
+  const { run } = await scene({ protocol, nodes: 3, seed: 3, us: 14_000_000 });
+  const labels = run.arrivals.map(({ packet }) => packet).map(pillLabels(run.protocol, run.face));
+  expect(expected.filter((pattern) => !labels.some((label) => pattern.test(label)))).toEqual([]);
+});
+
+it('a cut packet ends at its sender’s shore however late its loss is reported, and leaves no cross after healing', () => {
+  const { lanes } = lanesOf([
+    [0, 0],
+    [600, 0],
+  ]);
+  const losses = [0.1, 0.9].map((progress) => ({ packet: packetOf(''), cause: 'cut', progress, at: 0, when: 0 }));
+  const world = {
+    nodes: new Set([1, 2]),
+    groups: [[1, 2]],
+    cuts: new Set(),
+    links: new Map(),
+    network: defaultNetwork(),
+    regions: [],
+  };
+  const painter = new BreakPainter(document.body, lanes, () => '');
+  const crosses = () =>
+    painter
+      .seen({ world, losses, hidden: new Set(), wall: 0, now: 0 } as never)
+      .breaks.map((loss) => Math.round(painter.placeOf(loss).x));
+  expect(crosses()).toEqual([]);
+
+  lanes.partition([[1], [2]], () => new Float64Array(DIRECTIONS).fill(100));
+  const reached = [0, 0.25, 0.5, 0.99].map((progress) => {
+    const at = { x: 0, y: 0 };
+    lanes.point(1, 2, progress, at);
+    return Math.round(at.x);
+  });
+  expect(reached).toEqual([34, 67, 100, 100]);
+  expect(crosses()).toEqual([100]);
+});
+
+it('each lane retraces one brief flight at a time, preferring another message type than its last', () => {
+  const retraces = new Retraces(labelOf);
+  const arrive = (wall: number, ...packets: PacketWorld[]) => {
+    const arrivals = packets.map((packet) => ({ packet, at: wall }));
+    return [...retraces.flying({ wall, brief: 150_000, hidden: new Set(), arrivals }).values()].map(labelOf);
+  };
+  expect(arrive(0, packetOf('ping'))).toEqual(['ping']);
+  expect(arrive(100, packetOf('early'))).toEqual(['ping']);
+  expect(arrive(1000, packetOf('ping'), packetOf('vote'), packetOf('ping'))).toEqual(['vote']);
+  expect(arrive(2000, packetOf('seen in flight', 1, 2, 400_000))).toEqual([]);
+});
