@@ -173,11 +173,12 @@ function startProtocol(): Promise<boolean> {
           class="protocol"
           :value="each.name"
           :aria-label="each.title"
-          :aria-describedby="`new-run-${each.name}`"
+          :title="each.meaning"
         >
-          <b>{{ each.title }}</b><span :id="`new-run-${each.name}`">{{ each.meaning }}</span>
+          {{ each.title }}
         </ToggleGroupItem>
       </ToggleGroupRoot>
+      <p class="meaning">{{ offered.find((each) => each.name === (cluster.like ?? name))?.meaning }}</p>
       <ProgramFields v-if="isProgram" v-model="programId" @opened="emit('close')" />
       <CountField v-model="nodes" :label="hasClients ? 'Servers' : 'Nodes'" :min="NODES_MIN" :max="NODES_MAX" />
       <CountField v-if="hasClients" v-model="clients" label="Clients" :min="1" :max="CLIENTS_MAX" />
@@ -291,23 +292,16 @@ form {
 }
 
 .protocol {
-  display: flex;
-  flex-direction: column;
-  gap: 2px;
   padding: var(--space-2) var(--space-3);
   border: 1px solid var(--line-strong);
   border-radius: var(--radius-2);
   background: none;
-  text-align: left;
-}
-
-.protocol span {
-  color: var(--text-2);
-  font-size: var(--size-s);
-}
-
-.protocol b {
   font-weight: 600;
+}
+
+.meaning {
+  min-height: 2lh;
+  color: var(--text-2);
 }
 
 .protocol:hover {
