@@ -16,7 +16,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { GO_RELEASES, goPrograms } from '../../build/setup/go.mjs';
 import { root } from '../../build/setup/paths.mjs';
 import { runtimeOverlay } from '../../src/host/go-lab/runtime.ts';
-import { milestonesIn } from '../../src/explore/test/lab.ts';
+import { labWarningsIn, milestonesIn } from '../../src/explore/test/lab-output.ts';
+import { COURSE_RULE } from '../../src/host/go-lab/course.ts';
 import { openRunFile } from '../../src/scenario/run-file.ts';
 import { jsonLines, synod } from '../released/released.ts';
 import { labYears, writeLab, type LabEdit, type LabYear } from '../support/go-lab.ts';
@@ -67,6 +68,9 @@ async function run(line: string, programs = goPrograms(NEWEST)) {
   return { code, output, text: output + errors };
 }
 
+const savedRun = (name: string) => openRunFile(readFileSync(join(cwd, name), 'utf8'), name).run;
+const outputsOf = (name: string) =>
+  savedRun(name).journal.flatMap(({ command }) => (command.type === 'output' ? [command] : []));
 const lineOf = (source: string, text: string): number =>
   source.split('\n').findIndex((line) => line.includes(text)) + 1;
 const stamps = () =>
@@ -84,8 +88,8 @@ describe.each(GO_RELEASES)('with Go %s', (release) => {
     const { code, text } = await run('run restarts.yaml --only checks --out restarts.synod', programs);
     expect(text).toContain(EXACT);
     expect(code).toBe(0);
-    const saved = openRunFile(readFileSync(join(cwd, 'restarts.synod'), 'utf8'), 'restarts.synod');
-    expect(milestonesIn(saved.run).includes('snapshot-installed')).toBe(year > 2020);
+    expect(milestonesIn(savedRun('restarts.synod')).includes('snapshot-installed')).toBe(year > 2020);
+    expect(labWarningsIn(savedRun('restarts.synod'))).toEqual({});
     expect(stamps()).toEqual(before);
   });
 
@@ -107,6 +111,7 @@ describe.each(GO_RELEASES)('with Go %s', (release) => {
     const { code, text } = await run('run --nodes 2 --until 10 --seed 1 --only faults', programs);
     expect(text).toContain(message);
     expect(text).toContain(`raft1/raft.go:${lineOf(source, bug)}`);
+    expect(text.includes('--wall-clock')).toBe(message === 'Busy loop: ');
     expect(code).toBe(8);
   });
 });
@@ -129,7 +134,9 @@ test('the Go source passes gofmt and go vet', () => {
     return [path, join(cwd, `${i}.go`)];
   });
   writeFileSync(join(module, 'overlay.json'), JSON.stringify({ Replace: Object.fromEntries(edited) }));
-  expect(printed('gofmt', '-l', join(root, 'src/host/go-lab'), join(root, 'test/go'))).toBe('');
+  expect(printed('gofmt', '-l', join(root, 'src/host/go-lab'), join(root, 'test/go'), join(root, 'test/etcd'))).toBe(
+    '',
+  );
   expect(printed('go', 'vet')).toBe('');
   expect(printed('go', 'vet', '-tags=faketime,labcrypto', '-overlay=overlay.json')).toBe('');
 });
@@ -154,6 +161,110 @@ test('a mutex that is held during a lost call is no deadlock', async () => {
   const { code, text } = await run('run --nodes 5 --until 60 --loss 100% --clients 0 --only faults');
   expect(text).not.toContain('Deadlock');
   expect(code).toBe(7);
+});
+
+describe("the course's rules", () => {
+  const HEALTHY = 'run --nodes 3 --until 5 --seed 1 --only faults --out healthy.synod';
+  const APPLYING = 'for ; applied < l.end()';
+  const IMAGE = 'out <- ApplyMsg{SnapshotValid: true, Snapshot: l.Image, SnapshotIndex: l.Base}';
+  const midway = (code: string): LabEdit => [
+    APPLYING,
+    `if 0 < l.Base && l.Base < applied && applied < l.end() { ${code} }; ${APPLYING}`,
+  ];
+  const inMake = (code: string): LabEdit => ['applied := ', `${code}; applied := `];
+
+  test.each<[string, LabYear, LabEdit, string]>([
+    ['a repeated index', 2022, midway('applied--'), 'no index may come twice'],
+    ['an old snapshot', 2021, midway(IMAGE), 'rolled the service back to index 10'],
+    ['an empty snapshot', 2023, [APPLYING, `${IMAGE}; ${APPLYING}`], 'an empty snapshot'],
+    ['a wrong index from Start', 2020, ['end(), 1,', 'end() - 1, 1,'], 'Start returned index 0 for'],
+    ['a low term from Start', 2023, ['end(), 1,', 'end(), 0,'], 'Start returned term 0'],
+    ['a high term from Start', 2023, ['end(), 1,', 'end(), 2,'], 'Start had returned term 2'],
+    ['a leader of term 0', 2023, ['return 1, r.leads', 'return 0, r.leads'], 'a term below 1'],
+    ['a wrong service name', 2025, ['Raft.Mirror', 'raft.Mirror'], 'unknown service "raft"'],
+    ['a pointer in place of a value', 2023, ['", l,', '", &l,'], 'passes a *raft.Ledger'],
+  ])('%s fails in %i', async (_, year, edit, message) => {
+    lab(year, 'replicates', edit);
+    const { code, text } = await run(HEALTHY);
+    expect(text).toContain(message);
+    expect(text).toContain(COURSE_RULE);
+    expect(code).toBe(8);
+  });
+
+  test.each<[string, LabYear, LabEdit]>([
+    ['a repeated index', 2021, midway('applied--')],
+    ['an old snapshot whose later entries come again', 2023, midway(`${IMAGE}; applied = l.Base`)],
+    ['a Make that sends on applyCh', 2020, inMake('out <- ApplyMsg{}')],
+  ])('%s passes in %i', async (_, year, edit) => {
+    lab(year, 'replicates', edit);
+    const { code, text } = await run(`${HEALTHY} --require-service`);
+    expect(code, `${text}`).toBe(0);
+  });
+
+  test('a Make that sends on applyCh is a deadlock from 2021 on', async () => {
+    lab(2021, 'replicates', inMake('out <- ApplyMsg{}'));
+    expect((await run('run --nodes 1 --until 8 --only faults')).text).toContain('Deadlock: Make');
+  });
+
+  test.each<[string, LabEdit, string]>([
+    ['a used reply', ['new(int)', 'func() *int { n := 1; return &n }()'], 'is not new'],
+    ['a state that grows', ['Save(data,', 'Save(append(data, make([]byte, 200*l.Base)...),'], 'still has'],
+    ['a snapshot in the state', ['Save(data,', 'Save(append(data, l.Image...),'], 'a copy of the snapshot'],
+    ['a no-op', inMake('r.ledger.Tail = []interface{}{0}'), 'never passed to Start'],
+    ["labgob's own complaint", inMake('println("labgob error: field x")'), 'labgob error: field x'],
+  ])('%s is a warning', async (_, edit, message) => {
+    lab(2023, 'replicates', edit);
+    expect((await run(HEALTHY)).code).toBe(0);
+    expect(Object.values(labWarningsIn(savedRun('healthy.synod')))).toEqual([expect.stringContaining(message)]);
+  });
+
+  test('a lower-case field is a warning', async () => {
+    lab(
+      2023,
+      'replicates',
+      ['Base  int', 'hidden, Base int'],
+      ['Ledger{l.', 'Ledger{0, l.'],
+      ['Ledger{i', 'Ledger{0, i'],
+    );
+    expect((await run(HEALTHY)).code).toBe(0);
+    expect(labWarningsIn(savedRun('healthy.synod'))).toEqual({
+      'Ledger.hidden': expect.stringContaining('hidden of Ledger'),
+    });
+  });
+
+  test.each([
+    [100, []],
+    [20, [expect.stringMatching(/^3 idle peers made \d+ calls a second/)]],
+  ])('the idle calls of a leader that sends every %i ms are counted', async (ms, warnings) => {
+    // The wrong index ends the test after its first stage.
+    lab(2023, 'replicates', ['100 *', `${ms} *`], ['end(), 1,', 'end() - 1, 1,']);
+    const { output } = await run('test --seconds 45 --threads 1 --nodes 3 --json --out found --without partition');
+    expect(jsonLines(output).at(-1)).toMatchObject({ warnings, text: expect.stringContaining('a rule of the course') });
+  });
+
+  test('lost calls return false after a few ms to 7 s, and a healthy network loses none', async () => {
+    lab(2023, 'replicates', [
+      'go ends[i].Call("Raft.Mirror", l, new(int))',
+      'go func(i int, t time.Time) { if !ends[i].Call("Raft.Mirror", l, new(int)) { println(time.Since(t) / 1e6) } }(i, time.Now())',
+    ]);
+    const delaysAt = async (loss: string) => {
+      await run(`run --nodes 3 --until 20 --clients 0 --seed 1 --loss ${loss} --only faults --out lost.synod`);
+      return outputsOf('lost.synod').flatMap(({ stderr = [] }) => stderr.map(Number));
+    };
+    const delays = await delaysAt('100%');
+    expect(Math.min(...delays)).toBeLessThan(5);
+    expect(Math.ceil(Math.max(...delays) / 1000)).toBe(7);
+    expect(await delaysAt('0%')).toEqual([]);
+  });
+});
+
+test('a peer that polls takes few steps, and each of its sleeps keeps its length', async () => {
+  const poll =
+    'go func(t time.Time) { for i := 0; i < 400; i++ { time.Sleep(2e6) }; println(time.Since(t) / 1e6) }(time.Now())';
+  lab(2023, 'replicates', ['applied := ', `${poll}; applied := `]);
+  expect((await run('run --nodes 1 --until 1 --clients 0 --out polls.synod')).text).toContain(EXACT);
+  expect(outputsOf('polls.synod').flatMap(({ stderr = [] }) => stderr)).toEqual(['800']);
+  expect(outputsOf('polls.synod').length).toBeLessThan(60);
 });
 
 // The fixed leader is never replaced, so its tests leave out partitions.

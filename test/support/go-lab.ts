@@ -3,11 +3,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { root } from '../../build/setup/paths.mjs';
 
-export const labYears = [2020, 2021, 2023, 2025] as const;
+export const labYears = [2020, 2021, 2022, 2023, 2025] as const;
 export type LabYear = (typeof labYears)[number];
 export type LabEdit = readonly [find: string, put: string];
 
-const prefixes = { 2020: '..', 2021: 'renamed/src', 2023: '6.5840', 2025: '6.5840' };
+const prefixes = { 2020: '..', 2021: 'renamed/src', 2022: '6.824', 2023: '6.5840', 2025: '6.5840' };
 
 const PERSISTER = `import "sync/atomic"
 type Persister struct{ both atomic.Value }
@@ -36,11 +36,11 @@ function frameOf(year: LabYear): Record<string, string> {
 type (Persister = tester.Persister; ApplyMsg = raftapi.ApplyMsg; Peer = raftapi.Raft)
 func init() { tester.Annotate("a", "b", "c") }`,
     };
-  const asks = year === 2021;
+  const asks = year === 2021 || year === 2022;
   return {
     ...(year === 2023 && { 'go.mod': 'module 6.5840\ngo 1.15' }),
     'raft/persister.go': `package raft\n${PERSISTER}`,
-    'raft/config.go': `package raft\nfunc test() { labrpc.MakeNetwork(); ${asks ? 'peer.CondInstallSnapshot()' : ''} }`,
+    'raft/config.go': `package raft\nfunc test() { labrpc.MakeNetwork(); ${asks ? 'peer.CondInstallSnapshot()' : ''}; ${year > 2021 ? 'ingestSnap()' : ''} }`,
     'raft/types.go': `package raft\n${year === 2020 ? APPLY.replace(', SnapshotTerm', '') : APPLY}\ntype Peer = *Raft
 func (r *Raft) CondInstallSnapshot(int, int, []byte) bool { return ${asks} }`,
   };

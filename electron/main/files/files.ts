@@ -15,7 +15,7 @@ import { InlineCluster } from '../../../src/host/inline.ts';
 import { sameJson } from '../../../src/util/json.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { isUnbuilt } from '../../../src/host/go-lab/executable.ts';
-import { NO_SNAPSHOTS, goLabOf } from '../../../src/host/go-lab/command.ts';
+import { commandOf, goLabOf } from '../../../src/host/go-lab/command.ts';
 import { programOf } from '../../../src/protocols/program/config.ts';
 import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
 import { replayTo } from '../../../src/host/replay.ts';
@@ -93,7 +93,8 @@ export class Files {
     const opened = await readRunOrScenario(path, seed, launch?.command);
     const saved = opened.type === 'run' ? programOf(opened.earlier.run.header) : null;
     // The early stages of a lab's test run without snapshots.
-    if (launch && goLabOf(launch.command) && saved?.command === `${launch.command} ${NO_SNAPSHOTS}`)
+    const lab = launch && goLabOf(launch.command);
+    if (launch && lab && saved?.command === commandOf({ ...lab, takesSnapshots: false }))
       launch = { ...launch, command: saved.command };
     if (launch !== undefined && opened.type !== 'program' && launch.command !== saved?.command)
       throw new CommandError(`${basename(path)} does not run this program: omit --program`);

@@ -1,10 +1,12 @@
 /** A lab is written part by part, so its test has two more stages, and a verdict for each part. */
-import type { Run } from '../../engine/cluster/run.ts';
-import { NO_SNAPSHOTS, type GoLab } from '../../host/go-lab/command.ts';
+import { commandOf, goLabOf, type GoLab } from '../../host/go-lab/command.ts';
+import { COURSE_RULE, LENIENT_ORDER, uncheckedDemands } from '../../host/go-lab/course.ts';
 import { NO_EXCEPTION } from '../fuzz/checks.ts';
 import type { Finding } from '../job.ts';
-import type { PartReport, StageReport } from './report.ts';
+import { milestonesIn } from './lab-output.ts';
+import type { PartReport, StageReport, TestReport } from './report.ts';
 import { RESTARTS, testStages, type TestStage } from './stages.ts';
+import type { RoundResult } from './test.ts';
 
 export const ELECTION = 'election';
 const SNAPSHOTS = 'snapshots';
@@ -17,31 +19,78 @@ const stagesByPart = {
   snapshots: [SNAPSHOTS],
 };
 
+/** What a lab adds to the tally of a test. */
+export class LabTally {
+  readonly stages: readonly TestStage[];
+  /** More time does not help a lab whose part is not written yet. */
+  readonly adviceIfIncomplete = 'If those parts are written, allow more seconds.';
+  private readonly reached = new Set<string>();
+  private readonly warnings = new Map<string, string>();
+
+  /** Returns null unless the command is a lab's. */
+  static of(command: string): LabTally | null {
+    const lab = goLabOf(command);
+    return lab && new LabTally(lab);
+  }
+
+  private constructor(lab: GoLab) {
+    this.stages = labStages(lab);
+  }
+
+  add({ reached = [], labWarnings = {} }: RoundResult): void {
+    for (const milestone of reached) this.reached.add(milestone);
+    for (const [topic, text] of Object.entries(labWarnings))
+      if (!this.warnings.has(topic)) this.warnings.set(topic, text);
+  }
+
+  judged(line: StageReport): StageReport {
+    return withEvidence(line, this.reached);
+  }
+
+  completed(report: TestReport, finding: Finding | undefined): TestReport {
+    const warnings = [...report.warnings, ...this.warnings.values()];
+    if (report.verdict === null) return { ...report, warnings };
+    const parts = labParts(report.stages, finding);
+    const text = finding?.violation.text.includes(COURSE_RULE)
+      ? 'Failed: the lab breaks a rule of the course.'
+      : report.text;
+    const isLenient = this.reached.has('snapshot-requested') && !this.reached.has('strict-order');
+    const demands = finding ? [] : [...uncheckedDemands, ...(isLenient ? [LENIENT_ORDER] : [])];
+    return {
+      ...report,
+      text: `${text}\n${partsText(parts)}`,
+      parts,
+      unchecked: [...report.unchecked, ...demands],
+      warnings,
+    };
+  }
+}
+
 /** Snapshots are off until their own stage, so that their bugs are not blamed on an earlier part. */
-export function labStages({ takesSnapshots }: GoLab): TestStage[] {
+function labStages(lab: GoLab): TestStage[] {
+  const { takesSnapshots } = lab;
+  const command = commandOf({ ...lab, takesSnapshots: false });
   // Each part gets its own verdict, so the time is shared more evenly than for other programs.
   const early = testStages
     .slice(0, AFTER_RESTARTS)
     .map((stage) => (stage.faults.length === 0 ? stage : { ...stage, weight: stage.name === RESTARTS ? 8 : 5 }));
+  const election: TestStage = {
+    name: ELECTION,
+    faults: [],
+    commands: [],
+    weight: 3,
+    wallClockWeight: 6,
+    hasNoClients: true,
+  };
   return [
-    { name: ELECTION, faults: [], commands: [], weight: 3, wallClockWeight: 6 },
-    ...early.map((stage) => (takesSnapshots ? { ...stage, argument: NO_SNAPSHOTS } : stage)),
+    ...[election, ...early].map((stage) => (takesSnapshots ? { ...stage, command } : stage)),
     ...(takesSnapshots ? [{ name: SNAPSHOTS, faults: [], commands: [], weight: 10 }] : []),
     ...testStages.slice(AFTER_RESTARTS),
   ];
 }
 
-/** Returns what the lab's adapter has reported as exercised, such as `snapshot-saved`. */
-export function milestonesIn({ journal }: Run): string[] {
-  const found = new Set<string>();
-  for (const { command } of journal)
-    for (const line of (command.type === 'output' && command.stdout) || [])
-      for (const [, name] of line.matchAll(/"reached":"([\w-]+)"/g)) found.add(name!);
-  return [...found];
-}
-
 /** A stage has not passed unless its rounds exercised its part of the lab. */
-export function withEvidence(line: StageReport, reached: ReadonlySet<string>): StageReport {
+function withEvidence(line: StageReport, reached: ReadonlySet<string>): StageReport {
   const undecided = (text: string): StageReport => ({ ...line, state: 'undecided', text });
   if (line.state !== 'passed') return line;
   if (line.name === RESTARTS && !reached.has('state-saved')) return undecided('nothing was saved in the Persister');
@@ -76,7 +125,7 @@ function earlierCause({ violation, run }: Finding, stages: readonly StageReport[
     : null;
 }
 
-export function partsText(parts: readonly PartReport[]): string {
+function partsText(parts: readonly PartReport[]): string {
   return [
     `The lab: ${parts.map(({ name, state }) => `${name} ${state}`).join(', ')}.`,
     'Synod does not look for data races: keep running go test -race.',

@@ -49,7 +49,7 @@ export class TestPlan {
     const mixed = isAlone ? stage.faults : stages.slice(0, this.index + 1).flatMap(({ faults }) => faults);
     const own = stage.faults.length > 0 ? stage.faults : mixed;
     const allowed = isLockStep ? mixed : [own[stage.started % own.length]];
-    const command = request.program.command + (stage.argument ? ` ${stage.argument}` : '');
+    const command = stage.command ?? request.program.command;
     const round: TestRound = {
       type: 'test-round',
       request: { ...request, program: { ...request.program, command } },

@@ -4,15 +4,18 @@ import type { ExecutedRun } from '../fuzz/execute.ts';
 import { findingOf } from '../fuzz/finding.ts';
 import { explained } from '../fuzz/program/explain.ts';
 import type { JobUpdate } from '../job.ts';
-import { milestonesIn } from './lab.ts';
+import { labWarningsIn, milestonesIn } from './lab-output.ts';
 import type { RoundResult } from './test.ts';
 
 /** A round only signals that it is running. The plan knows the progress. */
 export const ALIVE: JobUpdate = { type: 'progress', progress: { done: null, counts: [] } };
 
-export function factsOf({ run, checked = [] }: ExecutedRun): Pick<RoundResult, 'commands' | 'checked' | 'reached'> {
+export function factsOf({
+  run,
+  checked = [],
+}: ExecutedRun): Pick<RoundResult, 'commands' | 'checked' | 'reached' | 'labWarnings'> {
   const commands = new Set(run.journal.flatMap(({ command, refused }) => (refused ? [] : command.type)));
-  return { commands: [...commands], checked, reached: milestonesIn(run) };
+  return { commands: [...commands], checked, reached: milestonesIn(run), labWarnings: labWarningsIn(run) };
 }
 
 /** Reports a finding that cannot be shrunk. */

@@ -16,8 +16,9 @@ export interface TestStage {
   readonly weight: number;
   /** Replaces `weight` for a wall-clock program. */
   readonly wallClockWeight?: number;
-  /** Is added to the program's command in this stage. */
-  readonly argument?: string;
+  readonly hasNoClients?: true;
+  /** Replaces the program's command in this stage. */
+  readonly command?: string;
 }
 
 export const HEALTHY = 'healthy network';

@@ -1,12 +1,11 @@
 /** Adds up the rounds of a test, and words its report. */
-import { goLabOf, type GoLab } from '../../host/go-lab/command.ts';
 import { uncheckedReports } from '../../protocols/program/checks/unchecked.ts';
 import { plural } from '../../util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../fuzz/checks.ts';
 import { programFaults, usualFaults, type ProgramFault } from '../fuzz/program/target.ts';
 import type { Finding } from '../job.ts';
-import { ELECTION, labParts, labStages, partsText, withEvidence } from './lab.ts';
 import { CoverageTally } from './coverage.ts';
+import { LabTally } from './lab.ts';
 import { HEALING, HEALTHY, PARTITIONS, RESTARTS, testStages, wallClockFaults, type TestStage } from './stages.ts';
 import type { StageReport, TestReport, TestVerdict } from './report.ts';
 import type { RoundResult, TestRequest } from './test.ts';
@@ -25,7 +24,7 @@ const verdictTexts: Record<TestVerdict, string> = {
   'no-service': 'Failed: the program does not serve.',
   'program-failed': 'Failed: a process of the program ended or hung.',
   'not-deterministic': 'Failed:',
-  incomplete: `${INCOMPLETE} Allow more seconds.`,
+  incomplete: INCOMPLETE,
 };
 
 export interface StageTally extends TestStage {
@@ -46,8 +45,7 @@ export class TestTally {
   /** Without a finding, the program is not deterministic, and `text` says where. */
   failure: { readonly stage: StageTally; readonly finding?: Finding; readonly text?: string } | null = null;
   private readonly request: TestRequest;
-  private readonly lab: GoLab | null;
-  private readonly reached = new Set<string>();
+  private readonly lab: LabTally | null;
   private readonly checked = new Set<string>();
   private readonly warnings = new Set<string>();
   private readonly tried = new Set<ProgramFault>();
@@ -55,8 +53,8 @@ export class TestTally {
 
   constructor(request: TestRequest) {
     this.request = request;
-    this.lab = goLabOf(request.program.command);
-    this.stages = (this.lab ? labStages(this.lab) : testStages).flatMap((stage) => {
+    this.lab = LabTally.of(request.program.command);
+    this.stages = (this.lab?.stages ?? testStages).flatMap((stage) => {
       const faults = stage.faults.filter((fault) => request.program.faults.includes(fault));
       const isOff = stage.faults.length > 0 && faults.length === 0;
       if (isOff && !usualFaults.some((fault) => stage.faults.includes(fault))) return [];
@@ -66,11 +64,8 @@ export class TestTally {
     });
   }
 
-  add(
-    stage: StageTally,
-    faults: readonly ProgramFault[],
-    { state, text = '', commands = [], operations, checked = [], reached = [], warnings = [] }: RoundResult,
-  ): void {
+  add(stage: StageTally, faults: readonly ProgramFault[], result: RoundResult): void {
+    const { state, text = '', commands = [], operations, checked = [], warnings = [] } = result;
     const hasStruck = stage.faults.length === 0 || stage.commands.some((type) => commands.includes(type));
     if (state === 'passed' && hasStruck) stage.passed++;
     if (state === 'passed') for (const fault of faults) this.tried.add(fault);
@@ -79,7 +74,7 @@ export class TestTally {
     else stage.doubt ||= text;
     stage.invoked += operations?.invoked ?? 0;
     stage.answered += operations?.answered ?? 0;
-    for (const milestone of reached) this.reached.add(milestone);
+    this.lab?.add(result);
     for (const check of checked) this.checked.add(check);
     for (const warning of warnings) if (this.warnings.size < WARNINGS_MAX) this.warnings.add(warning);
   }
@@ -88,20 +83,19 @@ export class TestTally {
   report(current: StageTally | null, isCancelled = false): TestReport {
     const active = this.failure === null ? current : null;
     const lines = this.stages.map((stage) => this.lineOf(stage, active));
-    const stages = lines.map((line) => (this.lab ? withEvidence(line, this.reached) : line));
+    const stages = lines.map((line) => this.lab?.judged(line) ?? line);
     stages.push(this.healingLine(lines, active !== null));
     const verdict = current === null ? this.verdictOf(stages, isCancelled) : null;
     const text = verdict === null ? '' : this.textOf(verdict, stages, isCancelled);
-    const parts = this.lab && verdict && labParts(stages, this.failure?.finding);
-    return {
+    const report = {
       verdict,
-      text: parts ? `${text}\n${partsText(parts)}` : text,
-      ...(parts && { parts }),
+      text,
       stages,
       reached: this.coverage.total,
       unchecked: this.failure === null ? this.notChecked() : [],
       warnings: [...this.warnings],
     };
+    return this.lab?.completed(report, this.failure?.finding) ?? report;
   }
 
   private lineOf(stage: StageTally, current: StageTally | null): StageReport {
@@ -114,7 +108,9 @@ export class TestTally {
       operations: { invoked, answered },
       text,
     });
-    const served = name === ELECTION ? ' without clients' : `, ${answered} of ${plural(invoked, 'operation')} answered`;
+    const served = stage.hasNoClients
+      ? ' without clients'
+      : `, ${answered} of ${plural(invoked, 'operation')} answered`;
     const counts = plural(rounds, 'round') + served;
     if (skipped) return line('skipped', skipped);
     if (failure?.stage === stage) return line('failed', failure.finding?.violation.check ?? 'not deterministic');
@@ -125,7 +121,9 @@ export class TestTally {
   }
 
   private healingLine(stages: readonly StageReport[], isRunning: boolean): StageReport {
-    const faulty = stages.filter(({ name, state }) => name !== HEALTHY && name !== ELECTION && state !== 'skipped');
+    const faulty = stages.filter(
+      ({ name, state }, i) => name !== HEALTHY && !this.stages[i]!.hasNoClients && state !== 'skipped',
+    );
     const rounds = faulty.reduce((sum, stage) => sum + stage.rounds, 0);
     const line = (state: StageReport['state'], text = '') => ({
       name: HEALING,
@@ -153,9 +151,8 @@ export class TestTally {
   }
 
   private textOf(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
-    // More time does not help a lab whose part is not written yet.
-    if (this.lab && verdict === 'incomplete' && !isCancelled)
-      return `${INCOMPLETE} If those parts are written, allow more seconds.`;
+    if (verdict === 'incomplete' && !isCancelled)
+      return `${INCOMPLETE} ${this.lab?.adviceIfIncomplete ?? 'Allow more seconds.'}`;
     if (this.failure === null)
       return isCancelled ? 'Interrupted: no violation was found so far.' : verdictTexts[verdict];
     const { stage, finding, text = '' } = this.failure;

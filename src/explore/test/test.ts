@@ -49,5 +49,7 @@ export interface RoundResult {
   readonly checked?: readonly string[];
   /** What a lab has exercised; see `milestonesIn`. */
   readonly reached?: readonly string[];
+  /** By topic; see `labWarningsIn`. */
+  readonly labWarnings?: Readonly<Record<string, string>>;
   readonly warnings?: readonly string[];
 }

@@ -27,6 +27,8 @@ export interface LabLayout {
   readonly code: string;
   /** The files of the course's tester in Raft's package. */
   readonly tester: readonly GoFile[];
+  /** The first year whose tester matches the lab. It decides which rules apply. */
+  readonly year: number;
   readonly usesCondInstall: boolean;
 }
 
@@ -53,7 +55,18 @@ export function layoutOf(folder: string): LabLayout {
   const isAsked =
     tester.length > 0 ? codeOf(tester).includes('.CondInstallSnapshot(') : code.includes(') SaveStateAndSnapshot(');
   const usesCondInstall = isAsked && code.includes(') CondInstallSnapshot(');
-  return { root: dirname(home), raft: basename(home), persister, prefix, code, tester, usesCondInstall };
+  const year = yearOf(code, codeOf(tester), prefix, persister !== basename(home));
+  return { root: dirname(home), raft: basename(home), persister, prefix, code, tester, year, usesCondInstall };
+}
+
+/** Without its tester, a lab of 2022 looks like one of 2021, whose rules are milder. */
+function yearOf(code: string, tester: string, prefix: string, hasTesterPackage: boolean): number {
+  if (hasTesterPackage) return tester.includes('Rfproxy') ? 2026 : 2025;
+  const asks = tester.includes('.CondInstallSnapshot(');
+  if (tester.includes('ingestSnap(')) return asks ? 2022 : 2023;
+  if (asks) return 2021;
+  if (prefix === '..' || !code.includes('SnapshotValid')) return 2020;
+  return code.includes(') SaveStateAndSnapshot(') ? 2021 : 2023;
 }
 
 function raftFolderIn(folder: string): string {

@@ -1,6 +1,8 @@
 /** The files that Go compiles in place of those on disk, so that the student's folder stays untouched. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import apply from './labrpc/apply.go?raw';
+import course from './labrpc/course.go?raw';
 import crypto from './labrpc/crypto.go?raw';
 import disk from './labrpc/disk.go?raw';
 import failures from './labrpc/failures.go?raw';
@@ -14,6 +16,8 @@ import { codeOf, goFilesIn, type GoFile, type LabLayout } from './layout.ts';
 /** The text of each file by its path; null hides the file. */
 export type Overlay = Record<string, string | null>;
 
+const adapter = { apply, course, crypto, disk, failures, lockstep, node, rpc, service, wallclock };
+
 export const MAIN_PACKAGE = './labrpc/synod';
 /** The adapter's source needs this version of the language. */
 const LANGUAGE_MIN = 13;
@@ -23,8 +27,7 @@ export function labOverlay(layout: LabLayout, notice: string): Overlay {
   const { root, raft, persister, tester } = layout;
   const overlay: Overlay = {};
   for (const { path } of goFilesIn(join(root, 'labrpc'))) overlay[path] = null;
-  for (const [name, text] of Object.entries({ crypto, disk, failures, lockstep, node, rpc, service, wallclock }))
-    overlay[join(root, 'labrpc', `synod_${name}.go`)] = text;
+  for (const [name, text] of Object.entries(adapter)) overlay[join(root, 'labrpc', `synod_${name}.go`)] = text;
   const framework = persister === raft ? [] : goFilesIn(join(root, persister));
   for (const file of [...tester, ...framework])
     if (!file.code.includes('func MakePersister(')) overlay[file.path] = remnantOf(file);
@@ -44,7 +47,7 @@ function remnantOf({ code }: GoFile): string {
   ].join('\n');
 }
 
-function mainOf({ root, raft, persister, prefix, usesCondInstall }: LabLayout, notice: string): string {
+function mainOf({ root, raft, persister, prefix, year, usesCondInstall }: LabLayout, notice: string): string {
   const path = (name: string): string => JSON.stringify(`${prefix === '..' ? '../..' : prefix}/${name}`);
   return `package main
 
@@ -57,6 +60,7 @@ func main() {
 		Make:        raft.Make,
 		Persister:   disk.MakePersister(),
 		Root:        ${JSON.stringify(`${root.replaceAll('\\', '/')}/`)},
+		Year:        ${year},
 		CondInstall: ${usesCondInstall},
 		Notice:      ${JSON.stringify(notice && `${notice}\n`)},
 	})

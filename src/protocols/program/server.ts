@@ -2,6 +2,7 @@
  * The steps of a server that represents a program's process: each input becomes a line for the program, and its output
  * becomes effects.
  */
+import { ENGINE_LAB_RULES } from '../../kit/engine.ts';
 import { isClient, type Input, type Saved } from '../../kit/protocol.ts';
 import { checkReport } from './checks/invariants.ts';
 import { excerpt, objectText, parsed, partsOf } from './json-text.ts';
@@ -60,7 +61,10 @@ function start(turn: PuppetTurn, stored: readonly Saved[]): void {
     return port.write(node, lineOf({ src: INIT_CLIENT, dest, body: `{${init}}` }, '"id":0'));
   }
   const records = objectText(stored.map(({ key, value }) => [key, value as string]));
-  const offer = `{"version":${LOCK_STEP_VERSION},"seed":${seed},"now":${port.clockOf(node) / 1000},"stored":${records}}`;
+  // Only Synod's own adapter gets this field: a user's program may reject fields that it does not know.
+  const engine =
+    setup.engine >= ENGINE_LAB_RULES && setup.config.command.startsWith('go-lab ') ? `"engine":${setup.engine},` : '';
+  const offer = `{"version":${LOCK_STEP_VERSION},${engine}"seed":${seed},"now":${port.clockOf(node) / 1000},"stored":${records}}`;
   ask(turn, lineOf({ src: INIT_CLIENT, dest, body: `{${init},"lockstep":${offer}}` }, '"id":0'));
   if (!state.isReady) port.fail(node, `the program’s answer to init has no init_ok for ${INIT_CLIENT}`);
 }

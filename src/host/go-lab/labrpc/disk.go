@@ -1,6 +1,9 @@
 package labrpc
 
-import "bytes"
+import (
+	"bytes"
+	"encoding/json"
+)
 
 // Persister is the student's own, because some solutions use its private fields. Synod polls it.
 type Persister interface {
@@ -40,10 +43,23 @@ func save() {
 	}
 	now = disk{clone(now.State), clone(now.Snapshot)}
 	writeDisk(now)
+	if followsCourse && !bytes.Equal(now.Snapshot, saved.Snapshot) {
+		noteSnapshot(now)
+	}
 	saved = now
 	if !reached["state-saved"] {
 		reached["state-saved"] = true
 		emit("synod", object{"type": "report", "reached": "state-saved"})
+	}
+}
+
+// noteSnapshot needs mu.
+func noteSnapshot(now disk) {
+	var snapshot struct{ Index int }
+	// A snapshot from the leader is reported when it comes on applyCh.
+	if json.Unmarshal(now.Snapshot, &snapshot) == nil && snapshot.Index <= highest {
+		emit("synod", object{"type": "report", "snapshot": snapshot.Index})
+		checkSize(now, snapshot.Index)
 	}
 }
 

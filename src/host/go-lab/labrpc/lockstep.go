@@ -18,6 +18,12 @@ const (
 	// A rough estimate of the garbage decides when to collect, because the true figure differs between processes.
 	garbagePerStep = 8 << 10
 	garbageMax     = 4 << 20
+	// A peer polls once so many of its timers in a row were short and sent nothing. It is then woken only every
+	// pollNs, and runs the timers in between at their own times: their messages just leave that much later.
+	pollsMin = 8
+	pollNs   = 25e6
+	// Real timers are late, and code such as `time.Since(start) > timeout` relies on that.
+	lateNs = 2000
 )
 
 var (
@@ -25,12 +31,16 @@ var (
 	// Go's clock is Synod's plus epoch. All three are in ns; alarm is 0 if no timer is set.
 	epoch, clock, alarm int64
 	stepSeed            uint64
+	// due is the time of Go's next timer, or 0. It precedes alarm in a peer that polls.
+	due   int64
+	polls int
 )
 
 func prepare() {
 	runtime.GOMAXPROCS(1)
 	// A collection reorders goroutines, so it runs only between steps.
 	debug.SetGCPercent(-1)
+	followsCourse = initial.Body.Lockstep.Engine >= 7
 	seed := initial.Body.Lockstep.Seed
 	// Peers that seed from the clock must differ, even if they use whole seconds.
 	epoch, stepSeed, lastCall = 1e18+int64(seed)*10_000_019, seed<<32, int64(seed)*1000
@@ -43,14 +53,15 @@ func drive() {
 	settle()
 	garbage := 0
 	for m := initial; ; m = receive() {
+		catchUp(m)
 		beginStep(m)
 		go handle(m)
 		settle()
 		go reportRole()
-		if next := settle(); next != 0 && next != alarm {
+		due = settle()
+		if next := nextAlarm(m); next != 0 && next != alarm {
 			alarm = next
-			// Real timers are late, and code such as `time.Since(start) > timeout` relies on that.
-			emit("synod", object{"type": "set_timer", "name": "go", "after": wait(next - clock + 2000)})
+			emit("synod", object{"type": "set_timer", "name": "go", "after": wait(next - clock + lateNs)})
 		}
 		locked(save)
 		check("printing", stdout.Encode(outbox))
@@ -60,6 +71,35 @@ func drive() {
 			runtime.GC()
 			settle()
 		}
+	}
+}
+
+func nextAlarm(m *message) int64 {
+	isShort := due != 0 && due < clock+pollNs
+	if followsCourse && polls < pollsMin && m.Src == "synod" {
+		if polls++; !isShort || len(outbox) > 0 {
+			polls = 0
+		}
+	}
+	switch {
+	case polls < pollsMin || !isShort:
+		return due
+	case due <= alarm && alarm <= clock+pollNs:
+		return alarm
+	}
+	return clock + pollNs
+}
+
+// catchUp runs the timers that nextAlarm has put off.
+func catchUp(m *message) {
+	now := epoch + int64(m.Now*1e6)
+	for due != 0 && due < alarm && due+lateNs < now {
+		clock = due + lateNs
+		stepSeed++
+		runtime.SynodBegin(clock, stepSeed)
+		settle()
+		go reportRole()
+		due = settle()
 	}
 }
 
@@ -85,7 +125,8 @@ func beginStep(m *message) {
 func settle() int64 {
 	next, ok := runtime.SynodSettle()
 	if !ok {
-		fail("Busy loop: a goroutine never blocks, so time cannot pass. End the loop, or sleep in it.%s", goroutines(true))
+		fail("Busy loop: a goroutine never blocks, so time cannot pass. End the loop, or sleep in it.%s\n"+
+			`The course allows such a loop. To test with it, use --program "go-lab FOLDER --wall-clock".`, goroutines(true))
 	}
 	return next
 }

@@ -16,6 +16,8 @@ type Lab struct {
 	Persister Persister
 	// Root is the folder of the lab's packages, with a final slash.
 	Root string
+	// Year is the first year whose tester matches the lab.
+	Year int
 	// CondInstall is whether the service must call CondInstallSnapshot, as in 2021 and 2022.
 	CondInstall bool
 	// Notice is logged at the start.
@@ -37,6 +39,7 @@ type message struct {
 		Leads                int
 		Gob                  []byte `json:"synod_opaque"`
 		Lockstep             struct {
+			Engine int
 			Seed   uint64
 			Now    float64
 			Stored map[string][]byte
@@ -55,6 +58,9 @@ var (
 	stdout  = json.NewEncoder(os.Stdout)
 	initial *message
 	lab     Lab
+	// followsCourse turns on the course's rules and delays. A run saved before engine 7 must get its recorded
+	// answers, so it skips them all: even a new map would change the step's random numbers.
+	followsCourse = true
 	// raft is set before made is closed.
 	raft reflect.Value
 	made = make(chan struct{})
@@ -143,21 +149,32 @@ func start() {
 	var peers []*ClientEnd
 	var me int
 	for i, name := range initial.Body.NodeIDs {
-		peers = append(peers, &ClientEnd{name})
+		peers = append(peers, &ClientEnd{name: name})
 		if name == initial.Body.NodeID {
 			me = i
 		}
 	}
+	locked(func() { ends = append(ends, peers...) })
 	constructor := reflect.ValueOf(lab.Make)
 	if constructor.Type().NumIn() != 4 || constructor.Type().In(3).Kind() != reflect.Chan {
 		fail("Make must take the lab's four arguments: peers, me, persister and applyCh.")
 	}
 	snapshot := lab.Persister.ReadSnapshot()
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, constructor.Type().In(3).Elem()), 0)
-	// From 2025 on, Make returns an interface that hides the RPC handlers.
-	raft = reflect.ValueOf(invoke("Make", constructor, peers, me, lab.Persister, applyCh.Interface())[0].Interface())
-	close(made)
-	runService(applyCh, snapshot)
+	construct := func() {
+		// From 2025 on, Make returns an interface that hides the RPC handlers.
+		peer := invoke("Make", constructor, peers, me, lab.Persister, applyCh.Interface())[0].Interface()
+		locked(func() { raft = reflect.ValueOf(peer) })
+		close(made)
+	}
+	var early []reflect.Value
+	if followsCourse && lab.Year == 2020 {
+		go construct()
+		early = receiveDuringMake(applyCh)
+	} else {
+		construct()
+	}
+	runService(applyCh, snapshot, early)
 }
 
 func method(name string) reflect.Value {
@@ -172,7 +189,8 @@ func method(name string) reflect.Value {
 // reportRole needs a goroutine of its own, because GetState may wait for the student's mutex.
 func reportRole() {
 	var wasAsking bool
-	locked(func() { wasAsking, isAsking = isAsking, true })
+	var started int
+	locked(func() { wasAsking, isAsking, started = isAsking, true, startTerm })
 	if wasAsking {
 		return
 	}
@@ -185,6 +203,9 @@ func reportRole() {
 	watched("GetState", func() { now.term, now.leads = peer.GetState() })
 	if now.term < 0 {
 		now.term = 0
+	}
+	if followsCourse {
+		checkTerm(now, started)
 	}
 	locked(func() {
 		if lastLeader.term == now.term {

@@ -10,7 +10,11 @@ import (
 )
 
 // ClientEnd is the address of a peer.
-type ClientEnd struct{ name string }
+type ClientEnd struct {
+	name string
+	// isSilent is whether the peer has not replied since a call to it failed.
+	isSilent bool
+}
 
 // packet is a call or its reply. Gob carries the value, as in the lab; Fields is a copy for people to read.
 type packet struct {
@@ -27,29 +31,53 @@ var (
 	// lastCall begins at another number after each start, so that a late reply matches no call.
 	lastCall int64
 	replies  = map[int64]chan []byte{}
+	ends     []*ClientEnd
 )
 
-// Call sends an RPC and waits for the reply. Without one, it returns false after 1, 2 or 3 s.
+// Call sends an RPC and waits for the reply. Without one, it returns false.
 func (end *ClientEnd) Call(name string, args interface{}, reply interface{}) bool {
+	if followsCourse {
+		checkCall(name, args, reply)
+	}
+	var patience time.Duration
 	request, answer := pack(name[strings.LastIndex(name, ".")+1:], args), make(chan []byte, 1)
 	locked(func() {
 		lastCall++
 		request.ID, replies[lastCall] = lastCall, answer
+		patience = callTimeout(lastCall, end.isSilent)
 		if reported.leads {
 			request.Leads = reported.term
 		}
 	})
 	defer locked(func() { delete(replies, request.ID) })
 	send(end.name, request)
-	timeout := time.NewTimer(time.Duration(1+request.ID%3) * time.Second)
+	timeout := time.NewTimer(patience)
 	defer timeout.Stop()
 	select {
 	case data := <-answer:
+		if followsCourse {
+			checkReply(name, reply)
+		}
 		check("decoding the reply to "+name, gob.NewDecoder(bytes.NewReader(data)).Decode(reply))
 		return true
 	case <-timeout.C:
+		locked(func() { end.isSilent = true })
 		return false
 	}
+}
+
+// callTimeout spans the course's delays for a lost call: under 27 ms, or up to 7 s. A peer cannot know that a call is
+// lost, so only calls to a silent peer fail quickly, and a healthy network loses none.
+func callTimeout(id int64, isSilent bool) time.Duration {
+	// Fibonacci hashing, so that the draw does not follow the order of peers.
+	draw := time.Duration(uint64(id) * 0x9e3779b97f4a7c15 >> 40)
+	switch eighth := draw >> 21; {
+	case followsCourse && eighth < 3 && isSilent:
+		return (1 + draw%26) * time.Millisecond
+	case followsCourse && eighth == 7:
+		return (3000 + draw%4000) * time.Millisecond
+	}
+	return time.Duration(1+id%3) * time.Second
 }
 
 func pack(name string, value interface{}) packet {
@@ -62,6 +90,9 @@ func pack(name string, value interface{}) packet {
 
 func completeCall(m *message) {
 	locked(func() {
+		for _, end := range ends {
+			end.isSilent = end.isSilent && end.name != m.Src
+		}
 		if answer := replies[m.Body.InReplyTo]; answer != nil {
 			delete(replies, m.Body.InReplyTo)
 			answer <- m.Body.Gob

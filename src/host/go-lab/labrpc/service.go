@@ -3,13 +3,9 @@
 package labrpc
 
 import (
-	"encoding/json"
 	"fmt"
-	"os"
 	"reflect"
 )
-
-const snapshotEvery = 10
 
 // Maelstrom's error codes.
 const (
@@ -37,9 +33,8 @@ type store struct {
 }
 
 var (
-	// Only the goroutine of runService uses state and applied.
-	state   = store{Values: map[int64]int64{}}
-	applied = map[int]string{}
+	// Only the goroutine of runService uses state.
+	state = store{Values: map[int64]int64{}}
 	// waiting holds the commands that this peer has started and must answer.
 	waiting = map[string]bool{}
 )
@@ -77,8 +72,12 @@ func submit(m *message) {
 		r = request{kind: b.Type, client: m.Src, id: b.ID, key: b.Key, from: b.From, value: b.Value + b.To}
 	}
 	command := r.command()
-	locked(func() { waiting[command], isAsked = true, true })
-	if invoke("Start", method("Start"), command)[2].Bool() {
+	var termBefore int
+	locked(func() { waiting[command], isAsked, termBefore = true, true, reported.term })
+	if results := invoke("Start", method("Start"), command); results[2].Bool() {
+		if followsCourse {
+			locked(func() { noteStarted(command, integer(results[0]), integer(results[1]), termBefore) })
+		}
 		return
 	}
 	var leader string
@@ -93,94 +92,7 @@ func submit(m *message) {
 	}
 }
 
-func runService(applyCh reflect.Value, snapshot []byte) {
-	peer, hasSnapshots := raft.Interface().(interface{ Snapshot(int, []byte) })
-	for _, name := range []string{"SnapshotValid", "Snapshot", "SnapshotTerm", "SnapshotIndex"} {
-		_, found := applyCh.Type().Elem().FieldByName(name)
-		hasSnapshots = hasSnapshots && found
-	}
-	takesSnapshots := hasSnapshots && os.Args[len(os.Args)-1] != "--no-snapshots"
-	if !hasSnapshots {
-		reach("no-snapshot-interface")
-	} else if takesSnapshots && len(snapshot) > 0 {
-		install(decodeSnapshot(snapshot, "The Persister"))
-	}
-	for m, ok := applyCh.Recv(); ok; m, ok = applyCh.Recv() {
-		if hasSnapshots && m.FieldByName("SnapshotValid").Bool() {
-			receiveSnapshot(m)
-		} else if m.FieldByName("CommandValid").Bool() {
-			isNew := apply(int(m.FieldByName("CommandIndex").Int()), fmt.Sprint(m.FieldByName("Command").Interface()))
-			if isNew && takesSnapshots && state.Index%snapshotEvery == 0 {
-				data, _ := json.Marshal(state)
-				watched("Snapshot", func() { peer.Snapshot(state.Index, data) })
-				reach("snapshot-requested")
-			}
-			if takesSnapshots && len(lab.Persister.ReadSnapshot()) > 0 {
-				reach("snapshot-saved")
-			}
-		}
-	}
-}
-
-func receiveSnapshot(m reflect.Value) {
-	data, index := m.FieldByName("Snapshot").Bytes(), int(m.FieldByName("SnapshotIndex").Int())
-	const ask = "CondInstallSnapshot"
-	if lab.CondInstall && !invoke(ask, method(ask), m.FieldByName("SnapshotTerm").Int(), index, data)[0].Bool() {
-		return
-	}
-	if len(data) == 0 && index <= 0 {
-		return
-	}
-	snapshot := decodeSnapshot(data, "applyCh")
-	if snapshot.Index != index {
-		fail("applyCh gave SnapshotIndex %d with the snapshot that was taken at index %d.", index, snapshot.Index)
-	}
-	if snapshot.Index > state.Index {
-		install(snapshot)
-		reach("snapshot-installed")
-	}
-}
-
-func decodeSnapshot(data []byte, source string) (snapshot store) {
-	if json.Unmarshal(data, &snapshot) != nil || snapshot.Values == nil {
-		fail("%s gave a snapshot of %d bytes that was never passed to Snapshot.", source, len(data))
-	}
-	return snapshot
-}
-
-func install(snapshot store) {
-	state, applied = snapshot, map[int]string{}
-	report(object{"from": state.Index + 1, "log": []object{}, "commit": state.Index})
-}
-
-// apply returns whether the entry is new. An entry may come again, but none may be skipped.
-func apply(index int, command string) bool {
-	r, isRequest := parseCommand(command)
-	if index > state.Index+1 || index < 1 && isRequest {
-		fail("applyCh gave index %d, but the next index to apply is %d.", index, state.Index+1)
-	}
-	isNew := index > state.Index
-	// Synod's checks judge an entry that has changed.
-	if before, isKnown := applied[index]; isNew || isKnown && before != command {
-		applied[index] = command
-		report(object{"from": index, "commit": index, "log": []object{{"value": command}}})
-	}
-	if !isNew {
-		return false
-	}
-	state.Index = index
-	var isMine bool
-	locked(func() {
-		isMine, isAsked, idleSeconds = waiting[command], false, 0
-		delete(waiting, command)
-	})
-	if isRequest {
-		if reply := execute(r); isMine {
-			send(r.client, reply)
-		}
-	}
-	return true
-}
+func integer(value reflect.Value) int { return int(value.Convert(reflect.TypeOf(0)).Int()) }
 
 func execute(r request) object {
 	reply := object{"type": r.kind + "_ok", "in_reply_to": r.id}

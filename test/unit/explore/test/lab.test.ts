@@ -4,6 +4,7 @@ import type { Finding } from '../../../../src/explore/job.ts';
 import { labParts } from '../../../../src/explore/test/lab.ts';
 import { TestPlan } from '../../../../src/explore/test/plan.ts';
 import { withSnapshots } from '../../../../src/host/go-lab/command.ts';
+import { LENIENT_ORDER, uncheckedDemands } from '../../../../src/host/go-lab/course.ts';
 
 const SAVED = ['state-saved', 'snapshot-requested', 'snapshot-saved'];
 
@@ -19,7 +20,12 @@ function played(reached: string[]) {
   for (let round = plan.next(); round !== null; round = plan.next()) {
     now += 500;
     commands[round.stage] = round.request.program.command;
-    plan.end(round, { state: 'passed', commands: ['cut', 'link', 'crash'], reached });
+    plan.end(round, {
+      state: 'passed',
+      commands: ['cut', 'link', 'crash'],
+      reached,
+      labWarnings: { size: `${now} bytes` },
+    });
   }
   return { commands, ...plan.result().progress.test! };
 }
@@ -31,6 +37,13 @@ test.each([
   [['state-saved', 'no-snapshot-interface'], 'passed', 'persistence passed, snapshots not tested'],
 ])('a part of a lab passes only if it was exercised: %j', (reached, verdict, text) => {
   expect(played(reached)).toMatchObject({ verdict, text: expect.stringContaining(text) });
+});
+
+test('a lab gets one warning for each topic, and hears which demands of the course were not checked', () => {
+  const { warnings, unchecked } = played(SAVED);
+  expect(warnings).toEqual(['500 bytes']);
+  expect(unchecked).toEqual(expect.arrayContaining([...uncheckedDemands, LENIENT_ORDER]));
+  expect(played([...SAVED, 'strict-order']).unchecked).not.toContain(LENIENT_ORDER);
 });
 
 test('a lab takes no snapshots before their own stage', () => {

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readArguments } from '../../../../src/cli/arguments.ts';
 import { buildGoLab } from '../../../../src/host/go-lab/build.ts';
 import { runnableCommand } from '../../../../src/host/go-lab/executable.ts';
-import { goLabOf } from '../../../../src/host/go-lab/command.ts';
+import { commandOf, goLabOf } from '../../../../src/host/go-lab/command.ts';
 import { layoutOf } from '../../../../src/host/go-lab/layout.ts';
 import { labOverlay, moduleOverlay } from '../../../../src/host/go-lab/overlay.ts';
 import { goLabCommand } from '../../../../src/launch/options.mjs';
@@ -26,7 +26,9 @@ test.each(['app', 'run', 'test', 'fuzz'])('synod %s takes --go-lab in place of -
 test.each(['.', 'my lab', `it's "$(mine)"`, 'a --wall-clock'])(
   'the folder %s reaches the build, and no shell',
   (name) => {
-    expect(goLabOf(goLabCommand(name))).toEqual({ folder: name, wantsWallClock: false, takesSnapshots: true });
+    expect(goLabOf(goLabCommand(name))).toMatchObject({ folder: name, wantsWallClock: false, takesSnapshots: true });
+    const command = `${goLabCommand(name)} --wall-clock --no-snapshots`;
+    expect(commandOf(goLabOf(command)!)).toBe(command);
     expect(runnableCommand(`${goLabCommand(name)} --no-snapshots`, folder)).toMatch(
       /go-lab.[\da-f]{16}\S* --no-snapshots$/,
     );
@@ -36,12 +38,13 @@ test.each(['.', 'my lab', `it's "$(mine)"`, 'a --wall-clock'])(
 test.each([
   [2020, { prefix: '..', raft: 'raft', persister: 'raft', usesCondInstall: false }],
   [2021, { prefix: 'renamed/src', raft: 'raft', persister: 'raft', usesCondInstall: true }],
+  [2022, { prefix: '6.824', raft: 'raft', persister: 'raft', usesCondInstall: true }],
   [2023, { prefix: '6.5840', raft: 'raft', persister: 'raft', usesCondInstall: false }],
   [2025, { prefix: '6.5840', raft: 'raft1', persister: 'tester1', usesCondInstall: false }],
 ] as const)("the layout of %i is recognised from the top, from src and from Raft's folder", (year, layout) => {
   writeLab(folder, year, 'elects');
   for (const path of ['.', 'src', `src/${layout.raft}`])
-    expect(layoutOf(join(folder, path))).toMatchObject({ ...layout, root: join(folder, 'src') });
+    expect(layoutOf(join(folder, path))).toMatchObject({ ...layout, year, root: join(folder, 'src') });
 });
 
 test("the overlay hides the tester, and keeps the Persister, a student's config.go and their language version", () => {
