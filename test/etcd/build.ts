@@ -19,7 +19,7 @@ export async function buildEtcdNode(): Promise<string> {
   if (!existsSync(sources)) await unpackSources();
   const program = join(folder, 'etcd-node');
   const env = { ...process.env, GO111MODULE: 'off', CGO_ENABLED: '0', GOPATH: join(sources, 'usr', 'share', 'gocode') };
-  await run('go', ['build', '-o', program, join(root, 'test', 'etcd', 'main.go')], { env });
+  await run('go', ['build', '-o', program], { env, cwd: join(root, 'test', 'etcd') });
   return program;
 }
 

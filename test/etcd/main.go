@@ -1,10 +1,9 @@
-// A lock-step node around etcd's raft library (3.4). The library decides everything about consensus; this file
+// A lock-step node around etcd's raft library (3.4). The library decides everything about consensus; this program
 // connects it to Synod's messages, timers and storage, and applies committed requests to a map.
 package main
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"log"
 	"math"
@@ -16,6 +15,9 @@ import (
 )
 
 const heartbeatMs, electionMs = 100, 300
+
+// Far smaller than in production, so that short runs split batches, fill the window and send snapshots.
+const batchBytes, windowMessages, snapshotEvery = 256, 4, 5
 
 // With --stale-reads, a node answers reads from its own map: the checks must notice.
 var staleReads = len(os.Args) > 1 && os.Args[1] == "--stale-reads"
@@ -44,26 +46,22 @@ type body struct {
 	}
 }
 
-// storage has fixed members, so that the log needs no configuration entries.
-type storage struct {
-	*raft.MemoryStorage
-	voters []uint64
-}
-
-func (s storage) InitialState() (pb.HardState, pb.ConfState, error) {
-	state, _, err := s.MemoryStorage.InitialState()
-	return state, pb.ConfState{Voters: s.voters}, err
+// store is the state machine, and the content of a snapshot.
+type store struct {
+	Applied     uint64
+	Data        map[int]int
+	LastRequest map[string]int
 }
 
 type node struct {
-	raft        *raft.RawNode
-	storage     storage
-	names       []string // By raft ID, minus one.
-	random      *rand.Rand
-	data        map[int]int
-	lastRequest map[string]int
-	waiting     map[request]bool
-	outbox      []object
+	raft    *raft.RawNode
+	storage storage
+	names   []string // By raft ID, minus one.
+	random  *rand.Rand
+	store   store
+	reads   []raft.ReadState // Confirmed by the leader; each waits until its index is applied.
+	waiting map[request]bool
+	outbox  []object
 }
 
 func main() {
@@ -95,25 +93,25 @@ func main() {
 
 func start(init body) *node {
 	n := &node{
-		storage:     storage{MemoryStorage: raft.NewMemoryStorage()},
-		names:       init.NodeIDs,
-		random:      rand.New(rand.NewSource(init.Lockstep.Seed)),
-		data:        map[int]int{},
-		lastRequest: map[string]int{},
-		waiting:     map[request]bool{},
+		storage: storage{MemoryStorage: raft.NewMemoryStorage()},
+		names:   init.NodeIDs,
+		random:  rand.New(rand.NewSource(init.Lockstep.Seed)),
+		store:   store{Data: map[int]int{}, LastRequest: map[string]int{}},
+		waiting: map[request]bool{},
 	}
 	n.reply(init.request, object{"type": "init_ok", "reset": true})
+	n.send("synod", object{"type": "report", "protocol": "raft"})
 	n.restore(init.Lockstep.Stored)
 	config := raft.Config{
 		// The library seeds its election timeouts from the wall clock, so a timer of Synod's calls Campaign instead.
 		ElectionTick:    math.MaxInt32,
 		HeartbeatTick:   1,
-		MaxSizePerMsg:   4096,
-		MaxInflightMsgs: 16,
+		MaxSizePerMsg:   batchBytes,
+		MaxInflightMsgs: windowMessages,
 		Logger:          &raft.DefaultLogger{Logger: log.New(os.Stderr, "", 0)},
 	}
 	for index, name := range n.names {
-		n.storage.voters = append(n.storage.voters, uint64(index+1))
+		n.storage.members.Voters = append(n.storage.members.Voters, uint64(index+1))
 		if name == init.NodeID {
 			config.ID = uint64(index + 1)
 		}
@@ -128,21 +126,6 @@ func start(init body) *node {
 	return n
 }
 
-func (n *node) restore(stored map[string]json.RawMessage) {
-	if stored["state"] != nil {
-		var state pb.HardState
-		must(json.Unmarshal(stored["state"], &state))
-		must(n.storage.SetHardState(state))
-	}
-	var entries []pb.Entry
-	for index := uint64(1); stored[entryKey(index)] != nil; index++ {
-		var entry pb.Entry
-		must(json.Unmarshal(stored[entryKey(index)], &entry))
-		entries = append(entries, entry)
-	}
-	n.appendEntries(entries)
-}
-
 func (n *node) handle(b body) {
 	switch {
 	case b.Type == "timer" && b.Name == "tick":
@@ -153,10 +136,10 @@ func (n *node) handle(b body) {
 		n.resetElectionTimer()
 	case b.Type == "read" && staleReads:
 		n.reply(b.request, n.execute(b.request))
-	case b.Type == "read" || b.Type == "write" || b.Type == "cas":
-		data, err := json.Marshal(b.request)
-		must(err)
-		if err := n.raft.Propose(data); err != nil {
+	case b.Type == "read":
+		n.raft.ReadIndex(encode(b.request))
+	case b.Type == "write" || b.Type == "cas":
+		if err := n.raft.Propose(encode(b.request)); err != nil {
 			n.reply(b.request, object{"type": "error", "code": 11, "text": err.Error()})
 		} else {
 			n.waiting[b.request] = true
@@ -173,56 +156,49 @@ func (n *node) handle(b body) {
 
 // carryOut follows the library's contract: persist, then send, then apply.
 func (n *node) carryOut(ready raft.Ready) {
-	records := object{}
-	if !raft.IsEmptyHardState(ready.HardState) {
-		records["state"] = ready.HardState
-	}
-	if len(ready.Entries) > 0 {
-		last, err := n.storage.LastIndex()
-		must(err)
-		for index := ready.Entries[0].Index; index <= last; index++ {
-			records[entryKey(index)] = nil
-		}
-	}
-	for _, entry := range ready.Entries {
-		records[entryKey(entry.Index)] = entry
-	}
-	if len(records) > 0 {
-		n.send("synod", object{"type": "save", "records": records})
-	}
-	n.appendEntries(ready.Entries)
+	n.persist(ready)
 	n.reportStatus()
 	for _, message := range ready.Messages {
 		n.send(n.names[message.To-1], object{"type": message.Type.String(), "raft": message})
 	}
 	for _, entry := range ready.CommittedEntries {
+		n.store.Applied = entry.Index
 		if len(entry.Data) > 0 {
 			n.apply(entry.Data)
 		}
 	}
+	n.serveReads(append(n.reads, ready.ReadStates...))
 	n.raft.Advance(ready)
+	for _, message := range ready.Messages {
+		// The leader sends a follower no entries until it is told. If the snapshot is lost, its next probe finds out.
+		if message.Type == pb.MsgSnap {
+			n.raft.ReportSnapshot(message.To, raft.SnapshotFinish)
+		}
+	}
+	n.compact()
 }
 
-func (n *node) appendEntries(entries []pb.Entry) {
-	if len(entries) == 0 {
-		return
+func (n *node) serveReads(reads []raft.ReadState) {
+	n.reads = nil
+	for _, read := range reads {
+		if read.Index > n.store.Applied {
+			n.reads = append(n.reads, read)
+			continue
+		}
+		var r request
+		must(json.Unmarshal(read.RequestCtx, &r))
+		n.reply(r, n.execute(r))
 	}
-	must(n.storage.Append(entries))
-	var reported []object
-	for _, entry := range entries {
-		reported = append(reported, object{"term": entry.Term, "value": string(entry.Data)})
-	}
-	n.send("synod", object{"type": "report", "log": reported, "from": entries[0].Index})
 }
 
 func (n *node) apply(data []byte) {
 	var r request
 	must(json.Unmarshal(data, &r))
 	// A forwarded proposal that the network duplicated is in the log twice.
-	if r.ID <= n.lastRequest[r.Client] {
+	if r.ID <= n.store.LastRequest[r.Client] {
 		return
 	}
-	n.lastRequest[r.Client] = r.ID
+	n.store.LastRequest[r.Client] = r.ID
 	result := n.execute(r)
 	if n.waiting[r] {
 		delete(n.waiting, r)
@@ -231,10 +207,10 @@ func (n *node) apply(data []byte) {
 }
 
 func (n *node) execute(r request) object {
-	value, exists := n.data[r.Key]
+	value, exists := n.store.Data[r.Key]
 	switch {
 	case r.Type == "write":
-		n.data[r.Key] = r.Value
+		n.store.Data[r.Key] = r.Value
 	case !exists:
 		return object{"type": "error", "code": 20}
 	case r.Type == "read":
@@ -242,14 +218,18 @@ func (n *node) execute(r request) object {
 	case value != r.From:
 		return object{"type": "error", "code": 22}
 	default:
-		n.data[r.Key] = r.To
+		n.store.Data[r.Key] = r.To
 	}
 	return object{"type": r.Type + "_ok"}
 }
 
 func (n *node) reportStatus() {
 	status := n.raft.BasicStatus()
-	n.send("synod", object{"type": "report", "role": roles[status.RaftState], "term": status.Term, "commit": status.Commit})
+	report := object{"type": "report", "role": roles[status.RaftState], "term": status.Term, "commit": status.Commit, "leader": nil}
+	if status.Lead != raft.None {
+		report["leader"] = n.names[status.Lead-1]
+	}
+	n.send("synod", report)
 }
 
 func (n *node) resetElectionTimer() {
@@ -269,8 +249,10 @@ func (n *node) send(dest string, content object) {
 	n.outbox = append(n.outbox, object{"dest": dest, "body": content})
 }
 
-func entryKey(index uint64) string {
-	return fmt.Sprintf("log/%d", index)
+func encode(value interface{}) []byte {
+	data, err := json.Marshal(value)
+	must(err)
+	return data
 }
 
 func must(err error) {
