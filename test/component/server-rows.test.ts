@@ -4,6 +4,7 @@ import { PLAIN_WRITES } from '../../src/contract/index.ts';
 import { findableEntries } from '../../renderer/findable.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { rowsTable } from '../../src/view/stage/rows/table.ts';
+import { breadth } from '../support/breadth.ts';
 import { clear, one, play, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;
@@ -87,7 +88,7 @@ it('the logs show all of figure 7 of the Raft paper in the smallest window', asy
   expect(terms).toEqual(['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333']);
 });
 
-it.each(['raft', 'zab', 'multipaxos'])(
+it.each(breadth(['raft'], ['raft', 'zab', 'multipaxos']))(
   'the place where the logs of %s diverge stays in sight until they heal',
   async (protocol) => {
     const on = await scene({ protocol, seed: 7, config: { load: PLAIN_WRITES }, us: 60 * SECOND });
@@ -150,4 +151,11 @@ it('two chosen values show as a conflict, however old the instance is', async ()
   expect(one('[data-verdict="conflict"]').textContent).toBe(`2${chosen.get(2)!.value} and other`);
   expect(one('[data-log-cell="4:2"]').textContent).toBe('learned other');
   expect(one('[data-log-note="violation"]').textContent).toBe('two values are chosen');
+});
+
+it('under load, the last chosen slot has a column, so that no fold of chosen slots looks open', async () => {
+  const config = { load: { sessions: 4, pause: 0 } };
+  const world = (await scene({ protocol: 'multipaxos', seed: 7, config, us: 20 * SECOND })).run.world!;
+  const { columns } = rowsTable(world, { width: 500, height: 150, selected: 3 });
+  expect(columns.findLast(({ verdict }) => verdict === 'chosen')!.from).toBe(Math.max(...world.chosen.keys()));
 });

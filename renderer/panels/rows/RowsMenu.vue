@@ -71,7 +71,7 @@ useFindable(() => [
   <button
     v-if="!view.isFollowing.value || (selection.slot !== null && !lesson.shown)"
     type="button"
-    class="button ghost"
+    class="button ghost word"
     @click="showLatest"
   >
     Back to latest

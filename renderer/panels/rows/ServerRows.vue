@@ -77,7 +77,7 @@ const spoken = computed(() => {
 function tipPlace(slot: number): Record<string, string> {
   const { left, top, width } = panel.value!.getBoundingClientRect();
   const x = left + clamp(columnAt(table.value!, slot)!.x, 0, width - TIP_WIDTH - 8);
-  return { left: `${x}px`, top: `${Math.max(top, 160)}px`, width: `${TIP_WIDTH}px` };
+  return { left: `${x}px`, top: `${Math.max(top, 160)}px`, maxWidth: `${TIP_WIDTH}px` };
 }
 
 function box(left: number, top: number, width: number, height: number): Record<string, string> {

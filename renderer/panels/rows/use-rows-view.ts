@@ -3,6 +3,7 @@ import { computed, shallowRef, watch, type Ref } from 'vue';
 import { leaderOf } from '../../../src/view/model/leader.ts';
 import { clamp } from '../../../src/view/stage/layout/geometry.ts';
 import { NAMES_WIDTH, rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { useChecks } from '../../stores/checks.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
@@ -20,6 +21,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
   const run = useRun();
   const selection = useSelection();
   const lesson = useLesson();
+  const checks = useChecks();
   const own = useOwnValue();
   /** The last slot in sight, or `null` to follow the end. It is fractional, so that small wheel movements add up. */
   const last = shallowRef<number | null>(null);
@@ -40,9 +42,11 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
     return rowsTable(world, {
       ...(size.value.width > 0 ? size.value : USUAL),
       withholds: run.withholds,
-      unfolds: lesson.shown || run.withholds || run.session?.header.given !== undefined,
+      unfolds:
+        (lesson.shown && lesson.view!.kind === 'predict') || run.withholds || run.session?.header.given !== undefined,
       selected: selection.slot,
-      own: own.current?.slot ?? null,
+      own: own.current,
+      violation: checks.undismissed[0],
       last: last.value && Math.round(last.value),
       zoom: scale.value,
       showsMarks: selection.node === leaderOf(world)?.node || (lesson.shown && lesson.view!.point.includes('logs')),
@@ -76,6 +80,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
   watch(
     () => selection.slot,
     (slot) => slot !== null && !inSight.value.includes(slot) && follow(),
+    { flush: 'sync' },
   );
   watch(end, () => (last.value ?? 0) >= end.value && follow());
   watch(

@@ -93,7 +93,7 @@ const leader = computed(() => {
           />
           <RankTag :rank="rankOf(run.face, chosen.rank)" />
         </template>
-        <time v-if="!chosen.isGiven">at {{ preciseTime(chosen.at) }}</time>
+        <time v-if="!chosen.isGiven">{{ run.face.words.chosen }} at {{ preciseTime(chosen.at) }}</time>
       </p>
       <SlotTable :index="slot" :chosen="chosen" :aria-label="`${run.face.table.title} of ${name}`" />
       <ul v-if="attempts.length > 0" class="attempts" :aria-label="`Active ${pluralOf(run.face.words.proposer)}`">

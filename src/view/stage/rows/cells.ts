@@ -57,13 +57,17 @@ export function foldContents(source: CellSource, from: number, to: number): Colu
     if (last < from || to <= row.snapshot) return null;
     const fold = { state: 'folded', rank: '', label: last < to ? `… ${last}` : '…' } as const;
     if (!hasLog(world)) {
+      const has = (slot: number): boolean =>
+        slot >= from && slot <= to && (row.slots.has(slot) || learnedBy(world, row, slot) !== undefined);
+      if (from > world.chosenLetGo && ![...row.slots.keys(), ...world.chosen.keys()].some(has)) return null;
       let slot = Math.max(from, world.chosenLetGo + 1);
       while (slot <= last && learnedBy(world, row, slot) !== undefined) slot++;
       return { ...fold, ...(slot > last && last > world.chosenLetGo ? LEARNED : NEUTRAL), isDashed: false };
     }
     const [a, b] = [from, last].map((slot) => logCell(world, row, slot)?.rank);
     const isOneRank = a && b && a.round === b.round && a.node === b.node;
-    return { ...fold, ...colourOf(isOneRank ? a : null), isDashed: last > row.applied };
+    const isMixed = from <= row.applied && row.applied < last;
+    return { ...fold, ...colourOf(isOneRank && !isMixed ? a : null), isDashed: from > row.applied };
   });
   return { verdict: verdictOn(source, from, to), values: [], cells };
 }

@@ -111,7 +111,11 @@ function drawRow({ columns, width }: RowsTable, row: TableRow, index: number, ga
 
 /** Writes each note above its column. Notes that would overlap stand side by side. */
 function drawNotes(table: RowsTable): string {
+  const textAt = (slot: number): string =>
+    table.notes.flatMap((note) => (note.slot === slot ? note.text : [])).join('; ');
   const placed = table.notes
+    .filter((note, i, all) => all.findIndex(({ slot }) => slot === note.slot) === i)
+    .map((note) => ({ ...note, text: textAt(note.slot) }))
     .flatMap((note) => {
       const column = columnAt(table, note.slot);
       const width = 12 * emsOf(note.text) + 14;

@@ -5,6 +5,9 @@ import { readable, withoutClient } from '../../model/words.ts';
 
 /** No cell has room for more characters. */
 const LETTERS_MAX = 60;
+/** Every row repeats the same few texts, so their widths are cached. */
+const widths = new Map<string, number>();
+const WIDTHS_MAX = 2000;
 
 /** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
 function briefOf(face: Face, value: string): string {
@@ -40,7 +43,9 @@ export function answerLabel(world: World, value: string): string | null {
 
 /** Returns a text's width in units of its type size. */
 export function emsOf(text: string): number {
-  return text.length > 2 * LETTERS_MAX ? LETTERS_MAX : widthBound(text, 1);
+  if (text.length > 2 * LETTERS_MAX) return LETTERS_MAX;
+  if (widths.size > WIDTHS_MAX) widths.clear();
+  return widths.get(text) ?? widths.set(text, widthBound(text, 1)).get(text)!;
 }
 
 /** Splits a text into letters and whole numbers. */

@@ -1,5 +1,5 @@
 /** The rows below the stage, for every protocol: a row per server, a column per slot. Lengths are in px. */
-import { shortList, type World } from '../../../contract/index.ts';
+import { shortList, type ViolationWorld, type World } from '../../../contract/index.ts';
 import { conflictOf } from '../../model/chosen.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { capital } from '../../model/moment-text.ts';
@@ -8,7 +8,7 @@ import { clamp } from '../layout/geometry.ts';
 import { foldContents, hasLog, slotContents, type Cell, type CellSource, type ColumnContents } from './cells.ts';
 import { divergence, firstMissing } from './differences.ts';
 import { fold, slotsFrom, totalWidth, type Span } from './folding.ts';
-import { emsOf } from './labels.ts';
+import { abridger, emsOf } from './labels.ts';
 import { logCell, marksOf, type LogMarks } from './logs.ts';
 import { FULL_ROWS_MAX, placeRows, type PlacedRow } from './placed-rows.ts';
 import { ledRanks, rankColours } from './rank-colour.ts';
@@ -17,6 +17,8 @@ export const NAMES_WIDTH = 134;
 export const MARGIN = 12;
 const ENTRY = { min: 72, max: 170, thin: 40 };
 const INSTANCE = { least: 84, min: 128, open: 220, max: 320 };
+/** A server's view of independent slots omits older ones only if it has this many. */
+const VIEWED_MIN = 8;
 /** With `unfolds`, logs up to this length are shown whole. */
 const SHORT_LOG = 20;
 /** How many of the latest slots are searched for the starts of terms. The world records few more. */
@@ -28,9 +30,11 @@ export interface RowsRequest {
   readonly withholds?: boolean;
   /** Squeezes short logs instead of folding them, because their shape is the subject. */
   readonly unfolds?: boolean;
-  /** The selected slot, and that of the user's value. Both stay in sight. */
+  /** The selected slot, and the user's value. Both stay in sight. */
   readonly selected?: number | null;
-  readonly own?: number | null;
+  readonly own?: { readonly slot: number | null; readonly text: string } | null;
+  /** The violation to mark, once it has happened. @default the first that concerns a slot */
+  readonly violation?: ViolationWorld | undefined;
   /** The last slot in sight, if the user has scrolled back. */
   readonly last?: number | null;
   /** Scales the columns. At 0, they are as narrow as their numbers, and long logs fold term by term. @default 1 */
@@ -78,8 +82,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   const placed = placeRows(world, height, withholds);
   const { highest } = logExtent(placed);
   const rows = placed.map((row): TableRow => {
-    // A view of independent slots has only the latest few.
-    const unviewed = isLog || row.slots.size < 8 ? 0 : row.slots.keys().next().value! - 1;
+    const unviewed = isLog || row.slots.size < VIEWED_MIN ? 0 : row.slots.keys().next().value! - 1;
     return {
       ...row,
       ...(showsMarks && marksOf(world, row)),
@@ -105,13 +108,14 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
   };
 }
 
-function notesOf(world: World, rows: readonly PlacedRow[], { withholds, own }: RowsRequest): ColumnNote[] {
+function notesOf(world: World, rows: readonly PlacedRow[], request: RowsRequest): ColumnNote[] {
+  const { withholds, own } = request;
   if (withholds) return [];
   const notes: ColumnNote[] = [];
   const conflict = [...world.chosen.values()].find((chosen) => chosen.conflict !== null);
   if (conflict !== undefined)
     notes.push({ kind: 'violation', slot: conflict.slot, text: conflictOf(world, conflict).title.toLowerCase() });
-  const violation = world.violations.find(({ slot }) => slot > 0);
+  const violation = [request.violation, ...world.violations].find((one) => one && one.slot > 0 && one.seq < world.seq);
   if (violation !== undefined && violation.slot !== conflict?.slot)
     notes.push({ kind: 'violation', slot: violation.slot, text: `${violation.check} fails here` });
   if (hasLog(world)) {
@@ -123,8 +127,9 @@ function notesOf(world: World, rows: readonly PlacedRow[], { withholds, own }: R
     else if (slot <= logExtent(rows).applied)
       notes.push({ kind: 'behind', slot, text: `${shortList(nodes)} fell behind here` });
   }
-  if (own) notes.push({ kind: 'own', slot: own, text: 'your value' });
-  return notes;
+  if (own?.slot) notes.push({ kind: 'own', slot: own.slot, text: `you asked for ${abridger([])(own.text, 10)}` });
+  const broken = [conflict?.slot, violation?.slot];
+  return notes.filter(({ kind, slot }) => kind === 'violation' || !broken.includes(slot));
 }
 
 function columnsOf(source: CellSource, request: RowsRequest, notes: readonly ColumnNote[], end: number): Column[] {
@@ -143,16 +148,19 @@ function columnsOf(source: CellSource, request: RowsRequest, notes: readonly Col
   const pinned = [...(selected === null ? [] : [selected]), ...notes.map(({ slot }) => slot)];
   // A former leader's log may be much longer than the current leader's.
   const leaderEnd = rows.find(({ leading }) => leading === 'leader')?.highest ?? end;
-  const isShort = unfolds && zoom === 1 && end <= SHORT_LOG;
+  const mayFit = end === newest.length && end * at(end).least <= room;
+  const isShort = unfolds && zoom === 1 && end <= SHORT_LOG && mayFit;
+  // Without the last chosen slot, a fold could mix chosen and open slots.
+  const frontier = source.withholds ? end : Math.max(0, ...world.chosen.keys());
   const missing = rows.flatMap((row) => (row.standing === 'removed' ? [] : firstMissing(world, row)));
   const parting = notes.find(({ kind }) => kind === 'diverge' || kind === 'behind')?.slot ?? Math.min(...missing);
-  const required = last !== null ? [last] : [...pinned, end, parting, ...(isShort ? newest : [])];
+  const required = last !== null ? [last] : [...pinned, end, parting, frontier, ...(isShort ? newest : [])];
 
   function* wanted(): Generator<number> {
     yield* required;
     if (last !== null) yield* [...slotsFrom(last, newest.length, -1), ...slotsFrom(last, newest.length)];
-    yield* [leaderEnd, leaderEnd - 1, parting - 1, ...missing.toSorted((a, b) => a - b)];
-    if (zoom === 0) yield* termStarts(source, end);
+    yield* [leaderEnd, parting - 1, leaderEnd - 1, ...missing.filter((slot) => slot < frontier).sort((a, b) => a - b)];
+    if (zoom === 0 && hasLog(world)) return yield* termStarts(source, end);
     if (notes.some(({ kind }) => kind === 'diverge')) yield* [parting + 1, parting + 2];
     for (const slot of newest) if (slot >= parting && new Set(at(slot).cells.map(identityOf)).size > 1) yield slot;
     yield* newest;
@@ -162,7 +170,7 @@ function columnsOf(source: CellSource, request: RowsRequest, notes: readonly Col
   const widthAt = (scale: number) => (slot: number) => Math.max(at(slot).least, Math.round(at(slot).usual * scale));
   let scale = zoom;
   while (scale > 0.1 && totalWidth(fold(required, end, Infinity, widthAt(scale))) > room) scale *= 0.95;
-  const whole = end === newest.length && end * at(end).least <= room ? fold(newest, end, Infinity, widthAt(scale)) : [];
+  const whole = mayFit ? fold(newest, end, Infinity, widthAt(scale)) : [];
   const spans = whole.length > 0 && totalWidth(whole) <= room ? whole : fold(wanted(), end, room, widthAt(scale));
   const slack = Math.max(0, Math.floor((room - totalWidth(spans)) / spans.length));
   const extra = spans !== whole ? slack : Math.min(slack, zoom === 0 ? ENTRY.min : hasLog(world) ? 12 : 20);
@@ -203,7 +211,6 @@ function widthsOf({ cells, values }: ColumnContents, slot: number, isLog: boolea
 /** Yields the slots at which some server's log enters another term, latest first. */
 function* termStarts({ world, rows }: CellSource, end: number): Generator<number> {
   const termsAt = (slot: number): string => rows.map((row) => logCell(world, row, slot)?.rank?.round).join();
-  if (!hasLog(world)) return;
   for (const slot of slotsFrom(end, Math.min(end, SEARCHED_MAX), -1))
     if (termsAt(slot) !== termsAt(slot - 1)) yield slot;
 }
