@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { h, watch } from 'vue';
+import { watch } from 'vue';
 import App from '../../renderer/App.vue';
 import { useLesson } from '../../renderer/stores/lesson.ts';
 import { useProgress } from '../../renderer/stores/progress.ts';

@@ -61,6 +61,8 @@ function entryCell(world: World, row: ServerRow, slot: number): LogCell | null {
 /** Returns a cell for a user's program, where an entry counts as committed only on servers that report it so. */
 function reportedCell(world: World, row: ServerRow, slot: number): LogCell {
   const view = row.slots.get(slot);
+  const isGap = view === undefined && slot < row.shown && slot > Math.min(row.applied, row.slots.keys().next().value!);
+  if (isGap) return { slot, state: 'hole', rank: null, value: '' };
   const held = view && faceIn(world).held(view);
   const isCommitted = slot <= row.applied;
   const chosen = world.chosen.get(slot);
