@@ -38,7 +38,7 @@ onUnmounted(() => window.removeEventListener('keydown', press, true));
     :class="{
       asking: notes.isAsking,
       presenting: ui.presenting,
-      docked: members.supportsChanges && ui.membersShown && !ui.presenting,
+      docked: members.supportsChanges && ui.membersShown,
       holding: run.holding,
     }"
     role="status"

@@ -8,7 +8,14 @@ beforeEach(stubStageLayout);
 afterEach(clearStage);
 
 const quiet = { load: { sessions: 0 } };
-const cluster = (us = 12_000_000, config: object = quiet) => stage(us, { protocol: 'multipaxos', config });
+
+async function cluster(us = 12_000_000, config: object = quiet): Promise<TestScene> {
+  const made = await stage(us, { protocol: 'multipaxos', config });
+  expect(document.querySelector('.dock')).toBeNull();
+  made.ui.membersShown = true;
+  await settled();
+  return made;
+}
 
 /** Stubs the position of the bin, since happy-dom has no layout. Returns its centre. */
 function layBin(): { x: number; y: number } {
@@ -155,7 +162,8 @@ describe('members', () => {
   });
 
   it('members cannot be changed in a protocol without membership changes', async () => {
-    await stage();
+    (await stage()).ui.membersShown = true;
+    await settled();
     expect(document.querySelector('.dock')).toBeNull();
     expect(useActions().bind('add-server').blocked).toBe('This protocol cannot change its servers.');
     expect(placeOf(1).x).toBeGreaterThan(0);

@@ -24,7 +24,7 @@ export interface NodeLook {
 /** `ems` is the plate's width in font sizes. */
 const forms = {
   full: { fontSize: 14, ems: 8.3, lines: 3, radiusMin: 26 },
-  medium: { fontSize: 13, ems: 7.6, lines: 3, radiusMin: 20 },
+  medium: { fontSize: 13, ems: 7.8, lines: 3, radiusMin: 20 },
   small: { fontSize: 12, ems: 6.4, lines: 2, radiusMin: 16 },
   tiny: { fontSize: 12, ems: 0, lines: 0, radiusMin: 0 },
 };

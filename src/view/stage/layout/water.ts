@@ -19,7 +19,7 @@ export function captionsUnder(boxes: readonly Rect[], look: NodeLook, room: Rect
     const strip = stripOf(box);
     const { x } = middleOf(box);
     const limits = [
-      ...obstacles.filter((other) => overlaps(strip, other, -0.2)).flatMap(({ left, right }) => [left, right]),
+      ...obstacles.filter((other) => overlaps(strip, other)).flatMap(({ left, right }) => [left, right]),
       ...boxes
         .filter((other) => other !== box && overlaps(strip, stripOf(other)))
         .map((other) => (x + middleOf(other).x) / 2),

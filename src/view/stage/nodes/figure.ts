@@ -67,7 +67,7 @@ function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly 
     const texts = wordings.map((text) => wrapped(text, fitsAs(tone))).find((one) => one !== null && one.length <= room);
     lines.push(...(texts ?? []).map((text) => ({ text, tone })));
   }
-  return roles.length > free() ? lines : [...lines, ...roles.map((text): Line => ({ text, tone: 'quiet' }))];
+  return roles.length > free() ? lines : [...roles.map((text): Line => ({ text, tone: 'quiet' })), ...lines];
 }
 
 export function hasRoomForRoles({ form }: NodeLook): boolean {

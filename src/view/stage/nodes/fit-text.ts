@@ -4,7 +4,7 @@ import { abridged, withoutSameStart } from '../../model/words.ts';
 
 /** Estimates a text's width in the window's font, px. `widthBound` allows for much wider fonts. */
 export function widthOf(text: string, size: number, bold = false): number {
-  return widthBound(text, size) * (bold ? 1 : 0.94);
+  return widthBound(text, size) * (bold ? 0.97 : 0.93);
 }
 
 /** Breaks a text between words; `null` if a word does not fit. */
