@@ -2,8 +2,15 @@
 /** The selected column of the rows: its outcome, its voters, and what each server holds. */
 import { computed } from 'vue';
 import { nameOf, pluralOf } from '../../../src/contract/index.ts';
-import { chosenStatement, conflictOf, knowersOf, knowIt, votersFor } from '../../../src/view/model/chosen.ts';
-import { clusterOf, rankOf } from '../../../src/view/model/cluster.ts';
+import {
+  chosenStatement,
+  conflictOf,
+  isDecided,
+  knowersOf,
+  knowIt,
+  votersFor,
+} from '../../../src/view/model/chosen.ts';
+import { clusterOf } from '../../../src/view/model/cluster.ts';
 import { chosenEntry } from '../../../src/view/model/entries.ts';
 import { leaderOf } from '../../../src/view/model/leader.ts';
 import { capital, countText, preciseTime } from '../../../src/view/model/moment-text.ts';
@@ -79,7 +86,7 @@ const leader = computed(() => {
         </button>
       </header>
       <p v-if="!run.withholds" class="line outcome" :role="chosen?.conflict ? 'alert' : undefined">{{ outcome }}</p>
-      <p v-if="chosen !== null" class="line quiet voters">
+      <p v-if="chosen !== null && isDecided(chosen)" class="line quiet voters">
         <template v-if="chosen.quorum.length > 0">
           {{ capital(run.face.words.held) }} by
           <span class="decided" data-explain="The quorum that decided">
@@ -91,9 +98,12 @@ const leader = computed(() => {
             :node="node"
             small
           />
-          <RankTag :rank="rankOf(run.face, chosen.rank)" />
         </template>
-        <time v-if="!chosen.isGiven">{{ run.face.words.chosen }} at {{ preciseTime(chosen.at) }}</time>
+        <span
+          >{{ run.face.words.chosen }}
+          {{ chosen.rank && `in ${run.face.words.rank} ${run.face.rank(chosen.rank).text}` }}
+          <time v-if="!chosen.isGiven">at {{ preciseTime(chosen.at) }}</time></span
+        >
       </p>
       <SlotTable :index="slot" :chosen="chosen" :aria-label="`${run.face.table.title} of ${name}`" />
       <ul v-if="attempts.length > 0" class="attempts" :aria-label="`Active ${pluralOf(run.face.words.proposer)}`">

@@ -3,6 +3,7 @@ import { logExtent, serverRows, type ServerRow } from '../../../src/view/model/s
 import { leaderOf } from '../../../src/view/model/leader.ts';
 import { marksOf, type LogCell } from '../../../src/view/stage/rows/logs.ts';
 import { rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { breadth } from '../../support/breadth.ts';
 import { logCells } from '../../support/log-cells.ts';
 import { isSameVote, type LedgerVote } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
@@ -30,7 +31,8 @@ export function checkLogs(scene: AuditScene): void {
     const { match, next } = (scene.cluster.inspect(leader!).memory as never)['reign']['followers'][`n${row.node}`];
     scene.equal('logs: marks', [row.match, row.next], [match, next], row.node);
   }
-  if (servers.every(({ node }) => scene.isSteady(node))) checkHeadings(scene);
+  // Laying out the whole table at every moment would slow the quick suite.
+  if (scene.world.seq % breadth(4, 1) === 0 && servers.every(({ node }) => scene.isSteady(node))) checkHeadings(scene);
 }
 
 /** Checks the verdict above each column, and that the logs are said to diverge where the disks first differ. */

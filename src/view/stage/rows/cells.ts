@@ -1,5 +1,5 @@
 /** The contents of one column of the rows: its heading, and a cell for each server. */
-import { chosenValues, protocolNamed, type World } from '../../../contract/index.ts';
+import { chosenValues, isDecided, protocolNamed, type World } from '../../../contract/index.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';
@@ -80,7 +80,7 @@ function verdictOn({ world, rows, withholds }: CellSource, from: number, to: num
   for (const chosen of from === to ? [world.chosen.get(from)] : world.chosen.values()) {
     if (chosen === undefined || chosen.slot < from || chosen.slot > to) continue;
     if (chosen.conflict !== null) return 'conflict';
-    if (chosenValues(chosen).length === 0) return 'open';
+    if (!isDecided(chosen)) return 'open';
     if (chosen.slot > settled) open--;
   }
   return open === 0 ? 'chosen' : 'open';

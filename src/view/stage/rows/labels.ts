@@ -12,7 +12,7 @@ const WIDTHS_MAX = 2000;
 /** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
 function briefOf(face: Face, value: string): string {
   const command = withoutClient(face, value);
-  if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=');
+  if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, '');
   if (command === 'begin') return readable(face, value).replace(': ', ' ');
   if (value.startsWith('members '))
     return value.includes(' and ') ? 'joint' : `${value.match(/n\d+/g)?.length} members`;

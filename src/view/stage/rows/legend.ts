@@ -36,5 +36,6 @@ export function rowsLegend(world: World): Item[] {
 /** The legend in one line, for exported pictures. */
 export function drawLegendLine(world: World, top: number): string {
   const items = rowsLegend(world).map((item) => span(item.join(': ')));
-  return line(24, top + LEGEND_HEIGHT / 2, 11, { fill: '--text-2' }, ...items.slice(0, 2));
+  const marks = faceIn(world).entries === undefined ? '' : '● match index, ▲ next index';
+  return line(24, top + LEGEND_HEIGHT / 2, 11, { fill: '--text-2' }, ...items.slice(0, 2), marks);
 }

@@ -45,17 +45,18 @@ export function placeRows(world: World, room: number, withholds: boolean): Place
         rows.map(({ node }) => node),
       ).able,
   );
-  const isLargestMain = !able.includes(true) && islands[0]?.length !== islands[1]?.length;
+  // The main island is the first with a quorum, or else the largest. An even split has none.
+  const main = able.includes(true) || islands[0]?.length === islands[1]?.length ? able.indexOf(true) : 0;
   let count = 0;
   return islands.flatMap((rows, i) =>
     rows.map((row): PlacedRow => {
-      const isCutOff = !able[i] && !(i === 0 && isLargestMain);
+      const isCutOff = i !== main;
       const leading = !hasLog(world) ? null : withholds ? row.leading && 'leader' : row.leading;
       const standing = row.standing === 'member' ? null : row.standing;
       const isDown = !row.up && world.seq > 0;
       const status = isDown ? 'down' : isCutOff ? 'cut off' : (leading ?? standing ?? '');
       const y = HEAD_HEIGHT + count++ * height + i * ISLAND_GAP;
-      return { ...row, leading, y, height, isOnWater: !withholds && !able[i], isCutOff, status };
+      return { ...row, leading, y, height, isOnWater: !withholds && !able[i] && world.seq > 0, isCutOff, status };
     }),
   );
 }

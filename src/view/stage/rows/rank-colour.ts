@@ -4,7 +4,7 @@ import { compareRanks, type Rank, type World } from '../../../contract/index.ts'
 export interface RankColour {
   /** A design token: the colour of the term's leader. */
   readonly hue: string;
-  /** Consecutive terms of one leader alternate between a plain and a deep shade. */
+  /** The terms of one leader alternate between a plain and a deep shade. */
   readonly isDeep?: boolean;
 }
 
@@ -29,9 +29,12 @@ export function rankColours(led: readonly Rank[]): RankColours {
   const sorted = led.toSorted(compareRanks);
   const keyOf = ({ round, node }: Rank): string => `${round}.${node}`;
   const deep = new Set<string>();
-  for (const [i, rank] of sorted.entries()) {
-    const before = sorted[i - 1];
-    if (before?.node === rank.node && before.round < rank.round && !deep.has(keyOf(before))) deep.add(keyOf(rank));
+  const latest = new Map<number, Rank>();
+  for (const rank of sorted) {
+    // Two terms can be neighbours in a log although another server led between them.
+    const before = latest.get(rank.node);
+    if (before !== undefined && before.round < rank.round && !deep.has(keyOf(before))) deep.add(keyOf(rank));
+    latest.set(rank.node, rank);
   }
   return (rank) => {
     if (rank === null) return NEUTRAL;

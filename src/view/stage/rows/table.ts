@@ -17,6 +17,8 @@ export const NAMES_WIDTH = 134;
 export const MARGIN = 12;
 const ENTRY = { min: 72, max: 170, thin: 40 };
 const INSTANCE = { least: 84, min: 128, open: 220, max: 320 };
+/** While all columns are in sight, each takes up to this much of the spare room. */
+const SPARE_MAX = 20;
 /** A server's view of independent slots omits older ones only if it has this many. */
 const VIEWED_MIN = 8;
 /** With `unfolds`, logs up to this length are shown whole. */
@@ -159,9 +161,10 @@ function columnsOf(source: CellSource, request: RowsRequest, notes: readonly Col
   function* wanted(): Generator<number> {
     yield* required;
     if (last !== null) yield* [...slotsFrom(last, newest.length, -1), ...slotsFrom(last, newest.length)];
-    yield* [leaderEnd, parting - 1, leaderEnd - 1, ...missing.filter((slot) => slot < frontier).sort((a, b) => a - b)];
+    yield* [leaderEnd, parting - 1, leaderEnd - 1];
     if (zoom === 0 && hasLog(world)) return yield* termStarts(source, end);
     if (notes.some(({ kind }) => kind === 'diverge')) yield* [parting + 1, parting + 2];
+    yield* missing.filter((slot) => slot < frontier).sort((a, b) => a - b);
     for (const slot of newest) if (slot >= parting && new Set(at(slot).cells.map(identityOf)).size > 1) yield slot;
     yield* newest;
   }
@@ -173,7 +176,7 @@ function columnsOf(source: CellSource, request: RowsRequest, notes: readonly Col
   const whole = mayFit ? fold(newest, end, Infinity, widthAt(scale)) : [];
   const spans = whole.length > 0 && totalWidth(whole) <= room ? whole : fold(wanted(), end, room, widthAt(scale));
   const slack = Math.max(0, Math.floor((room - totalWidth(spans)) / spans.length));
-  const extra = spans !== whole ? slack : Math.min(slack, zoom === 0 ? ENTRY.min : hasLog(world) ? 12 : 20);
+  const extra = spans !== whole ? slack : Math.min(slack, zoom === 0 ? ENTRY.min : SPARE_MAX);
   let x = NAMES_WIDTH;
   return spans.map(({ from, to, width }) => {
     const { verdict, values, cells } = from === to ? at(from) : foldContents(source, from, to);

@@ -52,7 +52,7 @@ it('a term has its leader’s hue, and differs from its neighbours', () => {
     { round: 4, node: 3 },
     { round: 7, node: 6 },
   ];
-  const colourOf = rankColours([...led, ...led]);
+  const colourOf = rankColours([...led, ...led, { round: 2, node: 5 }]);
   expect(led.map((rank) => colourOf(rank).hue)).toEqual(['--node-3', '--node-3', '--node-3', '--node-6']);
   expect(led.map((rank) => colourOf(rank).isDeep)).toEqual([false, true, false, false]);
   expect(colourOf({ round: 3, node: 0 })).toEqual(colourOf(led[1]!));
