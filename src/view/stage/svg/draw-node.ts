@@ -91,7 +91,13 @@ function drawBadges(card: NodeCard, { faults }: Figure, radius: number, side: Si
     return translated(x, 18 * i, badge(state + text, ink, { fill: `${ink}-soft`, stroke: ink, rx: 4 }));
   });
   if (card.incarnation > 1)
-    badges.push(translated(corner + 4, -corner, badge(`↻${card.incarnation}`, card.diskText ? '--warn' : '--text-2')));
+    badges.push(
+      translated(
+        radius + 7 - badgeWidth(`↻${card.incarnation}`) / 2,
+        -0.6 * radius - 11,
+        badge(`↻${card.incarnation}`, card.diskText ? '--warn' : '--text-2'),
+      ),
+    );
   if (card.leading) {
     const [ink, look] = card.outdated
       ? ['--text-3', { class: 'deposed', stroke: '--text-3', 'stroke-dasharray': '3 2' }]
