@@ -137,7 +137,7 @@ const isParted = computed(() => shown.value.length > 1);
 const cast = computed(() => {
   // The controls of held packets take this line's place.
   if (run.world === null || layout.value === null || (!run.holding && (run.world.holding || held.value > 0))) return '';
-  return (!hasDock.value && memberChange.value) || rolesLine(run.world, hasRoomForRoles(layout.value.look));
+  return memberChange.value || rolesLine(run.world, hasRoomForRoles(layout.value.look));
 });
 const lengths = computed(() => {
   const { fontSize = 0, lineHeight = 0, plateGap = 0 } = layout.value?.look ?? {};

@@ -72,6 +72,8 @@ export {
 export {
   describeOperation,
   describeResult,
+  type ObservedOperation,
+  type ObservedResult,
   isUserSession,
   KEY_LENGTH_MAX,
   readModes,

@@ -54,6 +54,7 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>) {
     const known = drop === null && afresh ? places.recall(shown.value) : null;
     if (known !== null) memory = { islands: known, nodes: memory?.nodes ?? {} };
     arrangedAt = moment();
+    byHand ||= drop !== null;
     const request = {
       groups: shown.value,
       regions: run.world?.regions ?? [],
@@ -61,10 +62,10 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>) {
       height,
       memory,
       drop,
+      isAutomatic: !byHand && known === null,
       room: room.value,
     };
     const cards = [...stage.cards.values()];
-    byHand ||= drop !== null;
     const found = layOutAroundCards(cards, request);
     // Centre the islands if a command created them instead of a drag, because they would otherwise all move to one
     // side.

@@ -56,6 +56,8 @@ export interface LayoutRequest {
   readonly memory: LayoutMemory | null;
   /** Where the user dropped these nodes, px. An island of exactly these nodes goes there if possible. */
   readonly drop: { readonly nodes: readonly NodeId[]; readonly at: Point } | null;
+  /** The user has positioned nothing, so no ring is tightened to keep an island in place. */
+  readonly isAutomatic?: boolean;
   /** The area available to islands. @default the stage without its margins */
   readonly room?: Rect;
 }
@@ -152,7 +154,7 @@ export function layOut(request: LayoutRequest): StageLayout {
   const largest = groups.reduce((most, nodes) => (nodes.length > most.length ? nodes : most));
   const displacement = ({ islands }: StageLayout): number =>
     wishes.reduce((sum, { wanted, weight, byRing }, i) => {
-      const stays = byRing && (groups[i] !== largest || weight === DROP_WEIGHT);
+      const stays = byRing && !request.isAutomatic && (groups[i] !== largest || weight === DROP_WEIGHT);
       return stays ? sum + Math.abs(islands[i]!.centre.x - wanted.x) : sum;
     }, 0);
   let best: StageLayout | null = null;

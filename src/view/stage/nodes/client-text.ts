@@ -1,6 +1,13 @@
 /** What a client waits for, or what it was last told. */
-import { describeResult, nameOf, type NodeWorld, type OperationWorld, type World } from '../../../contract/index.ts';
-import type { ObservedOperation, ObservedResult } from '../../../service/operation.ts';
+import {
+  describeResult,
+  nameOf,
+  type NodeWorld,
+  type ObservedOperation,
+  type ObservedResult,
+  type OperationWorld,
+  type World,
+} from '../../../contract/index.ts';
 
 /** Returns the oldest pending request, or else the last answer, in wordings from longest to shortest. */
 export function exchangeOf(world: World, { node, up, view, startedAt }: NodeWorld): readonly string[] {

@@ -132,8 +132,8 @@ function drawHeadline({ headline: { lead, rest, why, tone }, layout }: StageScen
   const room = layout.width - 2 * MARGIN;
   const size = sizeFor(`${lead} ${rest}`, 24, room, true);
   return [
-    line(MARGIN, 29, size, { ...BOLD, class: 'headline' }, span(lead, { fill: TONES[tone] }), span(rest)),
-    line(MARGIN, 57, sizeFor(why, 15, room), { fill: '--text-2' }, span(why)),
+    line(MARGIN, 22, size, { ...BOLD, class: 'headline' }, span(lead, { fill: TONES[tone] }), span(rest)),
+    line(MARGIN, 46, sizeFor(why, 15, room), { fill: '--text-2' }, span(why)),
   ];
 }
 
