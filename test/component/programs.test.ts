@@ -1,5 +1,3 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { useActions } from '../../renderer/actions.ts';
 import { differingParts } from '../../renderer/dialogs/differing-parts.ts';
@@ -11,56 +9,9 @@ import StageHeadline from '../../renderer/stage/StageHeadline.vue';
 import { useLinearizability } from '../../renderer/stores/linearizability.ts';
 import { useDatabase } from '../../renderer/stores/database.ts';
 import { useHistory } from '../../renderer/stores/history.ts';
-import { programHeader } from '../../src/engine/cluster/program.ts';
-import { runFileText } from '../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
-import type { Programs } from '../../src/kit/programs.ts';
-import type { ProgramMode } from '../../src/protocols/program/config.ts';
 import { clear, one, scene, show, advanceClock } from './mounting.ts';
 import { memoryPrograms } from '../support/memory-programs.ts';
-
-/**
- * Returns a program that writes a greeting to standard error, answers `init` (with `report`, if given), and ignores all
- * other messages.
- */
-function mute(mode: ProgramMode, report?: object): Programs {
-  const accepted = { dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } };
-  const reports = report === undefined ? [] : [{ dest: 'synod', body: { type: 'report', ...report } }];
-  return {
-    start(node) {
-      const first = JSON.stringify(mode === 'lock-step' ? [accepted, ...reports] : accepted);
-      const unread = [{ stdout: [first], stderr: [`\u001b[32m<b>hello ${node}\u001b[0m`], error: null }];
-      const nothing = { stdout: [], stderr: [], error: null };
-      return {
-        write() {},
-        kill() {},
-        read: () => (mode === 'wall-clock' && unread.pop()) || nothing,
-        answer: () => unread.pop() ?? { ...nothing, stdout: ['[]'] },
-      };
-    },
-  };
-}
-
-async function opened(mode: ProgramMode, report?: object, programs = mute(mode, report), clients = 2) {
-  const header = programHeader({ command: 'mute', mode, nodes: 2, clients, seed: 1 });
-  const cluster = new InlineCluster(header, { programs, twice: true });
-  cluster.runUntil(1000);
-  cluster.pump();
-  cluster.runUntil(3_000_000);
-  cluster.command({ type: 'crash', node: 2, point: 'now' });
-  cluster.runUntil(3_100_000);
-  const {
-    now: at,
-    log: { seq, digest },
-  } = cluster.scheduler;
-  const file = { title: '', app: '0.1.0', run: cluster.run(), end: { at, seq }, digest, marks: [], expect: null };
-  const on = await scene({ nodes: 1 });
-  writeFileSync(join(on.bridge.folder, on.bridge.picked!), runFileText(file));
-  await on.files.open();
-  await advanceClock(200);
-  expect(on.ui.toasts).toEqual([]);
-  return on;
-}
+import { opened } from './program-scene.ts';
 
 afterEach(clear);
 

@@ -6,19 +6,26 @@ import { actions, useActions } from '../../renderer/actions.ts';
 import App from '../../renderer/App.vue';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { useWhy } from '../../renderer/stores/why.ts';
-import { sentence } from '../../src/contract/index.ts';
+import { protocolNamed, sentence } from '../../src/contract/index.ts';
+import { breadth } from '../support/breadth.ts';
 import { eventually } from '../support/eventually.ts';
 import { play, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
+import { opened } from './program-scene.ts';
 import { clearStage, stubStageLayout } from './stage/stage-scene.ts';
 
 const SECOND = 1_000_000;
-const SERVERS = [1, 2, 3, 4, 5];
 const SIDE = ['story', 'chosen', 'node', 'messages', 'checks', 'branches'] as const;
 const TEXT_ATTRIBUTES = ['aria-label', 'aria-description', 'title', 'placeholder', 'data-explain', 'data-tip'];
 
 /** For each protocol, the terms of other protocols that must not appear in its views. */
 const foreign: { readonly [protocol: string]: RegExp } = {
   raft: /\b(?:paxos|ballots?|acceptors?|accepted|proposers?|propos\w+|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|epochs?|zxids?)\b/i,
+  paxos: /\b(?:raft|terms?|epochs?|zxids?|commit(?:s|ted)?|slots?|followers?|candidates?|appended|coordinators?)\b/i,
+  multipaxos: /\b(?:raft|terms?|epochs?|zxids?|instances?|appended|coordinators?)\b/i,
+  twophase:
+    /\b(?:paxos|raft|ballots?|acceptors?|accepted|proposers?|promised?|chosen|slots?|instances?|terms?|epochs?|quorums?|majority)\b/i,
+  program:
+    /\b(?:ballots?|acceptors?|proposers?|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|epochs?|zxids?)\b/i,
   zab: /\b(?:paxos|ballots?|acceptors?|proposers?|promised?|nacks?|chosen|slots?|instances?|indexs|phase [12]|terms?)\b/i,
 };
 
@@ -48,22 +55,22 @@ function pageTexts(): string[] {
 }
 
 async function eventful(protocol: string): Promise<TestScene> {
-  const on = await scene({ protocol, seed: 3, config: { load: { sessions: 2, pause: 300_000 } }, us: 10 * SECOND });
+  if (protocol === 'program') {
+    const on = await opened('lock-step', { role: 'follower', term: 1, commit: 1, log: [{ term: 1, value: 'x' }] });
+    show(App);
+    return on;
+  }
+  const load = protocolNamed(protocol).leaders && { config: { load: { sessions: 2, pause: 300_000 } } };
+  const on = await scene({ protocol, seed: 3, ...load, us: 10 * SECOND });
   show(App);
-  const old = leaderOf(on.run.world!)!.node;
-  await on.run.command({
-    type: 'partition',
-    groups: [
-      [old, 16],
-      [...SERVERS.filter((node) => node !== old), 17],
-    ],
-  });
+  const away = [leaderOf(on.run.world!)?.node ?? 5, ...on.run.clients.slice(0, 1)];
+  await on.run.command({ type: 'partition', groups: [away, on.run.actors.filter((node) => !away.includes(node))] });
   await play(on, 20 * SECOND);
   return on;
 }
 
-describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
-  it("uses no other protocol's words in any view", async () => {
+describe.each(breadth(['raft', 'zab', 'twophase'], Object.keys(foreign)))('a run of %s', (protocol) => {
+  it("uses no other protocol's words in any view or event", async () => {
     const on = await eventful(protocol);
     const found = new Map<string, string>();
     const all = new Set<string>();
@@ -73,8 +80,8 @@ describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
       for (const text of all) if (foreign[protocol]!.test(text) && !found.has(text)) found.set(text, where);
     };
     await look('the stage, parted');
-    await on.run.command({ type: 'partition', groups: [[...SERVERS, 16, 17]] });
-    await play(on, 8 * SECOND);
+    if (protocol !== 'program') await on.run.command({ type: 'partition', groups: [[...on.run.actors]] });
+    if (protocol !== 'program') await play(on, 8 * SECOND);
     on.ui.settingsOpen = true;
     on.selection.selectNode(1);
     for (const slot of [null, 3]) {
@@ -101,7 +108,13 @@ describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
     for (const { action, title } of actions.map(({ id }) => useActions().bind(id, 1))) {
       for (const text of [title, action.meaning]) if (foreign[protocol]!.test(text)) found.set(text, 'the actions');
     }
+    const { rows } = on.run;
+    for (let i = rows.start; i < rows.end; i++) {
+      const text = sentence(on.run.protocol, rows.at(i)!);
+      if (foreign[protocol]!.test(text)) found.set(text, 'the events');
+    }
     expect(Object.fromEntries(found)).toEqual({});
+    if (on.run.face.entries === undefined) return;
     // Confirms that the scan sees panels and their tooltips.
     const told = {
       chosen: 'Explains why it is committed.',
@@ -114,17 +127,6 @@ describe.each(Object.keys(foreign))('a run of %s', (protocol) => {
         expect(pageTexts()).toContain(text);
       });
     }
-  });
-
-  it("uses no other protocol's words in any event", async () => {
-    const on = await eventful(protocol);
-    const { rows } = on.run;
-    const wrong = new Set<string>();
-    for (let i = rows.start; i < rows.end; i++) {
-      const text = sentence(on.run.protocol, rows.at(i)!);
-      if (foreign[protocol]!.test(text)) wrong.add(text);
-    }
-    expect([...wrong].slice(0, 20)).toEqual([]);
   });
 });
 
