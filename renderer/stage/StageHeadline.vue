@@ -2,12 +2,12 @@
 /** The stage's headline: the situation or a failure in one line and, while paused, the detail below it. */
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
+import { withoutCheckName } from '../../src/contract/index.ts';
 import { breachText } from '../../src/view/model/disaster.ts';
 import { headlineOf } from '../../src/view/model/headline.ts';
 import { detailOf, HEADLINE_MAX } from '../../src/view/model/situation.ts';
 import { questionHeadline } from '../../src/view/model/withheld.ts';
 import { onDemand } from '../on-demand.ts';
-import { factsText } from '../panels/checks/violation-text.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useHistory } from '../stores/history.ts';
 import { useRun } from '../stores/run.ts';
@@ -45,8 +45,12 @@ const failure = computed(() => {
   const violation =
     world.violations.find(({ check, slot }) => check === session.proven.disaster && slot === props.slotNumber) ??
     checks.undismissed.find(({ seq }) => seq < world.seq);
-  if (violation !== undefined)
-    return { title: breachText(world, session.proven, violation), facts: [factsText(violation)] };
+  if (violation !== undefined) {
+    // The violation's card has its facts. What it lacks is where the trouble began.
+    const first = world.violations[0] ?? violation;
+    const facts = first.at < violation.at ? [`Earlier, ${withoutCheckName(first.text)}.`] : [];
+    return { title: breachText(world, session.proven, violation), facts };
+  }
   const incident = run.playing ? null : history.shownIncident;
   if (incident === null) return null;
   const { headline, steps } = incident;
@@ -121,9 +125,9 @@ const asks = computed(
   font-size: 14px;
 }
 
-/* The longest headline (HEADLINE_MAX) is 34 em wide. The size depends on the stage alone. */
+/* The longest headline (HEADLINE_MAX) is under 36 em wide. The size depends on the stage alone. */
 .now {
-  font-size: min((100cqw - 24px - var(--right)) / 34, clamp(22px, 2cqw, 28px));
+  font-size: min((100cqw - 24px - var(--right)) / 36, clamp(22px, 2cqw, 28px));
   font-weight: 680;
   letter-spacing: -0.015em;
   line-height: 34px;
@@ -138,5 +142,16 @@ const asks = computed(
   color: var(--text-2);
   font-size: 14px;
   line-height: 18px;
+}
+
+/* On a low stage the islands start where the second line would be. */
+@container (max-height: 279px) {
+  .questions {
+    top: 6px;
+  }
+
+  .why {
+    display: none;
+  }
 }
 </style>

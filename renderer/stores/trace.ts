@@ -26,6 +26,8 @@ export const useTrace = defineStore('trace', () => {
   const overview = shallowRef<Overview | null>(null);
   /** The trace of an older time range, reloaded from the history. */
   const earlier = shallowRef<{ readonly trace: Trace; readonly from: number; readonly until: number } | null>(null);
+  /** Whether the first reading of the events is unfinished, so that the trace ends too early to explain anything. */
+  const isLoading = shallowRef(false);
   let asking = false;
   let more: number | null = null;
   let users = 0;
@@ -46,6 +48,7 @@ export const useTrace = defineStore('trace', () => {
     rows = source();
     read = rows.start;
     trace.value = new Trace(run.protocol, run.face);
+    isLoading.value = true;
     readNewRows();
   }
 
@@ -67,6 +70,7 @@ export const useTrace = defineStore('trace', () => {
       if (event.seq >= run.horizon) break;
       kept.take(event, packet);
     }
+    if (more === null) isLoading.value = false;
     version.value++;
   }
 
@@ -130,5 +134,5 @@ export const useTrace = defineStore('trace', () => {
     });
   }
 
-  return { trace, version, overview, earlier, loadEarlier, use };
+  return { trace, version, isLoading, overview, earlier, loadEarlier, use };
 });

@@ -59,7 +59,9 @@ export const useWhy = defineStore('why', () => {
   const evidence = computed(() => {
     const trace = (kept.version, kept.trace);
     const { world, protocol } = run;
-    return question.value === null || trace === null || world === null ? null : { trace, world, protocol };
+    return question.value === null || trace === null || kept.isLoading || world === null
+      ? null
+      : { trace, world, protocol };
   });
   const subject = computed(() => {
     const slot = question.value !== null && 'slot' in question.value ? question.value.slot : undefined;

@@ -10,7 +10,7 @@ import { useLinearizability } from '../../renderer/stores/linearizability.ts';
 import { useDatabase } from '../../renderer/stores/database.ts';
 import { useHistory } from '../../renderer/stores/history.ts';
 import { clear, one, scene, show, advanceClock } from './mounting.ts';
-import { memoryPrograms } from '../support/memory-programs.ts';
+import { memoryPrograms, type Line } from '../support/memory-programs.ts';
 import { opened } from './program-scene.ts';
 
 afterEach(clear);
@@ -137,4 +137,32 @@ it('a finding without clients shows standard error, and awaits no verdict on a h
   await advanceClock(1500);
   expect(document.querySelector('.program-verdict')).toBeNull();
   expect([ui.lowerTab, ui.lowerOpen]).toEqual(['stderr', true]);
+});
+
+it.each([
+  ['follower', true],
+  ['leader', false],
+])('with correct replies and two servers as %s of one term, the headline shows a pass: %s', async (role, passes) => {
+  const values = new Map<number, number>();
+  // Each step runs twice, and must give the same reply.
+  const replies = new Map<string, object>();
+  const answer = ({ type, key, value, from, to }: Line['body']): object => {
+    if (type !== 'write' && !values.has(key)) return { type: 'error', code: 20 };
+    if (type === 'cas' && values.get(key) !== from) return { type: 'error', code: 22 };
+    if (type !== 'read') values.set(key, value ?? to);
+    return { type: `${type}_ok`, value: values.get(key) };
+  };
+  const register = memoryPrograms('lock-step', (io) => (message) => {
+    const id = `${message.src} ${message.body.msg_id}`;
+    if (!replies.has(id)) replies.set(id, answer(message.body));
+    io.reply(message, replies.get(id)!);
+    io.send('synod', { type: 'report', role, term: 1 });
+  });
+  await opened('lock-step', undefined, register);
+  show(StageHeadline, { slotNumber: 0 });
+  const linearizability = useLinearizability();
+  await advanceClock(1500);
+  expect(linearizability.judged!.verdict.type).toBe('linearizable');
+  expect(document.body.textContent.includes('Linearizable')).toBe(passes);
+  expect(one('.headline .now').textContent === 'One term has two leaders.').toBe(!passes);
 });

@@ -89,6 +89,14 @@ describe('the headline', () => {
     show(StageHeadline, { slotNumber: 1 });
     expect(now()).toMatch(text);
   });
+
+  it('gives the first violation below two chosen values', async () => {
+    const on = await opened('amnesia');
+    await play(on, 15 * SECOND);
+    await on.run.setTransport({ playing: false });
+    show(StageHeadline, { slotNumber: 1 });
+    expect(one('.headline .why').textContent).toMatch(/^Earlier, n2 .* restarted with no promise on its disk\.$/);
+  });
 });
 
 it.each([...protocols.map(({ name }) => name), 'program'])('every check of %s has a headline that fits', (protocol) => {

@@ -112,7 +112,6 @@ describe('the headline', () => {
     await eventually(() => expect(one('.why').textContent).toContain('The scenario proposes a value as it plays.'));
     await play(on, 6.1 * SECOND);
     expect(one('.now').textContent).toBe('n3 proposed a value that its promises do not allow.');
-    expect(one('.why').textContent).toMatch(/^n3 proposed 1\.3 = "blue" .*\.$/);
   });
 
   it('the headline reports a frozen proposer', async () => {

@@ -237,7 +237,7 @@ test('each cluster has Why?, the inspector and the sliders, also in the past @lo
   const reason = details('Raft').locator('.reason:enabled').first();
   const time = await reason.locator('time').innerText();
   await expectAccessible(app, 'Why? in a comparison');
-  await details('Raft').getByRole('button', { name: 'Search the futures' }).click();
+  await details('Raft').getByRole('button', { name: 'Can it still change?' }).click();
   await expect(details('Raft').locator('.verdict')).toBeVisible();
   await reason.click();
   await expect(page.locator('.compare').getByRole('timer')).toHaveText(time);

@@ -53,7 +53,7 @@ test('two competing values are both reported as possible, and a run that chooses
   const { page } = person;
   await duel(person);
   await page.getByRole('button', { name: 'Why?' }).click();
-  await page.getByRole('button', { name: 'Search the futures' }).click();
+  await page.getByRole('button', { name: 'Can it still change?' }).click();
   const answer = page.getByRole('region', { name: 'Why' }).getByRole('status');
   await expect(answer).toContainText(/^Yes/);
   await expect(answer).toContainText(/red chosen.*blue chosen|blue chosen.*red chosen/);

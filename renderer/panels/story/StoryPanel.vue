@@ -87,6 +87,7 @@ onMounted(rebuild);
   height: 100%;
   min-height: 0;
   overflow-y: auto;
+  mask-image: linear-gradient(transparent, black 12px);
   font-size: 14px;
   line-height: 21px;
 }

@@ -217,7 +217,7 @@ export class Story {
       const holds = view && this.face.held(view)?.value.startsWith(world.userRequest!.prefix!);
       return (holds && tallyAt(world, node, slot)) || [];
     });
-    return tally && `${capital(slotWord(this.protocol))} ${slot} has ${tally.text}.`;
+    return tally && `It has ${tally.text}.`;
   }
 
   private onSend(event: Event<'send'>): void {

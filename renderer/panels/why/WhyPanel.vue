@@ -8,6 +8,7 @@ import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import UiTip from '../../components/UiTip.vue';
 import { slotInFocus } from '../../../src/view/model/slots.ts';
+import { slotWord } from '../../../src/view/model/words.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
@@ -33,6 +34,7 @@ const slot = computed(() => {
   if (why.question?.type === 'waits' || why.campaign !== undefined) return 0;
   return run.world === null ? 0 : slotInFocus(run.world, null);
 });
+const subjectName = computed(() => (why.question?.type === 'slot' ? 'it' : `${slotWord(run.protocol)} ${why.subject}`));
 const chosen = computed(() => run.world?.chosen.get(slot.value));
 const isMissing = computed(
   () => explanation.value !== null && explanation.value.reasons.length === 0 && chosen.value !== undefined,
@@ -72,6 +74,19 @@ async function copy(): Promise<void> {
     <div v-if="explanation !== null" class="body">
       <h2>{{ explanation.title }}</h2>
       <p class="summary"><NodeText :text="explanation.summary.text" /></p>
+      <div v-if="why.subject > 0 && run.whyNot('futures') === null" class="outlook">
+        <h3 v-if="why.future?.slot === why.subject">Can it still change?</h3>
+        <FutureCard
+          v-if="why.future !== null && why.future.slot === why.subject"
+          :future="why.future"
+          @play="why.play($event)"
+          @keep="why.playAdversary(why.subject)"
+        />
+        <p v-else-if="why.futureBlocked !== null">{{ why.futureBlocked }}</p>
+        <button v-else type="button" class="button" @click="why.searchOutcomes(why.subject)">
+          <Telescope aria-hidden="true" />Can {{ subjectName }} still change?
+        </button>
+      </div>
       <ol v-if="explanation.reasons.length > 0" class="reasons">
         <li v-for="(reason, i) in explanation.reasons" :key="i">
           <button
@@ -101,19 +116,6 @@ async function copy(): Promise<void> {
         </ActionButton>
       </div>
       <DecisionCard v-if="chosen?.conflict === null" :chosen="chosen" />
-      <template v-if="slot > 0 && run.whyNot('futures') === null">
-        <h3>Can it still change?</h3>
-        <FutureCard
-          v-if="why.future !== null && why.future.slot === slot"
-          :future="why.future"
-          @play="why.play($event)"
-          @keep="why.playAdversary(slot)"
-        />
-        <p v-else-if="why.futureBlocked !== null">{{ why.futureBlocked }}</p>
-        <button v-else type="button" class="button" @click="why.searchOutcomes(slot)">
-          <Telescope aria-hidden="true" />Search the futures
-        </button>
-      </template>
       <ElectionList />
     </div>
   </section>
@@ -160,13 +162,16 @@ h2 {
 }
 
 h3 {
-  margin: var(--space-5) 0 var(--space-2);
   font-size: inherit;
   font-weight: 650;
 }
 
-.summary {
+.summary,
+.outlook {
   margin: 4px 0 var(--space-3);
+}
+
+.summary {
   color: var(--text-2);
 }
 

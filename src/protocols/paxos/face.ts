@@ -97,7 +97,7 @@ function rewordNote(note: string): string {
   const [, ballot, ...values] = FORCED.exec(note) ?? [];
   // The story shows a retrying proposer's tally instead of each timeout.
   if (ballot === undefined)
-    return /^(timed out|heard of no)/.test(note) ? '' : note.replace(/, (overtaken by \S+);.*/, ': $1');
+    return /^(timed out|heard of no)/.test(note) ? '' : note.replace(/(\S+), (overtaken by \S+);.*/, 'ballot $1: $2');
   const [reported, wanted] = values.map((value) => JSON.parse(value) as string);
   return `gives up ${wanted}: a promise reports a vote for ${reported} in ballot ${ballot}, so ${reported} may be chosen already`;
 }

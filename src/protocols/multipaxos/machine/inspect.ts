@@ -122,7 +122,7 @@ export function describeSaved(record: Saved): string {
   }
   switch (fact.type) {
     case 'born':
-      return `a disk of epoch ${fact.epoch}${fact.member ? ', a member’s' : ''}`;
+      return `a disk of incarnation ${fact.epoch}${fact.member ? ', a member’s' : ''}`;
     case 'ballot':
       return `promised ${formatBallot(fact.ballot)}`;
     case 'round':
