@@ -150,7 +150,6 @@ it('two chosen values show as a conflict, however old the instance is', async ()
   show(ServerRows);
   expect(one('[data-verdict="conflict"]').textContent).toBe(`2${chosen.get(2)!.value} and other`);
   expect(one('[data-log-cell="4:2"]').textContent).toBe('learned other');
-  expect(one('[data-log-note="violation"]').textContent).toBe('two values are chosen');
 });
 
 it('under load, the last chosen slot has a column, so that no fold of chosen slots looks open', async () => {

@@ -1,6 +1,5 @@
 /** The rows below the stage, for every protocol: a row per server, a column per slot. Lengths are in px. */
 import { shortList, type ViolationWorld, type World } from '../../../contract/index.ts';
-import { conflictOf } from '../../model/chosen.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { capital } from '../../model/moment-text.ts';
 import { logExtent } from '../../model/server-rows.ts';
@@ -115,8 +114,8 @@ function notesOf(world: World, rows: readonly PlacedRow[], request: RowsRequest)
   if (withholds) return [];
   const notes: ColumnNote[] = [];
   const conflict = [...world.chosen.values()].find((chosen) => chosen.conflict !== null);
-  if (conflict !== undefined)
-    notes.push({ kind: 'violation', slot: conflict.slot, text: conflictOf(world, conflict).title.toLowerCase() });
+  // The red heading says it already.
+  if (conflict !== undefined) notes.push({ kind: 'violation', slot: conflict.slot, text: '' });
   const violation = [request.violation, ...world.violations].find((one) => one && one.slot > 0 && one.seq < world.seq);
   if (violation !== undefined && violation.slot !== conflict?.slot)
     notes.push({ kind: 'violation', slot: violation.slot, text: `${violation.check} fails here` });
