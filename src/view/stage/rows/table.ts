@@ -114,8 +114,9 @@ function notesOf(world: World, rows: readonly PlacedRow[], request: RowsRequest)
   if (withholds) return [];
   const notes: ColumnNote[] = [];
   const conflict = [...world.chosen.values()].find((chosen) => chosen.conflict !== null);
-  // The red heading says it already.
-  if (conflict !== undefined) notes.push({ kind: 'violation', slot: conflict.slot, text: '' });
+  // Outside a log, the heading names both values.
+  if (conflict !== undefined)
+    notes.push({ kind: 'violation', slot: conflict.slot, text: hasLog(world) ? 'conflict' : '' });
   const violation = [request.violation, ...world.violations].find((one) => one && one.slot > 0 && one.seq < world.seq);
   if (violation !== undefined && violation.slot !== conflict?.slot)
     notes.push({ kind: 'violation', slot: violation.slot, text: `${violation.check} fails here` });
