@@ -4,12 +4,14 @@ import { CircleAlert, CircleCheck, Info, TriangleAlert, X } from '@lucide/vue';
 import { computed, onUnmounted, shallowRef, watch } from 'vue';
 import TaskCard from './TaskCard.vue';
 import { useSize } from '../use-size.ts';
+import { useColumn } from '../stores/column.ts';
 import { useFiles } from '../stores/files.ts';
 import { toastExpires, useUi, type Toast } from '../stores/ui.ts';
 
 const SHOWN_MS = 5000;
 const SHOWN_WITH_ACTION_MS = 9000;
 const ui = useUi();
+const column = useColumn();
 const files = useFiles();
 const timers = new Map<number, number>();
 const icons = {
@@ -49,7 +51,13 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
 </script>
 
 <template>
-  <div ref="root" class="toasts" role="region" aria-label="Messages">
+  <div
+    ref="root"
+    class="toasts"
+    :class="{ raised: column.hasControls || ui.covered }"
+    role="region"
+    aria-label="Messages"
+  >
     <TaskCard v-for="task in files.tasks" :key="task.id" :task="task" @cancel="files.cancel(task)" />
     <button v-if="staying >= MANY" type="button" class="button all" @click="ui.dismissAll">
       Close all {{ ui.toasts.length }} messages
@@ -83,14 +91,18 @@ onUnmounted(() => timers.forEach((timer) => window.clearTimeout(timer)));
   position: fixed;
   z-index: var(--layer-toast);
   right: var(--space-2);
-  /* Clears the value field, the sliders and a lesson's buttons. */
-  bottom: 236px;
+  bottom: 104px;
   display: grid;
   gap: var(--space-2);
   width: min(288px, calc(100vw - 16px));
   max-height: calc(100vh - 244px);
   overflow-y: auto;
   pointer-events: none;
+}
+
+/* Clears the value field and the sliders. */
+.raised {
+  bottom: 236px;
 }
 
 .all {

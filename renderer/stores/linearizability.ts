@@ -15,6 +15,7 @@ import {
 } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { useHistory } from './history.ts';
+import { useLesson } from './lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 
@@ -43,6 +44,7 @@ export interface VerdictAtMoment {
 export const useLinearizability = defineStore('linearizability', () => {
   const run = useRun();
   const history = useHistory();
+  const lesson = useLesson();
   const ui = useUi();
   const bridge = useBridge();
   const picture = shallowRef<HistoryPicture | null>(null);
@@ -197,7 +199,8 @@ export const useLinearizability = defineStore('linearizability', () => {
   function reportViolation(): void {
     if (alarmed || run.withholds) return;
     alarmed = true;
-    if (shown.value) return;
+    // A lesson explains its own failures, and the toast would cover its text.
+    if (shown.value || lesson.shown) return;
     ui.toast({
       tone: 'problem',
       aboutRun: true,

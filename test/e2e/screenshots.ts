@@ -1,6 +1,7 @@
 /** Takes the pictures in docs/pictures (`npm run screenshots`), with fixed seeds and at fixed virtual times. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { PLAIN_WRITES } from '../../src/service/client/config.ts';
 import { expect, test } from './fixtures.ts';
 import { gifOf } from './gif.ts';
 import type { Person } from './person.ts';
@@ -8,7 +9,9 @@ import { copyRaft, expectProgram, startProgram } from './programs.ts';
 
 const docs = resolve(import.meta.dirname, '../../docs');
 const PAXOS = { seed: 7, client: {} };
-const RAFT = { protocol: 'raft', seed: 7, config: { preVote: false, checkQuorum: false } };
+/** The load that *New run* sets. */
+const load = { ...PLAIN_WRITES, sessions: 1 };
+const RAFT = { protocol: 'raft', seed: 7, config: { load, preVote: false, checkQuorum: false } };
 
 const shoot = ({ page }: Person, name: string) => page.screenshot({ path: join(docs, `pictures/${name}.png`) });
 const click = ({ page }: Person, name: string | RegExp) => page.getByRole('button', { name }).first().click();
@@ -153,7 +156,7 @@ test('picture: faults of nodes and links', async ({ person }) => {
 
 test('pictures: two leaders, and the database tables', async ({ person }) => {
   const { app } = person;
-  await app.begin({ protocol: 'multipaxos', seed: 7, config: { checkQuorum: false } });
+  await app.begin({ protocol: 'multipaxos', seed: 7, config: { load, checkQuorum: false } });
   await app.advance(30);
   const leader = await leaderOf(person);
   await person.dragOffIsland(leader);

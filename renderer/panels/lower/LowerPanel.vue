@@ -97,6 +97,16 @@ header {
   flex-basis: 520px;
 }
 
+/* The rows would paint over a lesson's outline. */
+.rows[data-pointed]::after {
+  content: '';
+  position: absolute;
+  inset: 0;
+  outline: inherit;
+  outline-offset: inherit;
+  pointer-events: none;
+}
+
 .rows {
   display: grid;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr);

@@ -18,7 +18,7 @@ steps:
     expect: 4 prepares from n1 sent
     explain: >
       n1 is now a proposer, and its attempt is called a ballot. This one is ballot 1.1: round 1 of server 1. The
-      messages marked P say “prepare for this ballot”.
+      hollow messages say “prepare for this ballot”.
 
   - say: The servers that vote are called acceptors, and here all five are. What do they do when the prepare arrives?
     point: [n2, n3, n4, n5]
@@ -61,7 +61,7 @@ steps:
     for: 500 ms
     explain: >
       Promises from a majority end phase 1. None of them reported a vote, so n1 is free to use its own value. Phase 2
-      begins with the messages marked A: “accept red in ballot 1.1”.
+      begins with the square messages: “accept red in ballot 1.1”.
 
   - say: n1 has voted for red itself, and its accepts are in flight. Crash n1 now, at the worst moment.
     point: n1
@@ -94,8 +94,8 @@ steps:
     for: 500 ms
     expect: [n2 and n3 learn red, n4 learns nothing, n5 learns nothing]
     explain: >
-      n2 and n3 have each counted three votes, so they have learned red. Counting is the job of a learner. The letters
-      P, A and L on each server stand for its three roles.
+      n2 and n3 have each counted three votes, so they have learned red. Counting is the job of a learner. Here every
+      server has all three roles.
 
   - say: >
       What was the promise for? In this fresh cluster, n1 has sent prepares for ballot 1.1, and it wants red. Give it a

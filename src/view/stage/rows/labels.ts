@@ -15,7 +15,7 @@ function briefOf(face: Face, value: string): string {
   if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, '');
   if (command === 'begin') return readable(face, value).replace(': ', ' ');
   if (value.startsWith('members '))
-    return value.includes(' and ') ? 'joint' : `${value.match(/n\d+/g)?.length} members`;
+    return value.includes(' and ') ? 'joint' : `members: ${value.match(/n\d+/g)?.length}`;
   return command
     .replace(/^(?:put|cas) /, '')
     .replace(/^write (.*) in (#\d+)$/s, '$2: $1')
