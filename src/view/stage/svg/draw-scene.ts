@@ -72,12 +72,10 @@ export function* drawForeground(scene: StageScene): Generator<SvgLayer> {
     () => islands.map((island) => drawCaption(island, layout)),
   ];
   const roles = rolesLine(world, hasRoomForRoles(layout.look));
+  // A film has its legend at the bottom, and room under its headline instead.
+  const rolesAt = layout.room.top > 80 ? 68 : layout.height - 16;
   const quiet = { ...CENTRED, fill: '--text-2' };
-  yield [
-    'roles',
-    roles,
-    () => line(layout.width / 2, layout.height - 16, sizeFor(roles, 13, layout.width), quiet, span(roles)),
-  ];
+  yield ['roles', roles, () => line(layout.width / 2, rolesAt, sizeFor(roles, 13, layout.width), quiet, span(roles))];
   yield ['headline', JSON.stringify(headline), () => drawHeadline(scene)];
   const broken = new Set(world.violations.map(({ check }) => check)).size;
   const violated = broken === 1 ? 'A rule is broken' : `${broken} rules are broken`;
