@@ -305,8 +305,8 @@ header b {
   min-height: 0;
 }
 
-/* The comparison shows one hint for all stages. */
-.stage :deep(.hint) {
+/* The comparison shows one hint for all stages, and has no room for the roles. */
+.stage :deep(:is(.hint, .cast)) {
   display: none;
 }
 

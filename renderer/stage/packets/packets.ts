@@ -10,7 +10,7 @@ import {
   type PacketWorld,
   type World,
 } from '../../../src/contract/index.ts';
-import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
+import { CUT_AT, type Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { boundingBox, isWithin, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';
 import { queueEndOf, queueLengths } from '../../../src/view/stage/queues.ts';
@@ -376,6 +376,8 @@ export class Packets {
     const { from, to } = packet;
     if (from === to || !world.nodes.has(from) || !world.nodes.has(to)) return null;
     const progress = packetProgress(packet, now);
+    // Beside its sender, the queue of a cut would seem to stand on a healthy link.
+    if (this.queues.has(packet.packet) && this.lanes.isCut(from, to)) return CUT_AT;
     if (this.stands(packet)) return this.heldProgress(from, to, progress);
     // The interpolated clock can pass the arrival before the frame that reports it.
     return progress === 1 ? null : progress;

@@ -20,8 +20,8 @@ const LATE = 0.4;
 const FITS = [
   { clear: 1, aside: 0 },
   { clear: 0.85, aside: 0 },
-  { clear: 0.85, aside: PILL.height },
-  { clear: 0.85, aside: -1.5 * PILL.height },
+  { clear: 0.85, aside: 0.7 * PILL.height },
+  { clear: 0.85, aside: -0.7 * PILL.height },
 ] as const;
 
 export interface Pill {
@@ -36,7 +36,7 @@ export interface Pill {
 export interface PillSpace {
   /** A new array whenever the lanes change. */
   readonly discs: readonly Disc[];
-  /** Returns the bounds of the stage's text. This can force a layout. */
+  /** Returns the bounds of the stage's text. Called only when a pill is placed. */
   words(): readonly Rect[];
 }
 
@@ -106,7 +106,16 @@ export class Pills {
           !space.discs.some((disc) => covers(box, disc, clear)) && !words.some((rect) => overlaps(box, rect));
         for (const packet of broadcast) {
           const stretch = longestRun(this.pointsOn(packet, aside), (point) => isFree(boxAround(point, width)));
-          if (stretch.length > 0) yield { packet, text, width, start: stretch[0]!, end: stretch.at(-1)! };
+          if (stretch.length === 0) continue;
+          const pill = { packet, text, width, start: stretch[0]!, end: stretch.at(-1)! };
+          const third = Math.floor(stretch.length / 3);
+          yield pill;
+          // Where lanes cross, a pill can still keep to one end of its own.
+          if (clear < 1)
+            yield* [
+              { ...pill, end: stretch[third]! },
+              { ...pill, start: stretch.at(-1 - third)! },
+            ];
         }
       }
     }

@@ -15,6 +15,12 @@ export class OccupiedAreas {
     this.stage = stage;
   }
 
+  /** Returns the text as last measured, and measures again after this frame, when the layout is done anyway. */
+  recentWords(wall: number): readonly Rect[] {
+    if (wall - this.at >= CACHE_MS) setTimeout(() => this.measure(wall, false));
+    return this.words;
+  }
+
   measure(wall: number, atOnce: boolean): void {
     if (!atOnce && wall - this.at < CACHE_MS) return;
     this.at = wall;

@@ -241,7 +241,7 @@ export class Painter {
           );
     const [packets, clock] = readable.length > 0 ? [readable, scene] : [[...copies.values()], late];
     const { taken } = this.places;
-    const words = () => (taken.measure(wall, false), taken.words);
+    const words = () => taken.recentWords(wall);
     const pills = this.pills.place(packets, { discs: this.packets.discs, words }, clock.now, clock.playing);
     this.pillPainter.paint(pills, clock, this.palette);
     this.labelled = clock === scene ? pills : [];

@@ -30,7 +30,7 @@ export function easeOut(t: number): number {
 }
 
 /** A packet that is sent across a cut is lost at this share of its flight (network/router.ts). */
-const CUT_AT = 0.5;
+export const CUT_AT = 0.5;
 /** Enough bisections to find the shore to a pixel. */
 const SHORE_STEPS = 11;
 
