@@ -200,7 +200,9 @@ describe('packets', () => {
     menuItem('Drop').click();
     await settled();
     expect(made.run.world!.packets.has(packet.packet)).toBe(false);
-    expect(one('.lost').getAttribute('aria-label')).toContain('1 dropped by hand');
+    one('.legend button').click();
+    await settled();
+    expect(one('.lost').textContent).toContain('1 dropped by hand');
   });
 
   it("a packet's menu says when it is no longer in flight", async () => {
