@@ -8,6 +8,7 @@ import { goLabOf } from '../go-lab/command.ts';
 import { makeFolder } from '../make-folder.ts';
 import { modeOf } from './json-line.ts';
 import { startPrograms, type ProgramOptions } from './processes.ts';
+import { surprisingPaths } from './shell-command.ts';
 import { startAdvice } from './start-advice.ts';
 
 const POLL_MS = 5;
@@ -34,6 +35,8 @@ export class StartFailure extends Refusal {
  */
 export async function probeProgram(options: ProbeOptions): Promise<'wall-clock' | 'lock-step'> {
   await buildIfLab(options);
+  for (const [word, path] of goLabOf(options.command) ? [] : surprisingPaths(options.command, options.cwd))
+    options.warn?.(`the program gets ${path} in place of ${word}, because a file or folder has that name.`);
   const names = Array.from({ length: options.nodes }, (_, index) => `n${index + options.firstName}`);
   const lockstep = { version: 1, seed: 1, now: 0, stored: {} };
   const body = { type: 'init', msg_id: 1, node_id: names[0], node_ids: names, lockstep };

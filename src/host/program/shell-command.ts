@@ -43,6 +43,19 @@ export function anchorPaths(command: string, cwd: string, windows = process.plat
   });
 }
 
+/** Returns the arguments that become paths although they do not look like one, each with its replacement. */
+export function surprisingPaths(
+  command: string,
+  cwd: string,
+  windows = process.platform === 'win32',
+): [string, string][] {
+  const tokensOf = (text: string): string[] => text.match(windows ? WINDOWS_TOKEN : TOKEN) ?? [];
+  const anchored = tokensOf(anchorPaths(command, cwd, windows));
+  return tokensOf(command).flatMap((token, i) =>
+    token === anchored[i] || /[\\/.]/.test(token.replace(OPTION, '')) ? [] : [[token, anchored[i]!]],
+  );
+}
+
 /** Anchors each existing entry of a list such as `classes:lib/*`. Returns null if there is none. */
 function anchoredList(list: string, cwd: string, windows: boolean): string | null {
   const entries = list.split(windows ? ';' : ':');

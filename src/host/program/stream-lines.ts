@@ -12,10 +12,20 @@ const QUOTED_LENGTH = 1200;
 const NOT_QUOTED = /^\s*$|^ {4}at .*\bnode:/;
 /** The number of characters kept from a skipped chunk, enough for its last lines. */
 const SKIPPED_LENGTH = 2000;
+/** The line that Go, Rust, Java and Node print above a stack trace. */
+const FAILURE =
+  /^(?:panic: |fatal error: |thread '.*panicked at |Exception in thread |[\w.]*(?:Error|Exception)(?: \[\w+\])?: )/;
+/** Lines of a stack trace: blank, indented, a call or a heading. */
+const TRACE =
+  /^(?:$|\s|goroutine |created by |runtime[ :]|\[signal |\.\.\.|stack backtrace|note: |Caused by|Node\.js v|exit status|\S+\(.*\)$)/;
+/** After this many other lines, the program has evidently survived the failure. */
+const SURVIVED_LINES = 10;
 
 export class StreamLines {
   unfinished = '';
   private tail: string[] = [];
+  /** The first lines of the latest stack trace, which a deep one pushes out of the tail. */
+  private failure: { readonly lines: string[]; others: number } | null = null;
 
   get isEmpty(): boolean {
     return this.tail.length === 0 && this.unfinished === '';
@@ -28,6 +38,7 @@ export class StreamLines {
     for (let i = 0; i < lines.length; i++) {
       if (lines[i]!.endsWith('\r')) lines[i] = lines[i]!.slice(0, -1);
       if (this.tail.push(lines[i]!) > TAIL_LINES) this.tail.shift();
+      this.watchFailure(lines[i]!);
     }
     return lines;
   }
@@ -36,17 +47,31 @@ export class StreamLines {
     this.push(chunk.slice(-SKIPPED_LENGTH));
   }
 
-  /** The last lines under a heading, or the empty text if there are none. */
-  lastLines(stream: string, count = QUOTED_LINES): string {
-    const lines = [...this.tail, this.unfinished]
-      .map(stripVTControlCharacters)
-      .filter((line) => !NOT_QUOTED.test(line))
-      .slice(-count);
-    if (lines.length === 0) return '';
-    const quoted = lines.map((line) => `\n  ${cutLine(line, TAIL_LINE_LENGTH)}`);
-    while (quoted.join('').length > QUOTED_LENGTH) quoted.shift();
-    return `\nLast lines of ${stream}:${quoted.join('')}`;
+  /** The last lines under a heading, or the empty text if there are none. A long stack trace is quoted from its top. */
+  lastLines(stream: string, count = QUOTED_LINES, omits = (_line: string) => false): string {
+    const last = quoted([...this.tail, this.unfinished].slice(this.tail.findLastIndex(omits) + 1)).slice(-count);
+    while (last.join('').length > QUOTED_LENGTH) last.shift();
+    const top = quoted(this.failure?.lines ?? []).slice(0, count);
+    while (top.join('').length > QUOTED_LENGTH) top.pop();
+    if (top.length > 0 && !last.includes(top[0]!)) return `\nFrom ${stream}:${top.join('')}\n  …`;
+    return last.length === 0 ? '' : `\nLast lines of ${stream}:${last.join('')}`;
   }
+
+  private watchFailure(line: string): void {
+    const start = line.slice(0, 2 * TAIL_LINE_LENGTH);
+    if (FAILURE.test(start)) this.failure = { lines: [], others: 0 };
+    const { failure } = this;
+    if (failure === null) return;
+    if (failure.lines.length < TAIL_LINES) failure.lines.push(start);
+    if (!TRACE.test(start) && ++failure.others > SURVIVED_LINES) this.failure = null;
+  }
+}
+
+function quoted(lines: readonly string[]): string[] {
+  return lines
+    .map(stripVTControlCharacters)
+    .filter((line) => !NOT_QUOTED.test(line))
+    .map((line) => `\n  ${cutLine(line, TAIL_LINE_LENGTH)}`);
 }
 
 export function cutLine(line: string, lengthMax: number): string {

@@ -3,7 +3,7 @@ import type { ProcessOutput } from '../../kit/programs.ts';
 import { TokenBucket } from './token-bucket.ts';
 import { exitedText, FLOODED, garbageText, longLineText, NOT_READING, silentText, startProblem } from './causes.ts';
 import type { ProcessGroups } from './groups.ts';
-import { modeOf } from './json-line.ts';
+import { isAnswer, modeOf } from './json-line.ts';
 import { prepareFolder } from './node-folder.ts';
 import { cutLine, StreamLines } from './stream-lines.ts';
 
@@ -35,6 +35,7 @@ export class SupervisedProcess {
   private child: ChildProcessWithoutNullStreams | null = null;
   private earlyInput = '';
   private mode: ReturnType<typeof modeOf> = null;
+  private isKilled = false;
   private answersOwed = 0;
   private silentTicks = 0;
   private dropsLogUntil = 0;
@@ -60,7 +61,11 @@ export class SupervisedProcess {
     }
     clearInterval(ticker);
     if (this.stderr.unfinished !== '') this.onStderr('\n');
-    const last = this.stderr.lastLines('standard error') + this.stdout.lastLines('standard output', STDOUT_TAIL_LINES);
+    // If a program has said why it exited, its earlier messages would only bury that.
+    const isExplained = !this.isKilled && !this.stderr.isEmpty;
+    const omits = (line: string): boolean => isExplained && isAnswer(line);
+    const last =
+      this.stderr.lastLines('standard error') + this.stdout.lastLines('standard output', STDOUT_TAIL_LINES, omits);
     this.pending().error = `the program ${this.cause}${last || ' It printed nothing.'}`;
   }
 
@@ -75,6 +80,7 @@ export class SupervisedProcess {
 
   kill(cause: string): void {
     this.cause ??= cause;
+    this.isKilled = true;
     if (this.child !== null) this.supervisor.groups.kill(this.child);
   }
 
