@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Saves the run as a scenario, with a title, a description, and expectations suggested from the run. */
 import { computed, ref } from 'vue';
-import { latencyText } from '../../src/contract/index.ts';
+import { ABOUT_MAX, latencyText } from '../../src/contract/index.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { slotWord } from '../../src/view/model/words.ts';
 import { useFiles } from '../stores/files.ts';
@@ -67,7 +67,7 @@ async function save(): Promise<void> {
       <label for="scenario-title">Title</label>
       <input id="scenario-title" v-model="title" class="field" maxlength="120" autocomplete="off" />
       <label for="scenario-about">What to watch for</label>
-      <textarea id="scenario-about" v-model="about" class="field" rows="4" maxlength="4000" />
+      <textarea id="scenario-about" v-model="about" class="field" rows="4" :maxlength="ABOUT_MAX" />
       <fieldset v-if="suggestions.length > 0">
         <legend>Expectations</legend>
         <label v-for="{ text, because } in suggestions" :key="text" class="offer"

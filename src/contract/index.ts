@@ -247,3 +247,5 @@ export { hasAmbiguousComma } from '../util/spelling.ts';
 export type { Incident } from '../check/incident/incident.ts';
 export type { TestReport } from '../explore/test/report.ts';
 export { wallClockFaults } from '../explore/test/stages.ts';
+export { coverageText } from '../explore/test/coverage.ts';
+export { ABOUT_MAX } from '../engine/cluster/run-file/schema.ts';

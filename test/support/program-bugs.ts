@@ -1,8 +1,8 @@
 /** Textbook bugs, as edits of the two example programs. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
-import type { Programs } from '../../src/kit/programs.ts';
+import type { ProcessOutput, Programs } from '../../src/kit/programs.ts';
 
 export type Edit = readonly [before: string, after: string];
 
@@ -48,7 +48,7 @@ export const paxosBugs: Record<string, readonly Edit[]> = {
 
 /** Returns an example's source with the edits. @throws if one does not apply exactly once */
 export function edited(file: string, edits: readonly Edit[]): string {
-  let source = readFileSync(join(EXAMPLES, file), 'utf8');
+  let source = readFileSync(resolve(EXAMPLES, file), 'utf8');
   for (const [before, after] of edits) {
     if (source.split(before).length !== 2) throw new Error(`${file} must contain this exactly once: ${before}`);
     source = source.replace(before, after);
@@ -92,6 +92,44 @@ export function inMemory(source: string): Programs {
         }
       }
       return { write, read, answer: read, kill() {} };
+    },
+  };
+}
+
+// prettier-ignore
+export const snapshotRaftBugs = {
+  'snapshot never installed': [['if (m.snap.index > commit) {', 'if (m.snap.index > last()) return;\nif (m.snap.index > commit) {']],
+  'vote after compaction': [['const mine = termAt(last())', 'const mine = log.at(-1)?.term ?? 0']],
+  'sessions not in snapshot': [['term: termAt(commit), kv, done }', 'term: termAt(commit), kv, done: {} }']],
+  'old snapshot installed': [['if (m.snap.index > commit) {', '{']],
+  'commit past batch': [['commitTo(Math.min(m.commit, i))', 'commitTo(Math.min(m.commit, last()))'], ['batch: 8, snap: 20', 'batch: 1, snap: 999']],
+  'old heartbeat confirms a read': [['pr.round = Math.max(pr.round, m.round)', 'pr.round = round']],
+} satisfies Record<string, readonly Edit[]>;
+
+/** Runs test/programs/kvraft.mjs in this thread. @param settings its arguments, such as `snap=3 batch=2` */
+export function snapshotRaft(edits: readonly Edit[] = [], settings = ''): Programs {
+  const source = edited(resolve('test/programs/kvraft.mjs'), edits).replace(/^import .*|^export /gm, '');
+  let stderr: string[] = [];
+  const boot = compileFunction(`${source}\nreturn boot;`, ['process', 'globalThis', 'writeSync'])(
+    { argv: ['', '', ...settings.split(' ')] },
+    { embedded: true },
+    (_: number, line: string) => stderr.push(line.trimEnd()),
+  );
+  return {
+    start() {
+      let step: (message: object) => object;
+      let output: ProcessOutput;
+      function write(line: string): void {
+        const message = JSON.parse(line);
+        stderr = [];
+        try {
+          step ??= boot(message.body);
+          output = { stdout: [JSON.stringify(step(message))], stderr, error: null };
+        } catch (thrown) {
+          output = { stdout: [], stderr, error: String(thrown) };
+        }
+      }
+      return { write, read: () => output, answer: () => output, kill() {} };
     },
   };
 }

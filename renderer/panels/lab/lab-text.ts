@@ -1,4 +1,5 @@
 import {
+  coverageText,
   uncheckedInJob,
   faceOf,
   protocolNamed,
@@ -66,10 +67,14 @@ function testVerdict({ progress: { test } }: LabJobState): LabVerdict {
     const hasFailed = test?.stages.some(({ state }) => state === 'failed');
     return { tone: 'plain', title: hasFailed ? 'Shrinking the finding' : 'No violation so far', text: '' };
   }
-  const { verdict, unchecked, warnings } = test;
+  const { verdict, reached, unchecked, warnings } = test;
   const [title = '', text = ''] = test.text.split(/: (.*)/s);
   const tone = verdict === 'passed' ? 'ok' : verdict === 'incomplete' ? 'warn' : 'danger';
-  return { tone, title, text: [capital(text), ...unchecked, ...warnings].join('\n') };
+  return {
+    tone,
+    title,
+    text: [capital(text), reached && coverageText(reached), ...unchecked, ...warnings].filter(Boolean).join('\n'),
+  };
 }
 
 function fuzzVerdict(job: LabJobState): LabVerdict {

@@ -48,8 +48,7 @@ export class Trail {
     const recent = this.#changes.filter((event) => event.at >= from && event.seq < seq);
     const faults = this.#faults(seq).flatMap((span) => {
       if ((span.to ?? Infinity) <= Math.max(from, span.from) || (span.kind === 'down' && span.to !== null)) return [];
-      const when = `From ${secondsText(span.from)} ${span.to === null ? 'on' : `to ${secondsText(span.to)}`}`;
-      const text = `${when}: ${span.kind === 'partition' ? 'partition ' : ''}${span.text}.`;
+      const text = spanText(span.from, span.to, `${span.kind === 'partition' ? 'partition ' : ''}${span.text}`);
       return [{ seq: span.seq, at: span.from, text }];
     });
     const leaders = recent.flatMap((event) =>
@@ -61,15 +60,19 @@ export class Trail {
   }
 
   #faults(seq: number) {
-    return faultsOf(this.#changes.filter((event) => event.seq < seq).filter(isFaultEvent));
+    return faultsOf(this.#changes.filter((event) => event.seq < seq).filter(isFaultEvent), Infinity);
   }
+}
+
+export function spanText(from: number, to: number | null, what: string): string {
+  return `From ${secondsText(from)} ${to === null ? 'on' : `to ${secondsText(to)}`}: ${what}.`;
 }
 
 function stepOf({ seq, at }: RunEvent, what: string): IncidentStep {
   return { seq, at, text: `${what} at ${secondsText(at)}.` };
 }
 
-function restartsIn(changes: readonly Change[]): IncidentStep[] {
+export function restartsIn(changes: readonly Change[]): IncidentStep[] {
   const together = new Map<string, Extract<Change, { type: 'start' }>[]>();
   for (const event of changes) {
     if (event.type !== 'start' || event.disk === 'new') continue;

@@ -36,9 +36,10 @@ export function isFaultEvent(event: RunEvent): event is FaultEvent {
 /**
  * Returns the faults in start order.
  * @param events all fault events since the start of the run
+ * @param namedMax more cut directions than this are only counted
  */
-export function faultsOf(events: Iterable<FaultEvent>): readonly FaultSpan[] {
-  const spans = new Spans();
+export function faultsOf(events: Iterable<FaultEvent>, namedMax = NAMED_MAX): readonly FaultSpan[] {
+  const spans = new Spans(namedMax);
   for (const event of events) spans.take(event);
   return spans.all;
 }
@@ -47,6 +48,11 @@ class Spans {
   readonly all: FaultSpan[] = [];
   readonly #open = new Map<string, number>();
   readonly #cut = new Set<string>();
+  readonly #namedMax: number;
+
+  constructor(namedMax: number) {
+    this.#namedMax = namedMax;
+  }
 
   take(event: FaultEvent): void {
     const { at } = event;
@@ -79,7 +85,8 @@ class Spans {
       else this.#cut.delete(name);
     }
     if (this.#cut.size === 0) return this.#end('cut', event.at);
-    const text = this.#cut.size > NAMED_MAX ? `${this.#cut.size} directions cut` : `${[...this.#cut].join(', ')} cut`;
+    const text =
+      this.#cut.size > this.#namedMax ? `${this.#cut.size} directions cut` : `${[...this.#cut].join(', ')} cut`;
     this.#begin('cut', event, { kind: 'cut', node: null, text });
   }
 

@@ -19,6 +19,8 @@ export interface FuzzRun {
   readonly steering?: { readonly pace: Pace; start(driver: Driver): void };
   /** A program's steering: returns a driver whose tasks have started. They may finish before `until`. */
   readonly aim?: (cluster: InlineCluster) => Driver;
+  /** Replaces an expensive `aim` when the shrinker tries other seeds. */
+  readonly cheaperAim?: (cluster: InlineCluster) => Driver;
   /** Checks that each server of a program recovers, by means of these faults. `isBrief` shortens the wait. */
   readonly recovery?: { readonly faults: readonly ProgramFault[]; readonly isBrief?: boolean };
   /**

@@ -1,7 +1,7 @@
 import { reportChecks } from '../../protocols/program/checks/unchecked.ts';
 import type { FuzzRequest, JobProgress, JobResult } from '../job.ts';
 import type { ExecutedRun } from './execute.ts';
-import { coverageName, successes } from './program/target.ts';
+import { coverageName, successes, TRAFFIC_READ } from './program/target.ts';
 
 export const RUNS = 'runs';
 export const EVENTS = 'events';
@@ -48,13 +48,14 @@ const programSometimes: typeof sometimes = [
     types: [],
   })),
   ...successes.map(({ kind, name }) => ({ name, meaning: `A ${kind} request succeeds.`, types: [] })),
+  { name: TRAFFIC_READ, meaning: 'The messages differ enough for the plan to aim its faults.', types: [] },
 ];
 
 export class FuzzTally {
   private readonly counters: FuzzCounters;
   private readonly sometimes: typeof sometimes;
   private readonly counts: number[];
-  private readonly seen = new Set<string>();
+  private readonly seen = new Set([TRAFFIC_READ]);
 
   constructor({ program }: Pick<FuzzRequest, 'program'> = {}) {
     this.counters = program ? programCounters : counters;
@@ -71,6 +72,10 @@ export class FuzzTally {
     for (const event of executed.events()) {
       for (const { name, types } of missing) if (types.includes(event.type)) this.seen.add(name);
     }
+  }
+
+  noteOpaqueTraffic(): void {
+    this.seen.delete(TRAFFIC_READ);
   }
 
   progress(runs: number): JobProgress {

@@ -8,6 +8,7 @@ import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.
 import type { RunEvent } from '../../engine/cluster/events/events.ts';
 import type { RunHeader, RunPlace } from '../../engine/cluster/run.ts';
 import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
+import type { ProgramWarning } from '../../host/program/link.ts';
 import type { Violation } from '../../kit/proofs/checker.ts';
 import type { NodeId } from '../../kit/protocol.ts';
 import { programOf, type ProgramConfig } from '../../protocols/program/config.ts';
@@ -22,6 +23,9 @@ interface JudgeOptions extends InlineOptions {
   /** Reports only these checks. @default all */
   readonly only?: readonly string[] | undefined;
 }
+
+/** This warning explains a violation, whereas the others quote invalid output. */
+const isHint = ({ mistake }: ProgramWarning): boolean => mistake === 'snapshot';
 
 export abstract class JudgedRun {
   readonly cluster: InlineCluster;
@@ -88,7 +92,8 @@ export abstract class JudgedRun {
   }
 
   report({ check, slot, text, events }: Violation): void {
-    if (this.counts(check)) this.found ??= { check, slot, text, events };
+    const hints = this.cluster.warnings.filter(isHint).map((hint) => hint.text.split('\n')[0]);
+    if (this.counts(check)) this.found ??= { check, slot, text: [text, ...hints].join('\n'), events };
   }
 
   hasWrongReply(): boolean {
@@ -116,7 +121,7 @@ export abstract class JudgedRun {
       unserved: unservedKinds(calls).map(({ name }) => name),
       checked: cluster.checked,
       coverage: cluster.reported!.coverage,
-      warnings: cluster.warnings.map(({ text }) => text),
+      warnings: cluster.warnings.filter((one) => !isHint(one)).map(({ text }) => text),
       firstSuccessAt: calls.find(isSuccess)?.at?.returned ?? 0,
     };
   }

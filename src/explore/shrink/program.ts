@@ -38,11 +38,11 @@ export function* shrinkingProgram(
 function* shortestAimed(given: FailingRun, how: Pick<ShrinkBudget, 'execute' | 'allows'>): Generator<void, FailingRun> {
   let best = given;
   for (let seed = 1; seed <= AIMED_SEEDS && how.allows(given.fuzzed); seed++) {
-    const { header } = best.fuzzed;
+    const { header, aim, cheaperAim = aim! } = best.fuzzed;
     const { end, healedAt = end.at } = best.executed;
     const { load, ...config } = programOf(header)!;
     const quiet = { ...header, seed, config: { ...config, load: { ...load, sessions: 0 } } };
-    const same = { ...best.fuzzed, header: quiet, until: Math.min(end.at, healedAt) };
+    const same = { ...best.fuzzed, aim: cheaperAim, header: quiet, until: Math.min(end.at, healedAt) };
     const small = withFewestServers({ ...same, until: 2 * same.until });
     const isSmaller = seed % 3 > 0 && small.header.nodes.length < header.nodes.length && how.allows(small);
     const fuzzed = isSmaller ? small : same;

@@ -1,16 +1,19 @@
 /** Adds up how far the rounds of a test got, and says what they could not show. */
 import { NO_COVERAGE, type Coverage } from '../../protocols/program/checks/facts.ts';
 import { plural } from '../../util/plural.ts';
+import { OPAQUE_TRAFFIC } from '../fuzz/program/paces.ts';
 import { doubts, type Recovery } from '../judge/doubts.ts';
 import type { RoundResult } from './test.ts';
 
 export class CoverageTally {
   total: Coverage = NO_COVERAGE;
+  private isOpaque = false;
   private readonly recoveries = new Map<Recovery, number>();
 
   /** @param hasFaults whether the round had anything to recover from */
-  add({ coverage = NO_COVERAGE, recovery }: RoundResult, hasFaults: boolean): void {
+  add({ coverage = NO_COVERAGE, recovery, paces }: RoundResult, hasFaults: boolean): void {
     const { total, recoveries } = this;
+    this.isOpaque ||= paces?.traffic.isOpaque === true;
     this.total = {
       longestLog: Math.max(total.longestLog, coverage.longestLog),
       snapshots: total.snapshots + coverage.snapshots,
@@ -33,7 +36,7 @@ export class CoverageTally {
       lines.push(
         `No snapshot was seen, in logs up to index ${longestLog}. If the program takes any, take them sooner and report them.`,
       );
-    return lines;
+    return this.isOpaque ? [OPAQUE_TRAFFIC, ...lines] : lines;
   }
 }
 

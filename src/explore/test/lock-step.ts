@@ -1,7 +1,7 @@
 /** A round of a lock-step program's test is one run of the fuzzer's aimed plan. */
 import { historyOf } from '../../check/linearizability/history.ts';
 import type { ExecutedRun } from '../fuzz/execute.ts';
-import { drawProgramRun, pacesOf, trialRun } from '../fuzz/program/draw.ts';
+import { drawProgramRun, trialRun } from '../fuzz/program/draw.ts';
 import { NotDeterministic, type ProgramFuzzer } from '../fuzz/program/fuzzer.ts';
 import type { FuzzRun } from '../fuzz/run.ts';
 import { FUZZ_PLAN_DEFAULT, type FuzzRequest, type JobUpdate } from '../job.ts';
@@ -29,7 +29,7 @@ export function* lockStepRound(
     program,
   };
   try {
-    const fuzzed = paces === null ? trialRun(request) : drawProgramRun(request, paces, seed);
+    const fuzzed = paces === null ? trialRun(request) : drawProgramRun(request, paces, seed, round.number);
     const steps = paces === null ? servingEveryKind(fuzzer, fuzzed) : fuzzer.executingSeed(fuzzed, seed);
     const executed = yield* until(steps, () => clock.now() >= deadline);
     if (executed === null) return { state: 'late' };
@@ -57,10 +57,12 @@ export function* lockStepRound(
       yield findingAsIs(executed, failure, request.seed);
       return { state: 'failed', ...facts };
     }
+    const measured = paces ?? (yield* until(fuzzer.measuring(request, executed), () => clock.now() >= deadline));
+    if (measured === null) return { state: 'late' };
     const isDecided = executed.live === true && executed.history === 'judged';
     const [rare] = paces === null ? executed.unserved! : [];
     const text = rare === undefined ? '' : `no ${rare} succeeded, but too few were tried to be sure`;
-    return { state: isDecided ? 'passed' : 'undecided', text, paces: paces ?? pacesOf(executed), ...facts };
+    return { state: isDecided ? 'passed' : 'undecided', text, paces: measured, ...facts };
   } catch (error) {
     if (error instanceof NotDeterministic) return { state: 'differs', text: error.message };
     throw error;

@@ -11,6 +11,7 @@ import { LIVENESS, NO_EXCEPTION } from '../checks.ts';
 import type { ExecutedRun } from '../execute.ts';
 import type { FuzzRun } from '../run.ts';
 import { drawAimedRun } from './aimed/draw.ts';
+import { drawFocusedRun } from './aimed/focused.ts';
 import { profileOf } from './aimed/traffic.ts';
 import { repairOf, strikes } from './faults.ts';
 import type { Paces } from './paces.ts';
@@ -58,9 +59,9 @@ export function pacesOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): Paces
   return { usual, slow: paceFor(slow), roundTrip, traffic: profileOf(all, run.header.nodes.length, firstSuccessAt) };
 }
 
-/** Draws a seed's run. */
-export function drawProgramRun(request: FuzzRequest, paces: Paces, seed: number): FuzzRun {
-  const fuzzed = drawFaults(request, paces, seed);
+/** Draws a seed's run. @param turn counts the runs, if their seeds do not */
+export function drawProgramRun(request: FuzzRequest, paces: Paces, seed: number, turn = seed): FuzzRun {
+  const fuzzed = drawFocusedRun(request, paces, seed, turn) ?? drawFaults(request, paces, seed);
   return request.plan === 'full' ? { ...fuzzed, recovery: { faults: request.program!.faults } } : fuzzed;
 }
 

@@ -11,6 +11,7 @@ import { findingOf, sizeOf, type FailingRun } from '../finding.ts';
 import { withProgressUpdates } from '../fuzz-job.ts';
 import type { FuzzRun } from '../run.ts';
 import { FuzzTally } from '../tally.ts';
+import { compactionTrial } from './aimed/focused.ts';
 import { drawProgramRun, PROGRAM_NODES_DEFAULT, pacesOf, trialRun } from './draw.ts';
 import { executingProgram } from './execute.ts';
 import { explained } from './explain.ts';
@@ -42,6 +43,7 @@ export class ProgramFuzzer {
       const { fuzzed, executed } = yield* withProgressUpdates(this.playing(request, seed), progress);
       const { violation } = executed;
       tally.add(executed);
+      if ((request.plan ?? 'basic') !== 'basic' && this.paces?.traffic.isOpaque) tally.noteOpaqueTraffic();
       if (violation === null) continue;
       yield progress();
       const found = { fuzzed, executed, violation };
@@ -59,7 +61,7 @@ export class ProgramFuzzer {
       const fuzzed = trialRun(request);
       const executed = yield* this.executingTrial(fuzzed);
       if (executed.violation !== null) return { fuzzed, executed };
-      this.paces = pacesOf(executed);
+      this.paces = yield* this.measuring(request, executed);
     }
     const fuzzed = drawProgramRun(request, this.paces, seed);
     return { fuzzed, executed: yield* this.executingSeed(fuzzed, seed) };
@@ -72,6 +74,14 @@ export class ProgramFuzzer {
     const again = yield* this.executing(fuzzed, 'reused', false);
     if (answersIn(again).join() !== answersIn(executed).join()) throw new NotDeterministic(NOT_REPEATED);
     return executed;
+  }
+
+  /** Returns the paces of a trial run that has passed, and finds out when the program compacts its log. */
+  *measuring(request: FuzzRequest, trial: ExecutedRun): Generator<void, Paces> {
+    let paces = pacesOf(trial);
+    const fuzzed = compactionTrial(request, paces, (snapshotEvery) => (paces = { ...paces, snapshotEvery }));
+    if (fuzzed !== null) yield* this.executing(fuzzed, 'reused', false);
+    return paces;
   }
 
   executingSeed(fuzzed: FuzzRun, seed: number): Generator<void, ExecutedRun> {
@@ -107,9 +117,9 @@ export class ProgramFuzzer {
         const { violation } = executed;
         if (violation?.check !== check || isBrief) return executed;
         const { commands } = sizeOf(executed);
-        fewest = Math.min(fewest, commands);
-        if (commands === fewest)
+        if (commands < fewest)
           drafts.push({ type: 'draft', finding: explainedFinding({ fuzzed, executed, violation }, seed, before) });
+        fewest = Math.min(fewest, commands);
         return executed;
       },
       // Many programs are not written for one or two servers, and would fail there for other reasons.

@@ -1,5 +1,6 @@
 import { reportChecks, uncheckedReports } from '../../../protocols/program/checks/unchecked.ts';
 import { requestTypes } from '../../../protocols/program/lin-kv.ts';
+import { OPAQUE_TRAFFIC } from './paces.ts';
 
 /** Faults that every correct program survives. */
 export const usualFaults = ['partition', 'cut', 'crash', 'loss', 'latency'] as const;
@@ -17,6 +18,9 @@ export function coverageName(check: string): string {
   return check === 'Agreement' ? 'chosen' : check;
 }
 
+/** In a job's `sometimes`: the faults could be aimed as the plan intends. */
+export const TRAFFIC_READ = 'traffic recognised';
+
 /** Each kind of request, with the name of its success in a job's `sometimes`. */
 export const successes = Object.values(requestTypes).map((kind) => ({ kind, name: `${kind} succeeded` }));
 
@@ -28,6 +32,7 @@ export function uncheckedInJob(isSeen: (name: string) => boolean): string[] {
   return [
     ...uncheckedReports(reportChecks.map(({ name }) => name).filter((name) => isSeen(coverageName(name)))),
     ...successes.flatMap(({ kind, name }) => (isSeen(name) ? [] : `Warning: no ${kind} ever succeeded.`)),
+    ...(isSeen(TRAFFIC_READ) ? [] : [OPAQUE_TRAFFIC]),
   ];
 }
 

@@ -23,14 +23,18 @@ const ROUND_MS = 1500;
 function tested(
   mode: ProgramMode,
   program: MemoryProgram,
-  { seconds = 15, without = '', cancelsAt = '' as JobUpdate['type'] } = {},
+  { seconds = 15, without = '', only = '', cancelsAt = '' as JobUpdate['type'] } = {},
 ) {
   let time = 0;
   const clock = { now: () => time, sleep: (ms: number) => void (time += 5 * ms) };
   const programs = memoryPrograms(mode, program);
   const fuzzer = new ProgramFuzzer({ reused: programs, fresh: programs, hasHung: () => false });
   const wallClock = new WallClockTester(programs, clock);
-  const target = { command: './node', firstName: 1, faults: usualFaults.filter((fault) => fault !== without) } as const;
+  const target = {
+    command: './node',
+    firstName: 1,
+    faults: usualFaults.filter((fault) => fault !== without && fault.includes(only)),
+  } as const;
   const plan = new TestPlan(
     { type: 'test', protocol: 'program', mutant: null, program: target, mode, seed: 1, nodes: 3, seconds },
     clock.now,
@@ -69,7 +73,7 @@ describe.each(['lock-step', 'wall-clock'] as const)('the test of a %s program', 
   it('a correct program passes in time, with a list of what was not checked', () => {
     const { verdict, states, unchecked, time } = tested(mode, good);
     expect([verdict, states]).toEqual(['passed', 'passed, passed, passed, passed, passed']);
-    expect(unchecked.join()).toMatch(/Agreement was not checked.*not tried: .*duplication/);
+    expect(unchecked.join()).toMatch(/Agreement was not checked.*snapshots are unknown.*not tried: .*duplication/);
     expect(time).toBeLessThanOrEqual(15_000);
   });
 
@@ -130,4 +134,33 @@ it('a lock-step program that is not deterministic is told so', () => {
   let count = 0;
   const counting: MemoryProgram = (io) => (message) => io.reply(message, { type: 'error', code: 11, text: count++ });
   expect(tested('lock-step', counting).verdict).toBe('not-deterministic');
+});
+
+it('a wall-clock server that never catches up after a restart is named', () => {
+  const commits = new Map<string, number>();
+  // The servers share their memory. After its restart n3 is idle, and the others serve only while they hear each other.
+  const program: MemoryProgram = (io, init) => {
+    const [self, handle] = [init.dest, good(io, init)];
+    const isIdle = self === 'n3' && commits.has(self);
+    const waiting = new Map<number, Line>();
+    let asked = 0;
+    commits.set(self, 0);
+    return (message) => {
+      const { src, body } = message;
+      if (isIdle) return;
+      commits.set(self, Math.max(...commits.values()) + Number(src === 'lin-kv'));
+      io.send('synod', { type: 'report', commit: commits.get(self) });
+      if (src === 'lin-kv') handle(message);
+      else if (body.type === 'ping') io.send(src, { ...body, type: 'pong' });
+      else if (body.type !== 'pong') {
+        waiting.set(++asked, message);
+        for (const peer of init.body.node_ids) if (peer !== self) io.send(peer, { type: 'ping', asked });
+      } else if (waiting.has(body.asked)) {
+        handle(waiting.get(body.asked)!);
+        waiting.delete(body.asked);
+      }
+    };
+  };
+  const { verdict, finding } = tested('wall-clock', program, { seconds: 32, only: 'crash' });
+  expect([verdict, finding?.violation.text]).toEqual(['no-service', expect.stringMatching(/^n3 never caught up/)]);
 });

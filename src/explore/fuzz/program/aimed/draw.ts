@@ -2,7 +2,7 @@
 import { programHeader } from '../../../../engine/cluster/program.ts';
 import { nextFloat, nextItem, type Random } from '../../../../util/random.ts';
 import type { FuzzRequest } from '../../../job.ts';
-import type { Pace } from '../../deep/driver.ts';
+import type { Pace, Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
 import type { TrafficProfile } from '../paces.ts';
 import { ProgramDriver } from './driver.ts';
@@ -12,11 +12,13 @@ import { playProgramSchedules } from './schedules.ts';
 /** The faults end after this many timeouts, even if the schedules have not finished. */
 const TIMEOUTS_MAX = 60;
 
+/** @param focus replaces the usual schedules, and gets a cluster without other load */
 export function drawAimedRun(
   random: Random,
   { program, nodes, only }: FuzzRequest,
   { pace, traffic }: { readonly pace: Pace; readonly traffic: TrafficProfile },
   seed: number,
+  focus?: (nemesis: ProgramNemesis) => Task,
 ): FuzzRun {
   const { command, firstName, faults } = program!;
   const { timeout } = pace;
@@ -25,19 +27,26 @@ export function drawAimedRun(
   const keys = traffic.leaderKinds.length === 0 ? nextItem(random, [1, 1, 1, 2]) : nextItem(random, [1, 2, 3]);
   // The driver's requests do not wait for each other, and can await a late reply. Some runs add impatient clients, but
   // most do not: a steady flow of new entries hides the bugs that concern old ones.
-  const isLoaded = nextFloat(random) < 0.12;
+  const isLoaded = nextFloat(random) < 0.12 && !focus;
   const config = {
     clientTimeout: isLoaded ? Math.max(timeout / 4, 4 * pace.roundTrip) : Math.min(20 * timeout, 60_000_000),
     load: { sessions: Number(isLoaded), pause: timeout / 4, keys },
   };
   return {
-    header: programHeader({ command, firstName, mode: 'lock-step', nodes: nodes ?? size, seed, config }),
+    header: programHeader({
+      command,
+      firstName,
+      mode: 'lock-step',
+      nodes: nodes ?? (focus && nextFloat(random) < 0.7 ? 3 : size),
+      seed,
+      config,
+    }),
     until: TIMEOUTS_MAX * timeout,
     liveness: null,
     ...(only && { only }),
     aim(cluster) {
       const driver = new ProgramDriver(cluster, pace, traffic, faults);
-      driver.start(playProgramSchedules(new ProgramNemesis(driver, keys)));
+      driver.start((focus ?? playProgramSchedules)(new ProgramNemesis(driver, keys)));
       return driver;
     },
   };

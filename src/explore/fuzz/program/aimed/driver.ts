@@ -5,8 +5,9 @@ import { directionKey } from '../../../../engine/network/topology.ts';
 import type { InlineCluster } from '../../../../host/inline.ts';
 import { isClient, type NodeId } from '../../../../kit/protocol.ts';
 import { Driver, type Pace, type SendEvent } from '../../deep/driver.ts';
-import type { TrafficProfile } from '../paces.ts';
+import { hasLeaders, type TrafficProfile } from '../paces.ts';
 import type { ProgramFault } from '../target.ts';
+import { Compactions } from './compactions.ts';
 import { broadcastIn, messageKind, StepReader, type ServerStep } from './traffic.ts';
 
 const ALSO_WATCHED = [...eventTypes.filter(isStep), 'save', 'decided'] as const;
@@ -34,6 +35,7 @@ export class ProgramDriver extends Driver {
   readonly held = new Map<number, number>();
   /** The name of the timer that each server set last. Known only with clock faults. */
   readonly timers = new Map<NodeId, string>();
+  readonly compactions = new Compactions();
   private readonly profile: TrafficProfile;
   private readonly reader = new StepReader();
   private readonly proposing = new Set<NodeId>();
@@ -43,7 +45,7 @@ export class ProgramDriver extends Driver {
     super(cluster, pace, faults.includes('clock') ? WITH_TIMERS : ALSO_WATCHED);
     this.profile = profile;
     this.faults = faults;
-    this.hasLeaders = profile.leaderKinds.length > 0 || profile.reportsLeaders;
+    this.hasLeaders = hasLeaders(profile);
   }
 
   allows(fault: ProgramFault): boolean {
@@ -80,6 +82,12 @@ export class ProgramDriver extends Driver {
     return messageKind(sent, this.profile.isWrapped);
   }
 
+  /** A snapshot is a kind of message that a healthy cluster never needs. Without kinds, it can be any of the leader's. */
+  maybeSnapshot(sent: SendEvent): boolean {
+    const [{ kinds }, kind] = [this.profile, this.kindOf(sent)];
+    return sent.node === this.leader && (kinds.length === 1 || !kinds.includes(kind) || /snap/i.test(kind));
+  }
+
   override sends(node: NodeId, family: string): boolean {
     return (family === 'phase1' ? this.campaigns : this.proposals).some((step) => step.node === node);
   }
@@ -89,6 +97,7 @@ export class ProgramDriver extends Driver {
     const { header, roles } = this.scheduler;
     const [campaigns, proposals]: [ServerStep[], ServerStep[]] = [[], []];
     this.steps = this.reader.read(this.recentEvents);
+    this.compactions.take(this.recentEvents, this.cluster.reported!.servers);
     this.winners = super.elected;
     for (const event of this.recentEvents) if (event.type === 'setTimer') this.timers.set(event.node, event.name);
     for (const step of this.steps) {

@@ -107,11 +107,7 @@ export function* lateVotes(nemesis: ProgramNemesis): Task {
   mendLeader();
   const candidate = asking()?.node;
   if (candidate === undefined) return;
-  const end = driver.now + roundTrip;
-  const votes = nemesis.holdBack(
-    ({ to }) => to === candidate,
-    () => driver.now <= end,
-  );
+  const votes = nemesis.holdFor(roundTrip, ({ to }) => to === candidate);
   yield* driver.sleep(roundTrip);
   const mend = nemesis.isolate([candidate]);
   const rival = yield* nemesis.election(nemesis.others(candidate));

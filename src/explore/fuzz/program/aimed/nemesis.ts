@@ -4,13 +4,15 @@ import type { NodeId } from '../../../../kit/protocol.ts';
 import type { KvOperation } from '../../../../protocols/program/lin-kv.ts';
 import type { ObservedResult, Operation } from '../../../../service/operation.ts';
 import { nextInteger, shuffled } from '../../../../util/random.ts';
-import type { Task } from '../../deep/driver.ts';
+import type { SendEvent, Task } from '../../deep/driver.ts';
 import { Nemesis } from '../../deep/nemesis.ts';
 import { Cuts } from './cuts.ts';
 import type { ProgramDriver } from './driver.ts';
 
 /** Above the values of the clients' own load, so that a read tells which write it saw. */
 const VALUE_FIRST = 1001;
+/** Keys for writes that only lengthen the log. They are never read, so they cost the history check little. */
+const FILLER = { first: 10, count: 20 };
 /** How many timeouts an election may take, split votes included. */
 export const ELECTION_TIMEOUTS = 5;
 
@@ -48,6 +50,34 @@ export class ProgramNemesis extends Nemesis {
     this.operate(server, swaps ? { type: 'cas', key, expected, value } : { type: 'put', key, value });
   }
 
+  put(server: NodeId, key: string): void {
+    this.operate(server, { type: 'put', key, value: String(this.nextValue++) });
+  }
+
+  /** Lengthens a server's log. @returns false if a reply was awaited in vain */
+  *fill(server: NodeId, entries: number, awaitsReply = true): Task<boolean> {
+    const { driver } = this;
+    for (let left = entries; left > 0; left--) this.put(server, String(FILLER.first + (this.nextValue % FILLER.count)));
+    if (awaitsReply) return yield* this.reply(server, 2 * driver.pace.timeout);
+    yield* driver.sleep(5 * driver.scheduler.router.latencyMin);
+    return true;
+  }
+
+  /** Holds the matching packets of the next `time` µs. Returns a growing list of their numbers. */
+  holdFor(time: number, matches: (sent: SendEvent) => boolean): number[] {
+    const end = this.driver.now + time;
+    return this.holdBack(matches, () => this.driver.now <= end);
+  }
+
+  /** Delivers held packets one by one: as they were sent, or in another order. */
+  *release(packets: readonly number[]): Task {
+    const { driver } = this;
+    for (const packet of driver.chance(0.6) ? packets : shuffled(driver.random, packets)) {
+      this.handle([packet], 'deliver');
+      yield* driver.sleep(1);
+    }
+  }
+
   override read(server: NodeId): void {
     this.operate(server, { type: 'get', key: [...this.confirmed.keys()].at(-1) ?? '1' });
   }
@@ -56,15 +86,15 @@ export class ProgramNemesis extends Nemesis {
     this.driver.ask(this.clientOf(server), { type: 'operate', operation, server });
   }
 
-  /** Waits for the reply to the latest request to this server. */
-  *reply(server: NodeId): Task<boolean> {
+  /** Waits for the reply to the latest request to this server, for a few round trips and `longer` µs. */
+  *reply(server: NodeId, longer = 0): Task<boolean> {
     const { driver } = this;
     const client = this.clientOf(server);
     const { roundTrip, timeout } = driver.pace;
     const hasReply = (): boolean =>
       driver.recentEvents.some((one) => one.type === 'reply' && one.request === this.requests.get(client));
     // A proposer may be refused once, and back off.
-    return yield* driver.until(hasReply, 6 * roundTrip + (driver.hasLeaders ? 0 : timeout));
+    return yield* driver.until(hasReply, 6 * roundTrip + longer + (driver.hasLeaders ? 0 : timeout));
   }
 
   *commit(server: NodeId): Task {
@@ -161,6 +191,7 @@ export class ProgramNemesis extends Nemesis {
         const operation = JSON.parse(asked.get(`${event.node} ${event.session}`)!) as KvOperation;
         const { type } = JSON.parse(event.result) as ObservedResult;
         if (operation.type === 'get' || (type !== 'done' && type !== 'swapped')) continue;
+        if (Number(operation.key) >= FILLER.first) continue;
         this.confirmed.delete(operation.key);
         this.confirmed.set(operation.key, operation.value);
       }

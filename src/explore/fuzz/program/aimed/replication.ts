@@ -71,11 +71,7 @@ export function* lateAcknowledgements(nemesis: ProgramNemesis): Task {
   const proposes = (): boolean => driver.sends(leader, 'phase2');
   nemesis.write(leader);
   yield* driver.until(proposes, timeout);
-  const end = driver.now + roundTrip;
-  const late = nemesis.holdBack(
-    ({ to }) => to === leader,
-    () => driver.now <= end,
-  );
+  const late = nemesis.holdFor(roundTrip, ({ to }) => to === leader);
   yield* driver.sleep(roundTrip);
   yield* driver.until(proposes, 2 * timeout);
   yield* driver.sleep(2 * roundTrip);

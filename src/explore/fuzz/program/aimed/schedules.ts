@@ -70,7 +70,7 @@ export function* playProgramSchedules(nemesis: ProgramNemesis): Task {
 }
 
 /** Waits until the leader has been heard twice, so that the next schedule starts from a working cluster. */
-function* settle({ driver }: ProgramNemesis): Task {
+export function* settle({ driver }: ProgramNemesis): Task {
   const { timeout, roundTrip } = driver.pace;
   if (!driver.hasLeaders) return yield* driver.linger(2 * timeout);
   for (let left = 2; left > 0; left--) {

@@ -74,9 +74,17 @@ export function profileOf(events: readonly RunEvent[], servers: number, settledA
     const kind = broadcastIn(step, servers, isWrapped);
     if (kind !== null && step.sent[0]!.at >= settledAt) senders.set(kind, new Set(senders.get(kind)).add(step.node));
   }
+  const reportsLeaders = events.some(({ type }) => type === 'lead');
+  const packets = steps.flatMap(({ sent }) =>
+    sent.map((one) => ({ node: one.node, kind: messageKind(one, isWrapped) })),
+  );
+  const broadcasts = new Set(steps.flatMap((step) => broadcastIn(step, servers, isWrapped) ?? []));
+  const speakers = new Set(packets.flatMap(({ node, kind }) => (broadcasts.has(kind) ? node : [])));
   return {
     isWrapped,
-    reportsLeaders: events.some(({ type }) => type === 'lead'),
+    isOpaque: !reportsLeaders && broadcasts.size === 1 && speakers.size > 1,
+    kinds: [...new Set(packets.map(({ kind }) => kind))],
+    reportsLeaders,
     leaderKinds: [...senders].flatMap(([kind, nodes]) => (nodes.size === 1 ? kind : [])),
   };
 }

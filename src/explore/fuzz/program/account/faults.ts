@@ -1,0 +1,85 @@
+/** Tells every fault of a finding's run. */
+import { secondsText, type IncidentStep } from '../../../../check/incident/incident.ts';
+import { restartsIn, spanText } from '../../../../check/incident/trail.ts';
+import { faultsOf, isFaultEvent } from '../../../../check/linearizability/faults.ts';
+import type { RunEvent } from '../../../../engine/cluster/events/events.ts';
+import type { NetworkSettings } from '../../../../engine/network/settings.ts';
+import { nameOf } from '../../../../kit/protocol.ts';
+import type { FindingRecording } from './recording.ts';
+
+export function faultSteps(recording: FindingRecording): IncidentStep[] {
+  // A process that ended by itself is the failure, not a fault.
+  const events = recording.events.filter(isFaultEvent).filter((one) => one.type !== 'crash' || one.error === '');
+  const spans = faultsOf(events, Infinity).filter(({ from, to }) => from !== to);
+  return [
+    ...spans.map(({ seq, from, to, kind, text }) => ({
+      seq,
+      at: from,
+      text: spanText(from, to, kind === 'partition' ? `partition ${text}` : text),
+    })),
+    ...restartsIn(events),
+    ...linkSteps(recording),
+    ...packetSteps(recording),
+  ];
+}
+
+function linkSteps({ events, run }: FindingRecording): IncidentStep[] {
+  const changes = events.filter((event) => event.type === 'link' || event.type === 'network');
+  const linkOf = (event: RunEvent): string =>
+    event.type === 'link' ? `${nameOf(event.from)} → ${nameOf(event.to)}` : 'every link';
+  const together = new Map<string, { seq: number; at: number; to: number | null; what: string; links: string[] }>();
+  for (const event of changes) {
+    const { seq, at, settings } = event;
+    const to = changes.find((one) => one.seq > seq && linkOf(one) === linkOf(event))?.at ?? null;
+    const what = settings ? harmOf(settings, run.header.network) : '';
+    const key = `${at} ${to} ${what}`;
+    if (what !== '' && to !== at)
+      together.set(key, { seq, at, to, what, links: [...(together.get(key)?.links ?? []), linkOf(event)] });
+  }
+  return [...together.values()].map(({ seq, at, to, what, links }) => ({
+    seq,
+    at,
+    text: spanText(at, to, `${what} on ${links.join(', ')}`),
+  }));
+}
+
+function harmOf(settings: NetworkSettings, healthy: NetworkSettings): string {
+  const changed = Object.entries(settings).filter(([name, values]) =>
+    Object.entries(values).some(([key, value]) => String(value) !== String(healthy[name]?.[key])),
+  );
+  return changed
+    .map(([name, { probability, max }]) =>
+      name === 'latency'
+        ? `latency of up to ${secondsText(Number(max))}`
+        : `${Math.round(100 * Number(probability))} % ${name}`,
+    )
+    .join(' and ');
+}
+
+function packetSteps({ events, run, packets }: FindingRecording): IncidentStep[] {
+  const arrivals = new Map(
+    events.flatMap((event) => (event.type === 'deliver' ? [[event.packet, event.at] as const] : [])),
+  );
+  const steps: IncidentStep[] = [];
+  const alike = new Map<string, { seq: number; at: number; what: string; fate: string; times: string[] }>();
+  for (const { seq, at, command, refused } of run.journal) {
+    if (refused) continue;
+    if (command.type === 'fire')
+      steps.push({
+        seq,
+        at,
+        text: `${nameOf(command.node)}’s timer ${command.timer} fired early at ${secondsText(at)}.`,
+      });
+    if (command.type !== 'packet' || command.action === 'deliver' || !packets.has(command.packet)) continue;
+    const { type, step, to } = packets.get(command.packet)!;
+    const arrival = arrivals.get(command.packet);
+    const held = arrival === undefined ? 'held, and did not arrive' : `held until ${secondsText(arrival)}`;
+    const fate = command.action === 'drop' ? 'dropped' : command.action === 'duplicate' ? 'duplicated' : held;
+    const what = `${nameOf(step.node)}’s ${type} to ${nameOf(to)}`;
+    if (!alike.has(what + fate)) alike.set(what + fate, { seq, at, what, fate, times: [] });
+    alike.get(what + fate)!.times.push(secondsText(step.event.at));
+  }
+  for (const { seq, at, what, fate, times } of alike.values())
+    steps.push({ seq, at, text: `${what}, sent at ${times.join(', ')}, was ${fate}.` });
+  return steps;
+}

@@ -1,0 +1,135 @@
+/** Tells what the servers of a finding's run reported, and quotes single steps. */
+import { secondsText, type IncidentStep } from '../../../../check/incident/incident.ts';
+import { nameOf } from '../../../../kit/protocol.ts';
+import type { ReportedState } from '../../../../protocols/program/checks/facts.ts';
+import { programOf } from '../../../../protocols/program/config.ts';
+import { excerpt } from '../../../../protocols/program/json-text.ts';
+import { program } from '../../../../protocols/program/machine.ts';
+import type { FindingRecording, RecordedStep, SentPacket } from './recording.ts';
+
+const LEADERS_MAX = 6;
+const SENT_MAX = 4;
+const STDERR_MAX = 6;
+const QUOTE_LENGTH = 360;
+
+export const isElection = ({ before, after }: RecordedStep): boolean =>
+  after?.role === 'leader' && (before?.role !== 'leader' || before.term !== after.term);
+
+/** The latest elections, and each server's latest snapshot, deletion and restart. */
+export function reportSteps({ steps, run }: FindingRecording): IncidentStep[] {
+  const told = ({ event: { seq, at }, node }: RecordedStep, text: string) => ({
+    seq,
+    at,
+    text: `${nameOf(node)} ${text}.`,
+  });
+  const when = ({ event, input }: RecordedStep): string =>
+    `at ${secondsText(event.at)}${input ? `, on ${input.type} from ${nameOf(input.step.node)}` : ''}`;
+  const latest = (matches: (step: RecordedStep) => boolean) =>
+    run.header.nodes.flatMap(
+      (node) => steps.findLast((step) => step.node === node && step.before && step.after && matches(step)) ?? [],
+    );
+  return [
+    ...steps
+      .filter(isElection)
+      .slice(-LEADERS_MAX)
+      .map((step) =>
+        told(step, `became leader ${step.after!.term > 0 ? `of term ${step.after!.term} ` : ''}${when(step)}`),
+      ),
+    ...latest(({ event, before, after }) => event.type !== 'start' && after!.snapshot > before!.snapshot).map((step) =>
+      told(step, `reported a snapshot up to index ${step.after!.snapshot} ${when(step)}`),
+    ),
+    // Many programs do not report their own compactions.
+    ...latest((step) => keysOf(step, true).length > 0 && step.after!.snapshot === step.before!.snapshot).map((step) => {
+      const [deleted, saved] = [keysOf(step, true), keysOf(step, false)];
+      return told(
+        step,
+        `deleted ${listed(deleted)}${saved.length > 0 ? ` and saved ${listed(saved)}` : ''} ${when(step)}`,
+      );
+    }),
+    ...latest(({ event }) => event.type === 'start').map((step) =>
+      told(step, `went down as (${stateText(step.before!)}) and came back as (${stateText(step.after!)})`),
+    ),
+  ];
+}
+
+/** @param quotesStderr false if the finding already quotes the server's last lines */
+export function stepLines(
+  { run, steps }: FindingRecording,
+  title: string,
+  step: RecordedStep,
+  quotesStderr: boolean,
+): string[] {
+  const { event, node, sent, saves, before, after } = step;
+  const isLockStep = programOf(run.header)!.mode === 'lock-step';
+  // Which input a wall-clock program is answering is unknown.
+  const cause = isLockStep
+    ? step
+    : steps.findLast((one) => one.node === node && one.input && one.event.seq <= event.seq);
+  const stderr = run.journal.flatMap(({ seq, command }) =>
+    quotesStderr &&
+    command.type === 'output' &&
+    command.node === node &&
+    seq <= event.seq &&
+    seq >= (cause?.event.seq ?? 0)
+      ? (command.stderr ?? [])
+      : [],
+  );
+  const saved = saves.flatMap(({ records }) =>
+    records.map(({ key, value }) => (value === null ? `${key} deleted` : `${key} = ${withoutBinary(value as string)}`)),
+  );
+  const [was, is] = [before && stateText(before), after && stateText(after)];
+  const rows = [
+    ['input', cause && `${isLockStep ? '' : '(the latest) '}${inputText(cause)}`],
+    ['before', was],
+    ['after', is && is === was ? 'the same' : is],
+    ['saved', abridged(saved.join(', '))],
+    ...sent.slice(0, SENT_MAX).map((packet) => ['sent', `to ${nameOf(packet.to)}: ${bodyText(packet)}`]),
+    ['sent', sent.length > SENT_MAX ? `${sent.length - SENT_MAX} more` : ''],
+    ...stderr.slice(-STDERR_MAX).map((line) => ['stderr', excerpt(line)]),
+  ];
+  return [
+    `${title}, on ${nameOf(node)} at ${secondsText(event.at)}:`,
+    ...rows.flatMap(([label, text]) => (text ? `  ${label!.padEnd(7)}${text}` : [])),
+  ];
+}
+
+function keysOf({ saves }: RecordedStep, areDeleted: boolean): string[] {
+  return saves.flatMap(({ records }) =>
+    records.flatMap(({ key, value }) => ((value === null) === areDeleted ? excerpt(key, 40) : [])),
+  );
+}
+
+function listed(keys: readonly string[]): string {
+  return keys.length > 3 ? `${keys.length} records (${keys[0]} … ${keys.at(-1)})` : keys.join(', ');
+}
+
+function inputText({ event, input }: RecordedStep): string {
+  if (input)
+    return `from ${nameOf(input.step.node)}, sent ${secondsText(event.at - input.step.event.at)} earlier: ${bodyText(input)}`;
+  return event.type === 'timer'
+    ? `the timer ${excerpt(event.name)}`
+    : event.type === 'start'
+      ? 'init'
+      : 'its disk finished a save';
+}
+
+function stateText({ role, term, commit, snapshot, last, lastTerm }: ReportedState): string {
+  return [
+    role,
+    term > 0 && `term ${term}`,
+    commit + last > 0 && `commit ${commit}`,
+    snapshot > 0 && `snapshot to ${snapshot}`,
+    last > snapshot ? `last entry ${last}${lastTerm > 0 ? ` of term ${lastTerm}` : ''}` : 'no entries reported',
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+const bodyText = (packet: SentPacket): string => abridged(withoutBinary(program.describe(packet)));
+const withoutBinary = (json: string): string => json.replaceAll(/"[\w+/]{60,}=*"/g, '"…"');
+
+/** Cuts the middle, because fields such as the commit index often follow a long list of entries. */
+function abridged(text: string): string {
+  const half = QUOTE_LENGTH / 2;
+  return excerpt(text.length > QUOTE_LENGTH ? `${text.slice(0, half)} … ${text.slice(-half)}` : text, Infinity);
+}

@@ -1,0 +1,104 @@
+/** The runs of the `full` plan that set up one hard situation. They come at fixed turns, so a short test has some. */
+import { createRandom, nextInteger } from '../../../../util/random.ts';
+import type { FuzzRequest } from '../../../job.ts';
+import { rulesOf } from '../../../judge/rules.ts';
+import type { Task } from '../../deep/driver.ts';
+import type { FuzzRun } from '../../run.ts';
+import { hasLeaders, type Paces } from '../paces.ts';
+import { divergence, staleConfirmations } from './deposed.ts';
+import { drawAimedRun } from './draw.ts';
+import type { ProgramNemesis } from './nemesis.ts';
+import { settle } from './schedules.ts';
+import { compactedCalls, emptyLog, restartFromSnapshot, retryAfterSnapshot, troubledSnapshot } from './snapshots.ts';
+
+const SEED_FOCUSED = 0xf0c5;
+const SERVERS_MIN = 3;
+/** Such a run costs as much as several others. `shrunk` entries suffice for bugs that need no long log. */
+const DIVERGENCE = { every: 40, least: 200, most: 260, shrunk: 12 };
+/** The fault-free search for a compaction gives up after this many writes. */
+const MEASURED_MAX = 144;
+const MEASURED_BATCH = 4;
+/** With more entries between snapshots, a run is expensive, and drawn half as often. */
+const PERIOD_SHORT = 32;
+
+const snapshotSchedules = [
+  { play: troubledSnapshot },
+  { play: emptyLog },
+  { play: compactedCalls, needs: 'latency' },
+  { play: retryAfterSnapshot, needs: 'crash' },
+  { play: emptyLog },
+  { play: troubledSnapshot },
+  { play: restartFromSnapshot, needs: 'crash' },
+] as const;
+
+type Schedule = (nemesis: ProgramNemesis) => Task;
+
+/** Returns null if this turn belongs to the usual schedules. */
+export function drawFocusedRun(request: FuzzRequest, paces: Paces, seed: number, turn: number): FuzzRun | null {
+  const { command, faults } = request.program!;
+  if (!canFocus(request, paces) || faults.length === 0) return null;
+  const { agreement, snapshotEvery: known } = rulesOf(command);
+  const period = known === undefined ? paces.snapshotEvery : known;
+  const runOf = (schedule: Schedule) => focusedRun(request, paces, seed, schedule);
+  // Short runs get the first chance at a bug, unless a deadline makes slow repair a bug too.
+  if (turn % DIVERGENCE.every === (agreement && !period ? 1 : 19)) {
+    const entries = nextInteger(createRandom(seed), DIVERGENCE.least, DIVERGENCE.most);
+    const { aim } = runOf((nemesis) => divergence(nemesis, DIVERGENCE.shrunk));
+    return { ...runOf((nemesis) => divergence(nemesis, entries)), cheaperAim: aim! };
+  }
+  if (turn % 12 === 10 && faults.includes('latency')) return runOf(audited(staleConfirmations));
+  const every = known ? 2 : period && period <= PERIOD_SHORT ? 3 : 6;
+  if (!period || turn % every !== 0) return null;
+  const choices = snapshotSchedules.filter((one) => !('needs' in one) || faults.includes(one.needs));
+  return runOf(audited((nemesis) => choices[(turn / every) % choices.length]!.play(nemesis, period)));
+}
+
+/**
+ * Returns a fault-free run that writes until the leader compacts; null if there is nothing to measure.
+ * @param tell receives the number of writes so far, and at last null if none led to a compaction
+ */
+export function compactionTrial(
+  request: FuzzRequest,
+  paces: Paces,
+  tell: (writes: number | null) => void,
+): FuzzRun | null {
+  if (!canFocus(request, paces) || rulesOf(request.program!.command).snapshotEvery !== undefined) return null;
+  const healthy = { ...request, nodes: request.nodes ?? SERVERS_MIN, program: { ...request.program!, faults: [] } };
+  return focusedRun(healthy, paces, 1, function* (nemesis) {
+    for (let writes = MEASURED_BATCH; writes <= MEASURED_MAX; writes += MEASURED_BATCH) {
+      // If the program fails now, the runs that aim at snapshots write as much, and report it.
+      tell(writes);
+      yield* nemesis.fill(nemesis.leader, MEASURED_BATCH);
+      if (nemesis.driver.compactions.of(nemesis.leader) > 0) return;
+    }
+    tell(null);
+  });
+}
+
+function canFocus({ plan, nodes = SERVERS_MIN }: FuzzRequest, { traffic }: Paces): boolean {
+  return plan === 'full' && nodes >= SERVERS_MIN && hasLeaders(traffic);
+}
+
+function focusedRun(
+  request: FuzzRequest,
+  { usual, roundTrip, traffic }: Paces,
+  seed: number,
+  schedule: Schedule,
+): FuzzRun {
+  const pace = { timeout: usual, roundTrip };
+  return drawAimedRun(createRandom(seed, SEED_FOCUSED), request, { pace, traffic }, seed, function* (nemesis) {
+    yield* nemesis.election(nemesis.others());
+    yield* nemesis.commit(nemesis.leader);
+    yield* nemesis.driver.sleep(roundTrip);
+    yield* schedule(nemesis);
+    nemesis.driver.isFinished = true;
+  });
+}
+
+function audited(schedule: Schedule): Schedule {
+  return function* (nemesis) {
+    yield* schedule(nemesis);
+    yield* settle(nemesis);
+    yield* nemesis.audit(nemesis.leader);
+  };
+}

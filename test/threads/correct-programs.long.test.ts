@@ -1,0 +1,13 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { root } from '../../build/setup/paths.mjs';
+import { jsonLines, synod } from '../released/released.ts';
+
+test.each(['node kvraft.mjs snap=3 batch=2', 'python3 multipaxos.py', 'python3 multipaxos.py holes'])(
+  'the fuzzer raises no alarm about %s',
+  async (program) => {
+    const args = ['fuzz', '--program', program, '--runs', '30', '--threads', '1', '--json'];
+    const { output } = await synod(args, { cwd: join(root, 'test/programs') });
+    expect(jsonLines(output).at(-1)).toMatchObject({ violation: null, runs: 30, warned: 0, liveness: { met: 30 } });
+  },
+);
