@@ -17,8 +17,14 @@ import type { RunEnding, RunReport } from './report.ts';
  */
 const DUPLICATE_SIGNAL_MS = 500;
 
-/** Returns a signal that the first Ctrl+C aborts, so the command can save and summarise. A second Ctrl+C exits. */
-export function interruptSignal(): AbortSignal {
+/** How long a run with an end continues unseen after its output has closed, so that `| head` keeps its verdict. */
+export const UNSEEN_MS = 5000;
+
+/**
+ * Returns a signal that the first Ctrl+C aborts, so the command can save and summarise. A second Ctrl+C exits.
+ * @param unseenMs how long after standard output has closed the signal aborts too; Infinity for never
+ */
+export function interruptSignal(unseenMs = 0): AbortSignal {
   const controller = new AbortController();
   let first = -Infinity;
   const stop = (): void => {
@@ -30,7 +36,8 @@ export function interruptSignal(): AbortSignal {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, stop);
   // SIGHUP means that the terminal was closed.
   if (!isHangupIgnored()) process.on('SIGHUP', stop);
-  onOutputEnd(() => controller.abort());
+  const abort = (): void => controller.abort();
+  if (unseenMs < Infinity) onOutputEnd(unseenMs === 0 ? abort : () => setTimeout(abort, unseenMs).unref());
   return controller.signal;
 }
 

@@ -28,9 +28,12 @@ import { test } from './test/test.ts';
 
 export { windowArguments } from './app/app.ts';
 
+/** The commands whose exit code is a verdict. */
+const JUDGING = ['test', 'fuzz', 'explore', 'spec', 'check', 'grade', 'replay'];
+
 /** Resolves to the exit code. The installed app awaits this, because it loads the CLI in-process. */
 export const finished: Promise<number> = main(process.argv.slice(2)).then(
-  (code) => (process.exitCode = exitCode(code)),
+  (code) => (process.exitCode = exitCode(code, JUDGING.includes(process.argv[2]!))),
 );
 
 /** Prints any error and returns the exit code. */

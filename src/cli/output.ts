@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { systemCode, systemFault } from '../host/system-errors.ts';
-import { EXIT_FAILED, EXIT_OK } from '../launch/exit-codes.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN } from '../launch/exit-codes.ts';
 import { printable } from '../util/printable.ts';
 
 /** Error codes of a closed pipe (`synod run | head`) or terminal. */
@@ -48,6 +48,15 @@ export function watchOutput(): void {
   process.stderr.on('error', () => {});
 }
 
-export function exitCode(code: number): number {
-  return ended ?? code;
+export function isOutputClosed(): boolean {
+  return ended !== null;
+}
+
+/**
+ * Returns the code to exit with. Closed output never hides a failure.
+ * @param owesVerdict whether 0 would claim that a check has passed, although closing the output cut it short
+ */
+export function exitCode(code: number, owesVerdict: boolean): number {
+  if (ended === null || (code !== EXIT_OK && code !== EXIT_INTERRUPTED)) return code;
+  return code === EXIT_INTERRUPTED && ended === EXIT_OK && owesVerdict ? EXIT_UNKNOWN : ended;
 }

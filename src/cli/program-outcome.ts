@@ -14,11 +14,13 @@ import { failureText } from '../check/linearizability/sentences.ts';
 import type { RunEvent } from '../engine/cluster/events/events.ts';
 import { programExactness, type ProgramExactness } from '../engine/cluster/program.ts';
 import type { Run } from '../engine/cluster/run.ts';
+import { rulesOf } from '../explore/judge/rules.ts';
 import type { ProgramWarning } from '../host/program/link.ts';
 import { nameOf, type NodeId } from '../kit/protocol.ts';
 import { programOf, type ProgramMode } from '../protocols/program/config.ts';
 import { clockText } from '../util/format.ts';
 import { lastStderr } from './program-stderr.ts';
+import { RecoveryJudge } from './required-recovery.ts';
 import { ElectionJudge, lackOfService } from './required-service.ts';
 
 /** State limit of the linearizability search, plus one per operation. */
@@ -63,6 +65,7 @@ export class ProgramJudge {
   readonly #recorder = new HistoryRecorder();
   readonly #trail = new Trail();
   readonly #election = new ElectionJudge();
+  readonly #recovery = new RecoveryJudge();
   #end = { seq: 0, at: 0 };
   readonly #failures = new Map<NodeId, ServerFailure>();
 
@@ -70,6 +73,7 @@ export class ProgramJudge {
     this.#recorder.take(event);
     this.#trail.take(event);
     this.#election.take(event);
+    this.#recovery.take(event);
     this.#end = { seq: event.seq + 1, at: event.at };
     if (event.type === 'crash' && event.error !== '' && !this.#failures.has(event.node))
       this.#failures.set(event.node, { node: event.node, at: event.at, error: event.error });
@@ -108,6 +112,13 @@ export class ProgramJudge {
     };
   }
 
+  requiringRecovery(outcome: ProgramOutcome, nodes: readonly NodeId[]): ProgramOutcome {
+    const why = this.#recovery.failure(this.#recorder.history().calls, nodes, rulesOf(outcome.command));
+    return why === null || outcome.verdict !== 'passed'
+      ? outcome
+      : { ...outcome, verdict: 'unanswered', text: `Not passed: ${why}.` };
+  }
+
   /** Applies `--require-service` to the outcome of a run that ended at `at`, µs. */
   requiringService(outcome: ProgramOutcome, hasClients: boolean, at: number): ProgramOutcome {
     if (!hasClients) {
@@ -119,18 +130,21 @@ export class ProgramJudge {
   }
 }
 
-export function outcomeLines({
-  verdict,
-  text,
-  contradiction,
-  explanation,
-  operations,
-  exactness,
-  failures,
-  warnings,
-  started,
-  stderr,
-}: ProgramOutcome): string[] {
+export function outcomeLines(
+  {
+    verdict,
+    text,
+    contradiction,
+    explanation,
+    operations,
+    exactness,
+    failures,
+    warnings,
+    started,
+    stderr,
+  }: ProgramOutcome,
+  failure: string | null,
+): string[] {
   const { failed, unknown } = operations;
   const why = explanation.join('\n') || contradiction;
   return [
@@ -138,9 +152,10 @@ export function outcomeLines({
     ...failures.flatMap(({ node, at, error }) => labelled('FAILED', `${nameOf(node)} at ${clockText(at)}: ${error}`)),
     ...(stderr.length > 0 ? labelled('stderr', ['The last lines; --stderr - prints all.', ...stderr].join('\n')) : []),
     ...labelled('program', started ? exactnessText(exactness) : 'did not start'),
-    ...labelled('verdict', text),
+    ...labelled(failure === null ? 'verdict' : 'history', text),
     ...(failed + unknown > 0 ? labelled('', `The others: ${failed} refused, ${unknown} with an unknown outcome.`) : []),
     ...(why ? labelled(contradiction === null && verdict !== 'unanswered' ? 'warning' : '', why) : []),
+    ...(failure === null ? [] : labelled('verdict', failure)),
   ];
 }
 

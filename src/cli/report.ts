@@ -123,6 +123,10 @@ export class RunReport {
     return this.#program!.requiringService(outcome, this.#header.clients > 0, at);
   }
 
+  requiringRecovery(outcome: ProgramOutcome): ProgramOutcome {
+    return this.#program!.requiringRecovery(outcome, this.#header.nodes);
+  }
+
   /** @param started false for a program that never answered `init`, whose kind is unknown */
   begin(started = true): void {
     const { nodes, clients, seed, mutant } = this.#header;
@@ -238,8 +242,18 @@ export class RunReport {
     if (ending.exact !== undefined)
       this.#line(`  ${program ? 'replay   matches the file:' : 'exact   '} ${exactText(ending.exact)}`);
     if (ending.divergence != null) this.#line(`           ${ending.divergence.text}`);
-    for (const line of program ? outcomeLines(program) : []) this.#line(line);
+    for (const line of program ? outcomeLines(program, this.#failure(program)) : []) this.#line(line);
     if (ending.file !== undefined) this.#line(`  saved    ${ending.file}`);
+  }
+
+  /** What decides the exit code, if the history does not. */
+  #failure({ verdict, failures, exactness }: ProgramOutcome): string | null {
+    if (verdict === 'violation') return null;
+    if (this.violated && !this.violationExpected) return `Failed: ${this.#world.violations[0]!.check} was violated.`;
+    if (failures.length > 0) return 'Failed: a process of the program ended or hung.';
+    if (exactness.state === 'differs') return 'Failed: the program is not deterministic.';
+    if (this.broken) return 'Failed: an expectation was broken.';
+    return this.unevaluated ? 'Not passed: an expectation could not be evaluated.' : null;
   }
 
   #reportedText({ checked }: ProgramOutcome): string {

@@ -52,7 +52,7 @@ test('a wall-clock run is recorded until Ctrl+C, and replays to the same verdict
 
 test.each([
   ['garbage', 0, /warning {2}n1 .*hello[^]*program {2}exact[^]*Linearizable; \d+ of/],
-  ['random', 4, /NOT EXACT: two processes of n1 answered line 1 differently\n +input .*init/],
+  ['random', 4, /NOT EXACT: two processes of n1 answered line 1 differently\n +input .*init[^]*verdict {2}Failed/],
   ['stale', 6, /Not linearizable; \d+ of/],
   ['mute', 7, /stderr {3}The last lines.*\n.* n1 \| n1 got [^]*Not passed: 0 of \d+ operations answered/],
 ])('a lock-step program with the flaw %s exits with %i', async (flaw, code, text) => {
@@ -61,6 +61,16 @@ test.each([
     `node my/node.mjs lock-step ${flaw}`,
   );
   expect(result).toMatchObject({ code, out: expect.stringMatching(text) });
+});
+
+test.each([
+  ['run --nodes 1 --clients 3 --seed 1 --until 5', 'stale', 6],
+  ['run --nodes 1', '', 0],
+  ['test --nodes 1 --threads 1', '', 7],
+])('with its output closed, %s %s exits with %i', async (line, flaw, code) => {
+  const child = start(line, `node my/node.mjs lock-step ${flaw}`);
+  child.stdout.destroy();
+  expect((await ended(child)).code).toBe(code);
 });
 
 test('a program that exits ends the run, which is kept with its standard error', async () => {
@@ -103,7 +113,7 @@ test("a --program that repeats the scenario's command finds the program in the s
 test('the command after a lack of service fails until the program is fixed', async () => {
   const stuck = 'node my/node.mjs lock-step stuck';
   const { out } = await synod('test --nodes 1 --threads 1 --out found', stuck);
-  const line = /After an edit: synod (.*)/.exec(out)![1]!.replace(/ --program ".*"/, '');
+  const line = /After an edit: .*synod\S* (run .*)/.exec(out)![1]!.replace(/ --program ".*"/, '');
   expect(await synod(line, stuck)).toMatchObject({ code: 7, out: expect.stringContaining('Service stopped') });
   const fixed = await synod(`${line} --until 10`, 'node my/node.mjs lock-step');
   expect(fixed).toMatchObject({ code: 0, out: expect.not.stringContaining('violated') });

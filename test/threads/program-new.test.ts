@@ -33,7 +33,7 @@ describe('synod new', () => {
     const parent = scratch();
     writeFileSync(join(parent, 'package.json'), '{ "type": "commonjs" }');
     const { stdout } = synod(parent, 'new', 'my node', '--language', ...how.split(' '));
-    const [, file, command] = /cd 'my node'\n +synod run (\S+) --program '(.+)'/.exec(stdout)!;
+    const [, file, command] = /cd 'my node'\n .*synod\S* run (\S+) --program '(.+)'/.exec(stdout)!;
     const run = synod(join(parent, 'my node'), 'run', file!, '--program', command!);
     expect([run.status, run.stderr]).toEqual([0, '']);
     expect(run.stdout).toContain('Linearizable;');

@@ -10,6 +10,7 @@ import { systemCode, systemFault } from '../../host/system-errors.ts';
 import { makeWorkFolder } from '../../host/work-folder.ts';
 import { printable } from '../../util/printable.ts';
 import { clearProgress } from '../jobs/run.ts';
+import { isOutputClosed, onOutputEnd } from '../output.ts';
 import { saveFinding } from '../result-files.ts';
 
 export const TEMPORARY = Symbol('a new temporary folder');
@@ -29,7 +30,7 @@ export class FindingFiles {
   #temporary: Promise<string> | undefined;
   #draft: Promise<SavedFinding> | undefined;
 
-  /** @param out null saves nothing */
+  /** @param out null saves only what can no longer be printed */
   constructor(out: string | typeof TEMPORARY | null) {
     this.#out = out;
   }
@@ -52,12 +53,13 @@ export class FindingFiles {
     const saved = await this.#write(finding, '');
     if (saved.file !== null)
       for (const path of [draft?.file, draft?.scenario]) if (path) await rm(path, { force: true }).catch(() => {});
+    if (saved.file !== null) onOutputEnd(() => process.stderr.write(printable(`The finding is in ${saved.file}.\n`)));
     return saved;
   }
 
   async #write(finding: Finding, suffix: string): Promise<SavedFinding> {
     let problem: string | null = null;
-    for (const place of this.#out === null ? [] : new Set([this.#out, TEMPORARY])) {
+    for (const place of this.#out === null && !isOutputClosed() ? [] : new Set([this.#out ?? TEMPORARY, TEMPORARY])) {
       try {
         const folder = typeof place === 'string' ? place : await (this.#temporary ??= makeWorkFolder());
         const { run: file, scenario } = await writeFinding(finding, folder, suffix, (text) => (problem ??= text));

@@ -12,10 +12,11 @@ import {
   VIOLATIONS,
   WARNED,
 } from '../../explore/fuzz/tally.ts';
-import { uncheckedInJob } from '../../explore/fuzz/program/target.ts';
+import { TRAFFIC_READ, uncheckedInJob } from '../../explore/fuzz/program/target.ts';
 import { commandLineOf } from '../../contract/fuzz-command.ts';
 import { fuzzPlans, type Finding, type JobProgress, type JobResult } from '../../explore/job.ts';
 import { plural } from '../../util/plural.ts';
+import { invocation } from '../invocation.ts';
 import type { SavedFinding } from './finding-files.ts';
 import { followUpText } from './follow-up.ts';
 import type { FuzzOptions } from './options.ts';
@@ -148,7 +149,7 @@ export function describeFinding({
     `${plural(given.nodes, 'node')}, ${plural(given.commands, 'command')}, ${plural(given.packets, 'packet')}, ${given.events} events`;
   const sizes = before === null ? parts(now) : `${parts(now)}; before it was shrunk ${parts(before)}`;
   const [headline, ...details] = text.split('\n');
-  const files = [...details, file, scenario, command].filter((one) => one != null);
+  const files = [...details, file, scenario, command?.replace(/^synod/, invocation)].filter((one) => one != null);
   return `seed ${seed}: ${check}: ${headline} (${sizes})${files.length === 0 ? '' : `\n  ${files.join('\n  ')}`}\n`;
 }
 
@@ -196,7 +197,7 @@ export function describeSummary(summary: FuzzSummary): string {
           `Linearizability was checked in ${runsText(linearizability.checked)}; the search gave up on ${count(linearizability.unknown)}.`,
         ]),
     ...(program
-      ? uncheckedInJob((name) => violations > 0 || summary.sometimes[name] === true)
+      ? uncheckedInJob((name) => violations > 0 || (summary.sometimes[name] ?? name === TRAFFIC_READ))
       : Object.entries(summary.sometimes).flatMap(([name, seen]) =>
           seen ? [] : [`Never happened: ${eventLabel(name)}.`],
         )),

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { makeFolder } from '../../host/make-folder.ts';
 import { Refusal } from '../../util/refusal.ts';
 import { EXIT_OK } from '../../launch/exit-codes.ts';
+import { invocation } from '../invocation.ts';
 import { write } from '../output.ts';
 import { printable } from '../../util/printable.ts';
 import type { NewRequest } from './options.ts';
@@ -40,15 +41,16 @@ function writeAll(directory: string, files: readonly ProjectFile[]): void {
 }
 
 function nextSteps(directory: string, command: string, files: readonly ProjectFile[]): string {
+  const synod = invocation();
   return `Wrote ${files.length} files to ${directory}:
 ${files.map(({ name, about }) => `  ${name.padEnd(SCENARIO.length)}  ${about}\n`).join('')}
 Run it:
   cd ${quoted(directory)}
-  synod run ${SCENARIO} --program ${quoted(command)}
+  ${synod} run ${SCENARIO} --program ${quoted(command)}
 Watch it, and drag it apart:
-  synod app ${SCENARIO}
+  ${synod} app ${SCENARIO}
 Switch on its bug, and let a test find and explain it:
-  synod test --program ${quoted(`${command} --bug`)}
+  ${synod} test --program ${quoted(`${command} --bug`)}
 `;
 }
 

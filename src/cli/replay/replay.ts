@@ -25,7 +25,7 @@ import { inputName } from '../files.ts';
 /** @throws UsageError or RunFileError if the file cannot be replayed. */
 export async function replay(options: ReplayOptions): Promise<number> {
   const runs = await readRuns(options.file, options.cluster);
-  const signal = interruptSignal();
+  const signal = interruptSignal(Infinity);
   const codes: number[] = [];
   for (const { text } of runs) {
     assertFileKind(['run'], options.file, text);

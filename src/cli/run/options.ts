@@ -60,6 +60,9 @@ export const runCommand = declareCommand(
       ...programOptions,
       stderr,
       requireService: flag('exit with 7 if your program stops serving or, without clients, has no single leader'),
+      requireRecovery: flag(
+        'exit with 7 unless a write succeeds after the last fault, and every peer of a lab catches up',
+      ),
       until: option(duration, 'virtual time at which the run ends: 30, 500ms, 2min'),
       speed: option(speed, 'speed of virtual time, 1/64 to 64, or max; by default max if the run has an end, else 1'),
       out: option(path, 'save the run; - is standard output'),

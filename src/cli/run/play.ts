@@ -14,9 +14,9 @@ import { STDIO } from '../argument-values.ts';
 import { conclude } from '../command.ts';
 import { DigestWatch } from '../../scenario/digest-watch.ts';
 import type { DriveRequest, DriveResult } from '../drive.ts';
-import { EXIT_FAILED } from '../../launch/exit-codes.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '../../launch/exit-codes.ts';
 import { reportWriterFor, saveOutput } from '../files.ts';
-import { drained } from '../output.ts';
+import { drained, isOutputClosed } from '../output.ts';
 import { saveStderr } from '../program-stderr.ts';
 import { RunReport } from '../report.ts';
 import type { RunOptions } from './options.ts';
@@ -61,7 +61,8 @@ export async function play(
     report.problem('Goal reached', 'the commands in this file solve the challenge by themselves');
   const waiting = waitingCommandsIn(driven.run, protocolNamed(header.protocol));
   const judged = report.judgeProgram(driven.run, driven.warnings, driven.checked);
-  const program = judged && options.requireService ? report.requiringService(judged, driven.end.at) : judged;
+  const served = judged && options.requireService ? report.requiringService(judged, driven.end.at) : judged;
+  const program = served && options.requireRecovery ? report.requiringRecovery(served) : served;
   const ending = { at: driven.end.at, digest: driven.digest, waiting, program };
   // If the program runs on the wall clock, its failure cannot be reproduced from the seed, so save the run even without
   // --out.
@@ -78,7 +79,8 @@ export async function play(
   }
   const code = conclude(report, file === null ? ending : { ...ending, file });
   if (stderr !== null && stderr !== STDIO) await saveStderr(stderr, driven.run);
-  return code;
+  // Closing the output is a normal way to end an endless run, however little it has shown.
+  return code === EXIT_UNKNOWN && until === Infinity && isOutputClosed() ? EXIT_OK : code;
 }
 
 function withNetwork(scenario: ScenarioRun, { loss, latency }: RunOptions): ScenarioRun {

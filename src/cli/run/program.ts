@@ -34,7 +34,7 @@ export async function runProgram(
       ? plainRun(programHeader({ command, mode, firstName, nodes, seed, ...(clients !== null && { clients }) }))
       : scenarioRun({ ...scenario, config: { ...scenario.config, firstName } }, seed, { command, mode });
   if (stderr !== null && stderr !== STDIO) await makeFolder(stderr);
-  const signal = interruptSignal();
+  const signal = interruptSignal((options.until ?? read?.until) == null ? 0 : Infinity);
   try {
     return await withProgram(launch, { nodes, firstName, signal }, ({ mode, start }) => {
       const scenario = runOf(read, mode);

@@ -4,7 +4,7 @@ import { parseScenario, type ReadScenario } from '../../scenario/parse.ts';
 import { scenarioRun } from '../../scenario/start.ts';
 import { challengeWarnings } from '../../teaching/challenge/slips.ts';
 import { STDIO, UsageError } from '../argument-values.ts';
-import { interruptSignal } from '../command.ts';
+import { interruptSignal, UNSEEN_MS } from '../command.ts';
 import { flagOf } from '../declare.ts';
 import { inputName, printWarnings, readInput, warnAboutYaml } from '../files.ts';
 import { driveInline } from '../inline.ts';
@@ -34,12 +34,15 @@ export async function run(options: RunOptions): Promise<number> {
     guardOutputs(options, launch);
     return runProgram(launch, read, seed, options);
   }
-  const unfit = (['firstName', 'stderr', 'requireService'] as const).find(
+  const unfit = (['firstName', 'stderr', 'requireService', 'requireRecovery'] as const).find(
     (key) => options[key] !== null && options[key] !== false,
   );
   if (unfit !== undefined) throw new UsageError(`${flagOf(unfit)} needs --program`);
   const scenario = read === null ? plainRun(defaultRun(options, seed).header) : scenarioRun(read, seed);
-  return play(scenario, options, interruptSignal(), options.host === 'inline' ? driveInline : driveThreads);
+  const signal = interruptSignal(
+    (options.until ?? scenario.until) === null ? 0 : scenario.expected ? Infinity : UNSEEN_MS,
+  );
+  return play(scenario, options, signal, options.host === 'inline' ? driveInline : driveThreads);
 }
 
 async function readScenario(file: string, { program, seed, transport }: RunOptions): Promise<ReadScenario> {
