@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { LONG } from '../support/breadth.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const scenario = join(root, 'src/protocols/paxos/stories/majority-and-minority.yaml');
@@ -77,7 +78,7 @@ it('SIGINT ends the run with its summary', async () => {
 });
 
 it('closing standard output ends the run without an error', async () => {
-  const child = start(['run', '--until', '100000', '--host', 'inline']);
+  const child = start(['run', ...(LONG ? ['--until', '100000'] : ['--speed', 'max']), '--host', 'inline']);
   let error = '';
   child.stderr.on('data', (chunk: Buffer) => (error += chunk.toString()));
   await once(child.stdout, 'data');

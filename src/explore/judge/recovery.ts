@@ -36,7 +36,8 @@ export function* laggardOf(run: JudgedRun, wait: number): Generator<void, NodeId
   for (;;) {
     const behind = nodes.filter((node) => run.commitOf(node) < highestCommit);
     if (behind.length === 0) return null;
-    for (const node of behind) {
+    // A lazy server must not hide one that is further behind.
+    for (const node of behind.sort((a, b) => run.commitOf(a) - run.commitOf(b))) {
       const [commit, last] = [run.commitOf(node), moved.get(node)];
       if (last === undefined || commit > last.commit) moved.set(node, { commit, at: cluster.now });
       else if (cluster.now - last.at >= wait) return node;
