@@ -23,7 +23,7 @@ function legacyLowerPane(): { view: LowerTab; isOpen: boolean } {
     : { view: 'rows', isOpen: readPreference('logs-shown', true, isBoolean) };
 }
 
-export function createPanes(isPresentation: Readonly<Ref<boolean>>, endPresentation: () => void) {
+export function usePanes(isPresentation: Readonly<Ref<boolean>>, endPresentation: () => void) {
   const host = useComparisonHost();
   /** Too narrow for the settings and the right column together. */
   const narrow = mediaQuery('(max-width: 1199px)');

@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckedFile, NodeId, MainProblem, WindowArgument } from '../../src/contract/index.ts';
-import { createPanes } from './panes.ts';
+import { usePanes } from './panes.ts';
 import { mediaQuery, persistedRef } from './persisted-ref.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
@@ -123,7 +123,7 @@ export const useUi = defineStore('ui', () => {
   }
 
   return {
-    ...createPanes(isPresentation, endPresentation),
+    ...usePanes(isPresentation, endPresentation),
     theme,
     shownTheme,
     wantedSetting,
