@@ -108,7 +108,7 @@ describe('the Propose dialog', () => {
     await settled();
     submit();
     await settled();
-    expect(on.bridge.commands.at(-1)).toEqual({ type: 'propose', node: 1 });
+    expect(on.bridge.commands.at(-1)).toEqual({ type: 'propose', node: 1, priority: true });
   });
 
   it('the Propose dialog stays open with an error when the proposal is refused', async () => {

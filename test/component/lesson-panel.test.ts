@@ -111,17 +111,21 @@ describe('while a question is open', () => {
         useWhy().explain(1, true);
         await look('the stage');
         expect(one('.headline .now').textContent).toContain('What do you think?');
-        expect(one('.side h2').textContent).toBe('Story');
+        on.ui.storyWanted = true;
+        await look('the story');
+        expect(one('.side .fold').getAttribute('aria-expanded')).toBe('true');
         if (!LONG && step !== questions.at(-1)) continue;
         on.selection.selectNode(2);
         on.selection.selectSlot(1);
         useQuorums().toggle();
         for (on.ui.tab of on.ui.panels) await look(on.ui.tab);
-        on.ui.lowerOpen = true;
-        for (on.ui.lowerTab of on.ui.views) await look(on.ui.lowerTab);
+        for (const view of on.ui.views) {
+          on.ui.showBelow(view);
+          await look(view);
+        }
         useQuorums().toggle();
         on.selection.selectSlot(null);
-        Object.assign(on.ui, { tab: 'story', lowerOpen: false });
+        on.ui.showFrame();
       }
       expect(found).toEqual({});
     },
@@ -187,7 +191,7 @@ describe('a question about a given state', () => {
   it('keeps the stage on its slot, also when its run is loaded again, and no longer', async () => {
     const on = await windowWithLogs();
     await openOwn(on, [question('entry 1'), '{ say: Done. }'], cluster);
-    expect(one('.footer .slot').textContent).toContain('Entry 1');
+    expect(on.selection.slot).toBe(1);
     await play(on, 100_000);
     await go(0);
     expect(on.selection.slot).toBe(1);

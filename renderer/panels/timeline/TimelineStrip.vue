@@ -168,11 +168,18 @@ watch(
   .controls {
     flex: 1 0 100%;
     flex-wrap: wrap;
-    padding-bottom: 3px;
   }
 
-  .propose {
-    flex: 1 1 220px;
+  /* The value's fate stands beside the field, so that it does not resize the stage when it appears. */
+  .controls .propose {
+    display: grid;
+    flex: 1 1 320px;
+    grid-template-columns: 88px auto minmax(0, 1fr);
+    min-height: 30px;
+  }
+
+  .propose :deep(.field) {
+    min-width: 100%;
   }
 
   .sliders {

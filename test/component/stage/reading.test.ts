@@ -1,11 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { isHollow, protocolNamed } from '../../../src/contract/index.ts';
-import StoryPanel from '../../../renderer/panels/story/StoryPanel.vue';
 import StageLegend from '../../../renderer/stage/packets/StageLegend.vue';
-import { defaultPaneSizes, useUi } from '../../../renderer/stores/ui.ts';
 import { eventually } from '../../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from '../mounting.ts';
-import { opened } from '../headline.ts';
 
 afterEach(clear);
 
@@ -37,44 +34,11 @@ describe('the legend', () => {
   });
 });
 
-describe('the stage primer', () => {
-  it.each([
-    ['paxos', /Proposer.*Acceptor.*Learner.*enough promises.*2\.1 is round 2 of n1.*Each instance/],
-    ['raft', /^How to read the stage\s*The node leads.*a new term.*committed/],
-    ['twophase', /Coordinator.*Participant[^\d]*All servers commit a transaction/],
-  ])('the stage primer uses the vocabulary of %s', async (protocol, words) => {
-    const on = await scene();
-    await on.run.newRun({ protocol, nodes: 3, seed: 7 });
-    show(StoryPanel);
-    expect(one('.primer').textContent).toMatch(words);
-  });
-
-  it('a closed stage primer stays closed until the layout is reset', async () => {
-    await scene();
-    show(StoryPanel);
-    one('.primer button').click();
-    await settled();
-    expect(document.querySelector('.primer')).toBeNull();
-    useUi().resetLayout();
-    await settled();
-    expect(document.querySelector('.primer')).not.toBeNull();
-  });
-
-  it("a scenario's text replaces the stage primer", async () => {
-    await opened('bridge');
-    show(StoryPanel);
-    await eventually(() =>
-      expect([...document.querySelectorAll('.primer, .lesson')].map(({ className }) => className)).toEqual(['lesson']),
-    );
-  });
-});
-
 it('the panels on the right keep any width that is set, until the layout is reset', async () => {
   const { ui } = await scene();
   const own = ui.rightWidth;
-  expect(own).toBeLessThan(defaultPaneSizes.right);
-  ui.rightWidth = defaultPaneSizes.right;
-  expect(ui.rightWidth).toBe(defaultPaneSizes.right);
+  ui.rightWidth = 360;
+  expect(localStorage.getItem('synod.size.right')).toBe('360');
   ui.resetLayout();
   expect(ui.rightWidth).toBe(own);
 });

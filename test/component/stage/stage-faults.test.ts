@@ -50,7 +50,7 @@ describe('the knife', () => {
     await settled();
     expect([...made.run.world!.cuts].sort()).toEqual([directionKey(1, 2), directionKey(2, 1)].sort());
     expect(one('[data-action="mend"]').textContent).toContain('Mend 1 link');
-    one<HTMLButtonElement>('[data-action="knife"]').click();
+    useActions().perform('knife');
     await settled();
     one<HTMLButtonElement>('[data-action="mend"]').click();
     await settled();
