@@ -38,6 +38,7 @@ test('a violation pauses the run; its card covers no node, and leads to the even
   await alert(page).getByRole('button', { name: 'Close' }).click();
   await expect(alert(page)).toHaveCount(0);
   await person.show('Checks');
+  await agreement(page).getByRole('button', { expanded: false }).click();
   const behind = agreement(page).getByRole('list', { name: 'Events that led to it' }).getByRole('button');
   await expect(behind).toHaveCount(4);
   const told = await behind.nth(2).locator('.sentence').textContent();

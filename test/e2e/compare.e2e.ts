@@ -5,6 +5,9 @@ import { expectAccessible } from './accessible.ts';
 import { expect, test } from './fixtures.ts';
 import type { SynodApp } from './app.ts';
 
+/** A lower window leaves out the line under the headline. */
+const TALL = [1364, 800] as const;
+
 const cluster = (app: SynodApp, title: string): Locator => app.page.getByRole('region', { name: title, exact: true });
 
 async function islandsOf(app: SynodApp, title: string): Promise<string[]> {
@@ -27,6 +30,7 @@ async function dragOff(app: SynodApp, title: string, node: number): Promise<void
 
 async function begin(app: SynodApp, seed: number): Promise<void> {
   const clusters = ['multipaxos', 'raft', 'zab'].map((protocol) => ({ protocol }));
+  await app.resize(...TALL);
   await app.request('compare:new', { clusters, nodes: 5, seed, paused: true });
   await app.advance(8, 'compare');
   for (const title of compared) await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
@@ -107,6 +111,7 @@ test('stories of the atlas open from the dialog, with what to watch for @long', 
   await person.begin({ seed: 1, client: {} });
   await page.getByRole('button', { name: /Single-decree Paxos, 5 nodes/ }).click();
   await page.getByRole('menuitem', { name: 'Compare protocols…' }).click();
+  await app.resize(...TALL);
   await page.getByRole('button', { name: /^Two-phase commit is blocked/ }).click();
   // The dialog has the same text, and stays until the comparison is open.
   const comparison = page.getByRole('main', { name: 'Comparison' });
@@ -173,6 +178,7 @@ test('a file with several protocols opens as a comparison @long', async ({ launc
   for (const title of ['Multi-Paxos', 'Raft', 'Raft with a lease'])
     await expect(cluster(app, title).locator('> header')).toContainText(/n\d leads/);
   await expect(app.page.getByText('3 clusters, 5 nodes each, seed 11')).toBeVisible();
+  await app.resize(...TALL);
   await app.advance(20, 'compare');
   await expect(app.page.getByText(/^Isolation of the leader .* ago, in all three at once/)).toBeVisible();
 });

@@ -15,6 +15,7 @@ export interface RunFacts {
   readonly chosen: readonly ChosenRow[];
   /** The servers that believe that they lead, the latest last. */
   readonly leaders: readonly number[];
+  readonly hasLeaders: boolean;
   /** Whether a lesson's question hides the verdicts. */
   readonly withholds: boolean;
 }
@@ -22,7 +23,7 @@ export interface RunFacts {
 export function factsOf(page: Page): Promise<RunFacts> {
   return page.evaluate(() => {
     const { $pinia } = Reflect.get(document.querySelector('#app')!, '__vue_app__').config.globalProperties;
-    const { world, withholds } = Reflect.get($pinia, '_s').get('run') as { world: World | null; withholds: boolean };
+    const { world, hasLeaders, withholds } = Reflect.get($pinia, '_s').get('run') as RunFacts & { world: World | null };
     const chosen = [...(world?.chosen.values() ?? [])].map(({ slot, value, quorum, knownTo }) => ({
       slot,
       value,
@@ -32,6 +33,7 @@ export function factsOf(page: Page): Promise<RunFacts> {
     return {
       chosen: chosen.sort((a, b) => b.slot - a.slot),
       leaders: (world?.terms ?? []).filter(({ until }) => until === null).map(({ node }) => node),
+      hasLeaders,
       withholds,
     };
   });

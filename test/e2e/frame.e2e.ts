@@ -53,10 +53,10 @@ test('the lower part is resized, folded and restored, and a presentation keeps t
 
 /** Each menu button of the default screen, with the controls that it holds. */
 const MENUS: [button: string | RegExp, items: string[]][] = [
-  [/^Raft, 5 nodes/, ['Copy seed 7', 'This run is exact', 'Library', 'Compare protocols']],
+  [/^Multi-Paxos, 5 nodes/, ['Copy seed 7', 'This run is exact', 'Library', 'Compare protocols']],
   ['Window and help', ['Manual', 'Keyboard shortcuts', 'Show or hide the panels', 'Light', 'Dark']],
   ['More views', ['Database', 'History', 'Service', 'Full height']],
-  ['More panels', ['Entry', 'Node', 'Messages', 'Checks', 'Branches']],
+  ['More panels', ['Slot', 'Node', 'Messages', 'Checks', 'Branches']],
   ['Tools', ['Quorums', 'Knife', 'Hold', 'Members', 'Copy picture', 'Save picture']],
   [
     'Options of the rows',
@@ -67,7 +67,7 @@ const MENUS: [button: string | RegExp, items: string[]][] = [
 
 test('every control of the menus is two clicks away, and in “Find or do”', async ({ person }) => {
   const { app, page } = person;
-  await person.begin({ protocol: 'raft', seed: 7 });
+  await person.begin({ protocol: 'multipaxos', seed: 7 });
   await app.advance(10);
   for (const [name, items] of MENUS) {
     await page.getByRole('button', { name, exact: true }).click();

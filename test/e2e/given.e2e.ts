@@ -26,8 +26,8 @@ test('the "Start from a given state" dialog refuses impossible logs, and starts 
   await log.fill('1 1 1');
   await log.press('Enter');
   await expect(dialog).toBeHidden();
-  const told = page.getByText('was given term 7, a vote for n5 and the log 1 1 1 4 4 5 5 6 6 6 7 7');
-  await expect(told).toBeVisible();
+  await expect(person.story).toContainText('The run starts from a given state');
+  await expect(page.locator('[data-log-cell$=":12"][data-rank="7"]')).toBeVisible();
 
   // Undo forks the run onto new threads and disks.
   await person.crash(3);
@@ -65,6 +65,6 @@ test('the given-state editor warns about an unreachable state, and starts Multi-
   await dialog.getByLabel('Seed', { exact: true }).fill('1');
   await votes.press('Enter');
   await expect(dialog).toBeHidden();
-  await expect(page.getByText('was given a promise of 1.1 and votes for A in slot 1').first()).toBeVisible();
+  await person.expectLogged('was given a promise of 1.1 and votes for A in slot 1');
   await app.advanceUntil(page.getByText(/leads ballot \d/).first());
 });

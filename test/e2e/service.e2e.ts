@@ -19,6 +19,8 @@ test('the Service view shows the failover after a crash of the leader', async ({
 test('each compared cluster loses its own leader @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });
+  // A lower window leaves out the line under the headline.
+  await app.resize(1364, 800);
   const clusters = ['multipaxos', 'raft', 'zab'].map((protocol) => ({ protocol }));
   await app.request('compare:new', { clusters, nodes: 5, seed: 11, paused: true });
   await app.advance(20, 'compare');

@@ -24,13 +24,15 @@ test('a sweep opens the runs behind its points, and can be cancelled and saved',
   await expect(view.getByRole('status')).toHaveText('Finished');
   await expectAccessible(app, 'a sweep', '.sweep');
 
-  // The story of the opened run says when the second leader was elected, to a hundredth of a second.
+  // The story of the opened run leads to the moment at which the second leader was elected.
   const expectOpened = async (figure: string) => {
     await expect(view).toBeHidden();
     const elected = 2 + parseFloat(figure) / (figure.endsWith('ms') ? 1000 : 1);
-    const told = async () =>
-      [...(await page.locator('body').innerText()).matchAll(/wins term \d+\s+(\d\.\d\d)/g)][1]?.[1];
-    await expect.poll(async () => Math.abs(Number(await told()) - elected)).toBeLessThan(0.016);
+    await person.story
+      .getByRole('button', { name: /wins term/ })
+      .nth(1)
+      .click();
+    await expect.poll(async () => Math.abs((await person.clock()) / 1000 - elected)).toBeLessThan(0.016);
     await button('Back to the comparison').click();
   };
   // The last filled mark is a median, because medians are drawn on top of all other marks.

@@ -47,6 +47,8 @@ export function failures({ requests, toasts, paths, after }: MonkeyStepResult): 
       (toast) =>
         // This toast is expected for a user's program, which may lose data in a crash or when its disk is erased.
         !(after.protocols.includes('program') && toast.includes('is not linearizable')) &&
+        // The monkey also types words into the fields beside the sliders.
+        !/^hint: Could not change (loss|latency)\. “.*” is not /.test(toast) &&
         /^problem: |^\w+: Could not /.test(toast) &&
         !excused.some(({ error }) => toast.includes(error.slice(1))),
     ),

@@ -4,7 +4,7 @@ import type { Person } from '../person.ts';
 /** Returns where the stage, the rows, the headline or the story differ from the paused run, or from each other. */
 export async function contradictions({ page }: Person): Promise<string[]> {
   return page.evaluate(
-    ({ chosen, leaders, withholds }) => {
+    ({ chosen, leaders, hasLeaders, withholds }) => {
       const found: string[] = [];
       const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
       const ids = (selector: string) => all(selector).map(({ dataset }) => Number(dataset.node ?? dataset.row));
@@ -13,7 +13,8 @@ export async function contradictions({ page }: Person): Promise<string[]> {
         if (shown !== wanted) found.push(`${what}: ${shown || 'none'}, not ${wanted || 'none'}`);
       };
 
-      same('leaders on the stage', ids('button[data-node]:has(.leader)'), leaders);
+      // Without leaders, a crown marks a proposer in phase 2.
+      if (hasLeaders) same('leaders on the stage', ids('button[data-node]:has(.leader)'), leaders);
       if (all('[data-row]').length > 0) {
         same('servers in the rows', ids('[data-row]'), ids('button[data-node]:not(.client)'));
         same('leaders in the rows', ids('[data-row][data-leading]'), leaders);
