@@ -15,7 +15,7 @@ export function useSituation(isMoving: Readonly<Ref<boolean>>): Readonly<Ref<Sit
   let hold: ReturnType<typeof setTimeout> | undefined;
 
   function update(): void {
-    const [before, now] = [shown.value, run.world && situationOf(run.world)];
+    const [before, now] = [shown.value, run.world && situationOf(run.world, run.session?.header.mutant !== undefined)];
     if (before?.text === now?.text || (hold !== undefined && before && now && stillHolds(before, now))) return;
     shown.value = now;
     clearTimeout(hold);

@@ -16,6 +16,10 @@ afterEach(clear);
 
 const split = (...groups: number[][]): Command => ({ type: 'partition', groups });
 const crash = (node: number): Command => ({ type: 'crash', node, point: 'now' });
+const cut = (...links: [number, number][]): Command => ({
+  type: 'cut',
+  links: links.map(([from, to]) => ({ from, to })),
+});
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
 const now = () => one('.headline .now').textContent;
 
@@ -23,6 +27,8 @@ it.each([
   [5, [], 'All five nodes are connected and can choose.'],
   [5, [split([1, 2, 3], [4, 5])], 'n4 and n5 are cut off. The other three can still choose.'],
   [5, [split([1, 2], [3, 4], [5])], 'No island can choose. The servers are split in three.'],
+  [5, [cut([5, 1], [1, 5])], 'Link n1–n5 is cut.'],
+  [5, [cut([5, 1], [1, 5], [2, 3])], '2 links are cut.'],
   [3, [crash(1), crash(2)], 'No island can choose. n1 and n2 are down.'],
   [
     15,
@@ -32,6 +38,23 @@ it.each([
 ])('the situation of %i nodes after %j', (nodes, commands, text) => {
   const { world } = traced({ nodes, until: 2000, commands: commands.map((command) => [1000, command]) });
   expect(situationOf(world).text).toBe(text);
+});
+
+it.each([
+  ['paxos', 'Red is chosen. No island can choose more. n2 and n3 are down.'],
+  ['twophase', 'Red is committed. Nothing more can be committed. n2 and n3 are down.'],
+])('a stuck cluster of %s does not deny its decision', (protocol, text) => {
+  const commands = [
+    [1000, { type: 'propose', node: 1, value: 'red' }],
+    [5 * SECOND, crash(2)],
+    [5 * SECOND, crash(3)],
+  ] as const;
+  expect(situationOf(traced({ protocol, nodes: 3, until: 6 * SECOND, commands }).world).text).toBe(text);
+});
+
+it('a mutant’s quorum is not promised a decision', () => {
+  const { world } = traced({ nodes: 3, until: 2000, commands: [[1000, crash(3)]] });
+  expect(situationOf(world, true).text).toBe('n3 is down. The other two are a quorum.');
 });
 
 describe('the headline', () => {
@@ -77,7 +100,7 @@ describe('the headline', () => {
     expect(now()).toBe(`${leads} n${first} is down.`);
     await on.run.command({ type: 'cut', links: [{ from: first!, to: second! }] });
     await play(on, 1000);
-    expect(now()).toBe(`${leads} n${first} is down. Some links are cut.`);
+    expect(now()).toBe(`${leads} n${first} is down. Link n${first} → n${second} is cut.`);
   });
 
   it.each([

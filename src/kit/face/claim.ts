@@ -146,8 +146,8 @@ export interface ClaimFields {
   cutOff: { nodes: Nodes; from: Nodes };
   /** The number of islands with a running server. */
   split: { count: number };
-  /** The number of directions that are cut, apart from the partition. */
-  cuts: { count: number };
+  /** All directions that are cut, apart from the partition. */
+  cuts: { links: readonly { readonly from: NodeId; readonly to: NodeId }[] };
   /** The cluster has this many servers. All run, and no partition or cut separates them. */
   whole: { count: number };
   /** These servers form a quorum for `node`. */

@@ -1,6 +1,7 @@
 /** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
 import {
   connected,
+  directionOf,
   haveStatus,
   isClient,
   joined,
@@ -44,6 +45,9 @@ type List = typeof nodeList;
 
 const counted: List = (nodes) => (nodes.length === 1 ? nodeList(nodes) : `${nodes.length} nodes`);
 const are = (nodes: readonly unknown[]): string => (nodes.length === 1 ? 'is' : 'are');
+/** Keeps "nothing can be decided" from denying the decision that stands before it. */
+const noMore = (stuck: string): string =>
+  stuck.startsWith('nothing ') ? stuck.replace(' ', ' more ') : `${stuck} more`;
 
 const leadsRank = phrase(
   'leader',
@@ -57,16 +61,22 @@ const thinksItLeads = phrase('status', ({ nodes }, isBrief: boolean) =>
   nodes.length > 1 ? 'think they lead' : isBrief ? 'thinks it leads' : 'still thinks that it leads',
 );
 const isSplit = phrase('split', ({ count }) => `The servers are split in ${numberText(count)}.`);
-const linksCut = phrase('cuts', () => 'Some links are cut.');
+const linksCut = phrase('cuts', ({ links }) => {
+  const pairs = new Set(links.map(({ from, to }) => `${nameOf(Math.min(from, to))}–${nameOf(Math.max(from, to))}`));
+  if (pairs.size > 1) return `${pairs.size} links are cut.`;
+  return `Link ${links.length === 1 ? `${nameOf(links[0]!.from)} → ${nameOf(links[0]!.to)}` : [...pairs][0]} is cut.`;
+});
 const allConnected = phrase('whole', ({ count }) =>
   count === 1 ? 'The only node is up' : `${count === 2 ? 'Both' : `All ${numberText(count)}`} nodes are connected`,
 );
 const can = phrase('island', ({ status }, still: boolean) =>
   still && !status.leaderless ? status.verdict.replace('can', 'can still') : status.verdict,
 );
+const areQuorum = phrase('island', (_, count: number) => `${count === 1 ? 'is' : 'are'} a quorum`);
 
-export function situationOf(world: World): Situation {
-  const wordings = wordingsOf(world);
+/** @param isMutant the protocol is broken on purpose, so even a quorum may never decide */
+export function situationOf(world: World, isMutant = false): Situation {
+  const wordings = wordingsOf(world, isMutant);
   const fits = (some: readonly Statement[]): boolean => joined(some, ' ').text.length <= HEADLINE_MAX;
   // Names matter more than the closing remark, and every fault matters more than names.
   const choices = wordings.flatMap(({ facts, remark }) => [[...facts, ...remark], facts]);
@@ -91,7 +101,7 @@ export function detailOf({ lead, rest, why }: HeadlineText, { text }: Situation)
 }
 
 /** Returns the sentences by importance: once with the names of nodes, and once with their number. */
-function wordingsOf(world: World): { facts: Statement[]; remark: Statement[] }[] {
+function wordingsOf(world: World, isMutant: boolean): { facts: Statement[]; remark: Statement[] }[] {
   const face = faceIn(world);
   const servers = [...world.nodes.values()].filter(({ node }) => !isClient(node));
   const unstarted = servers.filter(({ incarnation, error }) => incarnation === 0 && error === null);
@@ -114,7 +124,8 @@ function wordingsOf(world: World): { facts: Statement[]; remark: Statement[] }[]
   const isLeaderAway = obstacle !== null && away.includes(leader!.node);
   const opening = openingOf(world);
   const blocked = blockedOf(world);
-  const stuck = { text: `${capital(face.stuck)}.`, claims: islands.flatMap((one) => can(one, false).claims) };
+  const stuckText = opening?.claims[0]?.type === 'chosen' ? noMore(face.stuck) : face.stuck;
+  const stuck = { text: `${capital(stuckText)}.`, claims: islands.flatMap((one) => can(one, false).claims) };
 
   function leaderSentence(list: List): Statement | null {
     if (opening !== null || leader === null) return opening;
@@ -137,9 +148,9 @@ function wordingsOf(world: World): { facts: Statement[]; remark: Statement[] }[]
   function remarkOn(facts: readonly Statement[]): Statement[] {
     if (face.isOpaque || !main?.status.able || !main.status.verdict.startsWith('can ')) return [];
     const rest = from.filter((node) => !frozen.includes(node)).length;
-    if (facts.length === 0) return [say`${allConnected({ count: rest })} and ${can(main, false)}.`];
+    if (facts.length === 0) return isMutant ? [] : [say`${allConnected({ count: rest })} and ${can(main, false)}.`];
     if (rest === servers.length || (leader !== null && !isLeaderAway)) return [];
-    return [say`The other ${numberText(rest)} ${can(main, true)}.`];
+    return [say`The other ${numberText(rest)} ${isMutant ? areQuorum(main, rest) : can(main, true)}.`];
   }
 
   return [shortList, counted].map((list) => {
@@ -155,7 +166,7 @@ function wordingsOf(world: World): { facts: Statement[]; remark: Statement[] }[]
       blocked.length > 0
         ? { text: `${list(blocked.map(({ node }) => node))} ${are(blocked)} blocked.`, claims: blocked }
         : null,
-      world.cuts.size > 0 ? linksCut({ count: world.cuts.size }) : null,
+      world.cuts.size > 0 ? linksCut({ links: [...world.cuts].map(directionOf) }) : null,
     ].filter((one) => one !== null);
     const remark = remarkOn(facts);
     if (facts.length + remark.length === 0) facts.push(say`${allConnected({ count: running.length })}.`);

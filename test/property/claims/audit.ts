@@ -73,7 +73,7 @@ function checkHeadline(scene: AuditScene, slot: number, picked: boolean): void {
 }
 
 function checkSituation(scene: AuditScene): void {
-  const situation = situationOf(scene.world);
+  const situation = situationOf(scene.world, scene.header.mutant !== undefined);
   checkStatement(scene, 'situation', situation);
   scene.recordClaim('situation: fits', situation.text !== '' && situation.text.length <= HEADLINE_MAX, situation.text);
 }

@@ -293,8 +293,9 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
   split: ({ count }, { cluster, ledger }) =>
     count ===
     cluster.scheduler.router.groups.filter((group) => group.some((one) => ledger.servers.get(one)?.up)).length,
-  cuts: ({ count }, { cluster: { scheduler }, ledger }) =>
-    count === scheduler.actors.flatMap((from) => scheduler.actors.filter((to) => ledger.isCut(from, to))).length,
+  cuts: ({ links }, { cluster: { scheduler }, ledger }) =>
+    links.every(({ from, to }) => ledger.isCut(from, to)) &&
+    links.length === scheduler.actors.flatMap((from) => scheduler.actors.filter((to) => ledger.isCut(from, to))).length,
   whole({ count }, scene) {
     const nodes = nodesOf(scene.ledger.responsiveServers());
     const isLinked = nodes.every((a) => nodes.every((b) => scene.shareIsland(a, b) && !scene.ledger.isCut(a, b)));
