@@ -478,24 +478,15 @@ b {
   outline-offset: 2px;
 }
 
-/* Smaller nodes have their label closer by. */
-.form-medium .disc[data-pointed] {
-  --ring-gap: 16px;
+.disc[data-pointed] ~ .plate {
+  margin: 3px;
 }
 
-.stage.form-medium .node:has(> [data-pointed]) .plate {
-  --gap: 19px;
-}
-
-:is(.form-small, .form-tiny) .disc[data-pointed] {
-  --ring-gap: 12px;
-}
-
-/* A disc already uses its outline, so a pseudo-element draws the highlight. */
+/* A disc already uses its outline, so a pseudo-element draws the highlight, in the gap before the label. */
 .disc[data-pointed]::before {
   content: '';
   position: absolute;
-  inset: calc(-1 * var(--ring-gap, 18px));
+  inset: calc(-2px - var(--plate-gap));
   border: 3px dashed var(--warn);
   border-radius: inherit;
   pointer-events: none;

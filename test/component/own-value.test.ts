@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { useHistory } from '../../renderer/stores/history.ts';
+import { useLesson } from '../../renderer/stores/lesson.ts';
 import { useOwnValue } from '../../renderer/stores/own-value.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { eventually } from '../support/eventually.ts';
@@ -42,8 +43,17 @@ describe("the user's own value", () => {
     expect(on.run.world!.chosen.get(own.current!.slot!)!.value).toContain('x = 42');
   });
 
-  it("is never a scenario's value", async () => {
-    await play(await opened('sleeping-proposer'), 3 * SECOND);
+  it("is never a lesson's value", async () => {
+    const on = await scene();
+    await useLesson().open('lesson-2');
+    await useLesson().act({ type: 'show' });
+    await play(on, SECOND);
+    expect(on.run.world!.userRequest).not.toBeNull();
+    expect(useOwnValue().current).toBeNull();
+  });
+
+  it.each(['sleeping-proposer', 'broken-commit-index'])('is never a value of the scenario %s', async (name) => {
+    await play(await opened(name), 5 * SECOND);
     expect(useOwnValue().current).toBeNull();
   });
 });

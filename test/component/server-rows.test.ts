@@ -41,10 +41,12 @@ it.each(['raft', 'zab', 'multipaxos'])(
     expect(commands).toContain('x=1');
     for (const text of commands) expect(text).toMatch(/^[xyz]=\d+$/);
     expect(attributes('data-log-match')).toEqual([]);
+    expect(document.querySelector('.mark-key')).toBeNull();
     on.selection.selectNode(leaderOf(on.run.world!)!.node);
     await settled();
     expect(document.querySelectorAll('[data-log-match]')).toHaveLength(protocol === 'multipaxos' ? 0 : 4);
     expect(document.querySelectorAll('[data-log-next]')).toHaveLength(protocol === 'raft' ? 4 : 0);
+    expect(document.querySelectorAll('.mark-key')).toHaveLength(['multipaxos', 'zab', 'raft'].indexOf(protocol));
     await findableEntries()
       .find(({ title }) => title === 'Clients send transactions')!
       .perform();

@@ -55,6 +55,7 @@ const loads = computed<Offer[]>(() => {
   ];
 });
 const groups = computed<Offer[][]>(() => [looks.value, pictures, loads.value].filter(({ length }) => length > 0));
+const hasMark = (mark: 'match' | 'next') => view.table.value?.rows.some((row) => row[mark] !== undefined);
 
 function showLatest(): void {
   view.follow();
@@ -68,6 +69,8 @@ useFindable(() => [
 </script>
 
 <template>
+  <span v-if="hasMark('match')" class="mark-key">● match index</span>
+  <span v-if="hasMark('next')" class="mark-key">▲ next index</span>
   <button
     v-if="!view.isFollowing.value || (selection.slot !== null && !lesson.shown)"
     type="button"
@@ -102,6 +105,13 @@ useFindable(() => [
 </template>
 
 <style scoped>
+.mark-key {
+  margin-right: var(--space-2);
+  color: var(--text-2);
+  font-size: var(--size-frame);
+  white-space: nowrap;
+}
+
 dl {
   display: grid;
   grid-template-columns: max-content 1fr;

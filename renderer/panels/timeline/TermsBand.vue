@@ -16,8 +16,8 @@ const props = defineProps<{
   position: number;
 }>();
 
-const LANE = 12;
-const HEIGHT = 2 * LANE + 1;
+const LANE = 13;
+const HEIGHT = 2 * LANE - 1;
 /** The minimum length of a bar, and of a bar with a label, px. */
 const LENGTH_MIN = 3;
 const LABELLED_LENGTH_MIN = 18;
@@ -59,11 +59,11 @@ function paint(): void {
   const context = scaledContextOf(canvas.value, width.value, HEIGHT);
   if (context === null) return;
   context.clearRect(0, 0, width.value, HEIGHT);
-  context.font = `600 10px ${colour('--font-sans')}`;
+  context.font = `600 12px ${colour('--font-sans')}`;
   context.textBaseline = 'middle';
   for (const span of spans.value) {
     const { left, right } = ends(span);
-    const top = span.lane === 0 ? LANE + 1 : 0;
+    const top = span.lane === 0 ? LANE : 0;
     context.globalAlpha = span.seq >= props.position ? 0.35 : 1;
     context.fillStyle = colour(`--node-${span.node}`);
     context.beginPath();

@@ -10,9 +10,11 @@ import { offerRect } from '../../../src/view/stage/layout/offer.ts';
 import { useStaleWrite } from '../../actions/stale-write.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';
+import { useLesson } from '../../stores/lesson.ts';
 
 const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[] }>();
 
+const lesson = useLesson();
 const { leader, send } = useStaleWrite();
 const hasWords = computed(() =>
   props.cards.some((card) => card.node === leader.value && figureOf(card, props.layout.look).lines.length > 0),
@@ -26,7 +28,7 @@ const at = ({ x, y }: Point) => ({ left: `${Math.round(x)}px`, top: `${Math.roun
     <div v-if="layout.heal !== null" class="heal" :style="at(layout.heal)">
       <ActionButton name="heal" look="primary">Heal</ActionButton>
     </div>
-    <div v-if="offer !== null" class="stale-write" :style="at({ x: offer.left, y: offer.top })">
+    <div v-if="offer !== null && !lesson.shown" class="stale-write" :style="at({ x: offer.left, y: offer.top })">
       <UiTip :text="`Sends a write to ${nameOf(leader!)}, which still believes that it leads.`">
         <button type="button" class="button" @click="send()">Send it a write</button>
       </UiTip>

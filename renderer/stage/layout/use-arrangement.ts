@@ -1,6 +1,7 @@
 /** Recomputes the layout when the partition or the stage's size changes, or the user moves an island. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import { sameGroups, type CommandPlace, type Groups, type NodeId } from '../../../src/contract/index.ts';
+import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import type { ElementSize } from '../../use-size.ts';
@@ -26,6 +27,7 @@ interface PendingDrop {
 /** @param room the area available to islands, px */
 export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>) {
   const run = useRun();
+  const lesson = useLesson();
   const stage = useStage();
   const layout = shallowRef<StageLayout | null>(null);
   const pending = shallowRef<PendingDrop | null>(null);
@@ -62,7 +64,8 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>) {
       height,
       memory,
       drop,
-      isAutomatic: !byHand && known === null,
+      // Remembered positions may be the user's, unless a lesson has set the scene.
+      isAutomatic: !byHand && (known === null || lesson.shown),
       room: room.value,
     };
     const cards = [...stage.cards.values()];

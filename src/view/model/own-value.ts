@@ -34,11 +34,12 @@ export function wantedText(wanted: string | Operation): string {
 
 /** Whether the run's script asks for this. Events do not tell its requests from the user's. */
 export function isScripted({ script = [] }: Pick<RunHeader, 'script'>, wanted: string | Operation): boolean {
-  const text = wantedText(wanted);
+  // A script may spell an operation as text.
+  const bare = (one: string | Operation): string => wantedText(one).replace(/^put |[\s"]/g, '');
   return script.some(({ command }) => {
     if (command.type === 'propose') return (command.value ?? wanted) === wanted;
     const asked = command.type === 'request' && (command.request.operation ?? command.request.value);
-    return Boolean(asked) && wantedText(asked as string | Operation) === text;
+    return Boolean(asked) && bare(asked as string | Operation) === bare(wanted);
   });
 }
 

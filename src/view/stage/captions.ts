@@ -24,7 +24,11 @@ export function pendingChange(world: World): MemberChange | null {
 }
 
 export function changeText(change: MemberChange | null): string {
-  return change === null ? '' : `${change.from.length} → ${change.to.length} members`;
+  if (change === null) return '';
+  const { from, to } = change;
+  if (from.length !== to.length) return `${from.length} → ${to.length} members`;
+  const replaced = from.filter((node) => !to.includes(node)).length;
+  return `swaps ${replaced} ${replaced === 1 ? 'member' : 'members'}`;
 }
 
 /** Returns an island's status. During a change, its count says whether it is of the old or the new members. */

@@ -238,6 +238,12 @@ it('off-centre islands are centred together, keeping their relative positions', 
   );
 });
 
+it('a triangle beside two other islands leaves room for packets on its links', () => {
+  const { look, nodes } = layOut({ groups: [[1, 2, 3], [4], [5]], width: 1004, height: 406, memory: null, drop: null });
+  const [a, b] = [nodes.get(1)!, nodes.get(2)!];
+  expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(4 * look.radius);
+});
+
 it('a low stage stretches a large ring to fit its labels, and keeps a margin', () => {
   const { look, islands } = layOut({
     groups: unpartitioned([...nodesUpTo(12), 16, 17]),

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { leaderOf } from '../../../src/view/model/leader.ts';
+import { changeText } from '../../../src/view/stage/captions.ts';
 import { looks } from '../../../src/view/stage/layout/look.ts';
 import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
 import { figureOf } from '../../../src/view/stage/nodes/figure.ts';
@@ -137,6 +138,10 @@ it('a leader that is cut off offers a write, and a lone follower campaigns', asy
   await play(on, 10_000_000);
   expect([words(leader), words(lone!)]).toEqual(['', 'candidate 1 of 3 votes']);
   expect(texts('.stale-write')).toEqual(['Send it a write']);
+});
+
+it('a change that keeps the number of members says how many it swaps', () => {
+  expect(changeText({ from: [1, 2, 3], to: [1, 4, 5] })).toBe('swaps 2 members');
 });
 
 it.each(['raft', 'zab'])('in %s, the stage and its captions agree about a change of members', async (protocol) => {

@@ -85,9 +85,14 @@ function serverRing(nodes: readonly NodeId[], style: RingStyle, site: RingSite):
     const x = Math.max(look.radius * (2 + spread), look.plateWidth + 2 * CLEARANCE) / 2;
     return nodes.map((node, i) => ({ node, x: i === 0 ? -x : x, y: 0, side: 'below' }));
   }
-  const plate = upright ? look.plateGap + look.plateHeight : Math.max(0, look.plateHeight / 2 - look.radius);
-  const span = site.height - 2 * (look.pad + look.radius + plate);
-  if (span < (count === 3 ? 1 : 2 + DISC_GAP) * look.radius) return null;
+  const overhang = Math.max(0, look.plateHeight / 2 - look.radius);
+  const plate = upright ? look.plateGap + look.plateHeight : overhang;
+  const round = (look.radius * (2 + spread)) / (2 * Math.sin(Math.PI / count));
+  const between = site.height - 2 * (look.pad + look.radius + plate);
+  // A plate above its apex would flatten a triangle on a low stage, and there is room beside the apex.
+  const isApexBeside = upright && count === 3 && spread > 1 && between < 1.5 * FLATNESS * round;
+  const span = between + (isApexBeside ? plate - overhang : 0);
+  if (between < (count === 3 ? 1 : 2 + DISC_GAP) * look.radius) return null;
   if (count === 2) {
     // A staggered pair fills its island evenly, with one plate on each side.
     const [x, y] = [look.plateWidth / 3, Math.min(span, look.radius * (2 + Math.min(spread, 2))) / 2];
@@ -96,7 +101,6 @@ function serverRing(nodes: readonly NodeId[], style: RingStyle, site: RingSite):
       { node: nodes[1]!, x, y, side: 'left' },
     ];
   }
-  const round = (look.radius * (2 + spread)) / (2 * Math.sin(Math.PI / count));
   const ry = Math.min(Math.max(FLATNESS * round, 1.5 * look.radius), count > POLYGON_MAX ? 0.53 * span : Infinity);
   // A large ring keeps its circumference when it is flattened.
   const rx = count > POLYGON_MAX ? Math.sqrt(2 * round ** 2 - ry ** 2) : round;
@@ -106,7 +110,7 @@ function serverRing(nodes: readonly NodeId[], style: RingStyle, site: RingSite):
     const [top, bottom] = [points[0]!.y, Math.max(...points.map(({ y }) => y))];
     const squeeze = Math.min(1, span / (bottom - top));
     const discs = points.map(({ x, y }, i) => ({ node: nodes[i]!, x, y: (y - (top + bottom) / 2) * squeeze }));
-    const places = withPlates(discs, style);
+    const places = withPlates(discs, style, isApexBeside);
     if (places !== null) return places;
   }
   return null;
@@ -129,7 +133,11 @@ function onEllipse(count: number, rx: number, ry: number): Point[] {
 }
 
 /** Gives each plate a free side, outside the ring if possible; `null` if discs or plates would overlap. */
-function withPlates(discs: readonly Omit<Resident, 'side'>[], { look, upright }: RingStyle): Resident[] | null {
+function withPlates(
+  discs: readonly Omit<Resident, 'side'>[],
+  { look, upright }: RingStyle,
+  isApexBeside: boolean,
+): Resident[] | null {
   const isNearNext = (a: Point, i: number): boolean =>
     Math.hypot(a.x - discs.at(i - 1)!.x, a.y - discs.at(i - 1)!.y) < (2 + DISC_GAP) * look.radius;
   if (discs.some(isNearNext)) return null;
@@ -139,7 +147,8 @@ function withPlates(discs: readonly Omit<Resident, 'side'>[], { look, upright }:
     const at = (side: Side): Resident => ({ node: disc.node, x: disc.x, y: disc.y, side });
     const beside: Side = disc.x < -1 ? 'left' : 'right';
     const [outer, inner]: [Side, Side] = disc.y < 0 ? ['above', 'below'] : ['below', 'above'];
-    const sides = upright ? [outer, beside] : discs.length >= POLYGON_MAX ? [beside, inner] : [beside];
+    const isUpright = upright && !(isApexBeside && disc === discs[0]);
+    const sides = isUpright ? [outer, beside] : discs.length >= POLYGON_MAX ? [beside, inner] : [beside];
     const side = sides.find((one) => {
       const plate = plateRect(look, at(one));
       return plate === null || !taken.some((rect) => overlaps(plate, rect, CLEARANCE));
