@@ -1,5 +1,5 @@
 import {
-  coverageText,
+  coverageText as reachedText,
   uncheckedInJob,
   faceOf,
   protocolNamed,
@@ -73,7 +73,7 @@ function testVerdict({ progress: { test } }: LabJobState): LabVerdict {
   return {
     tone,
     title,
-    text: [capital(text), reached && coverageText(reached), ...unchecked, ...warnings].filter(Boolean).join('\n'),
+    text: [capital(text), reached && reachedText(reached), ...unchecked, ...warnings].filter(Boolean).join('\n'),
   };
 }
 
