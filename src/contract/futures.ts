@@ -7,6 +7,7 @@ export {
   outcomeText,
   futureVerdict,
   futurePathText,
+  paperText,
   type FutureAnswer,
   type FutureOutcome,
 } from '../explore/answer.ts';

@@ -1,6 +1,7 @@
 /** The answer to *Can it still change?* as data and text, shared by the window and `synod why`. */
 import { rankPhrase, type Face } from '../kit/face/face.ts';
 import { nodeList } from '../kit/face/listing.ts';
+import type { PaperDifference } from '../kit/proofs/exact.ts';
 import { nameOf, type NodeId } from '../kit/protocol.ts';
 import type { Rank } from '../kit/votes/rank.ts';
 
@@ -50,6 +51,19 @@ export interface FutureAnswer {
   readonly argument: string | null;
   /** A clause saying why the slot had to be searched; null if the protocol always is, or `breach` says why. */
   readonly inexact: string | null;
+  /** What the protocol's paper allows beyond `outcomes`; null if nothing, or if there is no exact answer. */
+  readonly paper: PaperDifference | null;
+}
+
+/** The names that Synod gives to the entries of a given state, whose author knows them by their ranks alone. */
+const GIVEN_NAME = /^[A-Z]{1,3}$/;
+
+/** Says how the paper differs, with its counter-example. */
+export function paperText({ reason, outcomes }: PaperDifference): string {
+  const { example } = outcomes[0]!;
+  return example === null
+    ? `The paper may allow more, depending on the packets in flight. ${reason}`
+    : `The paper allows more. ${reason} By the paper’s rules: ${example}`;
 }
 
 export function futureVerdict(face: Face, answer: FutureAnswer): string {
@@ -58,7 +72,8 @@ export function futureVerdict(face: Face, answer: FutureAnswer): string {
   if (face.outcome !== undefined && outcomes.length > 0) return fatesVerdict(face, answer);
   const names = outcomes.map((one) => (one.free ? 'whatever is requested next' : quoted(face, answer, one)));
   const decided = outcomes.filter(({ id }) => id === null).length;
-  if (canChange === false && decided === 0) return `No. Nothing is ${chosen} here yet, but only ${names[0]} can be.`;
+  const no = answer.paper === null ? 'No' : 'Not in Synod’s implementation';
+  if (canChange === false && decided === 0) return `${no}. Nothing is ${chosen} here yet, but only ${names[0]} can be.`;
   if (canChange === false) return `No. In every future, ${names[0]} is ${chosen}.`;
   if (canChange === null && answer.inexact !== null)
     return `Synod cannot tell. ${names.length === 0 ? 'No outcome' : `No outcome other than ${names[0]}`} was found.`;
@@ -88,6 +103,8 @@ function fateText(face: Face, outcome: FutureOutcome, verb: string): string {
 
 /** Quotes a command so that it reads as a noun: `c1: begin` becomes `c1’s “begin”`. */
 function quoted(face: Face, answer: FutureAnswer, outcome: FutureOutcome): string {
+  if (outcome.entry !== null && GIVEN_NAME.test(outcome.value))
+    return `the entry of ${face.words.rank} ${face.rank(outcome.entry).text} (“${outcome.value}”)`;
   const name = outcomeName(face, answer, outcome);
   const command = face.readableValue?.(outcome.value);
   if (command === undefined) return name;

@@ -45,7 +45,7 @@ export function* canChangeJob(request: OutlookRequest): Job {
   const decided = moment
     .decided(slot)
     .map((one): FutureOutcome => ({ id: null, ...one, free: false, steps: 0, restarted: [], elected: null }));
-  const plain = { proof: null, breach, bounds: null, argument: null, inexact: null };
+  const plain = { proof: null, breach, bounds: null, argument: null, inexact: null, paper: null };
   if (decided.length > 1) return resultOf({ ...plain, canChange: true, outcomes: decided });
   if (decided.length === 1 && breach === null) {
     const { quorum, rank, seq } = chosen!;
@@ -70,6 +70,7 @@ export function* canChangeJob(request: OutlookRequest): Job {
     bounds,
     argument: 'outcomes' in exact && (isComplete || isFinal) ? exact.argument + leftOut(exact, moment) : null,
     inexact: bounds === null ? null : whyInexact(exact, moment),
+    paper: 'outcomes' in exact ? exact.paper : null,
   });
 }
 

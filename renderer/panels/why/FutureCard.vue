@@ -7,6 +7,7 @@ import {
   outcomeText,
   futureVerdict,
   futurePathText,
+  paperText,
   type FutureAnswer,
 } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
@@ -59,6 +60,7 @@ const canBeKeptOpen = computed(() => {
           </button>
         </li>
       </ul>
+      <p v-if="future.answer.paper !== null" class="paper">{{ paperText(future.answer.paper) }}</p>
       <UiTip
         v-if="canBeKeptOpen"
         text="Plays the adversary of Fischer, Lynch and Paterson: it orders packets to delay the decision for as long as possible."
@@ -93,6 +95,10 @@ li {
 
 .text {
   overflow-wrap: anywhere;
+}
+
+.paper {
+  margin-bottom: var(--space-2);
 }
 
 .basis {

@@ -1,4 +1,4 @@
-import { basisText, outcomeText, futureVerdict, futurePathText } from '../../explore/answer.ts';
+import { basisText, outcomeText, futureVerdict, futurePathText, paperText } from '../../explore/answer.ts';
 import { canChangeJob, OUTLOOK_STATES_MAX } from '../../explore/can-change.ts';
 import { finish } from '../../host/replay.ts';
 import { faceOf } from '../../protocols/kits.ts';
@@ -52,7 +52,8 @@ export async function why(options: WhyOptions): Promise<number> {
     const ways = answer.outcomes.map((one) =>
       `  ${outcomeText(face, answer, one)}. ${futurePathText(face, one)}`.trimEnd(),
     );
-    write(`${[verdict, ...ways, basis].join('\n')}\n`);
+    const paper = answer.paper === null ? [] : [paperText(answer.paper)];
+    write(`${[verdict, ...ways, basis, ...paper].join('\n')}\n`);
   }
   return EXIT_OK;
 }

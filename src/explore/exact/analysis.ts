@@ -1,5 +1,6 @@
 /** Decides which outcomes a slot can still have, from the quorums that could still form (docs/guide/search.md). */
 import { MEMBERS_CHANGE, type AnyExactKit, type Outside, type PossibleOutcome } from '../../kit/proofs/exact.ts';
+import type { PaperDifference } from '../../kit/proofs/exact.ts';
 import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
 import { exactKitOf } from '../../protocols/proofs.ts';
 import type { RunMoment } from '../moment.ts';
@@ -18,15 +19,15 @@ export interface ExactOutcomes {
   readonly outcomes: readonly ExactOutcome[];
   /** Sentences that say why there is no other outcome. */
   readonly argument: string;
-  /** Whether the protocol's paper, which leaves more freedom than this implementation, may allow other outcomes. */
-  readonly isStricterThanPaper: boolean;
+  /** The further outcomes that the protocol's paper allows; null if there are none. */
+  readonly paper: PaperDifference | null;
 }
 
 export function exactOutcomes(moment: RunMoment, slot: number): ExactOutcomes | Outside {
   const decided = moment.decided(slot);
   if (decided.length === 1 && moment.breach === null) {
     const argument = 'A quorum has voted for it, and every later quorum intersects that one.';
-    return { outcomes: [{ ...decided[0]!, free: false }], argument, isStricterThanPaper: false };
+    return { outcomes: [{ ...decided[0]!, free: false }], argument, paper: null };
   }
   if (slot <= moment.world.chosenLetGo) return { outside: 'its votes are no longer kept' };
   if (isFarAhead(moment, slot)) return { outside: `it is more than ${AHEAD_MAX} places past the end of every log` };
@@ -45,8 +46,16 @@ export function exactOutcomes(moment: RunMoment, slot: number): ExactOutcomes | 
     outcomes: outcomes.sort((a, b) => Number(a.free) - Number(b.free)),
     // The last scene describes the disks, which is what the window shows.
     argument: analyses.at(-1)!.argument,
-    isStricterThanPaper: analyses.some((one) => one.isStricterThanPaper === true),
+    paper: beyond(outcomes, analyses.flatMap(({ paper }) => paper ?? []).reverse()),
   };
+}
+
+function beyond(known: readonly ExactOutcome[], differences: readonly PaperDifference[]): PaperDifference | null {
+  const outcomes = differences
+    .flatMap((one) => one.outcomes)
+    .sort((a, b) => Number(a.example === null) - Number(b.example === null))
+    .filter((one, at, all) => ![...known, ...all.slice(0, at)].some((other) => isSameOutcome(one, other)));
+  return outcomes.length === 0 ? null : { reason: differences[0]!.reason, outcomes };
 }
 
 function isFarAhead({ world: { votes }, cluster }: RunMoment, slot: number): boolean {

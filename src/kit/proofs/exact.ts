@@ -61,13 +61,25 @@ export interface PossibleOutcome<State = never, Message = never> {
   readonly ways: readonly ((director: Director<State, Message>) => void)[];
 }
 
+/** An outcome that the protocol's paper allows, although this implementation cannot reach it. */
+export interface PaperOutcome extends Omit<PossibleOutcome, 'ways'> {
+  /** Sentences that lead to it by the paper's rules; null if it is only not ruled out. */
+  readonly example: string | null;
+}
+
+export interface PaperDifference {
+  /** A sentence that says what this implementation does more strictly than the paper. */
+  readonly reason: string;
+  readonly outcomes: readonly PaperOutcome[];
+}
+
 export interface SlotAnalysis<State = never, Message = never> {
   /** May list an outcome more than once. */
   readonly outcomes: readonly PossibleOutcome<State, Message>[];
   /** Sentences that say why there is no other outcome. They call a single outcome "it". */
   readonly argument: string;
-  /** Whether the protocol's paper, which leaves more freedom than this implementation, may allow other outcomes. */
-  readonly isStricterThanPaper?: boolean;
+  /** May repeat `outcomes`. */
+  readonly paper?: PaperDifference;
 }
 
 export interface ExactKit<State, Message> {

@@ -111,7 +111,7 @@ function analysisOf(scenario: Scenario): ExactAnswers {
     outcomes(slot) {
       const analysis = exactOutcomes(moment(), slot);
       // The student reasons about the protocol, so the answer must not depend on this implementation.
-      if ('outside' in analysis || analysis.isStricterThanPaper) return null;
+      if ('outside' in analysis || analysis.paper !== null) return null;
       const { outcomes } = analysis;
       return { known: outcomes.filter(({ free }) => !free), isFree: outcomes.some(({ free }) => free) };
     },

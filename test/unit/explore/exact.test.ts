@@ -48,7 +48,7 @@ describe('Raft', () => {
       canChange: false,
       proof: null,
       bounds: null,
-      verdict: 'No. Nothing is committed here yet, but only “A” can be.',
+      verdict: 'No. Nothing is committed here yet, but only the entry of term 1 (“A”) can be.',
       basis: expect.stringMatching(/^Only n1, n2 and n3 can win an election.* They all hold it/),
     });
   });

@@ -5,9 +5,15 @@
  * quorum reports it afterwards.
  */
 import { nodeList } from '../../../kit/face/listing.ts';
-import type { Director, PossibleOutcome, SlotAnalysis } from '../../../kit/proofs/exact.ts';
+import type {
+  Director,
+  PaperDifference,
+  PaperOutcome,
+  PossibleOutcome,
+  SlotAnalysis,
+} from '../../../kit/proofs/exact.ts';
 import type { NodeId } from '../../../kit/protocol.ts';
-import { NO_BALLOT, type Ballot } from '../ballot.ts';
+import { formatBallot, NO_BALLOT, type Ballot } from '../ballot.ts';
 import {
   GAP_FILLER,
   isAtMost,
@@ -43,14 +49,41 @@ export function analyseSlot<State, Message>(
     const directed = ways.flatMap((way) => (way === null ? [] : (one: Director<State, Message>) => way(stepsFor(one))));
     if (directed.length > 0) outcomes.push({ value: value ?? '', entry: null, free: value === null, ways: directed });
   };
-  for (const proposal of slotProposals(state))
-    add(proposal.value, inOwnBallot(state, proposal), byAdoption(state, proposal));
+  const proposals = slotProposals(state);
+  for (const proposal of proposals) add(proposal.value, inOwnBallot(state, proposal), byAdoption(state, proposal));
   for (const { node, wanted } of state.proposers)
     if (wanted !== null) add(wanted, newBallot(state, node, null, isUnused, false));
   add(null, anyProposer(state, null, isUnused, true));
   const gap = state.acceptors.find(isGap);
   if (gap !== undefined) add(GAP_FILLER, anyProposer(state, gap.node, isAtMost(NO_BALLOT), false));
-  return { outcomes, argument: argumentOf(state, outcomes) };
+  const argument = argumentOf(state, outcomes);
+  // The paper cannot allow more than any value.
+  return outcomes.some(({ free }) => free)
+    ? { outcomes, argument }
+    : { outcomes, argument, paper: byPaper(state, proposals) };
+}
+
+/** The outcomes for a proposer that may hear any quorum, as one does that is not an acceptor. */
+function byPaper(state: SlotState, proposals: readonly SlotProposal[]): PaperDifference {
+  const outcomes: PaperOutcome[] = [];
+  const add = (value: string | null, first: readonly NodeId[], fits: Fits, before: string, result: string): void => {
+    const fitting = state.acceptors.filter(fits).map(({ node }) => node);
+    const heard = quorumPrefix(state, 1, first, fitting)?.toSorted((a, b) => a - b);
+    if (heard === undefined) return;
+    const example = `${before}a proposer starts a higher ballot and hears only ${nodeList(heard)}. ${result}`;
+    outcomes.push({ value: value ?? '', entry: null, free: value === null, example });
+  };
+  add(null, [], isUnused, '', 'That quorum reports no vote, so any value can be chosen.');
+  for (const { ballot, value, holders, takers } of proposals) {
+    const witness = [...holders, ...takers].slice(0, 1);
+    if (witness.length === 0 || value === null) continue;
+    const vote = `${value} in ballot ${formatBallot(ballot)}`;
+    const before = holders.length > 0 ? '' : `${nodeList(witness)} accepts ${vote}, and then `;
+    add(value, witness, isAtMost(ballot), before, `The highest vote reported is ${vote}, so ${value} can be chosen.`);
+  }
+  const reason =
+    'In Synod a proposer always hears its own acceptor, but in the paper it need not be an acceptor at all.';
+  return { reason, outcomes };
 }
 
 function inOwnBallot(state: SlotState, proposal: SlotProposal): Way | null {

@@ -1,7 +1,7 @@
 /**
- * Finds the logs from which a future leader's log can descend. A follower that takes an append ends in the sender's
- * term, so logs only become more up to date, and a log that cannot win an election now never will. The only new logs
- * are those that an append in flight, or an election in progress, is about to make.
+ * Finds the logs from which a future leader's log can descend. A follower that takes a whole repair ends in the
+ * sender's term, so its log only becomes more up to date; repairs.ts covers partial ones. The only new logs are those
+ * that an append in flight, or an election in progress, is about to make.
  */
 import type { Director, Scene, ScenePacket } from '../../../kit/proofs/exact.ts';
 import type { NodeId } from '../../../kit/protocol.ts';

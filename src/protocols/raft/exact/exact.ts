@@ -3,7 +3,7 @@
  * (paper, section 5.4.3), so the possible entries are those of the contenders that can win an election.
  */
 import { nodeList } from '../../../kit/face/listing.ts';
-import { MEMBERS_CHANGE, type ExactKit, type PossibleOutcome } from '../../../kit/proofs/exact.ts';
+import { MEMBERS_CHANGE, type ExactKit, type PaperOutcome, type PossibleOutcome } from '../../../kit/proofs/exact.ts';
 import type { NodeId } from '../../../kit/protocol.ts';
 import { textOf } from '../../../service/command.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
@@ -11,10 +11,13 @@ import { termAt } from '../machine/log.ts';
 import { ENTRIES_MAX, type RaftMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
 import { contendersOf, type Contender, type RaftDirector, type RaftScene } from './contenders.ts';
-import { electorsOf, endOf, firstConflict, isAtLeastAsUpToDate, majorityWith } from './logs.ts';
+import { electorsOf, endOf, majorityWith } from './logs.ts';
+import { repairsFor, winnersEver, winnersNow, type HeldLog } from './repairs.ts';
 import { commitUpTo, elect, electLater } from './ways.ts';
 
 type RaftOutcome = PossibleOutcome<ServerState, RaftMessage>;
+
+const WHOLE_REPAIRS = `In Synod a leader repairs a log with up to ${ENTRIES_MAX} entries at once, but in the paper it may stop after any entry.`;
 
 export const raftExact: ExactKit<ServerState, RaftMessage> = {
   electable: (scene) => (scene.servers.some(changesMembers) ? MEMBERS_CHANGE : electable(votersIn(scene))),
@@ -26,13 +29,19 @@ export const raftExact: ExactKit<ServerState, RaftMessage> = {
     const winners = contenders.filter(canWin);
     const outcomes = winners.map((winner) => outcomeOf(winner, voters, index));
     const argument = argumentOf(voters, outcomes);
-    const isNew = ({ server }: Contender): boolean =>
+    const isNew = ({ server }: { readonly server: ServerState }): boolean =>
       !winners.some((winner) => termAt(winner.server, index) === termAt(server, index));
-    const outsiders = contenders.filter((one) => !canWin(one) && isNew(one));
-    if (!outsiders.some((outsider) => gainsFromTruncation(outsider, winners))) return { outcomes, argument };
-    return contenders.some(({ server }) => server.last - server.compacted >= ENTRIES_MAX)
-      ? { outside: 'the logs conflict, and are too long to be repaired with one message' }
-      : { outcomes, argument, isStricterThanPaper: true };
+    if (!contenders.some(isNew)) return { outcomes, argument };
+    const compacted = Math.min(...contenders.map(({ server }) => server.compacted));
+    const skipped = Math.max(0, compacted - 1);
+    const logs = contenders.map(({ server }) => ({ server, ...heldLog(server, skipped) }));
+    const outsiders = winnersEver(logs).filter(isNew);
+    if (outsiders.length === 0) return { outcomes, argument };
+    // Synod's own repairs are partial too if they do not fit into a message, and such a one may be in flight.
+    if (logs.some(({ server }) => server.last - compacted >= ENTRIES_MAX) || winnersNow(logs).some(isNew))
+      return { outside: 'the logs conflict, and are too long to be repaired with one message' };
+    const further = outsiders.map(({ server }) => paperOutcomeOf(server, voters, index, skipped));
+    return { outcomes, argument, paper: { reason: WHOLE_REPAIRS, outcomes: further } };
   },
 };
 
@@ -58,25 +67,33 @@ function outcomeOf({ server, reach }: Contender, voters: readonly ServerState[],
     commitUpTo(director, majority, index);
   };
   const ways = [...(server.mode === 'leader' && followers !== null ? [way(followers)] : []), way(electors, elect)];
-  const entry = entryAt(server, index);
-  if (entry !== undefined)
-    return { value: textOf(entry.command), entry: { round: entry.term, node: entry.leader }, free: false, ways };
+  const held = heldAt(server, index);
   // If only a new leader's no-op can go here, it takes two different terms to show that the entry is open.
-  return { value: '', entry: null, free: true, ways: [...ways, way(electors, electLater)] };
+  return { ...held, ways: held.free ? [...ways, way(electors, electLater)] : ways };
 }
 
-/**
- * Whether a leader that repaired another log only in part could make that log less up to date than the outsider's, and
- * so win the outsider a vote. The paper allows that. Here an append carries the leader's whole log from the conflict
- * on, up to `ENTRIES_MAX` entries.
- */
-function gainsFromTruncation(outsider: Contender, winners: readonly Contender[]): boolean {
-  return winners.some(({ server: leader }) =>
-    winners.some(({ server: follower }) => {
-      const index = firstConflict(leader, follower);
-      return index !== null && isAtLeastAsUpToDate(endOf(outsider.server), { index, term: termAt(leader, index)! });
-    }),
-  );
+function heldAt(server: ServerState, index: number): Omit<RaftOutcome, 'ways'> {
+  const entry = entryAt(server, index);
+  if (entry === undefined) return { value: '', entry: null, free: true };
+  return { value: textOf(entry.command), entry: { round: entry.term, node: entry.leader }, free: false };
+}
+
+function heldLog(server: ServerState, skipped: number): HeldLog {
+  const log = Array.from({ length: server.last - skipped }, (_, at) => termAt(server, skipped + at + 1));
+  return { node: server.node, log };
+}
+
+function paperOutcomeOf(
+  outsider: ServerState,
+  voters: readonly ServerState[],
+  index: number,
+  skipped: number,
+): PaperOutcome {
+  const held = heldAt(outsider, index);
+  const logs = voters.map((one) => heldLog(one, skipped)).sort((a, b) => a.node - b.node);
+  const repairs = voters.includes(outsider) ? repairsFor(outsider.node, logs, skipped) : null;
+  const entry = held.entry === null ? `a new entry ${index}` : `its entry ${index} of term ${held.entry.round}`;
+  return { ...held, example: repairs && `${repairs.join(' ')} It can then commit ${entry}.` };
 }
 
 function argumentOf(voters: readonly ServerState[], outcomes: readonly RaftOutcome[]): string {

@@ -36,10 +36,3 @@ export function majorityWith(
 export function electorsOf(candidate: NodeId, log: LogEnd, voters: readonly ServerState[]): readonly NodeId[] | null {
   return majorityWith(candidate, voters, (voter) => isAtLeastAsUpToDate(log, endOf(voter)));
 }
-
-/** The first index at which two logs have different entries; null if one is a prefix of the other. */
-export function firstConflict(one: ServerState, other: ServerState): number | null {
-  for (let index = Math.max(one.compacted, other.compacted); index <= Math.min(one.last, other.last); index++)
-    if (termAt(one, index) !== termAt(other, index)) return index;
-  return null;
-}
