@@ -67,7 +67,8 @@ steps:
     for: 3 s
     explain: >
       A server uses the latest configuration in its log, committed or not. That is safe for one server at a time, because
-      any two of the old three and any three of the new four have a server in common.
+      any two of the old three and any three of the new four have a server in common. It also takes a leader that has
+      committed an entry of its own term, as n1 did with entry 1.
 
   - say: >
       A dead member raises the majority and never helps to reach it. Get n3 out of the configuration, any way you like,
@@ -80,8 +81,9 @@ steps:
     done: n3 leaves
     for: 1 s
     explain: >
-      A leader starts a change only when the one before is committed, so entry 3 had to get its third copy first. A cluster
-      that has lost its majority cannot vote its way out by dropping members.
+      A leader starts a change only when the one before is committed, so entry 3 had to get its third copy first. A new
+      leader must also commit an entry of its own term first, or a change that it never saw could still win with another
+      majority. A cluster that has lost its majority cannot vote its way out by dropping members.
 
   - say: >
       Here n4 and n5 replace n2 and n3 in one go, by joint consensus: entry 2 names both the old members, n1, n2 and n3,
@@ -192,8 +194,7 @@ steps:
     for: 3 s
     expect: never a check violated
     explain: >
-      Nothing unsafe happened, but the cluster lost its leader and must start the change again. If several servers are
-      leaving, each could be elected and quit in turn, until a majority of the old members holds the entry and refuses the rest.
+      Nothing unsafe happened, but the cluster lost its leader and must start the change again.
 
   - say: >
       In Multi-Paxos, a change governs only later slots, here from three slots after its own. n1, n2 and n3 have chosen the
