@@ -3,6 +3,7 @@ import { applyEvent, createWorld, type World } from '../engine/cluster/world/wor
 import type { RunEvent } from '../engine/cluster/events/events.ts';
 import { readEvents } from '../engine/cluster/events/event-log.ts';
 import type { PackedEvents } from '../engine/cluster/events/frames.ts';
+import { givenReach } from '../engine/cluster/given.ts';
 import type { Run, RunHeader } from '../engine/cluster/run.ts';
 import type { ExpectationState } from '../engine/cluster/timeline.ts';
 import { clockText } from '../util/format.ts';
@@ -196,6 +197,7 @@ export class RunReport {
       service: this.#tally.service(at),
       ...(this.#history && { linearizability: this.#history.verdict().verdict }),
       proposed: this.#proposed,
+      ...(this.#header.given && { given: givenVerdict(this.#header) }),
       expectations: this.#judge?.states() ?? [],
       ...ending,
     });
@@ -208,9 +210,12 @@ export class RunReport {
     const values = this.#chosen().filter(({ conflict }) => !program || conflict);
     this.#line('');
     this.#line(`Ended at ${clockText(ending.at)} of virtual time, after ${count(this.#world.seq, 'event')}`);
+    const { given } = this.#header;
+    for (const line of given ? givenLines(this.#header) : []) this.#line(line);
     const label = `  ${faceOf(this.#protocol).words.chosen.padEnd(8)}`;
     if (program) this.#line(`  log      ${this.#reportedText(program)}`);
-    else if (values.length === 0) this.#line(`${label} nothing${this.#proposed ? '' : ': nobody proposed a value'}`);
+    else if (values.length === 0)
+      this.#line(`${label} nothing${this.#proposed || given ? '' : ': nobody proposed a value'}`);
     const earlier = this.#world.chosenCount - values.length;
     if (earlier > 0 && !program)
       this.#line(`${label} in ${count(earlier, `earlier ${this.#protocol.slotName}`)}, too many to list here`);
@@ -289,6 +294,18 @@ export class RunReport {
   #line(text: string): void {
     this.#options.write(`${printableLine(text)}\n`);
   }
+}
+
+function givenVerdict(header: RunHeader): { verdict: string; why: string | null; history: readonly string[] } {
+  const found = givenReach(header);
+  if (found.type === 'reachable') return { verdict: found.type, why: null, history: found.history().steps };
+  return { verdict: found.type, why: found.why, history: [] };
+}
+
+function givenLines(header: RunHeader): string[] {
+  const { verdict, why, history } = givenVerdict(header);
+  const detail = why ?? (history.length === 0 ? 'every cluster starts like this' : 'this history leads to it');
+  return [`  given    ${verdict}: ${detail}`, ...history.map((step) => `           ${step}`)];
 }
 
 function expectationLine({ text, state, why }: ExpectationState): string {

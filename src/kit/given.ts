@@ -73,6 +73,20 @@ export class BrokenRule extends ProtocolError {
   }
 }
 
+/**
+ * Like `kit.reach`, but a state that breaks a rule is unreachable instead of refused.
+ * @throws ProtocolError if the state cannot be read
+ */
+export function reachOfAny(kit: GivenKit, given: unknown, nodes: readonly NodeId[], config: unknown): Reachability {
+  try {
+    kit.read(given, nodes, config);
+  } catch (error) {
+    if (error instanceof BrokenRule) return { type: 'unreachable', why: error.why };
+    throw error;
+  }
+  return kit.reach(given, nodes, config);
+}
+
 export function pathOf(node: NodeId, field: string): string {
   return `given.${nameOf(node)}.${field}`;
 }

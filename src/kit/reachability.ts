@@ -1,12 +1,21 @@
 /** The verdict on whether any run reaches a given state, and the limit on the searches that decide it. */
 
+/** A way from empty disks to a state. It has been replayed by the paper's rules. */
+export interface StateHistory {
+  /** A few sentences for each rank. */
+  readonly steps: readonly string[];
+  /** False if it needs a liberty that textbooks leave out: a leader that sends what it has not saved. */
+  readonly isPlain: boolean;
+}
+
 export type Reachability =
-  | { readonly type: 'reachable' }
+  | { readonly type: 'reachable'; history(): StateHistory }
   | { readonly type: 'unreachable'; readonly why: string }
   /** The state is too large to decide. */
   | { readonly type: 'undecided'; readonly why: string };
 
-export const REACHABLE: Reachability = { type: 'reachable' };
+/** The verdict on empty disks. */
+export const REACHABLE: Reachability = { type: 'reachable', history: () => ({ steps: [], isPlain: true }) };
 
 export const TOO_LARGE: Reachability = { type: 'undecided', why: 'it has too many possible histories to try them all' };
 

@@ -41,7 +41,10 @@ function tally<Disk>(
       if (error instanceof BrokenRule) return 'refused';
       throw error;
     }
-    return reach(given, nodes, config).type;
+    const found = reach(given, nodes, config);
+    // This replays the history, and throws unless its steps are legal and end in the state.
+    if (found.type === 'reachable') found.history();
+    return found.type;
   };
   const wrong = states.flatMap((disks) => {
     const verdict = verdictOn(Object.fromEntries(disks.map((disk, at) => [`n${at + 1}`, serverOf(disk)])));

@@ -6,7 +6,6 @@ import { checkGiven, givenKitOf, givenProtocols, givenReach } from '../../src/en
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish, replayTo } from '../../src/host/replay.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
-import { REACHABLE } from '../../src/kit/reachability.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { checkersOf } from '../../src/protocols/proofs.ts';
 import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
@@ -24,7 +23,9 @@ describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (pro
       const servers = Object.values(state);
       expect(servers.map(toRow).map(fromRow)).toEqual(servers);
       const header = createHeader(protocolNamed(protocol), { nodes: servers.length, seed: 1, given: state });
-      expect([header.given, givenReach(header)]).toEqual([expect.any(Object), REACHABLE]);
+      const found = givenReach(header);
+      const history = found.type === 'reachable' && found.history().steps;
+      expect([header.given, history]).toEqual([expect.any(Object), expect.any(Array)]);
     }
   });
 

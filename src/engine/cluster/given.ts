@@ -37,7 +37,18 @@ export function checkGiven(header: GivenHeader): { readonly given?: GivenState }
 /** Decides whether any run reaches the header's given state, which must be valid. */
 export function givenReach(header: GivenHeader): Reachability {
   if (header.given === undefined) return REACHABLE;
-  return givenKitOf(header.protocol).reach(header.given, foundersOf(header), header.config);
+  const reach = (given: unknown) => givenKitOf(header.protocol).reach(given, foundersOf(header), header.config);
+  const stated = reach(header.given);
+  if (stated.type !== 'reachable') return stated;
+  return {
+    type: 'reachable',
+    // Omitted fields may be anything, but a history reads best if it ends in the disks that the run starts with.
+    history() {
+      const filled = reach(read(header).complete);
+      const history = filled.type === 'reachable' ? filled.history() : null;
+      return history?.isPlain === true ? history : stated.history();
+    },
+  };
 }
 
 const disksByHeader = new WeakMap<GivenHeader, GivenStart['disks']>();

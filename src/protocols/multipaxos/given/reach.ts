@@ -10,7 +10,9 @@ import { slotsOf, type GivenPaxosServer } from './rules.ts';
 export function logReachOf(servers: readonly GivenPaxosServer[], config: MultiPaxosConfig): Reachability {
   const { window } = config;
   const promises = servers.map(({ promised }) => promised);
-  const slots = instancesOf(promises, slotsOf(servers, config));
+  // Without any vote, an empty slot carries the promises into the history.
+  const padded = servers.map((one) => (one.votes.length > 0 ? one : { ...one, votes: [null] }));
+  const slots = instancesOf(promises, slotsOf(padded, config));
   const found = reachOf(slots);
   if (found.type !== 'reachable' || slots.length <= window) return found;
   // The search ignores the window, so its history counts only if the given votes show that the window held.

@@ -10,6 +10,7 @@ import { combinations, type Spend } from '../../../kit/reachability.ts';
 import { isQuorumMask } from '../../../kit/votes/quorum.ts';
 import { compareBallots, isBallot, sameBallot, type Ballot } from '../ballot.ts';
 import { distinctBallots } from './promises.ts';
+import type { PastProposal } from './replay.ts';
 import type { Acceptor, Instance } from './rules.ts';
 
 /** A set of acceptors, as a bit mask (1 << node). */
@@ -18,8 +19,24 @@ type Acceptors = number;
 /** The acceptors' last votes in one instance, from the lowest ballot up. Neighbours have different values. */
 type Votes = readonly { readonly value: string; readonly voters: Acceptors }[];
 
+/** The proposals that lead to some votes, the last one first. */
+interface Trail {
+  readonly votes: Votes;
+  readonly length: number;
+  readonly last: {
+    readonly ballot: Ballot;
+    readonly value: string;
+    readonly heard: Acceptors;
+    readonly voters: Acceptors;
+    readonly before: Trail;
+  } | null;
+}
+
 /** What the votes of an instance can be, by their JSON. */
-type Possible = ReadonlyMap<string, Votes>;
+type Possible = ReadonlyMap<string, Trail>;
+
+/** A history's proposals, or the first ballot whose votes no history explains. */
+export type SearchResult = { readonly proposals: readonly PastProposal[] } | { readonly unexplained: Ballot };
 
 /**
  * The sets of promises that a leader has as they arrive, from the first quorum on. It proposes in each slot with one of
@@ -39,14 +56,20 @@ const maskOf = (acceptors: readonly { node: NodeId }[]): Acceptors =>
   acceptors.reduce((mask, { node }) => mask | (1 << node), 0);
 
 /**
- * Returns the first ballot whose votes no history explains, or `null` if a history exists.
  * @param instances at least one; they share acceptors, promises and leaders
  * @param overwrittenMax the most votes of one ballot and instance that may have been overwritten
  */
-export function unexplainedBallot(instances: readonly Instance[], overwrittenMax: number, spend: Spend): Ballot | null {
+export function findHistory(instances: readonly Instance[], overwrittenMax: number, spend: Spend): SearchResult {
   const search = new BallotSearch(instances, overwrittenMax, spend);
-  const start = instances.map((): Possible => new Map([['[]', []]]));
-  return search.continues(0, start) ? null : search.stretches[search.furthest]!.ballot;
+  const start = instances.map((): Possible => new Map([['[]', { votes: [], length: 0, last: null }]]));
+  return search.continues(0, start)
+    ? { proposals: search.proposals }
+    : { unexplained: search.stretches[search.furthest]!.ballot };
+}
+
+function ballotBefore({ round, node }: Ballot, distance: number, proposers: readonly NodeId[]): Ballot {
+  const place = round * proposers.length + proposers.indexOf(node) - distance;
+  return { round: Math.floor(place / proposers.length), node: proposers[place % proposers.length]! };
 }
 
 function stretchesOf(instances: readonly Instance[]): Stretch[] {
@@ -69,6 +92,8 @@ class BallotSearch {
   readonly stretches: readonly Stretch[];
   /** The last stretch that any history has reached. */
   furthest = 0;
+  /** The history, once `continues` has succeeded. */
+  proposals: readonly PastProposal[] = [];
   readonly #instances: readonly Instance[];
   readonly #nodes: readonly NodeId[];
   readonly #overwrittenMax: number;
@@ -86,7 +111,10 @@ class BallotSearch {
   /** Whether the stretches from `at` on can turn these votes into the given ones. */
   continues(at: number, possible: readonly Possible[]): boolean {
     const stretch = this.stretches[at];
-    if (stretch === undefined) return true;
+    if (stretch === undefined) {
+      this.proposals = possible.flatMap(([first], instance) => this.#proposalsOf(first![1], instance));
+      return true;
+    }
     this.furthest = Math.max(this.furthest, at);
     if (stretch.isGap) return this.#crosses(at, possible, this.#overwrittenMax === 0 ? 0 : stretch.count) === true;
     const key = keyOf(at, possible);
@@ -111,8 +139,10 @@ class BallotSearch {
     const key = `${left} ${keyOf(at, possible)}`;
     if (this.#failed.has(key)) return false;
     let hasGrown = false;
-    for (const arrivals of this.#arrivals(this.stretches[at]!.promisers)) {
-      const next = this.#afterBallot(this.stretches[at]!, possible, arrivals)!;
+    const gap = this.stretches[at]!;
+    const ballot = ballotBefore(gap.ballot, left, this.#instances[0]!.proposers);
+    for (const arrivals of this.#arrivals(gap.promisers)) {
+      const next = this.#afterBallot({ ...gap, ballot }, possible, arrivals)!;
       const isGrown = next.some((votes, slot) => [...votes.keys()].some((one) => !possible[slot]!.has(one)));
       const found = isGrown && this.#crosses(at, next, left - 1);
       if (found !== false) return found;
@@ -120,6 +150,23 @@ class BallotSearch {
     }
     this.#failed.add(key);
     return !hasGrown && (this.continues(at + 1, possible) || 'exhausted');
+  }
+
+  #proposalsOf({ last }: Trail, instance: number): PastProposal[] {
+    if (last === null) return [];
+    const { ballot, value, voters, before } = last;
+    const nodesIn = (mask: Acceptors): NodeId[] => this.#nodes.filter((node) => (mask & (1 << node)) !== 0);
+    let { heard } = last;
+    // A single instance needs no more than a quorum, and reads best with the proposer and its voters in it.
+    const spare = this.#instances.length > 1 ? [] : [...nodesIn(~voters).reverse(), ...nodesIn(voters).reverse()];
+    for (const node of spare.filter((one) => one !== ballot.node)) {
+      const fewer = heard & ~(1 << node);
+      if (this.#isQuorum(fewer) && allows(before.votes, value, fewer)) heard = fewer;
+    }
+    return [
+      ...this.#proposalsOf(before, instance),
+      { instance, ballot, value, heard: nodesIn(heard), voters: nodesIn(voters) },
+    ];
   }
 
   #isQuorum(present: Acceptors): boolean {
@@ -161,33 +208,43 @@ class BallotSearch {
     const given = isGap ? [] : acceptors.filter(({ acceptedBallot }) => sameBallot(acceptedBallot, ballot));
     const later = acceptors.filter((one) => compareBallots(one.acceptedBallot, ballot) >= 0 && !given.includes(one));
     const values = new Set((given.length > 0 ? given : later).map(({ acceptedValue }) => acceptedValue));
-    const next = new Map<string, Votes>();
-    const add = (votes: Votes): void => {
+    const next = new Map<string, Trail>();
+    const add = (trail: Trail): void => {
       this.#spend(1);
-      next.set(JSON.stringify(votes), votes);
+      const key = JSON.stringify(trail.votes);
+      if (trail.length < (next.get(key)?.length ?? Infinity)) next.set(key, trail);
     };
-    for (const votes of possible.values()) {
+    for (const before of possible.values()) {
       this.#spend(1);
-      if (given.length === 0) add(votes);
+      if (given.length === 0) add(before);
       for (const value of values) {
-        if (!this.#allows(votes, value, promisers, arrivals)) continue;
+        const heard = this.#quorumFor(before.votes, value, promisers, arrivals);
+        if (heard === undefined) continue;
         const isNeeded = later.some(({ acceptedValue }) => acceptedValue === value);
         const most = isNeeded ? Math.min(later.length, this.#overwrittenMax) : 0;
         for (let count = given.length > 0 ? 0 : 1; count <= most; count++)
-          for (const others of combinations(later, count)) add(withVotes(votes, value, maskOf([...given, ...others])));
+          for (const others of combinations(later, count)) {
+            const voters = maskOf([...given, ...others]);
+            const last = { ballot, value, heard, voters, before };
+            add({ votes: withVotes(before.votes, value, voters), length: before.length + 1, last });
+          }
       }
     }
     return next;
   }
 
-  /** Whether a quorum reports no vote, or `value` as the highest (P2c). */
-  #allows(votes: Votes, value: string, promisers: Acceptors, arrivals: Arrivals): boolean {
-    const allows = (present: Acceptors): boolean =>
-      (votes.findLast(({ voters }) => (voters & present) !== 0)?.value ?? value) === value;
-    if (arrivals !== null) return arrivals.some(allows);
+  /** Returns a quorum that allows the value, if there is one. */
+  #quorumFor(votes: Votes, value: string, promisers: Acceptors, arrivals: Arrivals): Acceptors | undefined {
+    if (arrivals !== null) return arrivals.find((present) => allows(votes, value, present));
     const highest = votes.findLastIndex((one) => one.value === value && (one.voters & promisers) !== 0);
-    return this.#isQuorum(votes.slice(highest + 1).reduce((present, { voters }) => present & ~voters, promisers));
+    const heard = votes.slice(highest + 1).reduce((present, { voters }) => present & ~voters, promisers);
+    return this.#isQuorum(heard) ? heard : undefined;
   }
+}
+
+/** Whether these acceptors report no vote, or `value` as the highest (P2c). */
+function allows(votes: Votes, value: string, present: Acceptors): boolean {
+  return (votes.findLast(({ voters }) => (voters & present) !== 0)?.value ?? value) === value;
 }
 
 function keyOf(at: number, possible: readonly Possible[]): string {

@@ -22,6 +22,8 @@ export interface HistoryRules {
   readonly majorityUpTo?: number;
   /** Likewise, a later term with entries needs no server as its leader. */
   readonly leaderUpTo?: number;
+  /** Whether a leader must save those of its entries that are left on any disk. */
+  readonly leadersSave?: true;
 }
 
 interface Election {
@@ -32,18 +34,32 @@ interface Election {
   readonly sent: Logs;
 }
 
+/** One term of a history. Each server can get from some log of `before` to any log of `after`. */
+export interface FoundTerm {
+  readonly term: number;
+  readonly election: Election | null;
+  /** The places of the servers that can vote for the leader, with a log that is at most its base. */
+  readonly voters: readonly number[];
+  readonly before: readonly Logs[];
+  readonly after: readonly Logs[];
+}
+
+export interface FoundHistory {
+  /** Includes the prefixes of the traceless leaders' logs. */
+  readonly tree: LogTree;
+  readonly terms: readonly FoundTerm[];
+}
+
 /** A traceless leader has left no entry. Most states need few of them, and a search with few is far smaller. */
 const TRACELESS_LEADERS = [0, 1, 2, Infinity];
 
-export function hasHistory(servers: GivenRaftCluster, rules: HistoryRules, spend: Spend): boolean {
+export function findHistory(servers: GivenRaftCluster, rules: HistoryRules, spend: Spend): FoundHistory | false {
   const tree = logTree(servers);
   const search = new HistorySearch(servers, tree, rules, spend);
   const most = tree.terms.filter(({ base }, term) => term > 0 && base === null).length;
   const empty = servers.map(() => only(0));
-  if (rules.mode === 'loose') return search.continues(1, empty, Infinity, '');
-  return [...new Set(TRACELESS_LEADERS.map((count) => Math.min(count, most)))].some((count) =>
-    search.continues(1, empty, count, ''),
-  );
+  const counts = rules.mode === 'loose' ? [Infinity] : new Set(TRACELESS_LEADERS.map((count) => Math.min(count, most)));
+  return [...counts].some((count) => search.continues(1, empty, count, '')) && search.found;
 }
 
 class HistorySearch {
@@ -57,6 +73,7 @@ class HistorySearch {
   readonly #viable: readonly (readonly Logs[])[];
   /** The dead ends, each with the most traceless leaders that it was tried with. */
   readonly #failed = new Map<string, number>();
+  readonly #path: FoundTerm[] = [];
 
   constructor(servers: GivenRaftCluster, tree: LogTree, rules: HistoryRules, spend: Spend) {
     this.#servers = servers;
@@ -65,6 +82,11 @@ class HistorySearch {
     this.#spend = spend;
     this.#prefixes = [...tree.prefixes];
     this.#viable = servers.map((_, at) => this.#viableLogs(at));
+  }
+
+  /** Valid once `continues` has succeeded. */
+  get found(): FoundHistory {
+    return { tree: { ...this.#tree, prefixes: this.#prefixes }, terms: this.#path };
   }
 
   #viableLogs(at: number): Logs[] {
@@ -102,7 +124,9 @@ class HistorySearch {
       const isTraceless = election !== null && entries.base === null;
       const left = traceless - Number(isTraceless);
       if (election !== null) this.#prefixes[entries.lost] = election.sent;
-      for (const next of this.#outcomes(term, logs, election, left > 0)) {
+      for (const outcome of this.#outcomes(term, logs, election, left > 0)) {
+        const next = outcome.after;
+        this.#path[term - 1] = outcome;
         if (!this.#keepsBranches(term, next)) continue;
         const isHeld = isTraceless && next.some((set) => (set & only(entries.lost)) !== 0n);
         if (this.continues(term + 1, next, left, isHeld ? `${bases} ${term}:${election.base}` : bases)) return true;
@@ -157,7 +181,7 @@ class HistorySearch {
   }
 
   /** Yields the servers' logs after a term, for each choice of voters. */
-  *#outcomes(term: number, before: readonly Logs[], election: Election | null, isOpen: boolean): Generator<Logs[]> {
+  *#outcomes(term: number, before: readonly Logs[], election: Election | null, isOpen: boolean): Generator<FoundTerm> {
     const { leader = -1, base = 0 } = election ?? {};
     const isWaived =
       leader < 0 || (this.#tree.terms[term]!.base !== null && term > (this.#rules.majorityUpTo ?? Infinity));
@@ -171,10 +195,12 @@ class HistorySearch {
         needed > 0 && at !== leader && this.#mayVote(at, term, leader) ? after(at, set & upTo(base)) : 0n,
       );
       // A server that loses no possibility by voting always votes.
-      const free = voting.filter((set, at) => set === aside[at]).length;
+      const free = [...voting.keys()].filter((at) => voting[at] === aside[at]);
       const others = [...voting.keys()].filter((at) => voting[at] !== 0n && voting[at] !== aside[at]);
-      for (const voters of combinations(others, needed - free))
-        yield aside.map((set, at) => (voters.includes(at) ? voting[at]! : set));
+      for (const voters of combinations(others, needed - free.length)) {
+        const next = aside.map((set, at) => (voters.includes(at) ? voting[at]! : set));
+        yield { term, election, voters: [...free, ...voters], before: logs, after: next };
+      }
     }
   }
 
@@ -186,7 +212,11 @@ class HistorySearch {
     // A leader keeps its base, and may crash before it saves the entries that it has sent.
     const gained = (election?.sent ?? 0n) & ~(election?.leader === at ? upTo(election.base) : kept);
     const isAnyViable = isOpen && this.#tree.terms.some(({ base }, one) => base === null && one > term && one <= last);
-    return isAnyViable ? logs | gained : (logs | gained) & this.#viable[at]![term]!;
+    // The term's last given entry is numbered just below its lost one.
+    const { base, lost } = this.#tree.terms[term]!;
+    const unsaved = this.#rules.leadersSave && election?.leader === at && base !== null ? upTo(lost - 2) : 0n;
+    const possible = (logs | gained) & ~unsaved;
+    return isAnyViable ? possible : possible & this.#viable[at]![term]!;
   }
 
   /** Yields the logs at the start of a term, narrowed in each way that justifies the stated votes of that term. */

@@ -1,26 +1,35 @@
 /** Decides whether any run of Raft reaches a state that obeys the rules, and finds the term or vote at fault. */
 import { nameOf } from '../../../kit/protocol.ts';
-import { REACHABLE, TOO_LARGE, withinLimit, type Reachability } from '../../../kit/reachability.ts';
+import { TOO_LARGE, withinLimit, type Reachability, type StateHistory } from '../../../kit/reachability.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
-import { hasHistory, type HistoryRules } from './histories.ts';
+import { findHistory, type FoundHistory, type HistoryRules } from './histories.ts';
+import { replayHistory } from './replay.ts';
 import { baseOf, endText, type GivenRaftCluster } from './rules.ts';
+import { stepsOf } from './witness.ts';
 
 /** Returns `null` if the state is too large to decide. An omitted vote may be any vote. */
 export function isReachable(servers: GivenRaftCluster): boolean | null {
   if (termWithoutCandidate(servers) !== null || search(servers, { mode: 'loose' }) === false) return false;
   const isReal = search(servers, { mode: 'strict' });
-  if (isReal !== false) return isReal;
+  if (isReal !== false) return isReal && true;
   return search(servers, { mode: 'lenient' }) === false ? false : null;
 }
 
 export function reachOf(servers: GivenRaftCluster): Reachability {
   const found = isReachable(servers);
   if (found === null) return TOO_LARGE;
-  return found ? REACHABLE : { type: 'unreachable', why: whyUnreachable(servers) };
+  return found
+    ? { type: 'reachable', history: () => historyOf(servers) }
+    : { type: 'unreachable', why: whyUnreachable(servers) };
 }
 
-function search(servers: GivenRaftCluster, rules: HistoryRules): boolean | null {
-  return withinLimit((spend) => hasHistory(servers, rules, spend));
+function historyOf(servers: GivenRaftCluster): StateHistory {
+  const found = search(servers, { mode: 'strict', leadersSave: true }) || search(servers, { mode: 'strict' });
+  return replayHistory(stepsOf(servers, found as FoundHistory), servers);
+}
+
+function search(servers: GivenRaftCluster, rules: HistoryRules): FoundHistory | false | null {
+  return withinLimit((spend) => findHistory(servers, rules, spend));
 }
 
 function isRuledOut(servers: GivenRaftCluster, waived: Omit<HistoryRules, 'mode'> = {}): boolean {

@@ -81,7 +81,7 @@ function broken(
 }
 
 const lastTerm = (log: TermLog): number => log.at(-1) ?? 0;
-const startsWith = (log: TermLog, prefix: TermLog): boolean => prefix.every((term, at) => log[at] === term);
+export const startsWith = (log: TermLog, prefix: TermLog): boolean => prefix.every((term, at) => log[at] === term);
 const before = (log: TermLog, term: number): TermLog => log.filter((one) => one < term);
 const namesOf = (servers: readonly GivenRaftServer[]): string => nodeList(servers.map(({ node }) => node));
 export const endText = (log: TermLog): string =>
