@@ -1,5 +1,5 @@
 import { readdir, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { gradeRun, rejected } from '../../teaching/challenge/grade.ts';
 import { identify, readChallenge } from '../../teaching/challenge/library.ts';
 import type { ChallengeSetup } from '../../teaching/challenge/setup.ts';
@@ -35,7 +35,8 @@ export async function grade(options: GradeOptions): Promise<number> {
   const scenario = parseScenario(text, inputName(challenge));
   printWarnings([...scenario.remarks, ...challengeWarnings(scenario, text, inputName(challenge))]);
   const submissions: Submission[] = [];
-  for (const path of files) submissions.push(...(await submissionsIn(path)));
+  const skipped: string[] = [];
+  for (const path of files) submissions.push(...(await submissionsIn(path, skipped)));
   for (const { file, lack } of submissions) if (lack !== undefined) printWarnings([printableLine(`${file}: ${lack}`)]);
   if (submissions.every(({ lack }) => lack !== undefined))
     throw new Refusal('no submission was found, so nothing was graded. Name .synod files, or a folder that holds them');
@@ -54,13 +55,16 @@ export async function grade(options: GradeOptions): Promise<number> {
   // were saved earlier.
   await printOrSave(
     signal.aborted ? null : out,
-    reports[format]({ title, par: header.challenge.par, proof: identify(header).proof, rows }),
+    reports[format]({ title, par: header.challenge.par, proof: identify(header).proof, rows, skipped: skipped.length }),
   );
   return signal.aborted ? EXIT_INTERRUPTED : EXIT_OK;
 }
 
-/** Lists the run files under a folder. Any other path is one submission. */
-async function submissionsIn(path: string): Promise<Submission[]> {
+/**
+ * Lists the run files under a folder, and the students' folders without one. Any other path is one submission.
+ * @param skipped receives the other files
+ */
+async function submissionsIn(path: string, skipped: string[]): Promise<Submission[]> {
   if (path === STDIO) return [{ file: path }];
   const found = await stat(path).catch(() => null);
   if (found === null)
@@ -72,14 +76,23 @@ async function submissionsIn(path: string): Promise<Submission[]> {
   if (names === null) return [{ file: path, lack: 'this folder, or one in it, cannot be read' }];
   // Archives made on macOS have a ._ file beside each file.
   const runs = names.filter((name) => /\.synod$/i.test(name) && !basename(name).startsWith('._'));
-  // Warn, so that a misnamed submission is not silently skipped.
-  for (const name of names.filter((one) => !runs.includes(one) && !/(^|[\\/])\./.test(one)).sort()) {
+  const folders: string[] = [];
+  for (const name of names.filter((one) => !runs.includes(one) && !/(^|[\\/])(\.|__MACOSX)/.test(one)).sort()) {
     const file = join(path, name);
-    if ((await stat(file).catch(() => null))?.isFile())
-      process.stderr.write(`synod: skipped ${printableLine(file)}: not a .synod file\n`);
+    const entry = await stat(file).catch(() => null);
+    if (entry?.isDirectory()) folders.push(name);
+    if (!entry?.isFile()) continue;
+    // Warn, so that a misnamed submission is not silently skipped.
+    process.stderr.write(`synod: skipped ${printableLine(file)}: not a .synod file\n`);
+    skipped.push(file);
   }
-  if (runs.length === 0) return [{ file: path, lack: 'this folder holds no .synod file' }];
-  return runs.sort().map((name) => ({ file: join(path, name) }));
+  const lack = 'this folder holds no .synod file';
+  if (runs.length === 0) return [{ file: path, lack }];
+  const hasRun = (folder: string): boolean => runs.some((run) => run.startsWith(folder + sep));
+  // A folder counts as a student's if one beside it has a run. That leaves out the pictures next to a student's run.
+  const parents = new Set(folders.filter(hasRun).map((folder) => dirname(folder)));
+  const empty = folders.filter((folder) => !hasRun(folder) && parents.has(dirname(folder)));
+  return [...runs, ...empty].sort().map((name) => ({ file: join(path, name), ...(empty.includes(name) && { lack }) }));
 }
 
 async function gradeFile(setup: ChallengeSetup, file: string): Promise<Grade> {

@@ -11,6 +11,8 @@ interface Grades {
   readonly par: number;
   readonly proof: string | null;
   readonly rows: readonly GradedFile[];
+  /** The number of files in the folders that are not named as runs. */
+  readonly skipped: number;
 }
 
 const FIELDS = ['file', 'outcome', 'moves', 'par', 'proved', 'branch', 'reason'] as const;
@@ -29,7 +31,7 @@ function json(grades: Grades): string {
     .join('');
 }
 
-function text({ title, par, proof, rows }: Grades): string {
+function text({ title, par, proof, rows, skipped }: Grades): string {
   const table = [
     ['File', 'Outcome', 'Moves', 'Details'],
     ...rows.map(({ file, outcome, moves, branch, reason }) => {
@@ -43,6 +45,7 @@ function text({ title, par, proof, rows }: Grades): string {
     '',
     ...table.map((cells) => cells.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ')),
     '',
+    ...(skipped === 0 ? [] : [`Skipped ${skipped} ${skipped === 1 ? 'file' : 'files'} not ending in .synod.`]),
     `${rows.filter(({ outcome }) => outcome === 'solved').length} of ${rows.length} solved.\n`,
   ].join('\n');
 }

@@ -225,7 +225,13 @@ test('synod grade gives every file a row, in each format', async () => {
   expect(rows.map(({ outcome }) => outcome)).toEqual(outcomes);
   expect(new Set(rows.map(({ reason }) => reason)).size).toBe(7);
   expect((await printed('--csv')).at(-1)).toBe(`"${join(folder, '5, é.synod')}",solved,8,8,true,,`);
-  expect((await printed()).at(-1)).toBe('1 of 7 solved.');
+  expect((await printed()).slice(-2)).toEqual(['Skipped 1 file not ending in .synod.', '1 of 7 solved.']);
+
+  for (const name of ['ben/pictures', 'cleo', 'dan']) mkdirSync(join(folder, name), { recursive: true });
+  for (const name of ['ben/hw.synod', 'cleo/hw.zip', 'dan/hw.synod.json']) writeFileSync(join(folder, name), good);
+  expect((await printed()).slice(-6).join('\n')).toMatch(
+    /hw.synod +solved.*\n.*cleo +damaged.*holds no .synod file\n.*dan +damaged.*\n\nSkipped 3 files.*\n2 of 10 solved/,
+  );
 
   mkdirSync(join(folder, 'empty'));
   const absent = ['missing', '*.run', 'empty'].map((name) => join(folder, name));
