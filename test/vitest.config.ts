@@ -15,6 +15,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const ISOLATED = [
   'test/unit/cli/{atlas/atlas,interrupted}.test.ts',
   'test/unit/engine/network/own-fault.test.ts',
+  'test/unit/explore/small-batches.test.ts',
   'test/unit/kit/config/own-setting.test.ts',
   'test/unit/build/frames.test.ts',
   'test/unit/build/setup/electron-retry.test.ts',

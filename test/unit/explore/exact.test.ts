@@ -1,7 +1,7 @@
 /** Exam questions with known answers, asked as `synod why` asks them. */
 import { describe, expect, it } from 'vitest';
-import { basisText, futureVerdict } from '../../../src/explore/answer.ts';
-import { electable } from '../../../src/explore/exact/analysis.ts';
+import { basisText, futureVerdict, paperText } from '../../../src/explore/answer.ts';
+import { electable, exactOutcomes } from '../../../src/explore/exact/analysis.ts';
 import { RunMoment } from '../../../src/explore/moment.ts';
 import { faceOf } from '../../../src/protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
@@ -185,5 +185,41 @@ it('after a disk is erased, an open slot is left to the search', () => {
     argument: null,
     inexact: 'the disk of n3 has lost data',
     bounds: { schedules: expect.any(Number) },
+  });
+});
+
+describe('where the paper allows more', () => {
+  const twoProposers = {
+    roles: [1, 2, 3, 4, 5].map((node) => (node <= 2 ? ['proposer', 'acceptor', 'learner'] : ['acceptor'])),
+  };
+  const red = vote('1.1', 'red');
+
+  it('an entry that only a partial repair can replace is final in Synod alone', () => {
+    const { canChange, verdict, paper } = ask('raft', 5, logs([1, 1, 3], [1, 4], [1, 4], [2], []), 0, 1);
+    expect([canChange, verdict]).toEqual([false, expect.stringMatching(/^Not in Synod’s implementation/)]);
+    expect(paperText(paper!)).toContain(
+      'n1 wins with the votes of n4 and n5, and repairs n2 only up to entry 2 of term 1. n4 wins with the votes of n2 and n5. It can then commit its entry 1 of term 2.',
+    );
+  });
+
+  it('long logs that two partial repairs can undo get no exact answer', () => {
+    const state = logs([1, ...Array(64).fill(3), 5], [1, 6], [1, 6], [1, 6], [...Array(65).fill(1), 4], [2], []);
+    expect(exactOutcomes(RunMoment.at(momentIn('raft', 7, state, 0)), 1)).toHaveProperty('outside');
+  });
+
+  it('figure 8 has the same answer in both, and names its entries by their terms', () => {
+    expect(ask('raft', 5, logs([1, 2, 4], [1, 2], [1, 2], [1], [1, 3]), 0, 2)).toMatchObject({
+      paper: null,
+      verdict: 'Yes: the entry of term 2 (“B”) or the entry of term 3 (“C”) can be committed.',
+    });
+  });
+
+  it.each([
+    [{ n1: red, n2: red }, /hears only n3, n4 and n5. That quorum reports no vote/],
+    [{ n1: vote('2.2', 'blue'), n2: vote('2.2', 'blue'), n3: red }, /so red can be chosen/],
+    [{ n1: red, n2: red, n3: vote('2.2', 'red') }, /^$/],
+  ])('a proposer that is no acceptor can miss the proposers’ votes: %j', (given, text) => {
+    const { canChange, paper } = ask('paxos', 5, { config: twoProposers, given }, 0, 1);
+    expect([canChange, paper === null ? '' : paperText(paper)]).toEqual([false, expect.stringMatching(text)]);
   });
 });

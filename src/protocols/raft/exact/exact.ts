@@ -17,6 +17,7 @@ import { commitUpTo, elect, electLater } from './ways.ts';
 
 type RaftOutcome = PossibleOutcome<ServerState, RaftMessage>;
 
+const NEW_ENTRY = { value: '', entry: null, free: true };
 const WHOLE_REPAIRS = `In Synod a leader repairs a log with up to ${ENTRIES_MAX} entries at once, but in the paper it may stop after any entry.`;
 
 export const raftExact: ExactKit<ServerState, RaftMessage> = {
@@ -29,18 +30,24 @@ export const raftExact: ExactKit<ServerState, RaftMessage> = {
     const winners = contenders.filter(canWin);
     const outcomes = winners.map((winner) => outcomeOf(winner, voters, index));
     const argument = argumentOf(voters, outcomes);
-    const isNew = ({ server }: { readonly server: ServerState }): boolean =>
-      !winners.some((winner) => termAt(winner.server, index) === termAt(server, index));
-    if (!contenders.some(isNew)) return { outcomes, argument };
     const compacted = Math.min(...contenders.map(({ server }) => server.compacted));
     const skipped = Math.max(0, compacted - 1);
-    const logs = contenders.map(({ server }) => ({ server, ...heldLog(server, skipped) }));
-    const outsiders = winnersEver(logs).filter(isNew);
-    if (outsiders.length === 0) return { outcomes, argument };
+    const logs = contenders.map(({ server }) => heldLog(server, skipped));
+    const termIn = ({ log }: HeldLog): number | null => log[index - 1 - skipped] ?? null;
+    const isNew = (held: HeldLog): boolean => !winners.some(({ server }) => termAt(server, index) === termIn(held));
+    const terms = [...new Set(winnersEver(logs).filter(isNew).map(termIn))];
+    if (terms.length === 0) return { outcomes, argument };
     // Synod's own repairs are partial too if they do not fit into a message, and such a one may be in flight.
-    if (logs.some(({ server }) => server.last - compacted >= ENTRIES_MAX) || winnersNow(logs).some(isNew))
+    if (contenders.some(({ server }) => server.last - compacted >= ENTRIES_MAX) || winnersNow(logs).some(isNew))
       return { outside: 'the logs conflict, and are too long to be repaired with one message' };
-    const further = outsiders.map(({ server }) => paperOutcomeOf(server, voters, index, skipped));
+    const present = voters.map((one) => heldLog(one, skipped)).sort((a, b) => a.node - b.node);
+    const further = terms.map((term): PaperOutcome => {
+      const holder = contenders.find(({ server }) => termAt(server, index) === term);
+      const repairs = repairsFor((held) => termIn(held) === term, present, skipped);
+      const entry = term === null ? `a new entry ${index}` : `its entry ${index} of term ${term}`;
+      const example = repairs && `${repairs.join(' ')} It can then commit ${entry}.`;
+      return { ...(holder === undefined ? NEW_ENTRY : heldAt(holder.server, index)), example };
+    });
     return { outcomes, argument, paper: { reason: WHOLE_REPAIRS, outcomes: further } };
   },
 };
@@ -74,26 +81,13 @@ function outcomeOf({ server, reach }: Contender, voters: readonly ServerState[],
 
 function heldAt(server: ServerState, index: number): Omit<RaftOutcome, 'ways'> {
   const entry = entryAt(server, index);
-  if (entry === undefined) return { value: '', entry: null, free: true };
+  if (entry === undefined) return NEW_ENTRY;
   return { value: textOf(entry.command), entry: { round: entry.term, node: entry.leader }, free: false };
 }
 
 function heldLog(server: ServerState, skipped: number): HeldLog {
   const log = Array.from({ length: server.last - skipped }, (_, at) => termAt(server, skipped + at + 1));
   return { node: server.node, log };
-}
-
-function paperOutcomeOf(
-  outsider: ServerState,
-  voters: readonly ServerState[],
-  index: number,
-  skipped: number,
-): PaperOutcome {
-  const held = heldAt(outsider, index);
-  const logs = voters.map((one) => heldLog(one, skipped)).sort((a, b) => a.node - b.node);
-  const repairs = voters.includes(outsider) ? repairsFor(outsider.node, logs, skipped) : null;
-  const entry = held.entry === null ? `a new entry ${index}` : `its entry ${index} of term ${held.entry.round}`;
-  return { ...held, example: repairs && `${repairs.join(' ')} It can then commit ${entry}.` };
 }
 
 function argumentOf(voters: readonly ServerState[], outcomes: readonly RaftOutcome[]): string {

@@ -26,8 +26,10 @@ const endOf = ({ log }: HeldLog): LogEnd => ({ index: log.length, term: log.at(-
 const compareEnds = (a: LogEnd, b: LogEnd): number => a.term - b.term || a.index - b.index;
 const reaches = (held: HeldLog, end: LogEnd): boolean => isAtLeastAsUpToDate(endOf(held), end);
 
+const cutLog = ({ leader, rival, cut }: Fork): HeldLog => ({ node: rival.node, log: leader.log.slice(0, cut.index) });
+
 /** The logs that a majority would vote for. A server that has several possible logs votes with its oldest. */
-export function winnersNow<Held extends HeldLog>(logs: readonly Held[]): Held[] {
+export function winnersNow(logs: readonly HeldLog[]): HeldLog[] {
   const oldest = logs
     .toSorted((a, b) => compareEnds(endOf(a), endOf(b)))
     .filter(({ node }, at, all) => all.findIndex((one) => one.node === node) === at);
@@ -38,12 +40,14 @@ export function winnersNow<Held extends HeldLog>(logs: readonly Held[]): Held[] 
 /**
  * The logs that can win after any number of repairs. A winner's log is only ever cut back to a conflict with another
  * winner, so no log below the lowest such cut can win. With one log for each server, all others can: see `repairsFor`.
+ * The shortest log that a repair can leave is listed too.
  */
-export function winnersEver<Held extends HeldLog>(logs: readonly Held[]): Held[] {
+export function winnersEver(logs: readonly HeldLog[]): HeldLog[] {
   for (let winners = winnersNow(logs); ;) {
     const fork = lowestFork(winners);
-    const more = fork === null ? [] : logs.filter((one) => reaches(one, fork.cut));
-    if (more.length <= winners.length) return winners;
+    if (fork === null) return winners;
+    const more = logs.filter((one) => reaches(one, fork.cut));
+    if (more.length <= winners.length) return [...winners, cutLog(fork)];
     winners = more;
   }
 }
@@ -61,14 +65,18 @@ function lowestFork(winners: readonly HeldLog[]): Fork | null {
 }
 
 /**
- * Returns sentences that lead to the election of `candidate` with its present log, or null if nothing does.
+ * Returns sentences that lead to the election of a log that is wanted, or null if nothing does.
  * @param logs one for each server
  * @param skipped the number of entries before these logs
  */
-export function repairsFor(candidate: NodeId, logs: readonly HeldLog[], skipped: number): string[] | null {
-  if (!winnersEver(logs).some(({ node }) => node === candidate)) return null;
+export function repairsFor(
+  isWanted: (held: HeldLog) => boolean,
+  logs: readonly HeldLog[],
+  skipped: number,
+): string[] | null {
+  if (!winnersEver(logs).some(isWanted)) return null;
   const play = new RepairPlay(logs, skipped);
-  while (!play.canWin(candidate)) {
+  while (!winnersNow(play.logs).some(isWanted)) {
     const fork = lowestFork(winnersNow(play.logs))!;
     const helped = play.logs.filter((one) => reaches(one, fork.cut));
     // Where one round is not enough, it helps the server whose conflict with the leader allows the lowest next cut.
@@ -76,9 +84,9 @@ export function repairsFor(candidate: NodeId, logs: readonly HeldLog[], skipped:
       .flatMap((one) => lowestFork([fork.leader, one]) ?? [])
       .sort((a, b) => compareEnds(a.cut, b.cut))
       .map(({ leader, rival }) => (leader === fork.leader ? rival : leader));
-    play.makeElectable(helped.find(({ node }) => node === candidate) ?? next!, fork);
+    play.makeElectable([...helped, cutLog(fork)].find(isWanted) ?? next!, fork);
   }
-  return [...play.sentences, `${play.election(candidate)}.`];
+  return [...play.sentences, `${play.election(winnersNow(play.logs).find(isWanted)!.node)}.`];
 }
 
 class RepairPlay {
@@ -91,12 +99,11 @@ class RepairPlay {
     this.#skipped = skipped;
   }
 
-  canWin(node: NodeId): boolean {
-    return winnersNow(this.logs).some((one) => one.node === node);
-  }
-
   election(node: NodeId): string {
-    assert(this.canWin(node), 'every leader of a counter-example has a majority');
+    assert(
+      winnersNow(this.logs).some((one) => one.node === node),
+      'every leader of a counter-example has a majority',
+    );
     const own = this.logs.find((one) => one.node === node)!;
     const willing = this.logs.filter((one) => one !== own && reaches(own, endOf(one)));
     const voters = willing.slice(0, majorityOf(this.logs.length) - 1).map((one) => one.node);
