@@ -3,7 +3,7 @@ import { exercises } from '../../src/scenario/exercises.ts';
 import { library } from '../../src/scenario/library.ts';
 import { practiceKits } from '../../src/protocols/practice.ts';
 import { Challenges } from './teaching/challenges.ts';
-import { practiceLesson } from './teaching/practice.ts';
+import { practiceLesson, practiceSheet, sheetName } from './teaching/practice.ts';
 import type { ClusterService } from './run/cluster-service.ts';
 import type { Comparisons } from './experiments/comparisons.ts';
 import type { Files } from './files/files.ts';
@@ -106,11 +106,16 @@ export function requestHandlers({
     'learn:open': ({ name }) => files.openPath(exerciseName(name), null),
     'lesson:act': (action) => files.lessons.act(action),
     'practice:list': () => Object.keys(practiceKits),
-    'practice:open': async ({ protocol, seed }) => {
-      const lesson = await service.tasks.run('Drawing the questions', (task) => practiceLesson(protocol, seed, task));
+    'practice:open': async (order) => {
+      const lesson = await service.tasks.run('Drawing the questions', (task) => practiceLesson(order, task));
       await files.lessons.begin(lesson);
       return service.info();
     },
+    'practice:save': (order) =>
+      files.savePage(sheetName(order), () =>
+        service.tasks.run('Drawing the questions', (task) => practiceSheet(order, task)),
+      ),
+    'practice:diagnose': ({ picks }) => files.lessons.diagnose(picks),
     'program:list': () => programs.consents.list(),
     'program:choose': () => programs.choose(),
     'program:choose-lab': () => programs.chooseLab(),

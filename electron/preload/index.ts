@@ -46,6 +46,8 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'lesson:act': true,
   'practice:list': true,
   'practice:open': true,
+  'practice:save': true,
+  'practice:diagnose': true,
   'program:list': true,
   'program:choose': true,
   'program:choose-lab': true,

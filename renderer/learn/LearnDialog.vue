@@ -88,7 +88,10 @@ onMounted(async () => {
         </ol>
       </section>
     </div>
-    <PracticeForm :busy="busy" @start="(protocol, seed) => start(() => lesson.practise(protocol, seed))" />
+    <PracticeForm
+      :busy="busy"
+      @start="(protocol, seed, focus) => start(() => lesson.practise(protocol, seed, focus))"
+    />
     <template #buttons>
       <button type="button" class="button" @click="ui.open({ name: 'given' })">Enter an exam’s logs or votes…</button>
       <button type="button" class="button" @click="openFile">Open a file…</button>
@@ -102,7 +105,7 @@ onMounted(async () => {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(min(300px, 100%), 1fr));
   gap: var(--space-4);
-  height: max(160px, min(570px, 100vh - 350px));
+  height: max(160px, min(570px, 100vh - 390px));
   margin: 0 calc(-1 * var(--space-2));
   overflow-y: auto;
 }

@@ -3,12 +3,14 @@
 import { ArrowLeft, ArrowRight, Check, Play, RotateCcw, X } from '@lucide/vue';
 import { computed, nextTick, onMounted, onUnmounted, ref, watch } from 'vue';
 import { commandText, nameOf, type LessonView } from '../../src/contract/index.ts';
+import HistorySteps from '../components/HistorySteps.vue';
 import NodeText from '../components/NodeText.vue';
 import UiTip from '../components/UiTip.vue';
 import { useLesson } from '../stores/lesson.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
+import PracticeResult from './PracticeResult.vue';
 import { useLessonHighlight } from './use-lesson-highlight.ts';
 
 /** Answers with more letters than this in all are set smaller, so that they fit below the question. */
@@ -49,6 +51,7 @@ const notice = computed(() => {
   if (run.past !== null) return 'The stage shows an earlier moment than this step describes.';
   if (shortfall !== null) return shortfall.isFinal ? `${shortfall.text} Reset the step to try again.` : shortfall.text;
   if (drift === 'partly') return `Still missing: ${missingMoves.map(moveText).join('; ')}.`;
+  if (lesson.isRedrawn) return 'This set starts again: you began it in another version, which had other questions.';
   return restored ? 'The lesson restored the cluster before it ran this step.' : '';
 });
 
@@ -68,8 +71,10 @@ const verdict = computed(() => {
 
 const primary = computed(() => {
   const { phase, kind, drift, index, count, next } = props.view;
+  if (lesson.result !== null) return null;
   if (phase === 'done') {
     if (index < count - 1) return { label: 'Next', icon: ArrowRight, perform: () => go(1) };
+    if (props.view.practice !== null) return { label: 'Result', icon: ArrowRight, perform: () => lesson.showResult() };
     if (next !== null) return { label: 'Next lesson', icon: ArrowRight, perform: () => lesson.open(next) };
     return { label: 'Finish', icon: Check, perform: finish };
   }
@@ -148,7 +153,7 @@ watch(
   { immediate: true },
 );
 onMounted(takeFocus);
-watch([() => props.view.id, () => props.view.index, () => props.view.phase], () => {
+watch([() => props.view.id, () => props.view.index, () => props.view.phase, () => lesson.result], () => {
   hinted.value = showsWhys.value = false;
   void takeFocus();
 });
@@ -176,10 +181,11 @@ watch(
   >
     <h2>{{ view.number === null ? '' : `${view.number}. ` }}{{ view.title }}</h2>
     <div class="ticks" aria-hidden="true">
-      <i v-for="n in view.count" :key="n" :class="{ reached: n <= view.index + 1 }" />
+      <i v-for="n in view.count" :key="n" :class="{ reached: n <= view.index + 1 || lesson.result !== null }" />
     </div>
 
-    <div class="text selectable" tabindex="0" role="group" aria-label="Step">
+    <PracticeResult v-if="lesson.result && view.practice" :result="lesson.result" :protocol="view.practice.protocol" />
+    <div v-else class="text selectable" tabindex="0" role="group" aria-label="Step">
       <div class="step" aria-live="polite" aria-atomic="true">
         <p class="count">Step {{ view.index + 1 }} of {{ view.count }} <b>{{ labels[view.kind] }}</b></p>
         <p class="say"><NodeText :text="view.say" /></p>
@@ -218,6 +224,7 @@ watch(
             <b :class="isWrong ? 'wrong' : 'correct'">{{ verdict }}</b> <NodeText :text="view.why" />
           </p>
           <p v-if="view.explain !== ''"><NodeText :text="view.explain" /></p>
+          <HistorySteps v-if="view.history.length > 0" :steps="view.history" />
           <button
             v-if="otherWhys.some((why) => why !== '')"
             type="button"
@@ -243,7 +250,7 @@ watch(
       </div>
     </div>
 
-    <div class="buttons">
+    <div v-if="lesson.result === null" class="buttons">
       <button v-if="view.index > 0" type="button" class="button ghost back" @click="go(-1)">
         <ArrowLeft aria-hidden="true" />Back
       </button>
@@ -257,7 +264,16 @@ watch(
         Hint
       </button>
       <button v-if="isTask && view.kind !== 'watch'" type="button" class="button" @click="show">Show me</button>
-      <button v-if="view.phase === 'done' && view.kind !== 'read'" type="button" class="button" @click="go(0)">
+      <button
+        v-if="view.future !== null"
+        type="button"
+        class="button"
+        @click="lesson.act({ type: view.future === 'waiting' ? 'show' : 'rewind' })"
+      >
+        <template v-if="view.future === 'waiting'"><Play aria-hidden="true" />Play it</template>
+        <template v-else><RotateCcw aria-hidden="true" />Rewind</template>
+      </button>
+      <button v-else-if="view.phase === 'done' && view.kind !== 'read'" type="button" class="button" @click="go(0)">
         <RotateCcw aria-hidden="true" />Again
       </button>
       <button

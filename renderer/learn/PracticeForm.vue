@@ -1,30 +1,44 @@
 <script setup lang="ts">
-/** Starts a practice set. Without a seed the set is new; its title shows the seed that repeats it. */
+/** Starts a practice set, or saves it for printing. Without a seed the set is new; its title shows the seed that repeats it. */
 import { computed, onMounted, ref, shallowRef } from 'vue';
 import { protocolNamed } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import UiSegments from '../components/UiSegments.vue';
-import { parseSeedText, randomSeedText } from '../dialogs/seed.ts';
+import { parseSeedText } from '../dialogs/seed.ts';
+import { newPracticeSeed } from '../stores/lesson.ts';
 import { persistedRef } from '../stores/persisted-ref.ts';
+import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';
 
-/** A new seed is short enough to write on a board. */
-const SEEDS = 100_000;
-
 defineProps<{ busy: boolean }>();
-const emit = defineEmits<{ start: [protocol: string, seed: number] }>();
+const emit = defineEmits<{ start: [protocol: string, seed: number, focus?: string | undefined] }>();
 const bridge = useBridge();
 const run = useRun();
 const protocols = shallowRef<readonly string[]>([]);
 const preferred = persistedRef<string>('practice-protocol', '', (given) => typeof given === 'string');
 const protocol = computed(() => protocols.value.find((name) => name === preferred.value) ?? protocols.value[0]);
 const choices = computed(() => protocols.value.map((value) => ({ value, label: protocolNamed(value).title })));
+const progress = useProgress();
+const last = computed(() => (protocols.value.includes(progress.lastSet?.protocol ?? '') ? progress.lastSet : null));
+const saved = ref('');
 const seedText = ref('');
 const isWrong = computed(() => seedText.value.trim() !== '' && parseSeedText(seedText.value) === null);
 
 function start(): void {
   if (protocol.value === undefined || isWrong.value) return;
-  emit('start', protocol.value, parseSeedText(seedText.value) ?? Number(randomSeedText()) % SEEDS);
+  emit('start', protocol.value, parseSeedText(seedText.value) ?? newPracticeSeed());
+}
+
+async function save(part: 'questions' | 'key'): Promise<void> {
+  if (protocol.value === undefined) return;
+  // The seed stays in its field, so that the key belongs to the sheet.
+  const seed = parseSeedText(seedText.value) ?? newPracticeSeed();
+  seedText.value = String(seed);
+  const answer = await run.withErrorToast(
+    'Save the sheet',
+    bridge.request('practice:save', { protocol: protocol.value, seed, part }),
+  );
+  if (answer.ok && answer.value !== null) saved.value = `Saved ${answer.value}. Print it from a browser.`;
 }
 
 onMounted(async () => {
@@ -41,7 +55,7 @@ onMounted(async () => {
         {{
           isWrong
             ? 'The seed must be a whole number from 0 to 4294967295.'
-            : 'Ten exam questions from real runs. The same seed repeats a set.'
+            : saved || 'Ten exam questions and a diagnosis. The same seed repeats a set.'
         }}
       </p>
     </div>
@@ -66,6 +80,24 @@ onMounted(async () => {
       />
     </label>
     <button type="submit" class="button primary" :disabled="isWrong" :aria-disabled="busy">Start a set</button>
+    <div class="more">
+      <button
+        v-if="last !== null"
+        type="button"
+        class="button last"
+        :aria-disabled="busy"
+        @click="emit('start', last.protocol, last.seed, last.focus)"
+      >
+        {{ last.hasResult ? 'Your result in' : 'Continue' }} {{ protocolNamed(last.protocol).title }}, seed
+        {{ last.seed }}
+      </button>
+      <button type="button" class="button ghost" :disabled="isWrong" @click="save('questions')">
+        Save a sheet to print…
+      </button>
+      <button type="button" class="button ghost" :disabled="isWrong || seedText.trim() === ''" @click="save('key')">
+        Save its key…
+      </button>
+    </div>
   </form>
 </template>
 
@@ -78,6 +110,18 @@ onMounted(async () => {
   margin-top: var(--space-3);
   padding-top: var(--space-3);
   border-top: 1px solid var(--line);
+}
+
+.more {
+  display: flex;
+  flex: 1 0 100%;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  justify-content: flex-end;
+}
+
+.last {
+  margin-right: auto;
 }
 
 .about {

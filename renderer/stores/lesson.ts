@@ -3,7 +3,7 @@
  */
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
-import type { LessonView, WindowArgument } from '../../src/contract/index.ts';
+import type { Diagnosis, LessonView, WindowArgument } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
 import { useFuture } from './future.ts';
 import { useProgress } from './progress.ts';
@@ -12,6 +12,10 @@ import { useRun } from './run.ts';
 /** The delay from a change of the run to the re-evaluation, wall ms, when paused and when playing. */
 const LOOK_MS = 30;
 const LOOK_PLAYING_MS = 250;
+/** A new seed is short enough to write on a board. */
+const SEEDS = 100_000;
+
+export const newPracticeSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0]! % SEEDS;
 
 export const useLesson = defineStore('lesson', () => {
   const run = useRun();
@@ -22,8 +26,12 @@ export const useLesson = defineStore('lesson', () => {
   const isPredicting = computed(() => view.value?.kind === 'predict' && view.value.phase === 'task');
   /** A question's run is on the stage before its card is. */
   const isNearingQuestion = shallowRef(false);
-  useFuture().askWhile(() => isPredicting.value || isNearingQuestion.value);
   const busy = shallowRef(false);
+  /** A finished set's diagnosis, while it is shown in place of the step. */
+  const result = shallowRef<Diagnosis | null>(null);
+  /** Whether the open set had saved progress that belongs to other questions. */
+  const isRedrawn = shallowRef(false);
+  useFuture().askWhile(() => (isPredicting.value && result.value === null) || isNearingQuestion.value);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param name a lesson or challenge; by default the first lesson */
@@ -31,10 +39,19 @@ export const useLesson = defineStore('lesson', () => {
     return run.switchRun('Open the exercise', bridge.request('learn:open', name === undefined ? {} : { name }));
   }
 
-  async function practise(protocol: string, seed: number): Promise<boolean> {
+  /** @param step from 0 */
+  async function openAt(name: string, step: number): Promise<boolean> {
+    progress.keep(name, { step, finished: false });
+    return open(name);
+  }
+
+  async function practise(protocol: string, seed: number, focus?: string): Promise<boolean> {
     // A set begins with a question. The first view of it ends this state.
     isNearingQuestion.value = true;
-    const isOpen = await run.switchRun('Draw the practice set', bridge.request('practice:open', { protocol, seed }));
+    const isOpen = await run.switchRun(
+      'Draw the practice set',
+      bridge.request('practice:open', { protocol, seed, ...(focus !== undefined && { focus }) }),
+    );
     if (!isOpen) isNearingQuestion.value = false;
     return isOpen;
   }
@@ -43,7 +60,7 @@ export const useLesson = defineStore('lesson', () => {
   async function act(action: WindowArgument<'lesson:act'>, outline = view.value?.outline): Promise<void> {
     if (busy.value) return;
     busy.value = true;
-    if (action.type === 'go' || action.type === 'show') {
+    if (action.type === 'go' || action.type === 'show' || action.type === 'rewind') {
       run.goLive(true);
       run.holding = false;
     }
@@ -51,6 +68,44 @@ export const useLesson = defineStore('lesson', () => {
     const answer = await run.withErrorToast('Continue the lesson', bridge.request('lesson:act', action));
     busy.value = isNearingQuestion.value = false;
     if (answer.ok) setView(answer.value);
+  }
+
+  async function showResult(id = view.value!.id): Promise<void> {
+    const picks = [...(progress.of(id).picks ?? [])];
+    const answer = await run.withErrorToast('Show the result', bridge.request('practice:diagnose', { picks }));
+    if (answer.ok) result.value = answer.value;
+  }
+
+  /** Goes from the result to a question, from 0. The first answers stay. */
+  async function review(step: number): Promise<void> {
+    await act({ type: 'go', step });
+    result.value = null;
+  }
+
+  async function startAgain(): Promise<void> {
+    progress.keep(view.value!.id, { step: 0, finished: false });
+    await review(0);
+  }
+
+  /** Returns the step at which to continue a lesson that was just opened. */
+  function resume({ id, outline, practice }: LessonView): number {
+    const { checksum, step, picks = [], hasResult } = progress.of(id);
+    const isOther = practice !== null && checksum !== practice.checksum;
+    result.value = null;
+    isRedrawn.value = isOther && (step > 0 || picks.length > 0);
+    if (isOther) progress.keep(id, { step: 0, finished: false });
+    else if (hasResult === true) void showResult(id);
+    return progress.stepIn(id, outline);
+  }
+
+  function keepPlace({ id, index, count, phase, guess, outline, practice }: LessonView): void {
+    const finished = phase === 'done' && index === count - 1;
+    const place = finished ? { step: 0, finished } : { step: index, key: outline[index]!.key, finished };
+    if (practice === null) return progress.keep(id, place);
+    const picks = [...(progress.of(id).picks ?? [])];
+    if (phase !== 'task') while (picks.length <= index) picks.push(picks.length === index ? guess : null);
+    if (picks.length > 0) isRedrawn.value = false;
+    progress.keep(id, { ...place, checksum: practice.checksum, picks, hasResult: picks.length === count });
   }
 
   async function evaluate(): Promise<void> {
@@ -65,15 +120,11 @@ export const useLesson = defineStore('lesson', () => {
   function setView(next: LessonView | null): void {
     const before = view.value;
     if (JSON.stringify(next) === JSON.stringify(before) || (before === null && next?.phase === 'away')) return;
-    const kept = next?.isNew === true ? progress.stepIn(next.id, next.outline) : 0;
+    const kept = next?.isNew === true ? resume(next) : 0;
     if (kept > 0) return void act({ type: 'go', step: kept }, next!.outline);
     view.value = next;
     if (next === null || next.phase === 'away') return;
-    const finished = next.phase === 'done' && next.index === next.count - 1;
-    progress.keep(
-      next.id,
-      finished ? { step: 0, finished } : { step: next.index, key: next.outline[next.index]!.key, finished },
-    );
+    keepPlace(next);
     // Pause explicitly when the step is done: a fast run can reach the step's end before any frame has confirmed that
     // it is playing.
     if (
@@ -108,5 +159,5 @@ export const useLesson = defineStore('lesson', () => {
   );
   onScopeDispose(() => clearTimeout(timer));
 
-  return { view, shown, busy, open, practise, act };
+  return { view, shown, busy, result, isRedrawn, open, openAt, practise, act, showResult, review, startAgain };
 });

@@ -5,7 +5,7 @@ import { persistedRef } from './persisted-ref.ts';
 
 /** There is no end to practice sets, so only the most recently used are remembered. */
 const PRACTICE_SETS_MAX = 50;
-const PRACTICE_ID = /^practice \S+ \d+$/;
+const PRACTICE_ID = /^practice (\S+) (\d+)(?: (\S+))?$/;
 
 interface ExerciseProgress {
   /** The step to continue at, from 0. */
@@ -15,6 +15,12 @@ interface ExerciseProgress {
   readonly finished: boolean;
   /** The fewest moves in which a challenge was solved. */
   readonly moves?: number;
+  /** Identifies the questions of a practice set. Absent in the progress of older versions, which drew other ones. */
+  readonly checksum?: string;
+  /** The first answer to each of them so far; null if it was shown without one. */
+  readonly picks?: readonly (number | null)[];
+  /** Whether the set has a pick for every step. */
+  readonly hasResult?: boolean;
 }
 
 type ProgressEntry = ExerciseProgress & { readonly id: string };
@@ -27,6 +33,14 @@ export const useProgress = defineStore('progress', () => {
   );
   const declined = persistedRef<boolean>('lesson-declined', false, (given) => typeof given === 'boolean');
   const isNewcomer = computed(() => entries.value.length === 0 && !declined.value);
+
+  /** The drawn set that was used last. */
+  const lastSet = computed(() => {
+    const entry = entries.value.findLast(({ id }) => PRACTICE_ID.test(id));
+    if (entry === undefined) return null;
+    const [, protocol, seed, focus] = PRACTICE_ID.exec(entry.id)!;
+    return { ...entry, protocol: protocol!, seed: Number(seed), focus };
+  });
 
   function of(id: string): ExerciseProgress {
     return entries.value.find((entry) => entry.id === id) ?? { step: 0, finished: false };
@@ -47,10 +61,11 @@ export const useProgress = defineStore('progress', () => {
     entries.value = all.filter((entry) => !forgotten.includes(entry));
   }
 
-  return { declined, isNewcomer, of, stepIn, keep };
+  return { declined, isNewcomer, lastSet, of, stepIn, keep };
 });
 
 function isEntry(given: Partial<ProgressEntry> | null): boolean {
-  const { id, step = -1, finished } = given ?? {};
+  const { id, step = -1, finished, picks = [] } = given ?? {};
+  if (!Array.isArray(picks) || !picks.every((pick) => pick === null || Number.isSafeInteger(pick))) return false;
   return typeof id === 'string' && Number.isSafeInteger(step) && step >= 0 && typeof finished === 'boolean';
 }

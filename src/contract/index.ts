@@ -240,7 +240,7 @@ export {
   worstWord,
 } from '../experiments/sweep/text.ts';
 export { splitValues } from '../experiments/sweep/values.ts';
-export { givenKitOf, givenProtocols } from '../engine/cluster/given.ts';
+export { givenKitOf, givenProtocols, givenReach } from '../engine/cluster/given.ts';
 export type { Reachability } from '../kit/reachability.ts';
 export { BrokenRule, type GivenStart, type GivenState } from '../kit/given.ts';
 export { hasAmbiguousComma } from '../util/spelling.ts';

@@ -1,6 +1,9 @@
 import * as z from 'zod';
 import type { SessionInfo } from '../engine/cluster/events/frames.ts';
 import type { StepView } from '../teaching/lesson/view.ts';
+import type { Diagnosis } from '../teaching/practice/diagnosis.ts';
+
+export type { Diagnosis };
 
 export interface LearnEntry {
   readonly name: string;
@@ -21,7 +24,15 @@ export interface LessonView extends StepView {
   readonly next: string | null;
   /** The lesson was just opened, and no window has shown it yet. */
   readonly isNew: boolean;
+  /** Set if the lesson ends with a diagnosis. `checksum` covers the questions, to which saved answers belong. */
+  readonly practice: { readonly protocol: string; readonly checksum: string } | null;
 }
+
+const practiceSet = z.strictObject({
+  protocol: z.string().max(100),
+  seed: z.uint32(),
+  focus: z.string().max(100).optional(),
+});
 
 export const learnRequests = {
   'learn:list': z.undefined(),
@@ -30,10 +41,14 @@ export const learnRequests = {
   /** Lists the protocols that have practice questions. */
   'practice:list': z.undefined(),
   /** Draws a practice set and opens it as a lesson. */
-  'practice:open': z.strictObject({ protocol: z.string().max(100), seed: z.uint32() }),
+  'practice:open': practiceSet,
+  /** Asks for a file, and saves one part of a set's sheet in it. */
+  'practice:save': practiceSet.extend({ part: z.enum(['questions', 'key']) }),
+  /** Diagnoses the open set from the first answer to each step. */
+  'practice:diagnose': z.strictObject({ picks: z.array(z.int().min(0).nullable()).max(100) }),
   /** Calls the `LessonPlayer` method that `type` names. `close` ends the lesson instead. */
   'lesson:act': z.discriminatedUnion('type', [
-    z.strictObject({ type: z.enum(['look', 'leave', 'close']) }),
+    z.strictObject({ type: z.enum(['look', 'rewind', 'leave', 'close']) }),
     z.strictObject({ type: z.literal('go'), step: z.int().min(0) }),
     z.strictObject({ type: z.literal('show'), guess: z.int().min(0).optional() }),
   ]),
@@ -44,6 +59,10 @@ export interface LearnResults {
   'learn:open': SessionInfo | null;
   'practice:list': readonly string[];
   'practice:open': SessionInfo | null;
+  /** The file's name; `null` if the user cancelled. */
+  'practice:save': string | null;
+  /** `null` if no set is open. */
+  'practice:diagnose': Diagnosis | null;
   /** `null` if no lesson is open. */
   'lesson:act': LessonView | null;
 }

@@ -2,7 +2,7 @@
 import type { Random } from '../util/random.ts';
 import type { GivenState } from './given.ts';
 import type { Json, NodeId } from './protocol.ts';
-import type { Rank } from './votes/rank.ts';
+import type { Reachability } from './reachability.ts';
 
 /** The commands of the engine that practice needs. */
 export type PracticeCommand =
@@ -10,16 +10,24 @@ export type PracticeCommand =
   | { readonly type: 'propose'; readonly node: NodeId; readonly value: string; readonly slot: number }
   | { readonly type: 'request'; readonly node: NodeId; readonly request: { readonly [field: string]: Json } };
 
-/** The exact analysis of a state. Questions take their answers from it. */
-export interface ExactAnswers {
-  /** The outcomes that a slot can still have, and whether it can get a new one; null without an exact answer. */
-  outcomes(slot: number): {
-    readonly known: readonly { readonly value: string; readonly entry: Rank | null }[];
-    readonly isFree: boolean;
-  } | null;
-  /** The servers that can win an election with the logs as they are; null without an exact answer. */
-  electable(): readonly NodeId[] | null;
+/** A wrong rule that students follow. */
+export interface Misconception {
+  /** The rule as a student would state it, and the right one. */
+  readonly belief: string;
+  readonly truth: string;
+  /** The lesson that treats it, and the step, from 1. */
+  readonly lesson: string;
+  readonly step: number;
 }
+
+/** Returns a whole number from 0 to `sides` - 1. */
+export type Roll = (sides: number) => number;
+
+/**
+ * The choices that make a state. A set looks for telling states by changing a few rolls at a time, so each part of a
+ * history takes its own row of rolls, where a change does not shift those of the others.
+ */
+export type Dice = (row: number) => Roll;
 
 export interface PracticeOption {
   readonly text: string;
@@ -36,7 +44,7 @@ export interface WrongOption extends PracticeOption {
   readonly why: string;
 }
 
-/** What the cluster plays after the answer. */
+/** What the cluster can play after the answer. */
 export interface PracticeWay {
   /** The islands, if the question itself names them. */
   readonly islands?: readonly (readonly NodeId[])[];
@@ -48,56 +56,65 @@ export interface PracticeWay {
 }
 
 export interface PracticeQuestion {
-  /** Equal for questions that differ only in the names of servers, values and ranks. */
-  readonly key: string;
-  /** How much a set prefers it: 1 if a well-known misconception gets it wrong, more if it is also rare, else 0. */
-  readonly interest: number;
+  readonly given: GivenState;
   readonly say: string;
   readonly hint: string;
   readonly point: readonly string[];
   readonly right: PracticeOption;
-  /** One option for each different answer that a misconception gives. */
+  /** The wrong options to choose from. */
   readonly wrong: readonly WrongOption[];
+  /** The text of the answer that each of the kind's misconceptions gives, in their order. */
+  readonly believed: readonly string[];
   /** Whether the options are a complete list, in which a missing one would look like a mistake. */
   readonly needsAllOptions?: true;
   readonly explain: string;
-  readonly way: PracticeWay;
+  readonly way: PracticeWay | null;
 }
 
-export interface PracticeScene {
-  readonly nodes: readonly NodeId[];
-  readonly state: GivenState;
-  readonly exact: ExactAnswers;
+export interface QuestionContext {
   readonly random: Random;
-  /** Whether the set lacks a question with this key. Ask before the analysis, which is the costly part. */
-  isNew(key: string): boolean;
+  reach(state: GivenState): Reachability;
 }
 
-/** Returns the questions of one kind that a state allows; none if the state is trivial. */
-export type QuestionKind = (scene: PracticeScene) => PracticeQuestion[];
+/** A question before it is worded. A set looks at thousands of drafts, so they must be cheap. */
+export interface QuestionDraft {
+  /** Equal for questions that differ only in the names of servers, values and ranks. */
+  key(): string;
+  /** The `form` of the right option. */
+  readonly form: string;
+  /** Whether each of the kind's misconceptions gives a wrong answer. */
+  readonly catches: readonly boolean[];
+  /** Returns null if a closer look shows that the question is unfit. */
+  write(context: QuestionContext): PracticeQuestion | null;
+}
 
-/** One attempt to lead, in the run that the states come from. */
-export interface PracticeTurn {
-  readonly node: NodeId;
-  /** The servers that it reaches at first, itself included. */
-  readonly voters: readonly NodeId[];
-  readonly command: PracticeCommand;
-  /** Whether it needs a second attempt, because the first only teaches it the current rank. */
-  readonly isBehind: boolean;
+export interface QuestionKind {
+  /** The names of the misconceptions that have an answer to such questions. */
+  readonly misconceptions: readonly string[];
+  /** The numbers of servers to draw from. */
+  readonly sizes: readonly number[];
+  readonly isYesOrNo?: true;
+  /** Plays a history by the paper's rules, and returns the questions about its end; none if that is trivial. */
+  draft(dice: Dice, nodes: readonly NodeId[]): QuestionDraft[];
 }
 
 export interface PracticeKit {
   /** The `config` of a scenario in which nothing happens unless a command asks for it. */
   readonly config: { readonly [field: string]: Json };
-  /** The numbers of servers, of which each run draws one. */
-  readonly sizes: readonly number[];
   /** The assumptions behind every question, in one or two sentences. */
   readonly rules: string;
   readonly kinds: readonly QuestionKind[];
-  /** Draws who tries to lead next, from what the disks hold. */
-  turn(state: GivenState, nodes: readonly NodeId[], random: Random): PracticeTurn;
-  /** Returns the state to ask about, without what no question needs; null if it is too large to read. */
-  present(state: GivenState, nodes: readonly NodeId[], random: Random): GivenState | null;
+  /** By name. Saved sets and progress hold these names, so they must not change. */
+  readonly misconceptions: { readonly [name: string]: Misconception };
+}
+
+export function rolled<Item>(roll: Roll, items: readonly Item[]): Item {
+  return items[roll(items.length)]!;
+}
+
+export function rolledOrder<Item>(roll: Roll, items: readonly Item[]): Item[] {
+  const left = [...items];
+  return items.map(() => left.splice(roll(left.length), 1)[0]!);
 }
 
 /** Keeps the first option with each text, and none with the right one's. */

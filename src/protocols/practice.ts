@@ -9,3 +9,9 @@ export const practiceKits: { readonly [protocol: string]: PracticeKit } = {
   multipaxos: multipaxosPractice,
   raft: raftPractice,
 };
+
+/** The names of the misconceptions that a protocol's questions know; none if it has no questions. */
+export function misconceptionsOf(protocol: string): string[] {
+  const kinds = Object.hasOwn(practiceKits, protocol) ? practiceKits[protocol]!.kinds : [];
+  return [...new Set(kinds.flatMap((kind) => kind.misconceptions))];
+}

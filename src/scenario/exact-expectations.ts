@@ -17,7 +17,9 @@ export type ExactSubject =
   | ({ readonly type: 'possible' | 'safe' } & NamedOutcome)
   /** The slot can still get a value that nobody has proposed. */
   | { readonly type: 'free'; readonly slot: number }
-  | { readonly type: 'electable'; readonly nodes: readonly NodeId[] };
+  | { readonly type: 'electable'; readonly nodes: readonly NodeId[] }
+  /** Some run reaches the given state, perhaps with other fields for one server: `log 1 1 3 and term 4`. */
+  | { readonly type: 'reachable'; readonly change: { readonly node: NodeId; readonly fields: string } | null };
 
 export interface ExactExpectation {
   /** The expectation as written in the file. */
@@ -38,6 +40,8 @@ export const exactForms: readonly string[] = [
   'entry N [of RANK] is not safe',
   'n1 and n2 can be elected',
   'n1 and n2 cannot be elected',
+  'the given state can arise [if n1 has FIELD VALUE]',
+  'the given state cannot arise [if n1 has FIELD VALUE]',
 ];
 
 const CAN = String.raw`(can|cannot|can not|can['’]t|can never|can no longer)(?: still)? be`;
@@ -45,12 +49,13 @@ const ELECTABLE = RegExp(`^(n\\d+(?:(?:,|,? and) n\\d+)*) ${CAN} elected$`, 'i')
 const FREE = RegExp(`^(a|no) new (?:value|command|entry) ${CAN} CHOSEN(?: in SLOT (\\d+))?$`);
 const POSSIBLE = RegExp(`^(.+) ${CAN} CHOSEN( in SLOT \\d+)?$`);
 const SAFE = /^(SLOT \d+(?: of \S+ \S+)?) is (not |un)?safe$/;
+const ARISES = /^(?:the|this) (?:given )?state (can|cannot|can not|can['’]t) arise(?: if (n\d+) has (.+))?$/i;
 const BOUNDED = / (?:within|before|after) .+$/i;
 
 /** Whether the text speaks of what can happen, and not of what does. Quoted values and replies may say anything. */
 export function looksExact(text: string): boolean {
   const own = text.replace(/\s+/g, ' ').replace(/"[^"]*"| answer(?:s?|ed) .*/gi, '');
-  return RegExp(` ${CAN} | is (?:not |un)?safe\\b`, 'i').test(own);
+  return RegExp(` ${CAN} | is (?:not |un)?safe\\b| state .+ arise\\b`, 'i').test(own);
 }
 
 /** @throws ConditionError */
@@ -67,6 +72,11 @@ function readSubject(text: string, vocabulary: ConditionVocabulary): Omit<ExactE
   const match = (form: RegExp) => formPattern(form, vocabulary).exec(text);
   const isCan = (word: string) => word.toLowerCase() === 'can';
 
+  const arises = ARISES.exec(text);
+  if (arises !== null) {
+    const change = arises[2] === undefined ? null : { node: nodeOf(arises[2], vocabulary)!, fields: arises[3]! };
+    return { subject: { type: 'reachable', change }, holds: isCan(arises[1]!) };
+  }
   const electable = ELECTABLE.exec(text);
   if (electable !== null) {
     const nodes = electable[1]!.match(/n\d+/gi)!.map((name) => nodeOf(name, vocabulary)!);

@@ -33,7 +33,8 @@ interface PredictionAnswer extends StepExpectations {
   readonly why?: string | undefined;
 }
 
-export interface LessonStep extends StepExpectations, Pick<WrittenStep, 'say' | 'hint' | 'explain' | 'skip' | 'for'> {
+export interface LessonStep
+  extends StepExpectations, Pick<WrittenStep, 'say' | 'hint' | 'explain' | 'skip' | 'for' | 'play' | 'misconceptions'> {
   /** An `action` step is completed by the listed moves, a `goal` step by any run in which `until` becomes true. */
   readonly kind: 'read' | 'watch' | 'predict' | 'action' | 'goal';
   /** The cluster that starts with this step; `null` continues the previous one. */
@@ -92,6 +93,10 @@ function checkShape(step: WrittenStep, refuse: Refuse): void {
   }
   if (step.answers !== undefined && step.do.length > 0)
     refuse(['do'], 'cannot be combined with "answers": ask for the action in a step of its own');
+  for (const field of ['play', 'misconceptions'] as const)
+    if (step[field] !== undefined && step.answers === undefined) refuse([field], 'needs "answers": leave it out');
+  for (const [name, answer] of Object.entries(step.misconceptions ?? {}))
+    if (answer > (step.answers?.length ?? answer)) refuse(['misconceptions', name], `there is no answer ${answer}`);
   const needsRun = step.answers?.some(({ expect }) => !expect.every(looksExact)) ?? false;
   if (needsRun && step.until === undefined && step.for === 0)
     refuse(['for'], 'is missing: a run answers the prediction, so give its length, such as "for: 5 s"');
@@ -174,12 +179,14 @@ function readStep(step: WrittenStep, cluster: Scenario, refuse: Refuse): Omit<Le
     return part ?? given.toLowerCase();
   });
 
-  const { say, hint, explain, skip } = step;
+  const { say, hint, explain, skip, play, misconceptions } = step;
   return {
     say,
     hint,
     explain,
     skip,
+    play,
+    misconceptions,
     point,
     focus,
     for: step.for,

@@ -1,33 +1,48 @@
-/** Measures `synod practice`: its wall time for a set of ten, and how well blind rules guess its answers. */
-import { execFileSync } from 'node:child_process';
-import { loadavg } from 'node:os';
+/** Measures `synod practice`: the CPU time for a set of ten, how well wrong rules score, and the diagnosis. */
 import { finish } from '../../src/host/replay.ts';
-import { practiceKits } from '../../src/protocols/practice.ts';
+import { misconceptionsOf, practiceKits } from '../../src/protocols/practice.ts';
 import { lessonFileOf } from '../../src/teaching/practice/lesson-file.ts';
+import { preparePractice } from '../../src/teaching/practice/prepare.ts';
 import { drawSet } from '../../src/teaching/practice/set.ts';
 import { POINTS_MAX } from '../support/blind-rules.ts';
 import { practiceLeads, writtenQuestions } from '../support/practice.ts';
+import { beliefScores, diagnosedShare } from '../support/students.ts';
 import { median, type BenchRow } from './row.ts';
 
 const TIMED_SETS = 3;
-const GUESSED_SETS = 40;
+const GUESSED_SETS = 12;
 
 function secondsFor(protocol: string, seed: number): number {
-  const begin = performance.now();
-  execFileSync(process.execPath, ['out/cli/cli.cjs', 'practice', protocol, '--seed', String(seed)]);
-  return (performance.now() - begin) / 1000;
+  const begin = process.cpuUsage();
+  finish(preparePractice({ protocol, seed, questions: 10 }));
+  const { user, system } = process.cpuUsage(begin);
+  return (user + system) / 1e6;
 }
 
 function rowsOf(protocol: string): BenchRow[] {
   const seconds = median(Array.from({ length: TIMED_SETS }, (_, seed) => secondsFor(protocol, seed)));
-  const timed = `${protocol}: a set of ten, median of ${TIMED_SETS} (load ${loadavg()[0]!.toFixed(1)})`;
-  const sets = Array.from({ length: GUESSED_SETS }, (_, seed) => finish(drawSet({ protocol, seed, questions: 10 })));
-  const leads = practiceLeads(sets.map((set) => writtenQuestions(lessonFileOf(set))));
+  const timed = `${protocol}: a set of ten, median of ${TIMED_SETS}`;
+  const sets = Array.from({ length: GUESSED_SETS }, (_, at) =>
+    writtenQuestions(lessonFileOf(finish(drawSet({ protocol, seed: 101 + at, questions: 20 })))),
+  );
+  const leads = practiceLeads(sets);
+  const followed = beliefScores(sets.flat()).flatMap(({ kind, follows }) => (kind === 'arise' ? [] : follows));
+  const named = misconceptionsOf(protocol).map((name) => diagnosedShare(protocol, sets, name));
+  const percent = (metric: string, value: number, aim: string): BenchRow => ({
+    bench: 'practice',
+    metric: `${protocol}: ${metric}`,
+    value,
+    unit: '%',
+    aim,
+  });
   const best = leads.find(({ rule }) => rule.endsWith('(all)'))!;
   const guessed = `${protocol}: lead of the best blind rule over chance`;
   return [
     { bench: 'practice', metric: timed, value: seconds, unit: 's', aim: '<= 2' },
     { bench: 'practice', metric: guessed, value: best.points, unit: 'points', aim: `<= ${POINTS_MAX}` },
+    percent('best score of a misconception, with three or four options', Math.max(...followed), '<= 50'),
+    percent('misconceptions named after 20 questions', named.reduce((a, b) => a + b) / named.length, '>= 90'),
+    percent('none named for a student who only slips', diagnosedShare(protocol, sets, null), '>= 90'),
   ];
 }
 

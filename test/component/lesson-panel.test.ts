@@ -258,6 +258,27 @@ describe('saved progress', () => {
     expect(on.run.session?.title).toContain('seed 5');
   });
 
+  it('of a set that an older version drew is dropped, and first answers then make the result', async () => {
+    await scene();
+    localStorage.setItem('synod.progress', '[{"id":"practice paxos 7","step":1,"key":"2fd2a868","finished":false}]');
+    show(App);
+    await useLesson().practise('paxos', 7);
+    await advanceClock(700);
+    expect(one('.lesson-panel').textContent).toMatch(/Step 1 of 10.*starts again/s);
+    await useLesson().act({ type: 'show', guess: 1 });
+    await go(0);
+    await useLesson().act({ type: 'show', guess: 2 });
+    await settled();
+    expect(one('.lesson-panel').textContent).not.toContain('starts again');
+    expect(useProgress().of('practice paxos 7').picks).toEqual([1]);
+    const score = Number(useLesson().view!.right === 1);
+    await go(9);
+    await useLesson().act({ type: 'show' });
+    await useLesson().practise('paxos', 7);
+    await advanceClock(700);
+    expect(one('.lesson-panel .result').textContent).toMatch(RegExp(`${score} of 10 right.*9 unanswered`, 's'));
+  });
+
   it('is kept for the last 50 practice sets, and for every lesson', async () => {
     await scene();
     const progress = useProgress();

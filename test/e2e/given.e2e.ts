@@ -11,6 +11,8 @@ test('the "Start from a given state" dialog refuses impossible logs, and starts 
   const verdict = dialog.locator('.verdict');
   await expect(verdict).toContainText('This state is reachable');
   await dialog.getByText('Raft', { exact: true }).click();
+  await dialog.getByText('How it can arise').click();
+  await expect(dialog.getByRole('list', { name: 'History' })).toContainText('Term 7: n5 wins');
   const log = dialog.getByLabel('n3: Log');
   await log.fill('1 1 2 4');
   await expect(verdict).toContainText('LogMatching n1 and n3 both have term 4 at index 4');

@@ -1,11 +1,12 @@
 /** What shows only in large practice sets, or in many. */
 import { expect, it } from 'vitest';
 import { finish } from '../../src/host/replay.ts';
-import { practiceKits } from '../../src/protocols/practice.ts';
+import { misconceptionsOf, practiceKits } from '../../src/protocols/practice.ts';
 import { lessonFileOf } from '../../src/teaching/practice/lesson-file.ts';
 import { drawSet, QUESTIONS_MAX } from '../../src/teaching/practice/set.ts';
 import { POINTS_MAX } from '../support/blind-rules.ts';
 import { practiceLeads, writtenQuestions } from '../support/practice.ts';
+import { beliefScores } from '../support/students.ts';
 
 const protocols = Object.keys(practiceKits);
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
@@ -21,4 +22,26 @@ it.each(protocols)('no blind rule beats chance by 10 points in %s, nor by 15 on 
   const sets = seeds(80).map((seed) => lessonFileOf(finish(drawSet({ protocol, seed, questions: 10 }))));
   const limitOf = (rule: string) => (rule.endsWith('(all)') ? POINTS_MAX : 1.5 * POINTS_MAX);
   expect(practiceLeads(sets.map(writtenQuestions)).filter(({ rule, points }) => points > limitOf(rule))).toEqual([]);
+});
+
+it.each(protocols)('in 100 %s questions, neither following nor avoiding a misconception pays', (protocol) => {
+  for (const questions of [10, 25]) {
+    const sets = seeds(100 / questions).map((seed) =>
+      lessonFileOf(finish(drawSet({ protocol, seed: 100 + seed, questions }))),
+    );
+    const scores = beliefScores(sets.flatMap(writtenQuestions));
+    expect(scores.filter(({ kind, follows, avoids }) => follows > (kind === 'arise' ? 60 : 50) || avoids > 15)).toEqual(
+      [],
+    );
+  }
+});
+
+it.each(protocols)('a %s set can focus on each misconception', (protocol) => {
+  for (const focus of misconceptionsOf(protocol)) {
+    const questions = writtenQuestions(lessonFileOf(finish(drawSet({ protocol, seed: 1, questions: 10, focus }))));
+    const caught = questions.filter(
+      ({ answers, misconceptions }) => answers[misconceptions[focus]! - 1]?.why !== undefined,
+    );
+    expect(caught.length, focus).toBeGreaterThanOrEqual(4);
+  }
 });

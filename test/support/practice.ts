@@ -1,14 +1,20 @@
 /**
  * Answers practice questions from their text and their given state alone, by brute force over the papers' rules. It
- * shares no code with the generator or the exact analysis.
+ * shares no code with the generator or the exact analysis. Only whether a state can arise is left to the search, which
+ * given-reach.property.test.ts compares with brute force.
  */
 import { parse } from 'yaml';
+import { reachOfAny } from '../../src/kit/given.ts';
+import { paxosGiven } from '../../src/protocols/paxos/given/given.ts';
+import { paxos } from '../../src/protocols/paxos/machine/paxos.ts';
+import { raftGiven } from '../../src/protocols/raft/given/given.ts';
 import { chanceOf, questionsOf, scoreBlindRules, type Question } from './blind-rules.ts';
 
 export interface WrittenQuestion {
   readonly say: string;
   readonly hint: string;
   readonly explain: string;
+  readonly misconceptions: { readonly [name: string]: number };
   readonly start: { readonly given: { readonly [server: string]: { readonly [field: string]: unknown } } };
   readonly answers: readonly { readonly text: string; readonly right?: true; readonly why?: string }[];
 }
@@ -20,7 +26,8 @@ export function writtenQuestions(lesson: string): WrittenQuestion[] {
   return parse(lesson).steps;
 }
 
-export function kindOf({ say }: WrittenQuestion): 'elected' | 'safe' | 'chosen' | 'sent' {
+export function kindOf({ say }: WrittenQuestion): 'elected' | 'safe' | 'chosen' | 'sent' | 'arise' {
+  if (say.includes('state arise?')) return 'arise';
   if (say.includes('win the next election')) return 'elected';
   if (say.includes('are safe?')) return 'safe';
   return say.includes('still be chosen') ? 'chosen' : 'sent';
@@ -33,6 +40,7 @@ export function solve(question: WrittenQuestion): string {
   const named = [...say.matchAll(/\bn(\d)/g)].map(([, number]) => Number(number) - 1);
   const logs = servers.map(({ log = [] }) => log as Log);
   const kind = kindOf(question);
+  if (kind === 'arise') return canArise(question, `n${named[0]! + 1}`) ? 'Yes' : 'No';
   if (kind === 'elected' && named.length === 2) {
     const [first, second] = named.map((i) => `n${i + 1}`);
     const [wins, alsoWins] = named.map((i) => canWin(logs, i));
@@ -61,6 +69,14 @@ export function solve(question: WrittenQuestion): string {
   if (proposals.has(null)) return say.includes('commands') ? 'Any command' : 'Any value';
   const isNoOp = (value: string | null) => Number(value === 'a no-op');
   return `Only ${joined([...proposals].sort().sort((a, b) => isNoOp(a) - isNoOp(b)) as string[], 'or')}`;
+}
+
+function canArise({ say, start: { given } }: WrittenQuestion, changed: string): boolean {
+  const [log, vote] = [/\[.*\]/.exec(say), /for (\w+) in ballot (\d+\.\d+)/.exec(say)];
+  const fields = log ? { log: JSON.parse(log[0]) } : { accepted: { value: vote![1], ballot: vote![2] } };
+  const nodes = Object.keys(given).map((_, at) => at + 1);
+  const state = { ...given, [changed]: { ...given[changed], ...fields } };
+  return reachOfAny(log ? raftGiven : paxosGiven, state, nodes, paxos.config({}, nodes)).type === 'reachable';
 }
 
 function joined(names: readonly string[], word: string): string {

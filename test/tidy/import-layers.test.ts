@@ -71,6 +71,7 @@ const allowedImports: Record<string, readonly string[]> = {
     'src/picture',
     'src/scenario/compared.ts',
     'src/teaching/lesson/view.ts',
+    'src/teaching/practice/diagnosis.ts',
     'zod',
   ],
   'src/library': ['src/util', 'src/scenario', 'src/experiments'],

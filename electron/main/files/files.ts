@@ -220,6 +220,10 @@ export class Files {
     return this.#saveAs('Save Table', title, kind === 'csv' ? TABLES : PICTURES, () => text);
   }
 
+  savePage(name: string, contents: () => Promise<string>): Promise<string | null> {
+    return this.#saveAs('Save for Printing', name, { name: 'Pages', extensions: ['html'] }, contents);
+  }
+
   savePicture(name: string, kind: 'svg' | 'png', data: string | Uint8Array): Promise<string | null> {
     return this.#saveAs('Save Picture', name, { name: 'Pictures', extensions: [kind] }, () => data);
   }

@@ -124,7 +124,11 @@ export async function readRunOrScenario(path: string, seed: number | null, comma
       return { type: 'scenario', start: scenarioStart({ ...scenario, remarks: [...remarks, ...warnings] }, seed) };
     }
     const id = allStoryNames.includes(path) ? path : `${name}: ${title}`;
-    return { type: 'lesson', start: { id, title, remarks, steps: [...rehearse(lesson, name, seed)] } };
+    const steps = [...rehearse(lesson, name, seed)];
+    return {
+      type: 'lesson',
+      start: { id, title, steps, remarks: [...remarks, ...steps.flatMap((step) => step.warnings)] },
+    };
   }
   const opened = openRunFile(text, name);
   if (seed !== null) throw new CommandError(`${name} is a saved run with its own seed: omit --seed`);

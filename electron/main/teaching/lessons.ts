@@ -3,17 +3,35 @@ import type { WindowOutput } from '../../../src/contract/contract.ts';
 import type { LessonView } from '../../../src/contract/learn.ts';
 import { spareThreads } from '../../../src/host/thread/spawn.ts';
 import { LessonPlayer, type LessonHost } from '../../../src/teaching/lesson/player.ts';
+import { diagnose, type Diagnosis } from '../../../src/teaching/practice/diagnosis.ts';
 import { lessonTexts } from '../../../src/protocols/lessons.ts';
 import { sameJson } from '../../../src/util/json.ts';
+import { hashText } from '../../../src/util/random.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import type { LessonStart } from '../run/run-start.ts';
 import { judgeReplay } from '../run/runs.ts';
 
 const course = Object.keys(lessonTexts);
 
+interface OpenLesson extends Pick<LessonView, 'id' | 'title' | 'practice'>, Pick<LessonStart, 'steps'> {
+  readonly player: LessonPlayer;
+  isNew: boolean;
+}
+
+function practiceOf(steps: LessonStart['steps']): LessonView['practice'] {
+  const marked = steps.find(({ misconceptions }) => misconceptions !== undefined);
+  if (marked === undefined) return null;
+  const questions = steps.map(({ say, before, answers }) => [
+    say,
+    before.run.header.given,
+    answers.map(({ text }) => text),
+  ]);
+  return { protocol: marked.before.run.header.protocol, checksum: hashText(JSON.stringify(questions)) };
+}
+
 export class Lessons {
   readonly #service: ClusterService;
-  #open: { readonly id: string; readonly title: string; readonly player: LessonPlayer; isNew: boolean } | null = null;
+  #open: OpenLesson | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(service: ClusterService) {
@@ -24,17 +42,18 @@ export class Lessons {
     return this.#enqueue(async () => {
       const player = new LessonPlayer(steps, this.#host(title));
       await player.go(0);
-      this.#open = { id, title, player, isNew: true };
+      this.#open = { id, title, steps, practice: practiceOf(steps), player, isNew: true };
     });
   }
 
   act(action: WindowOutput<'lesson:act'>): Promise<LessonView | null> {
     return this.#enqueue(async () => {
       if (this.#open === null) return null;
-      const { player, ...lesson } = this.#open;
+      const { player, steps: _steps, ...lesson } = this.#open;
       if (action.type === 'go') await player.go(action.step);
       else if (action.type === 'show') await player.show(action.guess);
       else if (action.type === 'look') await player.look();
+      else if (action.type === 'rewind') await player.rewind();
       else await player.leave();
       this.#open.isNew = false;
       if (player.view.phase === 'away') void spareThreads.release();
@@ -42,6 +61,10 @@ export class Lessons {
       const number = course.indexOf(lesson.id) + 1 || null;
       return { ...lesson, ...player.view, number, next: number === null ? null : (course[number] ?? null) };
     });
+  }
+
+  diagnose(picks: readonly (number | null)[]): Diagnosis | null {
+    return this.#open?.practice ? diagnose(this.#open.practice.protocol, this.#open.steps, picks) : null;
   }
 
   #enqueue<T>(work: () => Promise<T>): Promise<T> {

@@ -1,24 +1,44 @@
 import { setImmediate as turn } from 'node:timers/promises';
+import type { WindowOutput } from '../../../src/contract/contract.ts';
 import { CommandError } from '../../../src/engine/cluster/commands/commands.ts';
-import { practiceKits } from '../../../src/protocols/practice.ts';
-import { preparePractice } from '../../../src/teaching/practice/prepare.ts';
+import { misconceptionsOf, practiceKits } from '../../../src/protocols/practice.ts';
+import { preparePractice, type PreparedPractice } from '../../../src/teaching/practice/prepare.ts';
 import { QUESTIONS_DEFAULT } from '../../../src/teaching/practice/set.ts';
+import { sheetOf } from '../../../src/teaching/practice/sheet.ts';
 import type { LessonStart } from '../run/run-start.ts';
 import type { TaskControl } from '../tasks.ts';
 
+type SetOrder = WindowOutput<'practice:open'>;
+type SheetOrder = WindowOutput<'practice:save'>;
+
+export async function practiceLesson(order: SetOrder, task: TaskControl): Promise<LessonStart> {
+  const { set, steps } = await prepare(order, task);
+  return { id: `practice ${set.protocol} ${set.seed} ${set.focus ?? ''}`.trim(), title: set.title, steps, remarks: [] };
+}
+
+export async function practiceSheet(order: SheetOrder, task: TaskControl): Promise<string> {
+  return sheetOf(await prepare(order, task), order.part);
+}
+
+/** The seed would let students draw the key, so only the key's name has it. */
+export function sheetName({ protocol, seed, part }: SheetOrder): string {
+  return part === 'key' ? `${protocol} practice ${seed} key` : `${protocol} practice`;
+}
+
 /**
  * Draws a practice set in small pieces, because the event loop must keep forwarding frames and input.
- * @throws CommandError if the protocol has no practice questions
+ * @throws CommandError if the protocol has no practice questions, or none for the focus
  */
-export async function practiceLesson(protocol: string, seed: number, task: TaskControl): Promise<LessonStart> {
+async function prepare({ protocol, seed, focus }: SetOrder, task: TaskControl): Promise<PreparedPractice> {
   if (!Object.hasOwn(practiceKits, protocol)) throw new CommandError(`there is no practice for “${protocol}”`);
-  const work = preparePractice({ protocol, seed, questions: QUESTIONS_DEFAULT });
+  if (focus !== undefined && !misconceptionsOf(protocol).includes(focus))
+    throw new CommandError(`there is no practice for “${focus}”`);
+  const work = preparePractice({ protocol, seed, focus, questions: QUESTIONS_DEFAULT });
   let next = work.next();
   for (; next.done !== true; next = work.next()) {
     task.progress(next.value);
     await turn();
     task.signal.throwIfAborted();
   }
-  const { set, steps } = next.value;
-  return { id: `practice ${protocol} ${seed}`, title: set.title, steps, remarks: [] };
+  return next.value;
 }

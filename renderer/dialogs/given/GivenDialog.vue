@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue';
 import { givenKitOf, givenProtocols, NODES_MAX, NODES_MIN, protocolNamed } from '../../../src/contract/index.ts';
 import type { GivenState } from '../../../src/contract/index.ts';
+import HistorySteps from '../../components/HistorySteps.vue';
 import UiSegments from '../../components/UiSegments.vue';
 import UiDialog from '../../components/UiDialog.vue';
 import { useRun } from '../../stores/run.ts';
@@ -96,6 +97,11 @@ async function startRun(): Promise<void> {
       <CountField v-model="draft.count" label="Servers" :min="NODES_MIN" :max="NODES_MAX" />
       <GivenTable :protocol="name" :draft="draft" :complete="start?.complete ?? {}" :problem="problem" @edit="edit" />
       <SeedField id="given-seed" v-model="seed" />
+      <details>
+        <summary>How it can arise</summary>
+        <HistorySteps v-if="reach.history?.length" :steps="reach.history" />
+        <p v-else>{{ reach.history ? 'Every cluster starts like this.' : 'A reachable state gets a history here.' }}</p>
+      </details>
       <details>
         <summary>Rules</summary>
         <dl>

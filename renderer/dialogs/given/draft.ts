@@ -1,6 +1,7 @@
 import {
   BrokenRule,
   givenKitOf,
+  givenReach,
   nameOf,
   NODES_MAX,
   ProtocolError,
@@ -37,13 +38,13 @@ export function validateDraft(
   { count, rows }: GivenDraft,
   config: unknown,
 ): GivenDraftStart | GivenDraftProblem {
-  const { form, read, reach } = givenKitOf(protocol);
+  const { form, read } = givenKitOf(protocol);
   const nodes = Array.from({ length: count }, (_, at) => at + 1);
   const servers = nodes.map((node) => [nameOf(node), form.fromRow(rows[node - 1]!.map((text) => text.trim()))]);
   try {
     const settings: unknown = protocolNamed(protocol).config(config, nodes);
     const start = read(Object.fromEntries(servers), nodes, settings);
-    return { ...start, reach: () => reach(start.state, nodes, settings) };
+    return { ...start, reach: () => givenReach({ protocol, nodes, config: settings, given: start.state }) };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
     const [, name, ...rest] = error.field.split('.');

@@ -7,6 +7,7 @@ export interface ReachVerdict {
   readonly title: string;
   readonly text: string;
   readonly isWarning: boolean;
+  readonly history?: readonly string[];
 }
 
 /** The search blocks the window, so it waits until the user stops typing. */
@@ -17,7 +18,7 @@ const CHECKING: ReachVerdict = { title: 'Checking whether a run can reach this s
 function verdictOf(found: Reachability): ReachVerdict {
   if (found.type === 'reachable') {
     const text = 'A run with fixed members and sound disks can reach it. Empty fields get the values in italics.';
-    return { title: 'This state is reachable', text, isWarning: false };
+    return { title: 'This state is reachable', text, isWarning: false, history: found.history().steps };
   }
   const title =
     found.type === 'unreachable' ? 'This state is unreachable' : 'Too large to decide whether a run can reach it';

@@ -1,22 +1,33 @@
 import { matchProtocol } from '../../protocols/kits.ts';
-import { practiceKits } from '../../protocols/practice.ts';
+import { misconceptionsOf, practiceKits } from '../../protocols/practice.ts';
 import { QUESTIONS_DEFAULT, QUESTIONS_MAX } from '../../teaching/practice/set.ts';
+import { sheetParts } from '../../teaching/practice/sheet.ts';
 import { choice, count, path, UsageError } from '../argument-values.ts';
 import { declareCommand, option, type RequestOf } from '../declare.ts';
 import { seedValue } from '../shared-options.ts';
 
 const names = Object.keys(practiceKits);
 
+export const isSheet = (out: string | null): boolean => /\.html?$/i.test(out ?? '');
+
 export const practiceCommand = declareCommand(
   {
     name: 'practice',
-    summary: 'Draw exam questions from the disks of real runs',
+    summary: 'Draw exam questions that catch common mistakes',
     details:
       'Writes a lesson for synod app, or a sheet to print with its answer key. The same seed gives the same set.',
     operand: { syntax: '<PROTOCOL>', value: choice(names, matchProtocol), help: 'what the questions are about' },
     options: {
       seed: option(seedValue, 'seed of the set; by default a random one, which the title shows'),
       questions: option(count(1, QUESTIONS_MAX), 'number of questions', QUESTIONS_DEFAULT),
+      focus: option(
+        {
+          ...choice([...new Set(names.flatMap(misconceptionsOf))]),
+          hint: 'named under misconceptions in a lesson file',
+        },
+        'ask questions that catch this misconception',
+      ),
+      part: option(choice(sheetParts), 'write only this part of a sheet'),
       out: option(path, 'write a lesson to NAME.yaml or a sheet to NAME.html; by default the lesson is printed'),
     },
     examples: [
@@ -27,6 +38,10 @@ export const practiceCommand = declareCommand(
   ({ out, ...values }, [protocol]) => {
     if (out !== null && /\.(?:pdf|docx?|png|svg|json|synod)$/i.test(out))
       throw new UsageError(`--out cannot write ${out}: name a .yaml lesson, or an .html sheet that a browser prints`);
+    if (values.part !== null && !isSheet(out)) throw new UsageError('--part is about a sheet: add --out NAME.html');
+    const known = misconceptionsOf(protocol!);
+    if (values.focus !== null && !known.includes(values.focus))
+      throw new UsageError(`--focus for ${protocol} must be one of ${known.join(', ')}`);
     return { type: 'practice', protocol: protocol!, out, ...values };
   },
 );

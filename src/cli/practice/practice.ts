@@ -5,12 +5,14 @@ import { preparePractice } from '../../teaching/practice/prepare.ts';
 import { sheetOf } from '../../teaching/practice/sheet.ts';
 import { STDIO } from '../argument-values.ts';
 import { saveOutput } from '../files.ts';
-import type { PracticeRequest } from './options.ts';
+import { isSheet, type PracticeRequest } from './options.ts';
 
 const SEED_COUNT = 2 ** 32;
 
-export async function practice({ protocol, seed, questions, out }: PracticeRequest): Promise<number> {
-  const { set, text } = finish(preparePractice({ protocol, questions, seed: seed ?? randomInt(SEED_COUNT) }));
-  await saveOutput(out ?? STDIO, /\.html?$/i.test(out ?? '') ? sheetOf(set) : text);
+export async function practice({ protocol, seed, questions, focus, part, out }: PracticeRequest): Promise<number> {
+  const prepared = finish(
+    preparePractice({ protocol, questions, focus: focus ?? undefined, seed: seed ?? randomInt(SEED_COUNT) }),
+  );
+  await saveOutput(out ?? STDIO, isSheet(out) ? sheetOf(prepared, part) : prepared.text);
   return EXIT_OK;
 }

@@ -4,6 +4,7 @@ import { ScenarioError } from '../../scenario/parse.ts';
 import type { LessonStep } from '../../scenario/steps.ts';
 import { UsageError } from '../argument-values.ts';
 import { EXIT_BROKEN, EXIT_OK } from '../../launch/exit-codes.ts';
+import { printWarnings } from '../files.ts';
 import { write } from '../output.ts';
 import { printableLine } from '../../util/printable.ts';
 import type { RunOptions } from './options.ts';
@@ -22,7 +23,12 @@ export function runLesson(title: string, steps: readonly LessonStep[], file: str
       const { kind, say, answers, right, before, after } = step;
       const answer = right === null ? null : answers[right]!.text;
       const data = { type: 'step', step: ++played, kind, say, answer, from: before.end.at, until: after.end.at };
-      print(data, linesOf(step, played));
+      const { caveat, history } = step;
+      print(
+        { ...data, ...(caveat !== '' && { caveat }), ...(history.length > 0 && { history }) },
+        linesOf(step, played),
+      );
+      printWarnings(step.warnings);
     }
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
@@ -37,11 +43,14 @@ export function runLesson(title: string, steps: readonly LessonStep[], file: str
   return EXIT_OK;
 }
 
-function linesOf({ say, moves, answers, right, explain }: RehearsedStep, number: number): string[] {
+function linesOf({ say, moves, answers, right, alsoRight, explain, history }: RehearsedStep, number: number): string[] {
   const details = [
     ...moves.map((move) => `Do: ${commandText(move)}`),
-    ...answers.map(({ text }, i) => `${i === right ? 'Right' : 'Wrong'}: ${text}`),
+    ...answers.map(
+      ({ text }, i) => `${i === right ? 'Right' : alsoRight.includes(i) ? 'Also right' : 'Wrong'}: ${text}`,
+    ),
     ...(explain === undefined ? [] : [explain]),
+    ...history,
   ];
   return ['', `${String(number).padStart(2)}. ${say}`, ...details.map((line) => `    ${line}`)];
 }

@@ -5,11 +5,13 @@ import { electable, exactOutcomes, type ExactOutcome } from '../../explore/exact
 import { exactWay, whyUnplayed } from '../../explore/exact/way.ts';
 import { RunMoment } from '../../explore/moment.ts';
 import { listText, nodeList } from '../../kit/face/listing.ts';
+import type { PaperDifference } from '../../kit/proofs/exact.ts';
 import { nameOf, type NodeId } from '../../kit/protocol.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { ExactExpectation, ExactSubject, NamedOutcome } from '../../scenario/exact-expectations.ts';
 import { closestName } from '../../util/spelling.ts';
 import type { RunPosition } from './position.ts';
+import { supposedReach } from './supposed-state.ts';
 
 /** `holds` is null without a verdict. `why` gives the facts, or the reason that there is no verdict. */
 interface Verdict {
@@ -18,6 +20,8 @@ interface Verdict {
 }
 
 export class ExactJudge {
+  /** How the paper differs in a slot that was judged, if it does. */
+  difference: PaperDifference | null = null;
   readonly #position: RunPosition;
   readonly #played = new Map<string, boolean>();
   #replayed: RunMoment | null = null;
@@ -26,9 +30,12 @@ export class ExactJudge {
     this.#position = position;
   }
 
-  of({ text, subject, holds }: ExactExpectation): ExpectationState {
+  /** @param byPaper whether the outcomes that only the protocol's paper allows count too */
+  of({ text, subject, holds }: ExactExpectation, byPaper = false): ExpectationState {
     const verdicts =
-      subject.type === 'electable' ? subject.nodes.map((node) => this.#election(node)) : [this.#slot(subject)];
+      subject.type === 'electable'
+        ? subject.nodes.map((node) => this.#election(node))
+        : [subject.type === 'reachable' ? this.#reach(subject) : this.#slot(subject, byPaper)];
     const open = verdicts.find((one) => one.holds === null);
     if (open !== undefined) return { text, state: 'not-evaluated', why: open.why };
     return { text, state: verdicts.every((one) => one.holds === holds) ? 'met' : 'broken', why: verdicts[0]!.why };
@@ -47,17 +54,25 @@ export class ExactJudge {
     return { holds: nodes.includes(node), why: `${nodeList(nodes) || 'nobody'} can be elected` };
   }
 
-  #slot(subject: Exclude<ExactSubject, { type: 'electable' }>): Verdict {
+  #reach(subject: Extract<ExactSubject, { type: 'reachable' }>): Verdict {
+    const found = supposedReach(this.#position.run.header, subject);
+    if (found.type === 'reachable') return { holds: true, why: 'a history leads to it' };
+    return { holds: found.type === 'undecided' ? null : false, why: found.why };
+  }
+
+  #slot(subject: Extract<ExactSubject, { slot: number }>, byPaper: boolean): Verdict {
     const moment = this.#moment;
     const { slot } = subject;
     const analysis = exactOutcomes(moment, slot);
     if ('outside' in analysis) return { holds: null, why: analysis.outside };
-    const { outcomes } = analysis;
+    this.difference ??= analysis.paper;
+    const further: readonly ExactOutcome[] = byPaper ? (analysis.paper?.outcomes ?? []) : [];
+    const outcomes = [...analysis.outcomes, ...further];
     const why = `the ${outcomes.length === 1 ? 'only possible outcome is' : 'possible outcomes are'} ${listText(outcomes.map((one) => this.#nameOf(one)))}`;
     /** The analysis proves that nothing else can happen. That one of these can, only a way that plays shows. */
     const anyOf = (some: readonly ExactOutcome[], holds = true): Verdict => {
       if (some.length === 0) return { holds: !holds, why };
-      return some.some((one) => this.#plays(slot, one))
+      return some.some((one) => further.includes(one) || this.#plays(slot, one))
         ? { holds, why }
         : { holds: null, why: whyUnplayed(moment, some.at(-1)) };
     };

@@ -53,6 +53,7 @@ export class LessonPlayer {
   #drift: StepView['drift'] = 'none';
   #guess: number | null = null;
   #restored = false;
+  #isAtStart = true;
   #attempt: GoalAttempt | null = null;
   #missingMoves: readonly Command[] = [];
   #solved: RunPosition | null = null;
@@ -67,10 +68,18 @@ export class LessonPlayer {
     return this.#steps[this.#index]!;
   }
 
+  get #playsOnRequest(): boolean {
+    const { play, moved, after } = this.#step;
+    return play === 'on request' && after.end.at > moved.end.at;
+  }
+
   get view(): StepView {
-    const { kind, say, hint = '', point, focus, answers, right, explain = '' } = this.#step;
+    const { kind, say, hint = '', point, focus, answers, right, alsoRight, caveat, history, explain = '' } = this.#step;
     const isDone = this.#phase === 'done';
     const isPartly = this.#drift === 'partly';
+    const guess = this.#guess;
+    // The author's comment would call an answer wrong that the paper, or else Synod, makes right.
+    const whys = answers.map(({ why = '' }, i) => (isDone && !alsoRight.includes(i) ? why : ''));
     return {
       index: this.#index,
       count: this.#steps.length,
@@ -87,11 +96,13 @@ export class LessonPlayer {
       slot: focus === null || (focus.isAfterAnswer && this.#phase === 'task') ? null : focus.slot,
       answers: answers.map(({ text }) => text),
       isAboutState: answers.some(({ exact }) => exact.length > 0),
-      guess: this.#guess,
-      right: isDone ? right : null,
-      why: isDone && this.#guess !== null ? (answers[this.#guess]!.why ?? '') : '',
-      whys: answers.map(({ why = '' }) => (isDone ? why : '')),
-      explain: isDone ? explain : '',
+      guess,
+      right: !isDone ? null : guess !== null && alsoRight.includes(guess) ? guess : right,
+      why: guess === null ? '' : whys[guess]!,
+      whys,
+      explain: isDone ? `${caveat} ${explain}`.trim() : '',
+      history: isDone ? history : [],
+      future: isDone && this.#playsOnRequest ? (this.#isAtStart ? 'waiting' : 'started') : null,
       restored: this.#restored,
     };
   }
@@ -112,15 +123,24 @@ export class LessonPlayer {
     const step = this.#step;
     if (this.#phase === 'away' || (guess !== null && guess >= step.answers.length)) return;
     await this.#reach(step.moved, step);
+    const waits = this.#playsOnRequest && this.#phase === 'task';
     if (this.#phase === 'task') this.#guess = guess;
     this.#restored = this.#drift === 'strayed';
     this.#drift = 'none';
     this.#solved = null;
     const length = step.after.end.at - step.moved.end.at;
-    this.#phase = length === 0 ? 'done' : 'running';
+    this.#phase = length === 0 || this.#playsOnRequest ? 'done' : 'running';
+    this.#isAtStart = waits;
     if (length === 0) return;
     await this.#host.pauseAt(step.after.end.at);
-    await this.#host.play(speedFor(length));
+    if (!waits) await this.#host.play(speedFor(length));
+  }
+
+  /** Returns to the question's state, and keeps the answer and its explanation. */
+  async rewind(): Promise<void> {
+    if (this.view.future === null) return;
+    await this.#reach(this.#step.before, this.#step);
+    await this.look();
   }
 
   /** Suspends the lesson until the next `go`, so that the learner can play freely. */
@@ -151,6 +171,12 @@ export class LessonPlayer {
       if (isAtStart || !continues(now, before)) return;
       if (kind === 'action') await this.#noticeMoves(now);
       if (kind === 'goal') await this.#noticeGoal(now);
+      return;
+    }
+    if (this.#playsOnRequest) {
+      this.#isAtStart = isAtStart;
+      this.#drift = this.#isOnCourse(now) ? 'none' : 'strayed';
+      await this.#host.pauseAt(this.#drift === 'none' && now.end.at < after.end.at ? after.end.at : null);
       return;
     }
     if (continues(now, after)) this.#phase = 'done';

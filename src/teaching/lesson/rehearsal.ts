@@ -3,11 +3,14 @@
  * answers are right. The lesson's texts describe this run.
  */
 import { CommandError, NEED_A_STEP, type Command } from '../../engine/cluster/commands/commands.ts';
+import { fileProblemText } from '../../engine/cluster/run-file/error.ts';
 import type { RunNote } from '../../engine/cluster/run-file/notes.ts';
 import { resolveLeader } from '../../engine/cluster/script/leader-placeholder.ts';
 import { refusalText } from '../../engine/cluster/script/script.ts';
 import type { ExpectationState } from '../../engine/cluster/timeline.ts';
 import { withClients } from '../../engine/network/topology.ts';
+import { paperText } from '../../explore/answer.ts';
+import { misconceptionsOf } from '../../protocols/practice.ts';
 import { ExpectationJudge, expectedOf } from '../../scenario/expect.ts';
 import type { Expectation } from '../../scenario/expectations.ts';
 import { ScenarioError } from '../../scenario/parse.ts';
@@ -17,6 +20,7 @@ import type { LessonStep, StepExpectations } from '../../scenario/steps.ts';
 import { ExactJudge } from './exact-judge.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 import type { RunPosition } from './position.ts';
+import { supposedReach } from './supposed-state.ts';
 
 /** A lesson must give the same run every time. */
 const SEED_DEFAULT = 1;
@@ -31,8 +35,17 @@ export interface RehearsedStep extends LessonStep {
   readonly after: RunPosition;
   /** Index of the answer that came true; `null` without a question. */
   readonly right: number | null;
+  /** Where the paper and Synod's implementation differ: the answers that are right by the other, and how they differ. */
+  readonly alsoRight: readonly number[];
+  readonly caveat: string;
+  /** Warnings for the author, each with its line. */
+  readonly warnings: readonly string[];
+  /** If the right answer says that a state can arise, a history that leads to it. */
+  readonly history: readonly string[];
   readonly notes: readonly RunNote[];
 }
+
+type AnswerKey = Pick<RehearsedStep, 'right' | 'alsoRight' | 'caveat' | 'warnings'>;
 
 /**
  * Yields the steps as they are played.
@@ -84,14 +97,65 @@ class StepRehearsal {
     const [refused] = observed.cluster.scheduler.refused;
     if (refused !== undefined) this.#fail([], refusalText(refused).replace('. The run continues.', ''));
     const after = observed.position;
-    const unmet = (path: PropertyKey[], { expect, exact }: StepExpectations, judge: ExactJudge) =>
-      this.#firstBroken(path, [...this.#judgeRun(expect, before.end.at, past), ...exact.map((one) => judge.of(one))]);
-    const broken = unmet(['expect'], step, new ExactJudge(after));
-    if (broken !== null) this.#fail(['expect'], broken);
+    const states = ({ expect, exact }: StepExpectations, judge: ExactJudge, byPaper: boolean) => [
+      ...this.#judgeRun(expect, before.end.at, past),
+      ...exact.map((one) => judge.of(one, byPaper)),
+    ];
+    const ended = new ExactJudge(after);
+    const broken = this.#firstBroken(['expect'], states(step, ended, false));
+    if (broken !== null)
+      this.#fail(['expect'], ended.difference === null ? broken : `${broken}. ${paperText(ended.difference)}`);
     // An answer is about the state that the learner sees, whatever the run then makes of it.
     const asked = new ExactJudge(before);
-    const right = this.#rightAnswer(step.answers.map((answer, i) => unmet(['answers', i, 'expect'], answer, asked)));
-    return { ...step, moves, before, moved, after, right };
+    const key = this.#keyOf(asked, (answer, byPaper) => states(answer, asked, byPaper));
+    this.#checkMisconceptions(before.run.header.protocol);
+    const claim = step.answers[key.right ?? -1]?.exact.find(
+      ({ subject, holds }) => holds && subject.type === 'reachable',
+    );
+    const found = claim?.subject.type === 'reachable' ? supposedReach(before.run.header, claim.subject) : null;
+    const history = found?.type === 'reachable' ? found.history().steps : [];
+    return { ...step, ...key, moves, before, moved, after, history };
+  }
+
+  /** The key is that of Synod's implementation, unless the author has marked the paper's answer or offers no other. */
+  #keyOf(judge: ExactJudge, states: (answer: StepExpectations, byPaper: boolean) => ExpectationState[]): AnswerKey {
+    const { answers } = this.#step;
+    const own = answers.map((answer, i) => this.#firstBroken(['answers', i, 'expect'], states(answer, false)));
+    const paper =
+      judge.difference === null
+        ? own
+        : answers.map((answer) => states(answer, true).find(({ state }) => state !== 'met')?.why ?? null);
+    const metIn = (unmet: readonly (string | null)[]) => [...unmet.keys()].filter((i) => unmet[i] === null);
+    if (String(metIn(own)) === String(metIn(paper)))
+      return { right: this.#rightAnswer(own), alsoRight: [], caveat: '', warnings: [] };
+
+    const fitsMarks = (unmet: readonly (string | null)[]): boolean =>
+      metIn(unmet).length === 1 &&
+      answers.every(({ right }, i) => right === undefined || right === (unmet[i] === null));
+    const right = this.#rightAnswer(!fitsMarks(own) && fitsMarks(paper) ? paper : own);
+    const [inSynod, inPaper] = [own, paper].map(
+      (unmet) =>
+        metIn(unmet)
+          .map((i) => `“${answers[i]!.text}”`)
+          .join(' or ') || 'none of these',
+    );
+    const caveat = `The answer is ${inSynod} for Synod’s implementation, and ${inPaper} for the paper. ${paperText(judge.difference!)}`;
+    const problem = this.#step.problem(
+      ['answers'],
+      `depend on the implementation, so either counts as right. ${caveat}`,
+    );
+    const alsoRight = [...metIn(own), ...metIn(paper)].filter((i) => i !== right);
+    return { right, alsoRight, caveat, warnings: [fileProblemText(this.#file, problem, Infinity)] };
+  }
+
+  #checkMisconceptions(protocol: string): void {
+    const known = misconceptionsOf(protocol);
+    const unknown = Object.keys(this.#step.misconceptions ?? {}).find((name) => !known.includes(name));
+    if (unknown !== undefined)
+      this.#fail(
+        ['misconceptions', unknown],
+        `is not among this protocol’s misconceptions: ${known.join(', ') || 'it has none'}`,
+      );
   }
 
   /** Applies commands as the window does in a paused run. Returns them with "the leader" resolved to a node. */

@@ -43,6 +43,10 @@ export interface StepView {
   readonly why: string;
   readonly whys: readonly string[];
   readonly explain: string;
+  /** A history that leads to the state in question; empty for other questions. */
+  readonly history: readonly string[];
+  /** After an answer whose run plays on request: whether the stage has left the question's state. Otherwise null. */
+  readonly future: 'waiting' | 'started' | null;
   /** The lesson undid the learner's other changes before running the step. */
   readonly restored: boolean;
 }

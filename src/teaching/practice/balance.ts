@@ -8,7 +8,7 @@ import { nextFloat, nextItem, shuffled, type Random } from '../../util/random.ts
 
 const OPTIONS_MAX = 4;
 const OPTIONS_MIN = 3;
-/** What a fourth option is worth, in squared leads, the unit of a question's `interest`. */
+/** What a fourth option is worth, in squared leads, the unit of a candidate's `cost`. */
 const OPTION_BONUS = 0.5;
 /** A rule about forms counts more, because the rules about cues are many and mostly agree. */
 const FORM_WEIGHT = 2;
@@ -28,30 +28,53 @@ export interface Offer {
   readonly leads: Leads;
 }
 
-const wordsOf = (text: string): string[] => text.toLowerCase().match(/\w+/g) ?? [];
-const shared = (a: PracticeOption, b: PracticeOption): number =>
-  wordsOf(a.text).filter((word) => wordsOf(b.text).includes(word)).length;
+const FILLERS = new Set(['a', 'and', 'or', 'only']);
+
+type Worded = PracticeOption & { readonly words: readonly string[] };
+
+const worded = (option: PracticeOption): Worded => ({
+  ...option,
+  words: option.text
+    .toLowerCase()
+    .match(/[\w-]+/g)!
+    .filter((word) => !FILLERS.has(word)),
+});
+const shared = (a: Worded, b: Worded): number => a.words.filter((word) => b.words.includes(word)).length;
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
-const cues: { readonly [name: string]: (option: PracticeOption, others: readonly PracticeOption[]) => number } = {
+const cues: { readonly [name: string]: (option: Worded, others: readonly Worded[]) => number } = {
   length: ({ text }) => text.length,
+  oddLength(option, others) {
+    const lengths = [option, ...others].map(({ text }) => text.length).sort((a, b) => a - b);
+    return Math.abs(2 * option.text.length - lengths[others.length >> 1]! - lengths[lengths.length >> 1]!);
+  },
+  alphabet: ({ text }, others) => others.filter((other) => other.text < text).length,
+  similarity: (option, others) =>
+    sum(
+      others.map((other) =>
+        Math.round((60 * shared(option, other)) / (option.words.length + other.words.length - shared(option, other))),
+      ),
+    ),
   size: ({ size }) => size,
   overlap: (option, others) => sum(others.map((other) => shared(option, other))),
   distance: (option, others) =>
-    sum(others.map((other) => wordsOf(`${option.text} ${other.text}`).length - 2 * shared(option, other))),
+    sum(others.map((other) => option.words.length + other.words.length - 2 * shared(option, other))),
 };
 
-/** Returns each way to ask the question with three or four options. */
+/** Returns each way to ask the question with three or four options, or with all if it needs them. */
 export function offersOf(question: PracticeQuestion): Offer[] {
   return question.wrong
     .reduce<WrongOption[][]>((found, one) => [...found, ...found.map((some) => [...some, one])], [[]])
-    .filter(({ length }) => length + 1 >= OPTIONS_MIN && length + 1 <= OPTIONS_MAX)
-    .filter(({ length }) => !question.needsAllOptions || length === question.wrong.length)
-    .map((wrong) => ({ question, wrong, leads: leadsOf([question.right, ...wrong]) }));
+    .filter(({ length }) =>
+      question.needsAllOptions
+        ? length === question.wrong.length
+        : length + 1 >= OPTIONS_MIN && length + 1 <= OPTIONS_MAX,
+    )
+    .map((wrong) => ({ question, wrong, leads: leadsOf([question.right, ...wrong].map(worded)) }));
 }
 
 /** @param options the right one first */
-function leadsOf(options: readonly PracticeOption[]): Leads {
+function leadsOf(options: readonly Worded[]): Leads {
   const leads: Leads = new Map();
   const score = (rule: string, picks: readonly boolean[]): void => {
     const count = picks.filter(Boolean).length;
@@ -73,7 +96,11 @@ function leadsOf(options: readonly PracticeOption[]): Leads {
       ratings.map((rating) => rating !== least && rating !== most),
     );
   }
-  for (const { form } of options) {
+  for (const { form, size } of options) {
+    score(
+      `form of size ${size}`,
+      options.map((option) => option.size === size),
+    );
     score(
       `form ${form}`,
       options.map((option) => option.form === form),
@@ -90,21 +117,28 @@ function leadsOf(options: readonly PracticeOption[]): Leads {
 export class OfferBalance {
   readonly #leads: Leads = new Map();
 
-  pick<T extends { readonly offer: Offer }>(candidates: readonly T[], random: Random): T {
+  /** Roughly what it costs if the next right option has this form. */
+  costOfForm(form: string): number {
+    return 2 * FORM_WEIGHT * (this.#leads.get(`form ${form}`) ?? 0);
+  }
+
+  pick<T extends { readonly offer: Offer; readonly cost: number }>(candidates: readonly T[], random: Random): T {
     const noise = new Map<string, number>();
     const leadOf = (rule: string): number => {
       if (!noise.has(rule)) noise.set(rule, NOISE * (nextFloat(random) - 0.5));
       return (this.#leads.get(rule) ?? 0) + noise.get(rule)!;
     };
-    const costs = candidates.map(({ offer: { question, wrong, leads } }) => {
+    const costs = candidates.map(({ offer: { wrong, leads }, cost }) => {
       const growth = sum(
         [...leads].map(([rule, lead]) => (rule.includes('form') ? FORM_WEIGHT : 1) * lead * (2 * leadOf(rule) + lead)),
       );
-      return growth - question.interest - OPTION_BONUS * wrong.length;
+      return growth + cost - OPTION_BONUS * wrong.length;
     });
-    const best = candidates[costs.indexOf(costs.reduce((a, b) => Math.min(a, b)))]!;
-    for (const [rule, lead] of best.offer.leads) this.#leads.set(rule, (this.#leads.get(rule) ?? 0) + lead);
-    return best;
+    return candidates[costs.indexOf(costs.reduce((a, b) => Math.min(a, b)))]!;
+  }
+
+  add({ leads }: Offer): void {
+    for (const [rule, lead] of leads) this.#leads.set(rule, (this.#leads.get(rule) ?? 0) + lead);
   }
 }
 

@@ -22,27 +22,27 @@ export function lessonFileOf({ title, seed, rules, cluster, questions }: Practic
   visit(document, {
     Pair(_, { key, value }) {
       const node = value as { flow?: boolean; items?: { flow?: boolean }[] };
-      if (isField(key, /^(?:n\d+|config|network|point|expect)$/)) node.flow = true;
+      if (isField(key, /^(?:n\d+|config|network|point|expect|misconceptions)$/)) node.flow = true;
       if (isField(key, /^commands$/)) for (const command of node.items!) command.flow = true;
     },
   });
   return document.toString({ lineWidth: 0, flowCollectionPadding: true });
 }
 
-function stepOf({ say, hint, point, nodes, given, options, explain, way }: SetQuestion): object {
+function stepOf({ say, hint, point, given, options, misconceptions, explain, way }: SetQuestion): object {
   return {
     say,
     ...(point.length > 0 && { point }),
     hint,
-    start: { nodes, given, commands: scriptOf(way) },
+    start: { nodes: Object.keys(given).length, given, ...(way && { commands: scriptOf(way) }) },
     answers: options.map((option) => ({
       text: option.text,
       ...('why' in option ? { why: option.why } : { right: true }),
       expect: option.expect,
     })),
-    until: way.until,
-    for: timeText(STAGE_US),
-    ...(way.expect.length > 0 && { expect: way.expect }),
+    misconceptions,
+    ...(way && { play: 'on request', until: way.until, for: timeText(STAGE_US) }),
+    ...(way && way.expect.length > 0 && { expect: way.expect }),
     explain,
   };
 }

@@ -1,19 +1,23 @@
-/** Writes a practice set as one HTML page to print: the questions, then the answer key from a new page on. */
+/** Writes a practice set as one HTML page to print: the questions, the answer key, or both. */
 import { givenKitOf } from '../../engine/cluster/given.ts';
 import type { GivenState } from '../../kit/given.ts';
 import type { Rank } from '../../kit/votes/rank.ts';
 import { escaped } from '../../picture/svg.ts';
 import { faceOf, protocolNamed } from '../../protocols/kits.ts';
-import type { PracticeSet, SetQuestion } from './set.ts';
+import type { PreparedPractice } from './prepare.ts';
+import type { SetQuestion } from './set.ts';
+
+export const sheetParts = ['questions', 'key'] as const;
+export type SheetPart = (typeof sheetParts)[number];
 
 const LETTERS = 'abcd';
 /** Light, so that the text in a box stays legible in a black and white print. */
 const TINTS = ['#d7e6fb', '#fde3c0', '#d3efd6', '#f8d5df', '#e3dbf6', '#fbf3b9', '#cdeeee', '#e8dccf', '#e2e2e2'];
 
 const STYLE = `
-@page { margin: 16mm; }
+@page { margin: 16mm; @bottom-center { content: 'Page ' counter(page) ' of ' counter(pages); font: 9pt system-ui, sans-serif; } }
 body { max-width: 180mm; margin: 0 auto; color: #111; background: #fff; font: 10.5pt/1.35 system-ui, sans-serif; }
-@media screen { body { padding: 12mm; } .key { margin-top: 16mm; padding-top: 8mm; border-top: 1px dashed #888; } }
+@media screen { body { padding: 12mm; } main + .key { margin-top: 16mm; padding-top: 8mm; border-top: 1px dashed #888; } }
 header { display: flex; justify-content: space-between; align-items: baseline; gap: 8mm; }
 h1 { margin: 0; font-size: 15pt; }
 h2 { margin: 0; font-size: inherit; }
@@ -33,12 +37,27 @@ td.box small { margin-left: 1.5mm; font-size: 8.5pt; }
 ol { margin: 0; padding: 0; list-style: none; }
 li { margin: 1.5mm 0; }
 li::before { content: ''; display: inline-block; width: 3mm; height: 3mm; margin-right: 2mm; border: 1px solid #111; }
-.key { break-before: page; }
+.answer .history { margin-left: 4mm; }
+main + .key { break-before: page; }
 `;
 
-export function sheetOf(set: PracticeSet): string {
+/** @param part null for both, with the key on a new page */
+export function sheetOf({ set, steps }: PreparedPractice, part: SheetPart | null): string {
   // The seed would let students generate the key, so only the key shows it. Browsers print the title on every page.
   const title = `${escaped(protocolNamed(set.protocol).title)} practice`;
+  const questions = `<main>
+<header><h1>${title}</h1><span>Name: ______________________________</span></header>
+<p>Tick one answer for each question. ${escaped(set.rules)}</p>
+${set.questions.map((question, i) => questionHtml(question, i + 1, set.protocol)).join('\n')}
+</main>
+`;
+  const focus = set.focus === undefined ? '' : ` --focus ${set.focus}`;
+  const key = `<section class="key">
+<header><h1>Answer key: ${escaped(set.title)}</h1></header>
+<p>To see the cluster play each answer: <code>synod practice ${set.protocol} --seed ${set.seed} --questions ${set.questions.length}${focus} --out set.yaml</code>, then <code>synod app set.yaml</code>.</p>
+${set.questions.map((question, i) => answerHtml(question, i + 1, steps[i]!.history)).join('\n')}
+</section>
+`;
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -48,17 +67,7 @@ export function sheetOf(set: PracticeSet): string {
 <style>${STYLE}</style>
 </head>
 <body>
-<main>
-<header><h1>${title}</h1><span>Name: ______________________________</span></header>
-<p>Tick one answer for each question. ${escaped(set.rules)}</p>
-${set.questions.map((question, i) => questionHtml(question, i + 1, set.protocol)).join('\n')}
-</main>
-<section class="key">
-<header><h1>Answer key: ${escaped(set.title)}</h1></header>
-<p>To see the cluster play each answer: <code>synod practice ${set.protocol} --seed ${set.seed} --questions ${set.questions.length} --out set.yaml</code>, then <code>synod app set.yaml</code>.</p>
-${set.questions.map((question, i) => answerHtml(question, i + 1)).join('\n')}
-</section>
-</body>
+${part === 'key' ? '' : questions}${part === 'questions' ? '' : key}</body>
 </html>
 `;
 }
@@ -69,13 +78,14 @@ function questionHtml({ say, given, options }: SetQuestion, number: number, prot
 <div class="body">${stateHtml(given, protocol)}<ol>${items.join('')}</ol></div></div></article>`;
 }
 
-function answerHtml({ options, explain }: SetQuestion, number: number): string {
+function answerHtml({ options, explain }: SetQuestion, number: number, history: readonly string[]): string {
+  const steps = history.map((step) => `<p class="history">${escaped(step)}</p>`);
   const right = options.findIndex((option) => !('why' in option));
   const wrong = options.flatMap((option, i) =>
     'why' in option ? `<p class="wrong">Not (${LETTERS[i]}): ${escaped(option.why)}</p>` : [],
   );
   return `<article class="answer"><h2>${number}.</h2><div>
-<p><b>(${LETTERS[right]}) ${escaped(options[right]!.text)}.</b> ${escaped(explain)}</p>${wrong.join('')}</div></article>`;
+<p><b>(${LETTERS[right]}) ${escaped(options[right]!.text)}.</b> ${escaped(explain)}</p>${[...steps, ...wrong].join('')}</div></article>`;
 }
 
 /** Draws a row for each server, with the columns and boxes of the editor of given states. */
@@ -87,10 +97,10 @@ function stateHtml(given: GivenState, protocol: string): string {
     return { name, fields, cells: form.cells(fields) };
   });
   const wide = form.columns.find(({ isWide }) => isWide)!;
-  // The boxes show the wide field and its parts. A column in which all servers agree tells the student nothing.
+  // The boxes show the wide field and its parts. An empty column tells the student nothing.
   const columns = [...form.columns.entries()].filter(
     ([at, { field }]) =>
-      field.split('.')[0] !== wide.field.split('.')[0] && rows.some(({ fields }) => fields[at] !== rows[0]!.fields[at]),
+      field.split('.')[0] !== wide.field.split('.')[0] && rows.some(({ fields }) => fields[at] !== ''),
   );
   const length = Math.max(...rows.map(({ cells }) => cells.length));
   const slots = Array.from({ length }, (_, at) => at);

@@ -1,62 +1,109 @@
 /** Which value must this proposer send? The run answers it (*Paxos Made Simple*, P2c). */
 import { nodeList } from '../../../kit/face/listing.ts';
-import type { PracticeOption, PracticeQuestion, PracticeScene } from '../../../kit/practice.ts';
+import { rolledOrder, type PracticeOption, type PracticeQuestion, type QuestionKind } from '../../../kit/practice.ts';
 import { nameOf } from '../../../kit/protocol.ts';
+import { majorityOf } from '../../../kit/votes/quorum.ts';
 import { compareBallots, formatBallot } from '../ballot.ts';
-import { capitalized, inQuestionState, reportText, valueName, type AskedSlot } from './slot.ts';
-import { boundValueOf, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn, quorumsOf } from './votes.ts';
-import { valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
+import { QUESTION_ROW } from './draw.ts';
+import type { Beliefs } from './misconceptions.ts';
+import { capitalized, inQuestionState, reportText, valueName, type AskedSlot, type SlotSource } from './slot.ts';
+import { boundValueOf, chosenVote, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn } from './votes.ts';
+import { holdersOf, valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
 
-export function whatMustBeSent(asked: AskedSlot, { random, isNew }: PracticeScene): PracticeQuestion[] {
-  const { acceptors, own } = asked;
-  // In a log, a no-op is always among the candidates. `null` stands for a new value.
-  const values = [...new Set([...valuesOf(acceptors), ...(own === null ? [GAP_FILLER] : []), null])];
-  if (values.length < 3) return [];
-  return quorumsOf(acceptors, random).flatMap((quorum) => {
-    const bound = boundValueOf(quorum);
-    const guesses = [valuesOf(acceptors)[0], commonestOf(quorum), highestPromiser(quorum).vote?.value];
-    if (guesses.every((guess) => guess == null || guess === bound)) return [];
-    const key = keyOf(acceptors, (one) => (quorum.includes(one) ? '*' : ''));
-    if (!isNew(key)) return [];
-    const proposer = proposerIn(quorum);
-    const optionOf = (value: string | null): PracticeOption => {
-      const sends = (sent: string) => `${nameOf(proposer)} accepts ${sent}${asked.place}`;
-      const sent = value ?? own;
-      return {
-        text: capitalized(sent === null ? `a new ${asked.noun}` : valueName(sent)),
-        size: 1,
-        form: value === null ? 'new' : value === GAP_FILLER ? 'no-op' : 'voted',
-        expect:
-          sent === null ? values.flatMap((other) => (other === null ? [] : `never ${sends(other)}`)) : [sends(sent)],
-      };
-    };
-    const report = reportText(asked, quorum);
-    return {
-      key,
-      interest: Number(
-        bound === null ||
-          [commonestOf(quorum), commonestOf(acceptors)].some((guess) => guess !== null && guess !== bound),
-      ),
-      say: `${asked.setting} ${asked.whatIsSent(proposer, nodesOf(quorum))}`,
-      hint: 'Write down what each promise reports.',
-      point: [...asked.point, nameOf(proposer)],
-      right: optionOf(bound),
-      wrong: values
-        .filter((value) => value !== bound)
-        .map((value) => ({ ...optionOf(value), why: correctionOf(value, asked, quorum) })),
-      explain: `${inQuestionState(report)} What the other servers held did not matter, because ${nameOf(proposer)} could not know it.`,
-      way: {
-        islands: islandsOf(acceptors, quorum),
-        stages: asked.propose(proposer, nodesOf(quorum)),
-        until: `${quorum.length} nodes accept${asked.place}`,
-        expect: [],
-      },
-    };
-  });
+/** `null` stands for a new value. */
+type Sent = string | null;
+type Belief = (quorum: readonly SlotAcceptor[], all: readonly SlotAcceptor[]) => Sent;
+
+const beliefs: Beliefs<Belief> = {
+  'most-votes-win': (quorum) => commonestOf(quorum) ?? boundValueOf(quorum),
+  'free-until-chosen': (quorum, all) => chosenVote(quorum, all.length)?.value ?? null,
+  'highest-vote-wins': (_, all) => boundValueOf(all),
+  'highest-promise-wins': (quorum) => valueByPromise(quorum) ?? boundValueOf(quorum),
+  'first-vote-wins': (quorum) => votesOf(quorum).at(-1)?.value ?? boundValueOf(quorum),
+};
+const logBeliefs: Beliefs<Belief> = {
+  ...beliefs,
+  'no-op-unless-chosen': (quorum, all) => chosenVote(quorum, all.length)?.value ?? GAP_FILLER,
+};
+
+const formOf = (value: Sent): string => (value === null ? 'new' : value === GAP_FILLER ? 'no-op' : 'voted');
+
+export function whatMustBeSent({ sizes, hasLog, draw }: SlotSource): QuestionKind {
+  const known = hasLog ? logBeliefs : beliefs;
+  return {
+    misconceptions: Object.keys(known),
+    sizes,
+    draft(dice, nodes) {
+      const roll = dice(QUESTION_ROW);
+      const [order, prefersCommon] = [rolledOrder(roll, nodes), roll(3) > 0];
+      return draw(dice, nodes).flatMap((asked) => {
+        const { acceptors } = asked;
+        const values = [...new Set([...valuesOf(acceptors), ...(hasLog ? [GAP_FILLER] : []), null])];
+        if (values.length < (hasLog ? 4 : 3)) return [];
+        // Counting votes misleads only where all but one of the quorum agree, which is rare by chance.
+        const common = prefersCommon ? nodesOf(holdersOf(acceptors, commonestOf(acceptors)!)) : [];
+        const heard = [...new Set([order[0], ...common, ...order])].slice(0, majorityOf(nodes.length));
+        const quorum = acceptors.filter(({ node }) => heard.includes(node));
+        const bound = boundValueOf(quorum);
+        const believed = Object.values(known).map((belief) => belief(quorum, acceptors));
+        return {
+          key: () => keyOf(acceptors, (one) => (quorum.includes(one) ? '*' : '')),
+          form: formOf(bound),
+          catches: believed.map((value) => value !== bound),
+          write: () => questionAbout(asked, quorum, values, believed),
+        };
+      });
+    },
+  };
 }
 
-function highestPromiser(quorum: readonly SlotAcceptor[]): SlotAcceptor {
-  return quorum.toSorted((a, b) => compareBallots(b.promised, a.promised))[0]!;
+function questionAbout(
+  asked: AskedSlot,
+  quorum: readonly SlotAcceptor[],
+  values: readonly Sent[],
+  believed: readonly Sent[],
+): PracticeQuestion {
+  const { acceptors, own } = asked;
+  const bound = boundValueOf(quorum);
+  const proposer = proposerIn(quorum);
+  const optionOf = (value: string | null): PracticeOption => {
+    const sends = (sent: string) => `${nameOf(proposer)} accepts ${sent}${asked.place}`;
+    const sent = value ?? own;
+    return {
+      text: capitalized(sent === null ? `a new ${asked.noun}` : valueName(sent)),
+      size: 1,
+      form: formOf(value),
+      expect:
+        sent === null ? values.flatMap((other) => (other === null ? [] : `never ${sends(other)}`)) : [sends(sent)],
+    };
+  };
+  const report = reportText(asked, quorum);
+  return {
+    given: asked.given(),
+    say: `${asked.setting} ${asked.whatIsSent(proposer, nodesOf(quorum))}`,
+    hint: 'Write down what each promise reports.',
+    point: [...asked.point, nameOf(proposer)],
+    right: optionOf(bound),
+    wrong: [...values, ...asked.strays().slice(0, 1)]
+      .filter((value) => value !== bound)
+      .map((value) => ({ ...optionOf(value), why: correctionOf(value, asked, quorum) })),
+    believed: believed.map((value) => optionOf(value).text),
+    explain: `${inQuestionState(report)} What the other servers held did not matter, because ${nameOf(proposer)} could not know it.`,
+    way: {
+      islands: islandsOf(acceptors, quorum),
+      stages: asked.propose(proposer, nodesOf(quorum)),
+      until: `${quorum.length} nodes accept${asked.place}`,
+      expect: [],
+    },
+  };
+}
+
+/** The value of the voter with the highest promise. The highest vote breaks a tie. */
+function valueByPromise(quorum: readonly SlotAcceptor[]): string | undefined {
+  const voters = quorum.filter(({ vote }) => vote !== null);
+  return valuesOf(
+    voters.filter((one) => voters.every(({ promised }) => compareBallots(promised, one.promised) <= 0)),
+  )[0];
 }
 
 function correctionOf(value: string | null, asked: AskedSlot, quorum: readonly SlotAcceptor[]): string {
@@ -71,13 +118,14 @@ function correctionOf(value: string | null, asked: AskedSlot, quorum: readonly S
     const holders = nodesOf(acceptors.filter((one) => one.vote?.value === value));
     if (holders.length > 0)
       return `A vote binds only a ${proposer} that hears of it, and no promise came from ${nodeList(holders).replace(' and ', ' or ')}.`;
+    if (value !== GAP_FILLER) return `${value} had votes only in another slot, and each slot is decided on its own.`;
     return isReported
       ? 'A no-op only fills a slot in which no vote is reported. A reported vote may be part of a majority.'
       : `No later slot was reported, so there was no gap to fill, and the slot was free for a new ${noun}.`;
   }
   const older = `The vote for ${valueName(value)} was from ballot ${formatBallot(vote.ballot)}, and a higher one was reported.`;
   if (commonestOf(quorum) === value) return `The number of votes does not count, only their ballots. ${older}`;
-  if (highestPromiser(quorum).vote?.value === value)
+  if (valueByPromise(quorum) === value)
     return `The ballot in which an acceptor voted counts, not the one that it has promised since. ${older}`;
   return `A ${proposer} cannot pick among the reported votes, and the first does not win. ${older}`;
 }

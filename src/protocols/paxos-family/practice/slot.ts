@@ -1,11 +1,20 @@
 /** A slot to ask about, with the words and commands in which its protocol differs from the rest of the family. */
 import { nodeList } from '../../../kit/face/listing.ts';
-import type { PracticeCommand } from '../../../kit/practice.ts';
+import type { GivenState } from '../../../kit/given.ts';
+import type { Dice, PracticeCommand } from '../../../kit/practice.ts';
 import type { NodeId } from '../../../kit/protocol.ts';
 import { formatBallot } from '../ballot.ts';
 import { boundValueOf, GAP_FILLER, nodesOf, votesOf, type SlotAcceptor } from './votes.ts';
 
+/** How a protocol of the family draws a state. */
+export interface SlotSource {
+  readonly sizes: readonly number[];
+  readonly hasLog: boolean;
+  draw(dice: Dice, nodes: readonly NodeId[]): AskedSlot[];
+}
+
 export interface AskedSlot {
+  given(): GivenState;
   readonly slot: number;
   /** The end of an expectation about the slot: ` in slot 3`, or nothing if there is only one. */
   readonly place: string;
@@ -15,6 +24,8 @@ export interface AskedSlot {
   readonly proposer: string;
   /** The value of a proposer that is free, where the question can name it. */
   readonly own: string | null;
+  /** Values of other slots, for wrong options that look like the votes of this one. */
+  strays(): readonly string[];
   readonly point: readonly string[];
   /** The assumptions, as one sentence. */
   readonly setting: string;
@@ -32,7 +43,7 @@ export function capitalized(text: string): string {
   return text[0]!.toUpperCase() + text.slice(1);
 }
 
-/** Opens an explanation. It is read beside a later state, so it names its own and is in the past tense. */
+/** Opens an explanation. It may be read beside a later state, so it names its own and is in the past tense. */
 export function inQuestionState(sentence: string): string {
   return `In the question’s state, ${sentence[0]!.toLowerCase()}${sentence.slice(1)}`;
 }

@@ -1,24 +1,104 @@
-/** Which values can still be chosen? The exact analysis answers it. */
+/** Which values can still be chosen? Those that some majority makes a proposer send. */
 import { listText, nodeList } from '../../../kit/face/listing.ts';
-import { distinctFrom, type PracticeOption, type PracticeQuestion, type PracticeScene } from '../../../kit/practice.ts';
+import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '../../../kit/practice.ts';
+import { combinations } from '../../../kit/reachability.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
-import { formatBallot, sameBallot } from '../ballot.ts';
-import { inQuestionState, reportText, valueName, type AskedSlot } from './slot.ts';
-import { boundValueOf, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn, quorumsOf } from './votes.ts';
-import { valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
+import { shuffled, type Random } from '../../../util/random.ts';
+import { compareBallots, formatBallot, sameBallot } from '../ballot.ts';
+import type { Beliefs } from './misconceptions.ts';
+import { inQuestionState, reportText, valueName, type AskedSlot, type SlotSource } from './slot.ts';
+import { boundValueOf, chosenVote, commonestOf, GAP_FILLER, holdersOf, islandsOf, keyOf, nodesOf } from './votes.ts';
+import { proposerIn, quorumsOf, valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
 
 /** The values that can be chosen; null for any. */
 type Choice = readonly string[] | null;
 
-export function whatCanBeChosen(asked: AskedSlot, { exact, random, isNew }: PracticeScene): PracticeQuestion[] {
-  const { acceptors, slot, place } = asked;
-  const voted = valuesOf(acceptors);
+type Belief = readonly [(acceptors: readonly SlotAcceptor[]) => Choice, correction: (asked: AskedSlot) => string];
+
+const beliefs: Beliefs<Belief> = {
+  'most-votes-win': [
+    (acceptors) => [commonestOf(acceptors)!],
+    ({ acceptors, noun }) =>
+      holdersOf(acceptors, commonestOf(acceptors)!).length >= majorityOf(acceptors.length)
+        ? `Votes in different ballots do not add up: only a majority in one ballot chooses a ${noun}.`
+        : 'The number of votes decides nothing, short of a majority in one ballot.',
+  ],
+  'highest-vote-wins': [
+    (acceptors) => valuesOf(acceptors).slice(0, 1),
+    ({ proposer }) => `The highest vote binds only a ${proposer} that hears of it.`,
+  ],
+  'any-vote-can-win': [
+    valuesOf,
+    ({ noun }) => `The possible ${noun}s are not simply those on the disks: it depends on what a majority reports.`,
+  ],
+  'free-until-chosen': [
+    (acceptors) => (chosenVote(acceptors) === undefined ? null : possibleIn(acceptors)),
+    ({ proposer, noun }) => `A ${proposer} is not free just because no majority holds a ${noun} in one ballot.`,
+  ],
+  'first-vote-wins': [
+    (acceptors) => [votesOf(acceptors).at(-1)!.value],
+    () => 'The first vote does not bind an acceptor: it can vote again in a higher ballot.',
+  ],
+};
+const logBeliefs: Beliefs<Belief> = {
+  ...beliefs,
+  'gap-becomes-no-op': [
+    (acceptors) => {
+      const possible = possibleIn(acceptors);
+      return possible && withGap(possible, acceptors);
+    },
+    () => 'One server’s gap does not allow a no-op: it depends on what a whole majority reports.',
+  ],
+};
+
+function withGap(values: readonly string[], acceptors: readonly SlotAcceptor[]): readonly string[] {
   const hasGap = acceptors.some(({ vote, hasLaterVote }) => vote === null && hasLaterVote);
-  const values = [...new Set([...voted, ...(hasGap ? [GAP_FILLER] : [])])];
-  const outcomes = values.length < 2 || !isNew(keyOf(acceptors)) ? null : exact.outcomes(slot);
-  if (outcomes === null) return [];
-  const possible = outcomes.known.map(({ value }) => value);
-  const truth = outcomes.isFree ? null : possible;
+  return hasGap && !values.includes(GAP_FILLER) ? [...values, GAP_FILLER] : values;
+}
+
+function possibleIn(acceptors: readonly SlotAcceptor[]): Choice {
+  const isMajority = (fits: (one: SlotAcceptor) => boolean) =>
+    acceptors.filter(fits).length >= majorityOf(acceptors.length);
+  if (isMajority(({ vote, hasLaterVote }) => vote === null && !hasLaterVote)) return null;
+  const reported = valuesOf(
+    acceptors.filter(
+      ({ vote: own }) =>
+        own !== null && isMajority(({ vote }) => vote === null || compareBallots(vote.ballot, own.ballot) <= 0),
+    ),
+  );
+  return isMajority(({ vote }) => vote === null) ? withGap(reported, acceptors) : reported;
+}
+
+const isSame = (a: Choice, b: Choice): boolean =>
+  a?.length === b?.length && (a ?? []).every((value) => b!.includes(value));
+const formOf = (choice: Choice): string =>
+  choice === null ? 'any' : `${choice.length}${choice.includes(GAP_FILLER) ? ' with a no-op' : ''}`;
+
+export function whatCanBeChosen({ sizes, hasLog, draw }: SlotSource): QuestionKind {
+  const known = hasLog ? logBeliefs : beliefs;
+  return {
+    misconceptions: Object.keys(known),
+    sizes,
+    draft: (dice, nodes) =>
+      draw(dice, nodes).flatMap((asked) => {
+        const { acceptors } = asked;
+        if (withGap(valuesOf(acceptors), acceptors).length < 2) return [];
+        const truth = possibleIn(acceptors);
+        return {
+          key: () => keyOf(acceptors),
+          form: formOf(truth),
+          catches: Object.values(known).map(([belief]) => !isSame(belief(acceptors), truth)),
+          write: ({ random }) => questionAbout(asked, truth, Object.values(known), random),
+        };
+      }),
+  };
+}
+
+function questionAbout(asked: AskedSlot, truth: Choice, known: readonly Belief[], random: Random): PracticeQuestion {
+  const { acceptors, place } = asked;
+  const voted = valuesOf(acceptors);
+  const values = withGap(voted, acceptors);
+  const possible = truth ?? voted;
   const quorums = quorumsOf(acceptors, random);
   const quorumFor = (value: string | null) => quorums.find((quorum) => boundValueOf(quorum) === value)!;
   // The least expected outcome is played. If only one is possible, the majority that knows least about it tries.
@@ -39,68 +119,50 @@ export function whatCanBeChosen(asked: AskedSlot, { exact, random, isNew }: Prac
   }
   const optionOf = (choice: Choice) => optionFor(choice, values, asked);
   const right = optionOf(truth);
-  const wrong = misconceptionsOf(asked, values)
-    .filter(([choice]) => optionOf(choice).text !== right.text)
-    .map(([choice, correction]) => ({ ...optionOf(choice), why: `${correction} ${counterexample(choice)}` }));
+  const believed = known.map(([belief]) => belief(acceptors));
+  // The misconceptions' answers all resemble the right one, which would stand out in their middle.
+  const lookAlikes = shuffled(
+    random,
+    [1, 2, 3].flatMap((size) => [...combinations(values, size)]),
+  )
+    .filter((choice) => ![truth, ...believed].some((other) => isSame(choice, other)))
+    .slice(0, 2);
+  const wrong = [...believed, ...lookAlikes].flatMap((choice, at) =>
+    isSame(choice, truth)
+      ? []
+      : { ...optionOf(choice), why: `${known[at]?.[1](asked) ?? ''} ${counterexample(choice)}`.trim() },
+  );
 
   const votesFor = (quorum: readonly SlotAcceptor[]) => quorum.filter(({ vote }) => vote?.value === played).length;
   const [quorum] = quorums.filter((one) => boundValueOf(one) === played).sort((a, b) => votesFor(a) - votesFor(b));
   const others = possible.filter((value) => value !== played).map(valueName);
-  const commonest = commonestOf(acceptors);
-  return [
-    {
-      key: keyOf(acceptors),
-      interest: Number(commonest !== null && String(truth) !== commonest),
-      say: `${asked.setting} ${asked.whatCanBeChosen}`,
-      hint: 'Try different majorities for phase 1, and see what each one reports.',
-      point: asked.point,
-      right,
-      wrong: distinctFrom(right, wrong),
-      explain: [
-        inQuestionState(reportText(asked, quorum!)),
-        others.length > 0 ? `Other majorities led to ${orList(others)}.` : chosenText(acceptors),
-        excluded.length > 0 ? ruledOutText(excluded) : truth === null ? '' : notFreeText(asked),
-      ]
-        .filter((sentence) => sentence !== '')
-        .join(' '),
-      way: {
-        stages: [
-          [{ type: 'partition', groups: islandsOf(acceptors, quorum!) }],
-          ...asked.propose(proposerIn(quorum!), nodesOf(quorum!)),
-        ],
-        until: `${quorum!.length} nodes accept${place}`,
-        expect:
-          played === null
-            ? values.map((value) => `never a node accepts ${value}${place}`)
-            : [`${quorum!.length} nodes accept ${played}${place}`],
-      },
+  return {
+    given: asked.given(),
+    say: `${asked.setting} ${asked.whatCanBeChosen}`,
+    hint: 'Try different majorities for phase 1, and see what each one reports.',
+    point: asked.point,
+    right,
+    wrong: distinctFrom(right, wrong),
+    believed: believed.map((choice) => optionOf(choice).text),
+    explain: [
+      inQuestionState(reportText(asked, quorum!)),
+      others.length > 0 ? `Other majorities led to ${orList(others)}.` : chosenText(acceptors),
+      excluded.length > 0 ? ruledOutText(excluded) : truth === null ? '' : notFreeText(asked),
+    ]
+      .filter((sentence) => sentence !== '')
+      .join(' '),
+    way: {
+      stages: [
+        [{ type: 'partition', groups: islandsOf(acceptors, quorum!) }],
+        ...asked.propose(proposerIn(quorum!), nodesOf(quorum!)),
+      ],
+      until: `${quorum!.length} nodes accept${place}`,
+      expect:
+        played === null
+          ? values.map((value) => `never a node accepts ${value}${place}`)
+          : [`${quorum!.length} nodes accept ${played}${place}`],
     },
-  ];
-}
-
-/** What each misconception takes for possible, with its correction. */
-function misconceptionsOf(
-  { acceptors, noun, proposer }: AskedSlot,
-  values: readonly string[],
-): (readonly [Choice, string])[] {
-  const voted = valuesOf(acceptors);
-  const commonest = commonestOf(acceptors);
-  const count = acceptors.filter(({ vote }) => vote?.value === commonest).length;
-  const counting =
-    count >= majorityOf(acceptors.length)
-      ? `Votes in different ballots do not add up: only a majority in one ballot chooses a ${noun}.`
-      : 'Having the most votes decides nothing.';
-  return [
-    ...(commonest === null ? [] : [[[commonest], counting] as const]),
-    [voted.slice(0, 1), `The highest vote binds only a ${proposer} that hears of it.`],
-    [voted, `The possible ${noun}s are not simply those on the disks: it depends on what a majority reports.`],
-    [null, `A ${proposer} is not free just because nobody has learned a ${noun}.`],
-    [
-      [votesOf(acceptors).at(-1)!.value],
-      'The first vote does not bind an acceptor: it can vote again in a higher ballot.',
-    ],
-    [values, 'The votes and gaps on the disks do not settle it: it depends on what a whole majority reports.'],
-  ];
+  };
 }
 
 function optionFor(choice: Choice, values: readonly string[], { place, noun }: AskedSlot): PracticeOption {
@@ -115,7 +177,7 @@ function optionFor(choice: Choice, values: readonly string[], { place, noun }: A
   return {
     text: `Only ${orList(names.map(valueName))}`,
     size: choice.length,
-    form: `${choice.length}${choice.includes(GAP_FILLER) ? ' with a no-op' : ''}`,
+    form: formOf(choice),
     expect: [
       ...values.map((value) => `${value} ${choice.includes(value) ? 'can' : 'cannot'} ${chosen}`),
       `no new value can ${chosen}`,
@@ -129,12 +191,10 @@ function orList(names: readonly string[]): string {
 
 /** Empty unless a majority holds one ballot's vote. */
 function chosenText(acceptors: readonly SlotAcceptor[]): string {
-  for (const { ballot } of votesOf(acceptors)) {
-    const holders = acceptors.filter(({ vote }) => vote !== null && sameBallot(vote.ballot, ballot));
-    if (holders.length >= majorityOf(acceptors.length))
-      return `It was chosen already: ${nodeList(nodesOf(holders))} had accepted it in ballot ${formatBallot(ballot)}.`;
-  }
-  return '';
+  const chosen = chosenVote(acceptors);
+  if (chosen === undefined) return '';
+  const holders = acceptors.filter(({ vote }) => vote !== null && sameBallot(vote.ballot, chosen.ballot));
+  return `It was chosen already: ${nodeList(nodesOf(holders))} had accepted it in ballot ${formatBallot(chosen.ballot)}.`;
 }
 
 function ruledOutText(excluded: readonly string[]): string {

@@ -2,8 +2,8 @@
 import { placesOf } from '../../../kit/practice.ts';
 import type { NodeId } from '../../../kit/protocol.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
-import { nextFloat, shuffled, type Random } from '../../../util/random.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../ballot.ts';
+import { shuffled, type Random } from '../../../util/random.ts';
+import { compareBallots, sameBallot, type Ballot } from '../ballot.ts';
 
 export interface SlotVote {
   readonly ballot: Ballot;
@@ -20,12 +20,6 @@ export interface SlotAcceptor {
 
 /** The value that fills a gap in a log. */
 export const GAP_FILLER = 'no-op';
-
-/** Reads a ballot of a given state: `3.2`, `none` or nothing. */
-export function ballotIn(text: unknown): Ballot {
-  const [, round, node] = /^(\d+)\.(\d+)$/.exec(String(text)) ?? [];
-  return round === undefined ? NO_BALLOT : { round: Number(round), node: Number(node) };
-}
 
 export function nodesOf(acceptors: readonly SlotAcceptor[]): NodeId[] {
   return acceptors.map(({ node }) => node);
@@ -46,11 +40,20 @@ export function boundValueOf(quorum: readonly SlotAcceptor[]): string | null {
   return valuesOf(quorum)[0] ?? (quorum.some(({ hasLaterVote }) => hasLaterVote) ? GAP_FILLER : null);
 }
 
-/** The value with more votes than any other, in whatever ballots; null for a tie. */
-export function commonestOf(acceptors: readonly SlotAcceptor[]): string | null {
-  const count = (value: string | undefined) => acceptors.filter(({ vote }) => vote && vote.value === value).length;
-  const [first = null, second] = valuesOf(acceptors).sort((a, b) => count(b) - count(a));
-  return first !== null && count(first) > count(second) ? first : null;
+export function holdersOf(acceptors: readonly SlotAcceptor[], value: string): SlotAcceptor[] {
+  return acceptors.filter(({ vote }) => vote?.value === value);
+}
+
+/** The value with the most votes, in whatever ballots. The highest ballot breaks a tie. */
+export function commonestOf(acceptors: readonly SlotAcceptor[]): string | undefined {
+  return valuesOf(acceptors).sort((a, b) => holdersOf(acceptors, b).length - holdersOf(acceptors, a).length)[0];
+}
+
+/** The vote that a majority of `count` acceptors has cast in one ballot, as far as these show it. */
+export function chosenVote(acceptors: readonly SlotAcceptor[], count = acceptors.length): SlotVote | undefined {
+  return votesOf(acceptors).find(
+    ({ ballot }, _, all) => all.filter((one) => sameBallot(one.ballot, ballot)).length >= majorityOf(count),
+  );
 }
 
 /** All smallest majorities, in a random order. */
@@ -65,14 +68,6 @@ export function quorumsOf<T>(acceptors: readonly T[], random: Random): T[][] {
 /** A member whose next ballot is above every promise of the quorum: one that has promised the highest round. */
 export function proposerIn(quorum: readonly SlotAcceptor[]): NodeId {
   return quorum.toSorted((a, b) => b.promised.round - a.promised.round)[0]!.node;
-}
-
-/** Draws the quorum of a turn. It mostly avoids the latest votes, since only that puts different values on the disks. */
-export function drawQuorum(acceptors: readonly SlotAcceptor[], random: Random): SlotAcceptor[] {
-  const highest = (quorum: readonly SlotAcceptor[]) => votesOf(quorum)[0]?.ballot ?? NO_BALLOT;
-  const quorums = quorumsOf(acceptors, random);
-  if (nextFloat(random) < 0.7) quorums.sort((a, b) => compareBallots(highest(a), highest(b)));
-  return shuffled(random, quorums[0]!);
 }
 
 /** Identifies the votes, whatever the names of servers, ballots and values. `mark` tells some acceptors apart. */

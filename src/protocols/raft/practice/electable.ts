@@ -1,152 +1,152 @@
 /** Who can be elected? */
 import { nodeList } from '../../../kit/face/listing.ts';
-import { distinctFrom, type PracticeOption, type PracticeQuestion, type QuestionKind } from '../../../kit/practice.ts';
+import { distinctFrom, type PracticeOption, type PracticeQuestion } from '../../../kit/practice.ts';
+import type { QuestionDraft, QuestionKind } from '../../../kit/practice.ts';
 import { nameOf } from '../../../kit/protocol.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
-import { isAhead } from '../given/rules.ts';
-import { campaignOf, hasConflict, holdersOf, isMajorityOf, keyOf, logsOf, nodesOf, supportersOf } from './logs.ts';
-import { refusedText, type ServerLog } from './logs.ts';
+import { isAhead, startsWith } from '../given/rules.ts';
+import { campaignOf, canWin, drawLogs, givenOf, hasConflict, keyOf, lastTerm, majorityLog, mostOf } from './logs.ts';
+import { newestFirst, nodesOf, refusedText, supportersOf, type ServerLog } from './logs.ts';
+import type { Beliefs } from './misconceptions.ts';
 
-interface Misconception {
-  readonly correction: string;
-  canWin(candidate: ServerLog, servers: readonly ServerLog[]): boolean;
+type Servers = readonly ServerLog[];
+
+interface Belief {
+  winners(servers: Servers): Servers;
+  /** Corrects the belief where it misjudges this candidate. */
+  correction(candidate: ServerLog, servers: Servers): string;
 }
 
-const lastTerm = ({ log }: ServerLog): number => log.at(-1) ?? 0;
-
-/** The belief that a candidate wins if a majority passes this test. */
-function byVotes(grants: (voter: ServerLog, candidate: ServerLog) => boolean): Misconception['canWin'] {
-  return (candidate, servers) =>
-    isMajorityOf(
-      servers,
-      servers.filter((voter) => grants(voter, candidate)),
-    );
-}
-
-const longerIsNewer: Misconception = {
-  correction: 'The longer log is not always the newer one: the term of the last entry counts first.',
-  canWin: byVotes((voter, candidate) => voter.log.length <= candidate.log.length),
-};
-
-const majorityEntriesCount: Misconception = {
-  correction: 'Voters compare last entries only. They do not check for the entries that a majority holds.',
-  canWin: (candidate, servers) =>
-    servers.every(({ log }) =>
-      log.every((term, at) => candidate.log[at] === term || !isMajorityOf(servers, holdersOf(servers, log, at + 1))),
-    ),
-};
-
-/** The more specific come first, because a wrong option gets the correction of the first that leads to it. */
-const misconceptions: readonly Misconception[] = [
-  longerIsNewer,
-  majorityEntriesCount,
-  {
-    correction: 'The term of the last entry counts first, and the length only between equal terms.',
-    canWin: byVotes(
-      (voter, candidate) => (candidate.log.length - voter.log.length || lastTerm(candidate) - lastTerm(voter)) >= 0,
-    ),
-  },
-  {
-    correction: 'When two logs end in the same term, the longer one is newer.',
-    canWin: byVotes((voter, candidate) => lastTerm(voter) <= lastTerm(candidate)),
-  },
-  {
-    correction: 'A log as new as the voter’s own is good enough.',
-    canWin: byVotes((voter, candidate) => voter === candidate || isAhead(candidate.log, voter.log)),
-  },
-  {
-    correction: 'A candidate’s own vote counts towards its majority.',
-    canWin: byVotes((voter, candidate) => voter !== candidate && !isAhead(voter.log, candidate.log)),
-  },
-  {
-    correction: 'A majority of voters is enough, so the winner need not have the newest log of all.',
-    canWin: (candidate, servers) => supportersOf(servers, candidate).length === servers.length,
-  },
-  {
-    correction: 'A server does not vote for just anybody who asks first: it refuses an older log.',
-    canWin: () => true,
-  },
-  {
-    correction:
-      'A voter compares the last term and the length. It does not need its own entries to be in the candidate’s log.',
-    canWin: byVotes((voter, candidate) => voter.log.every((term, at) => candidate.log[at] === term)),
-  },
-];
-
-const SETTING =
-  'The servers have these logs, there is no leader, and no packet is in flight. Any server may be the first to time out.';
-
-/** A state, and the servers that the exact analysis finds electable in it. */
-interface Election {
-  readonly servers: readonly ServerLog[];
-  readonly winners: readonly ServerLog[];
-}
-
-export const whoCanBeElected: QuestionKind = ({ nodes, state, exact, isNew }) => {
-  const servers = logsOf(state, nodes);
-  const electable = hasConflict(servers) && isNew(keyOf(servers)) ? exact.electable() : null;
-  if (electable === null) return [];
-  const election = { servers, winners: servers.filter(({ node }) => electable.includes(node)) };
-  const pairs = servers.flatMap((one, i) => servers.slice(i + 1).map((other) => [one, other]));
-  return [aboutAll(election), ...pairs.flatMap((pair) => aboutPair(election, pair))];
-};
-
-/**
- * Unless logs are equal, exactly a majority of the servers can win, so the size of an option hints at the answer. A set
- * asks this where the misconceptions make up for that, and about a pair otherwise.
- */
-function aboutAll(election: Election): PracticeQuestion {
-  const { servers, winners } = election;
-  const optionOf = (believed: readonly ServerLog[]) => option(nodeList(nodesOf(believed)), servers, believed);
-  const wrong = misconceptions.flatMap(({ correction, canWin }) => {
-    const believed = servers.filter((one) => canWin(one, servers));
-    const missed = servers.find((one) => believed.includes(one) !== winners.includes(one));
-    if (missed === undefined || believed.length === 0) return [];
-    return { ...optionOf(believed), why: `${correction} ${resultText(servers, missed)}` };
-  });
-  // The closest calls on both sides of the line teach the most.
-  const sorted = newestFirst(servers);
-  const line = sorted.findLastIndex((one) => winners.includes(one));
-  const right = optionOf(winners);
+/** The belief that a candidate wins if a majority passes this test. It is corrected with a vote that it gets wrong. */
+function byVotes(
+  grants: (voter: ServerLog, candidate: ServerLog) => boolean,
+  correction: (voter: ServerLog, candidate: ServerLog) => string,
+): Belief {
   return {
-    ...questionOf(election, sorted.slice(line, line + 2)),
-    interest: 1.8,
-    say: `${SETTING} Which servers can win the next election?`,
-    right,
-    wrong: distinctFrom(right, wrong),
+    winners: (servers) => servers.filter((candidate) => mostOf(servers, (voter) => grants(voter, candidate))),
+    correction(candidate, servers) {
+      const wins = canWin(servers, candidate);
+      const voter = servers.find((one) => grants(one, candidate) !== wins && isAhead(one.log, candidate.log) !== wins);
+      return correction(voter!, candidate);
+    },
   };
 }
 
-/** Asks about two servers that the misconceptions misjudge. Any of the four answers can be the right one. */
-function aboutPair(election: Election, pair: readonly ServerLog[]): PracticeQuestion[] {
-  const { servers, winners } = election;
-  const errors = pair.map((one) => misconceptions.find(({ canWin }) => canWin(one, servers) !== winners.includes(one)));
-  if (errors.includes(undefined) || String(pair[0]!.log) === String(pair[1]!.log)) return [];
-  const [first, second] = nodesOf(pair).map(nameOf);
-  const texts = [
-    `Neither ${first} nor ${second}`,
-    `${first}, but not ${second}`,
-    `${second}, but not ${first}`,
-    `Both ${first} and ${second}`,
-  ];
-  const options = texts.map((text, mask) => {
-    const believed = pair.filter((_, i) => (mask & (1 << i)) !== 0);
-    const missed = pair.findIndex((one) => believed.includes(one) !== winners.includes(one));
-    const why = missed < 0 ? '' : `${errors[missed]!.correction} ${resultText(servers, pair[missed]!)}`;
-    return { own: option(text, pair, believed), why };
-  });
-  const question = questionOf(election, pair);
-  return [
-    {
-      ...question,
-      interest: Number(errors.some((error) => error === longerIsNewer || error === majorityEntriesCount)),
-      say: `${SETTING} Which of ${first} and ${second} can win the next election?`,
-      point: [...question.point, first!, second!],
-      right: options.find(({ why }) => why === '')!.own,
-      wrong: options.flatMap(({ own, why }) => (why === '' ? [] : { ...own, why })),
-      needsAllOptions: true,
+function comparisonText(one: ServerLog, other: ServerLog): string {
+  const [newer, older] = newestFirst([one, other]) as [ServerLog, ServerLog];
+  const [first, second] = [nameOf(newer.node), nameOf(older.node)];
+  if (!isAhead(newer.log, older.log))
+    return `${first} and ${second} had the same log, which is good enough for a vote.`;
+  if (lastTerm(newer) === lastTerm(older))
+    return `The logs of ${first} and ${second} ended in the same term, so the longer one, that of ${first}, was newer.`;
+  const length = newer.log.length < older.log.length ? 'shorter than' : 'as long as';
+  return `The log of ${first} was ${length} that of ${second}, but newer, because it ended in a later term.`;
+}
+
+/** The more specific come first, because a wrong option gets the correction of the first that leads to it. */
+const beliefs: Beliefs<Belief> = {
+  'longer-is-newer': byVotes((voter, candidate) => voter.log.length <= candidate.log.length, comparisonText),
+  'majority-is-safe': {
+    winners(servers) {
+      const held = majorityLog(servers);
+      return servers.filter(({ log }) => startsWith(log, held));
     },
-  ];
+    correction: () => 'Voters compare last entries only. They do not check for the entries that a majority holds.',
+  },
+  'length-before-term': byVotes(
+    (voter, candidate) => (candidate.log.length - voter.log.length || lastTerm(candidate) - lastTerm(voter)) >= 0,
+    comparisonText,
+  ),
+  'last-term-only': byVotes((voter, candidate) => lastTerm(voter) <= lastTerm(candidate), comparisonText),
+  'strictly-newer': byVotes(
+    (voter, candidate) => voter === candidate || isAhead(candidate.log, voter.log),
+    comparisonText,
+  ),
+  'own-vote-left-out': byVotes(
+    (voter, candidate) => voter !== candidate && !isAhead(voter.log, candidate.log),
+    () => 'A candidate’s own vote counts towards its majority.',
+  ),
+  'newest-log-wins': {
+    winners: (servers) => servers.filter((candidate) => !servers.some(({ log }) => isAhead(log, candidate.log))),
+    correction: () => 'A majority of voters is enough, so the winner need not have the newest log of all.',
+  },
+  'anybody-wins': {
+    winners: (servers) => servers,
+    correction: () => 'A server does not vote for just anybody who asks first: it refuses an older log.',
+  },
+  'voters-entries-needed': byVotes(
+    (voter, candidate) => startsWith(candidate.log, voter.log),
+    (voter, candidate) =>
+      `${nameOf(voter.node)} had entries that ${nameOf(candidate.node)} lacked, but a voter compares last entries only.`,
+  ),
+};
+
+const SETTING = 'There is no leader, no packet is in flight, and any server may time out first.';
+
+interface Election {
+  readonly servers: Servers;
+  readonly winners: Servers;
+  /** The winners according to each belief. */
+  readonly believed: readonly Servers[];
+}
+
+/**
+ * Unless logs are equal, exactly a majority of the servers can win, so the size of an option hints at the answer. A set
+ * asks about all servers where the other options make up for that, and about a pair otherwise.
+ */
+export const whoCanBeElected: QuestionKind = {
+  misconceptions: Object.keys(beliefs),
+  sizes: [5, 5, 7],
+  draft(dice, nodes) {
+    const servers = drawLogs(dice, nodes);
+    if (!hasConflict(servers)) return [];
+    const winners = servers.filter((one) => canWin(servers, one));
+    const believed = Object.values(beliefs).map((belief) => belief.winners(servers));
+    const draftOf = (asked: Servers): QuestionDraft => ({
+      key: () => keyOf(servers),
+      form: formOf(asked, among(asked, winners)),
+      catches: believed.map((some) => misjudged(asked, some, winners) !== undefined),
+      write: () => questionAbout(asked, { servers, winners, believed }),
+    });
+    if (dice(7)(2) === 0) return [draftOf(servers)];
+    const different = servers.filter(
+      ({ log }, at) => !servers.slice(at + 1).some((one) => one.log.length === log.length && startsWith(one.log, log)),
+    );
+    return different.flatMap((one, at) => different.slice(at + 1).map((other) => draftOf([one, other])));
+  },
+};
+
+const among = (asked: Servers, some: Servers): Servers => asked.filter((one) => some.includes(one));
+const misjudged = (asked: Servers, named: Servers, winners: Servers): ServerLog | undefined =>
+  asked.find((one) => named.includes(one) !== winners.includes(one));
+const formOf = (asked: Servers, named: Servers): string =>
+  `${named.length} of ${asked.length === 2 ? 'a pair' : 'all'}`;
+
+function questionAbout(asked: Servers, election: Election): PracticeQuestion {
+  const { servers, winners, believed } = election;
+  const isPair = asked.length === 2;
+  const answers = isPair ? [[], asked.slice(0, 1), asked.slice(1), asked] : believed;
+  const wrong = answers.flatMap((named) => {
+    const missed = misjudged(asked, named, winners);
+    if (missed === undefined) return [];
+    const belief = Object.values(beliefs).find((_, at) => misjudged(asked, named, believed[at]!) === undefined);
+    return {
+      ...option(asked, named),
+      why: `${belief?.correction(missed, servers) ?? ''} ${resultText(servers, missed)}`.trim(),
+    };
+  });
+  // The closest calls on both sides of the line teach the most.
+  const closest = newestFirst(servers).slice(winners.length - 1, winners.length + 1);
+  const right = option(asked, among(asked, winners));
+  return {
+    ...questionOf(election, isPair ? asked : closest),
+    say: `${SETTING} Which ${isPair ? `of ${nodeList(nodesOf(asked))}` : 'servers'} can win the next election?`,
+    point: ['logs', ...(isPair ? nodesOf(asked).map(nameOf) : [])],
+    right,
+    wrong: distinctFrom(right, wrong),
+    believed: believed.map((some) => optionText(asked, among(asked, some))),
+    ...(isPair && { needsAllOptions: true }),
+  };
 }
 
 /** @param shown the servers whose elections are played: the losers among them campaign, and then one winner */
@@ -156,9 +156,8 @@ function questionOf({ servers, winners }: Election, shown: readonly ServerLog[])
   const candidates = winner === undefined ? losers : [...losers, winner];
   const rule = `Voters compare last entries, first by term and then by index: in the question’s state, the logs from newest to oldest were ${orderText(newestFirst(servers))}.`;
   return {
-    key: keyOf(servers),
+    given: givenOf(servers),
     hint: `A candidate needs ${majorityOf(servers.length)} votes. Work out who would refuse it.`,
-    point: ['logs'],
     explain: `${rule} A candidate needs ${majorityOf(servers.length)} votes, its own included, so ${nodeList(nodesOf(winners))} could win.`,
     way: {
       stages: candidates.map(({ node }) => [campaignOf(node)]),
@@ -168,26 +167,30 @@ function questionOf({ servers, winners }: Election, shown: readonly ServerLog[])
   };
 }
 
-function option(text: string, asked: readonly ServerLog[], believed: readonly ServerLog[]): PracticeOption {
+function optionText(asked: Servers, named: Servers): string {
+  if (asked.length !== 2) return nodeList(nodesOf(named)) || 'None of them';
+  const [first, second] = nodesOf(named[0] === asked[1] ? asked.toReversed() : asked).map(nameOf);
+  return [`Neither ${first} nor ${second}`, `${first}, but not ${second}`, `Both ${first} and ${second}`][
+    named.length
+  ]!;
+}
+
+function option(asked: Servers, believed: Servers): PracticeOption {
   const others = asked.filter((one) => !believed.includes(one));
   const sentence = (some: readonly ServerLog[], verb: string) =>
     some.length === 0 ? [] : [`${nodeList(nodesOf(some))} ${verb} be elected`];
   return {
-    text,
+    text: optionText(asked, believed),
     size: believed.length,
-    form: `${believed.length} of ${asked.length === 2 ? 'a pair' : 'all'}`,
+    form: formOf(asked, believed),
     expect: [...sentence(believed, 'can'), ...sentence(others, 'cannot')],
   };
-}
-
-function newestFirst(servers: readonly ServerLog[]): ServerLog[] {
-  return servers.toSorted((a, b) => lastTerm(b) - lastTerm(a) || b.log.length - a.log.length);
 }
 
 function resultText(servers: readonly ServerLog[], candidate: ServerLog): string {
   const supporters = supportersOf(servers, candidate);
   const name = nameOf(candidate.node);
-  if (!isMajorityOf(servers, supporters))
+  if (!canWin(servers, candidate))
     return `${name} could not win, because ${nodeList(nodesOf(servers.filter((one) => !supporters.includes(one))))} had newer logs.`;
   return `${name} could win with its own vote and those of ${nodeList(nodesOf(supporters.filter((one) => one !== candidate)))}.`;
 }

@@ -1,9 +1,9 @@
 /** The logs of a practice state, and who would vote for whom (paper, section 5.4.1). */
-import type { GivenState } from '../../../kit/given.ts';
-import { placesOf, type PracticeCommand } from '../../../kit/practice.ts';
+import { stateOf, type GivenState } from '../../../kit/given.ts';
+import { placesOf, rolled, type Dice, type PracticeCommand } from '../../../kit/practice.ts';
 import { nameOf, type NodeId } from '../../../kit/protocol.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
-import { isAhead, type TermLog } from '../given/rules.ts';
+import { isAhead, startsWith, type TermLog } from '../given/rules.ts';
 
 export interface ServerLog {
   readonly node: NodeId;
@@ -11,11 +11,59 @@ export interface ServerLog {
   readonly log: TermLog;
 }
 
-export function logsOf(state: GivenState, nodes: readonly NodeId[]): ServerLog[] {
-  return nodes.map((node) => {
-    const { term = 0, log = [] } = state[nameOf(node)] ?? {};
-    return { node, term: term as number, log: log as TermLog };
-  });
+const ENTRIES_MAX = 7;
+/** The entries of one leader. Logs in which the longer is not the newer need both idle and busy leaders. */
+const APPENDED = [1, 1, 1, 2, 2, 3];
+
+/**
+ * Plays a few terms by the paper's figure 2, in which each leader reaches only some servers. In the end, all have heard
+ * of the latest term, so that the answers depend on the logs alone.
+ */
+export function drawLogs(dice: Dice, nodes: readonly NodeId[], termsMax = 6): ServerLog[] {
+  const last = termsMax - dice(0)(3);
+  const servers = nodes.map((node) => ({ node, term: last, log: [] as TermLog }));
+  for (let term = 1; term <= last; term++) {
+    const roll = dice(term);
+    let at = roll(servers.length);
+    while (!canWin(servers, servers[at]!)) at = (at + 1) % servers.length;
+    const log = servers[at]!.log.concat(Array<number>(rolled(roll, APPENDED)).fill(term)).slice(0, ENTRIES_MAX);
+    servers[at]!.log = log;
+    for (const follower of servers) {
+      const [isReached, withheld] = [roll(10) < (term === 1 ? 6 : 3), roll(3)];
+      const sent = isReached ? log.slice(0, Math.max(1, log.length - withheld)) : [];
+      if (!startsWith(follower.log, sent)) follower.log = sent;
+    }
+  }
+  return servers;
+}
+
+export function givenOf(servers: readonly ServerLog[]): GivenState {
+  return stateOf(servers, ({ term, log }) => ({ term, log }));
+}
+
+export const lastTerm = ({ log }: ServerLog): number => log.at(-1) ?? 0;
+
+/** Whether a majority of the servers passes the test. */
+export function mostOf(servers: readonly ServerLog[], passes: (server: ServerLog) => boolean): boolean {
+  return servers.reduce((count, one) => count + Number(passes(one)), 0) >= majorityOf(servers.length);
+}
+
+export function canWin(servers: readonly ServerLog[], candidate: ServerLog): boolean {
+  return mostOf(servers, ({ log }) => !isAhead(log, candidate.log));
+}
+
+export function newestFirst(servers: readonly ServerLog[]): ServerLog[] {
+  return servers.toSorted((a, b) => lastTerm(b) - lastTerm(a) || b.log.length - a.log.length);
+}
+
+/** The longest log that a majority holds. */
+export function majorityLog(servers: readonly ServerLog[]): TermLog {
+  const held: number[] = [];
+  for (let at = 0; ; at++) {
+    const holder = servers.find(({ log }) => at < log.length && mostOf(servers, (one) => one.log[at] === log[at]));
+    if (holder === undefined) return held;
+    held.push(holder.log[at]!);
+  }
 }
 
 export function nodesOf(servers: readonly ServerLog[]): NodeId[] {
@@ -25,10 +73,6 @@ export function nodesOf(servers: readonly ServerLog[]): NodeId[] {
 /** The servers whose logs allow a vote for the candidate, itself included. */
 export function supportersOf(servers: readonly ServerLog[], candidate: ServerLog): ServerLog[] {
   return servers.filter(({ log }) => !isAhead(log, candidate.log));
-}
-
-export function isMajorityOf(servers: readonly ServerLog[], some: readonly ServerLog[]): boolean {
-  return some.length >= majorityOf(servers.length);
 }
 
 /** The servers that hold the same entry as `log` at an index, from 1. */

@@ -69,7 +69,19 @@ it.each(['raft', 'paxos', 'multipaxos'])(
   },
 );
 
+it('the questions and the key can be saved apart, each with page numbers', async () => {
+  const questions = await saved('paxos --seed 7 --questions 1 --part questions', 'questions.html');
+  const key = await saved('paxos --seed 7 --questions 1 --part key', 'key.html');
+  expect([questions, key].map((page) => page.match(/<article class="\w+/g))).toEqual([
+    ['<article class="question'],
+    ['<article class="answer'],
+  ]);
+  for (const page of [questions, key]) expect(page).toContain('counter(page)');
+});
+
 it.each([
+  ['raft --part key', 'add --out NAME.html'],
+  ['paxos --focus last-term-only', 'must be one of most-votes-win'],
   ['zab', 'must be one of paxos, multipaxos, raft'],
   ['--seed 1', 'PROTOCOL'],
   ['raft --questions 0', 'from 1 to 30'],

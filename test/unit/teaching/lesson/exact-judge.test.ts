@@ -122,3 +122,75 @@ describe('expectations that the exact analysis decides', () => {
     expect(() => parseScenario(text, 'my.yaml')).toThrow('Put it in a step of a lesson');
   });
 });
+
+describe('a question whose answer differs between the paper and Synod', () => {
+  const cluster = raft([1, 1, 3], [1, 4], [1, 4], [2], []);
+  const question = (index: number, marked?: number) => ({
+    answers: ['safe', 'not safe'].map((text, i) => ({
+      text,
+      expect: `entry ${index} is ${text}`,
+      ...(i === marked ? { right: true } : i > 0 && { why: 'Wrong.' }),
+    })),
+  });
+
+  it.each([undefined, 0, 1])('warns its author, and accepts both answers (marked: %s)', async (marked) => {
+    const steps = stepsOf(lessonWith(cluster, question(1, marked)));
+    expect(steps[0]).toMatchObject({
+      right: marked ?? 0,
+      warnings: [expect.stringMatching(/line 1.*“not safe” for the paper/)],
+    });
+    const { player } = new Learner(steps);
+    for (const guess of [0, 1]) {
+      await player.go(0);
+      await player.show(guess);
+      expect(player.view).toMatchObject({ right: guess, why: '', explain: expect.stringContaining('n4 wins') });
+    }
+  });
+
+  it('another question about the same state gets no warning', () => {
+    expect(stepsOf(lessonWith(cluster, question(2)))[0]).toMatchObject({ right: 1, alsoRight: [], warnings: [] });
+  });
+});
+
+describe('the given state can arise', () => {
+  const ask = (cluster: keyof typeof clusters, change: string) =>
+    stepsOf(
+      lessonWith(clusters[cluster], {
+        answers: ['can', 'cannot'].map((text) => ({ text, expect: `the given state ${text} arise${change}` })),
+      }),
+    )[0]!;
+
+  it.each([
+    ['figure 8c', '', 0],
+    ['figure 8c', ' if n4 has log 1 3 3', 0],
+    ['figure 8c', ' if n4 has log 1 3 4', 1],
+    ['two votes', ' if n3 has ballot 3.3 and value red', 0],
+    ['two votes', ' if n3 has ballot 3.3 and value green', 1],
+  ] as const)('%s%s', (cluster, change, right) => {
+    const step = ask(cluster, change);
+    expect([step.right, step.history.length > 0]).toEqual([right, right === 0]);
+  });
+
+  it.each([' if n4 has lgo 1', ' if n4 has log x'])('a slip is no verdict:%s', (change) => {
+    expect(() => ask('figure 8c', change)).toThrow('cannot be judged');
+  });
+});
+
+it('a run that plays on request leaves the question’s state on the stage until then', async () => {
+  const answers = ['can', 'cannot'].map((text) => ({ text, expect: `n5 ${text} be elected` }));
+  const learner = new Learner(
+    stepsOf(lessonWith(clusters['figure 8c'], { answers, for: '1 s', play: 'on request', explain: 'So.' })),
+  );
+  const { player } = learner;
+  const done = { phase: 'done', drift: 'none', guess: 1, right: 0, explain: 'So.' };
+  await player.go(0);
+  for (const [act, at, future] of [
+    [() => player.show(1), 0, 'waiting'],
+    [() => player.show(), 1_000_000, 'started'],
+    [() => player.rewind(), 0, 'waiting'],
+  ] as const) {
+    await act();
+    await learner.wait();
+    expect([learner.cluster.now, player.view]).toMatchObject([at, { ...done, future }]);
+  }
+});

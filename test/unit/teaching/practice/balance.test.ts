@@ -6,21 +6,29 @@ import { createRandom } from '../../../../src/util/random.ts';
 const option = (size: number) => ({ text: 'x '.repeat(size), size, form: String(size), expect: [], why: '' });
 
 /** A question with options of the sizes 1 to 4. */
-function offerWith(right: number, interest: number) {
+function offerWith(right: number) {
   const wrong = [1, 2, 3, 4].filter((size) => size !== right).map(option);
-  const question = { right: option(right), wrong, interest, needsAllOptions: true } as unknown as PracticeQuestion;
+  const question = { right: option(right), wrong, needsAllOptions: true } as unknown as PracticeQuestion;
   return offersOf(question)[0]!;
 }
 
-it('every length is right equally often, although one is more common and more interesting', () => {
-  const candidates = [4, 4, 4, 4, 4, 1, 2, 3].map((right) => ({ right, offer: offerWith(right, Number(right === 4)) }));
+it('every length is right equally often, although one is more common and cheaper', () => {
+  const candidates = [4, 4, 4, 4, 4, 1, 2, 3].map((right) => ({
+    right,
+    offer: offerWith(right),
+    cost: -Number(right === 4),
+  }));
   const [balance, random] = [new OfferBalance(), createRandom(1)];
-  const picked = Array.from({ length: 40 }, () => balance.pick(candidates, random).right);
+  const picked = Array.from({ length: 40 }, () => {
+    const { offer, right } = balance.pick(candidates, random);
+    balance.add(offer);
+    return right;
+  });
   for (const size of [1, 2, 3, 4]) expect(Math.abs(picked.filter((one) => one === size).length - 10)).toBeLessThan(2);
 });
 
 it('no place holds more than four of ten right answers, and sets differ in their order', () => {
-  const offer = offerWith(1, 0);
+  const offer = offerWith(1);
   const sets = Array.from({ length: 200 }, (_, seed) => {
     const [places, random] = [new PlaceBalance(), createRandom(seed)];
     return Array.from({ length: 10 }, () => places.arrange(offer, random).indexOf(offer.question.right));

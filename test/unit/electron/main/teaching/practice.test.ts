@@ -3,7 +3,7 @@ import { TaskCancelledError, Tasks } from '../../../../../electron/main/tasks.ts
 import { practiceLesson } from '../../../../../electron/main/teaching/practice.ts';
 
 const tasks = new Tasks(() => {});
-const draw = (protocol: string) => tasks.run('Drawing', (task) => practiceLesson(protocol, 7, task));
+const draw = (protocol: string) => tasks.run('Drawing', (task) => practiceLesson({ protocol, seed: 7 }, task));
 
 it('the event loop turns while a set is drawn, so the user can cancel it', async () => {
   setImmediate(() => tasks.cancelAll());

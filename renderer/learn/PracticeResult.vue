@@ -1,0 +1,102 @@
+<script setup lang="ts">
+/** The end of a practice set: the score, and the misconception that explains the wrong answers. */
+import { computed, ref } from 'vue';
+import { listText, type Diagnosis } from '../../src/contract/index.ts';
+import { newPracticeSeed, useLesson } from '../stores/lesson.ts';
+
+const props = defineProps<{ result: Diagnosis; protocol: string }>();
+const lesson = useLesson();
+const busy = ref(false);
+const mistake = computed(() => props.result.misconception);
+const unanswered = computed(() => props.result.questions - props.result.right - props.result.wrong);
+
+async function start(opening: () => Promise<unknown>): Promise<void> {
+  if (busy.value) return;
+  busy.value = true;
+  await opening();
+  busy.value = false;
+}
+</script>
+
+<template>
+  <section class="result" aria-label="Result" :aria-busy="busy">
+    <div class="selectable" role="status">
+      <p class="score">{{ result.right }} of {{ result.questions }} right</p>
+      <p class="note">
+        First answers count.<template v-if="unanswered > 0"> You left {{ unanswered }} unanswered.</template>
+      </p>
+      <template v-if="mistake !== null">
+        <p>Your answers to questions {{ listText(mistake.explains.map(String)) }} fit one mistaken rule:</p>
+        <blockquote>“{{ mistake.belief }}”</blockquote>
+        <p>{{ mistake.truth }}</p>
+      </template>
+      <p v-else-if="result.wrong > 1">Your wrong answers do not point to one mistaken rule.</p>
+    </div>
+    <div class="next">
+      <button
+        v-if="mistake !== null"
+        type="button"
+        class="button"
+        @click="start(() => lesson.openAt(mistake!.lesson, mistake!.step - 1))"
+      >
+        Open {{ mistake.lesson.replace('-', ' ') }}, step {{ mistake.step }}
+      </button>
+      <button
+        type="button"
+        class="button primary"
+        @click="start(() => lesson.practise(protocol, newPracticeSeed(), mistake?.name))"
+      >
+        More like these
+      </button>
+      <button type="button" class="button ghost" @click="start(() => lesson.review((mistake?.explains[0] ?? 1) - 1))">
+        Review the questions
+      </button>
+      <button type="button" class="button ghost" @click="start(lesson.startAgain)">
+        Clear the answers and start again
+      </button>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.result {
+  padding: 0 var(--space-4) var(--space-4);
+  font-size: 14px;
+  line-height: 20px;
+  overflow-y: auto;
+}
+
+p,
+blockquote {
+  margin: var(--space-3) 0 0;
+}
+
+.score {
+  margin-top: var(--space-4);
+  font-size: 22px;
+  font-weight: 650;
+  line-height: 28px;
+}
+
+.note {
+  margin: 0;
+  color: var(--text-2);
+}
+
+blockquote {
+  padding: var(--space-2) var(--space-3);
+  border-radius: var(--radius-2);
+  background: var(--warn-soft);
+  font-weight: 600;
+}
+
+.next {
+  display: grid;
+  gap: var(--space-2);
+  margin-top: var(--space-4);
+}
+
+.next .button {
+  justify-content: center;
+}
+</style>

@@ -1,0 +1,61 @@
+import type { Misconception } from '../../../kit/practice.ts';
+
+export const misconceptions = {
+  'most-votes-win': {
+    belief: 'The value with the most votes wins.',
+    truth: 'Votes in different ballots do not add up: the highest ballot reported counts.',
+    lesson: 'lesson-3',
+    step: 10,
+  },
+  'free-until-chosen': {
+    belief: 'A proposer may send its own value unless it sees that another is chosen.',
+    truth: 'Any reported vote binds it, because that vote may be part of a majority.',
+    lesson: 'lesson-3',
+    step: 5,
+  },
+  'highest-vote-wins': {
+    belief: 'The highest vote on any disk wins.',
+    truth: 'A vote binds only a proposer that hears of it.',
+    lesson: 'lesson-3',
+    step: 6,
+  },
+  'highest-promise-wins': {
+    belief: 'The vote of the acceptor with the highest promise counts.',
+    truth: 'The ballot of the vote counts, not what the acceptor has promised since.',
+    lesson: 'lesson-3',
+    step: 10,
+  },
+  'first-vote-wins': {
+    belief: 'The value that was accepted first wins.',
+    truth: 'An acceptor can vote again, and a proposer takes the highest ballot reported.',
+    lesson: 'lesson-3',
+    step: 10,
+  },
+  'any-vote-can-win': {
+    belief: 'Exactly the values on the disks can still be chosen.',
+    truth: 'A value needs a majority that reports it as the highest vote, or reports no vote.',
+    lesson: 'lesson-3',
+    step: 10,
+  },
+  'majority-excludes-others': {
+    belief: 'Once a majority holds a value, no acceptor holds another.',
+    truth: 'Accepted is not chosen: only a majority in one ballot binds, and only the higher ballots.',
+    lesson: 'lesson-3',
+    step: 8,
+  },
+  'gap-becomes-no-op': {
+    belief: 'A gap on one server lets a new leader fill the slot with a no-op.',
+    truth: 'It takes a whole majority that reports no vote in the slot.',
+    lesson: 'lesson-12',
+    step: 5,
+  },
+  'no-op-unless-chosen': {
+    belief: 'A new leader puts a no-op into every slot that it does not see chosen.',
+    truth: 'It proposes every reported vote again, and fills only the gaps below them.',
+    lesson: 'lesson-12',
+    step: 5,
+  },
+} satisfies Record<string, Misconception>;
+
+/** What some of the misconceptions make of one kind of question. */
+export type Beliefs<Belief> = { readonly [name in keyof typeof misconceptions]?: Belief };
