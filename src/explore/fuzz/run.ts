@@ -22,7 +22,11 @@ export interface FuzzRun {
   /** Replaces an expensive `aim` when the shrinker tries other seeds. */
   readonly cheaperAim?: (cluster: InlineCluster) => Driver;
   /** Checks that each server of a program recovers, by means of these faults. `isBrief` shortens the wait. */
-  readonly recovery?: { readonly faults: readonly ProgramFault[]; readonly isBrief?: boolean };
+  readonly recovery?: {
+    readonly faults: readonly ProgramFault[];
+    readonly isBrief?: boolean;
+    readonly onOverdue?: () => void;
+  };
   /**
    * Also reports exceptions in nodes, and servers that never finish joining.
    * @default false

@@ -22,6 +22,8 @@ export interface RecoveryDemand {
   readonly faults: readonly ProgramFault[];
   /** How long a majority may fail to serve, µs. */
   readonly patience: number;
+  /** Is called while a majority has failed to serve for unusually long. */
+  readonly onOverdue?: () => void;
 }
 
 /** Long enough for a few elections, µs. */
@@ -106,7 +108,7 @@ export function* unreportedRecovery(run: JudgedRun, demand: RecoveryDemand): Gen
 export function* servingWith(
   run: JudgedRun,
   servers: readonly NodeId[],
-  { faults, patience }: RecoveryDemand,
+  { faults, patience, onOverdue }: RecoveryDemand,
 ): Generator<void, boolean | null> {
   const { cluster, nodes } = run;
   const rest = nodes.filter((node) => !servers.includes(node));
@@ -117,9 +119,11 @@ export function* servingWith(
   else if (faults.includes('cut')) cluster.command({ type: 'cut', links });
   else for (const node of rest) cluster.command({ type: 'crash', node, point: 'now' });
   const from = run.calls.length;
+  const overdueAt = cluster.now + briefWait(run);
   let serves = false;
   for (const end = cluster.now + patience; !serves && cluster.now < end; run.restart(servers)) {
     if (!(yield* run.advance(run.config.load.pause))) return null;
+    if (cluster.now >= overdueAt) onOverdue?.();
     serves = run.calls.slice(from).some((call) => call.operation.type !== 'get' && isSuccess(call));
   }
   run.heal();

@@ -11,6 +11,8 @@ import type { RoundResult, TestClock, TestRound } from './test.ts';
 
 /** The fault-free run is repeated with these lengths (µs) until every kind of operation has succeeded. */
 const LONGER_US = [5_000_000, 60_000_000];
+/** A round in which a server seems stuck may exceed the test's time by this much. */
+const OVERTIME_MS = 15_000;
 const SHRINKING_MS = 15_000;
 
 export function* lockStepRound(
@@ -30,9 +32,12 @@ export function* lockStepRound(
   };
   try {
     const fuzzed = paces === null ? trialRun(request) : drawProgramRun(request, paces, seed, round.number);
-    const steps = paces === null ? servingEveryKind(fuzzer, fuzzed) : fuzzer.executingSeed(fuzzed, seed);
-    const executed = yield* until(steps, () => clock.now() >= deadline);
-    if (executed === null) return { state: 'late' };
+    let overtime = 0;
+    const recovery = { ...fuzzed.recovery!, onOverdue: () => void (overtime = OVERTIME_MS) };
+    const steps =
+      paces === null ? servingEveryKind(fuzzer, fuzzed) : fuzzer.executingSeed({ ...fuzzed, recovery }, seed);
+    const executed = yield* until(steps, () => clock.now() >= deadline + overtime);
+    if (executed === null) return { state: 'late', ...(overtime > 0 && { recovery: 'time' }) };
     const facts = {
       ...factsOf(executed),
       operations: executed.answered!,

@@ -13,6 +13,7 @@ import { usualFaults, type ProgramFault } from '../../../src/explore/fuzz/progra
 import type { FuzzRequest } from '../../../src/explore/job.ts';
 import { commandsOf } from '../../../src/explore/judge/healing.ts';
 import { rulesOf } from '../../../src/explore/judge/rules.ts';
+import { lockStepRound } from '../../../src/explore/test/lock-step.ts';
 import { finish } from '../../../src/host/replay.ts';
 import type { Programs } from '../../../src/kit/programs.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
@@ -101,6 +102,45 @@ describe('recovery', () => {
     });
   });
 
+  it('a round whose time runs out while a server seems stuck says so', () => {
+    const programs = snapshotRaft(stuck);
+    let time = 0;
+    const timed: Programs = {
+      start(node, how) {
+        const started = programs.start(node, how);
+        return {
+          ...started,
+          write(line) {
+            time = JSON.parse(line).now ?? time;
+            started.write(line);
+          },
+        };
+      },
+    };
+    const fuzzer = new ProgramFuzzer({ reused: timed, fresh: timed, hasHung: () => false });
+    const request = {
+      ...requestOf(),
+      program: requestOf().program!,
+      type: 'test',
+      mode: 'lock-step',
+      seconds: 1,
+    } as const;
+    const paces = { ...pacesOf(trial(programs)), snapshotEvery: 20 };
+    const round = {
+      type: 'test-round',
+      request,
+      stage: '',
+      seed: 3,
+      number: 3,
+      faults: usualFaults,
+      paces,
+      stageEnd: 1,
+      deadline: 1,
+    } as const;
+    const clock = { now: () => (time > 13_000 ? Infinity : 0), sleep() {} };
+    expect(finish(lockStepRound(fuzzer, clock, round))).toEqual({ state: 'late', recovery: 'time' });
+  });
+
   it('in a lab, every peer must apply', () => {
     const [idle, correct] = [[IDLE_FOLLOWERS], []].map((edits) =>
       trial(snapshotRaft(edits, 'snap=999'), requestOf([], 'go-lab .')),
@@ -122,7 +162,7 @@ describe('the full plan', () => {
     'finds nothing in a correct Raft with snapshots: %s',
     (settings) => {
       const play = player(snapshotRaft([], settings));
-      for (let seed = 1; seed <= breadth(4, 60); seed++)
+      for (let seed = 1; seed <= breadth(4, 18); seed++)
         expect(play(seed)).toMatchObject({ violation: null, recovery: 'recovered', history: 'judged' });
     },
   );

@@ -93,7 +93,7 @@ class LockStepRun extends JudgedRun {
     else if (late) this.report(late);
     if (!live || !recovery || late) return { live };
     if (agreement) return { live, recovery: 'recovered' };
-    const demand = { faults: recovery.faults, patience: recovery.isBrief ? briefWait(this) : patience };
+    const demand = { ...recovery, patience: recovery.isBrief ? briefWait(this) : patience };
     return { live, recovery: yield* (this.highestCommit > 0 ? reportedRecovery : unreportedRecovery)(this, demand) };
   }
 
