@@ -3,6 +3,7 @@ import { headlineOf } from '../../../src/view/model/headline.ts';
 import { islandStatus } from '../../../src/view/model/islands.ts';
 import { createRandom, nextInteger } from '../../../src/util/random.ts';
 import { checkLogs } from './logs.ts';
+import { checkNodes } from './nodes.ts';
 import { checkCells, checkChosen } from './panels.ts';
 import type { AuditedRun } from './runs.ts';
 import { AuditScene } from './scene.ts';
@@ -46,6 +47,7 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
     checkWhyStuck(scene);
     checkElections(scene, focus, 1);
     checkPromises(scene, focus);
+    checkNodes(scene, focus);
     checkIslands(scene);
     checkRegions(scene);
     checkNodePanel(scene);

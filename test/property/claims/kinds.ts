@@ -37,7 +37,7 @@ const LOGS = [
   ...at('database', 'leader', 'counters', 'value'),
   ...at('headline', 'leader', 'progress'),
   ...at('island', 'new disk'),
-  ...at('node', 'compacted', 'applied', 'line'),
+  ...at('node', 'compacted', 'applied', 'line', 'campaign', 'answer'),
   ...at('why', 'leader', 'elected', 'unanswered', 'erased', 'voter has leader'),
 ];
 const ENTRIES = [
@@ -52,6 +52,7 @@ const ENTRIES = [
 export const requiredKinds: Readonly<Record<string, readonly string[]>> = {
   paxos: [
     ...QUORUMS,
+    'node: conflict',
     ...at('headline', 'voted', 'wanted', 'believed', 'saving'),
     ...at('why', 'wanted', 'reported', 'firstVote', 'reply refused', 'reply frozen', 'voter higher rank'),
     ...at('violation', 'holder', 'report'),

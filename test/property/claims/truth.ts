@@ -38,6 +38,7 @@ function kindOf(claim: Claim): string {
 }
 
 function serversIn(claim: Claim): NodeId[] {
+  if (claim.type === 'cuts') return claim.links.flatMap(({ from, to }) => [from, to]);
   const {
     node = 0,
     nodes = [],
