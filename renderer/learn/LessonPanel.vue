@@ -489,6 +489,10 @@ b {
   outline-offset: -2px;
 }
 
+.window .fault[data-pointed] {
+  outline-offset: 0;
+}
+
 .window :is(.caption, .now)[data-pointed] {
   border-radius: var(--radius-2);
   outline-offset: 2px;
@@ -509,6 +513,7 @@ b {
 }
 
 /* Hide the idle stage's suggested move, which would compete with the lesson's. */
+.in-lesson .stage .hint,
 .in-lesson .headline.alone:not(.asking) .why {
   visibility: hidden;
 }

@@ -17,3 +17,12 @@ it.each([
 ])('a partition change from %s to %s names the nodes that moved', (before, now, title) => {
   expect(partitionTitle(before === null ? null : groupsOf(before), groupsOf(now))).toBe(title);
 });
+
+it('clients do not make a minority the main island', () => {
+  const now = [
+    [1, 2, 16],
+    [3, 4, 5],
+  ];
+  for (const before of [null, [[1, 2, 3, 4, 5, 16]]])
+    expect(partitionTitle(before, now)).toBe('n1, n2 and c1 are cut off');
+});

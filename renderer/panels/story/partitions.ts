@@ -1,5 +1,5 @@
 /** Describes what a partition changed, since its event holds only the new islands. */
-import { cutOff, nodeList, sameGroups, type Groups, type NodeId } from '../../../src/contract/index.ts';
+import { cutOff, nodeList, sameGroups, serverCountOf, type Groups, type NodeId } from '../../../src/contract/index.ts';
 
 export function partitionTitle(before: Groups | null, now: Groups, isUsers = false): string {
   const cutText = (nodes: readonly NodeId[]): string =>
@@ -8,7 +8,7 @@ export function partitionTitle(before: Groups | null, now: Groups, isUsers = fal
   const moved = before === null ? undefined : movedBetween(before, now);
   if (before === null || moved === undefined)
     return cutText(
-      cutOff(now)
+      cutOff(now, serverCountOf)
         .flat()
         .sort((a, b) => a - b),
     );
@@ -35,7 +35,9 @@ function movedBetween(before: Groups, now: Groups): NodeId[] | undefined {
       .map((group) => without(group, part))
       .filter((group) => group.length > 0)
       .sort((a, b) => a[0]! - b[0]!);
-  return parts.sort((a, b) => b.length - a.length).findLast((part) => sameGroups(rest(before, part), rest(now, part)));
+  return parts
+    .sort((a, b) => serverCountOf(b) - serverCountOf(a) || b.length - a.length)
+    .findLast((part) => sameGroups(rest(before, part), rest(now, part)));
 }
 
 function without(nodes: readonly NodeId[], others: readonly NodeId[]): NodeId[] {

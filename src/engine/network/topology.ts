@@ -117,8 +117,12 @@ export function sameGroups(a: Groups, b: Groups): boolean {
   );
 }
 
+export function serverCountOf(group: readonly NodeId[]): number {
+  return group.filter((node) => !isClient(node)).length;
+}
+
 /** Returns all groups except the largest. On a tie, the first counts as the largest. */
-export function cutOff(groups: Groups): Groups {
-  const largest = groups.reduce((best, group) => (group.length > best.length ? group : best));
+export function cutOff(groups: Groups, sizeOf = (group: readonly NodeId[]) => group.length): Groups {
+  const largest = groups.reduce((best, group) => (sizeOf(group) > sizeOf(best) ? group : best));
   return groups.filter((group) => group !== largest);
 }

@@ -4,7 +4,7 @@ import type { RunEvent } from '../../engine/cluster/events/events.ts';
 import type { TimelineMark, MarkKind } from '../../engine/cluster/timeline.ts';
 import type { ChosenWorld, World } from '../../engine/cluster/world/world.ts';
 import { nodeFaults } from '../../engine/network/faults/registry.ts';
-import { cutOff } from '../../engine/network/topology.ts';
+import { cutOff, serverCountOf } from '../../engine/network/topology.ts';
 import { pluralOf } from '../../util/plural.ts';
 import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '../../kit/protocol.ts';
 import { rankPhrase, slotWord } from '../../kit/face/face.ts';
@@ -84,7 +84,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
             'cut',
             null,
             `the network is partitioned into ${event.groups.length} groups`,
-            `${cutOff(event.groups).flat().map(nameOf).join(', ')} cut off`,
+            `${cutOff(event.groups, serverCountOf).flat().map(nameOf).join(', ')} cut off`,
           )
         : mark('heal', null, 'the network is whole again', 'healed');
     case 'cut':

@@ -25,6 +25,13 @@ export function withheldStatus(world: World, nodes: readonly NodeId[]): IslandSt
   return { shares: [], strength: 0, able: true, needed: '', count: '', countShort: '', verdict };
 }
 
+/** Turns `1 of 4 votes` into `1 vote`, because the size of a quorum may be the question. */
+export function withoutGoal(tally: string): string {
+  return tally
+    .replace(/\b1 of \d+ ([\w-]+?)(ies|s)\b/, (_, stem, end) => `1 ${stem}${end === 's' ? '' : 'y'}`)
+    .replace(/(?<=\d) of \d+(?= \w)/, '');
+}
+
 /** Returns a sentence about a fault or a reply, without its remark on safety if verdicts are withheld. */
 export function shownText(text: string, withholds: boolean): string {
   return withholds ? text.replace(/[:,] unsafe(?=\.?$)| That is stale: .*/, '') : text;

@@ -68,6 +68,7 @@ it('a proposer that is cut off keeps its proposal in sight while the others go o
   await on.run.command({ type: 'propose', node: 1, value: 'kiwi', slot: 2 });
   await play(on, 2_000_000);
   expect(words(4)).toBe('proposes maple 2 of 3 promises');
+  expect(cardOf(on.run.world!, on.run.world!.nodes.get(4)!, { ...FOCUS, withholds: true }).wishText).toBe('2 promises');
   expect(node(5).querySelector('.promise')!.textContent.trim()).toBe('1.4');
   expect(texts('.caption')).toEqual(['Can choose 3 of 5', 'Cannot choose 2 of 5, needs 3']);
   one('.heal button').click();
@@ -138,6 +139,27 @@ it('a leader that is cut off offers a write, and a lone follower campaigns', asy
   await play(on, 10_000_000);
   expect([words(leader), words(lone!)]).toEqual(['', 'candidate 1 of 3 votes']);
   expect(texts('.stale-write')).toEqual(['Send it a write']);
+});
+
+it('a pre-candidate shows its own tally instead of its last vote', async () => {
+  const on = await scene({
+    protocol: 'raft',
+    nodes: 2,
+    config: { ...IDLE, preVote: true, checkQuorum: false },
+    us: 20_000_000,
+  });
+  const from = leaderOf(on.run.world!)!.node;
+  await on.run.command({ type: 'cut', links: [{ from, to: 3 - from }] });
+  await play(on, 10_000_000);
+  const card = cardOf(on.run.world!, on.run.world!.nodes.get(3 - from)!, { ...FOCUS, withholds: true });
+  expect(card).toMatchObject({ campaign: 'pre-candidate', campaignTally: '1 pre-vote', votedFor: 0 });
+});
+
+it('roles give way to the value that a proposer gave up', async () => {
+  const { run } = await scene({ us: 1000 });
+  const plain = cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS);
+  const card = { ...plain, showsRoles: true, roles: 'proposer, learner', wish: 'blue', instead: 'red' };
+  expect(figureOf(card, looks[0]!).lines.map(({ text }) => text)).toContain('instead of blue');
 });
 
 it('a change that keeps the number of members says how many it swaps', () => {

@@ -22,7 +22,7 @@ steps:
 
   - say: The servers that vote are called acceptors, and here all five are. What do they do when the prepare arrives?
     point: [n2, n3, n4, n5]
-    hint: Click a P to read what it asks for.
+    hint: Click a prepare to read what it asks for.
     answers:
       - text: They vote for red and tell n1 that they did
         expect: 1 accepted sent

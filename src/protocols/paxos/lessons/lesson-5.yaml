@@ -65,7 +65,7 @@ steps:
     hint: By keyboard, press 3, then Ctrl+K, and type “erased”.
     do:
       - { type: restart, node: n3, disk: erased }
-    explain: n3 looks healthy, and it will follow every rule.
+    explain: The row of n3 is empty. To the others it looks healthy, and from now on it will follow every rule.
 
   - say: Only one of three acceptors has lost its disk. n5 proposes blue. What happens?
     point: n3

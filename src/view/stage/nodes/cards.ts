@@ -20,7 +20,7 @@ import { islandText } from '../../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts';
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
-import { shownText } from '../../model/withheld.ts';
+import { shownText, withoutGoal } from '../../model/withheld.ts';
 import { fateOf, isMembershipChange, rankPhrase, readable, withoutClient } from '../../model/words.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { campaignOf, electionOf } from './election.ts';
@@ -225,6 +225,8 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
       )
       .join('\n'),
   };
+  if (withholds)
+    for (const key of ['wishText', 'wishBrief', 'campaignTally'] as const) card[key] = withoutGoal(card[key]);
   return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
 }
 

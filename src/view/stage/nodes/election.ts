@@ -23,12 +23,14 @@ export function electionOf(world: World, face: Face, { node, up, view }: NodeWor
   const other =
     vote === null || vote === node || !connected(world.groups, node, vote) ? undefined : world.nodes.get(vote);
   const its = other?.up === true && other.view?.replica !== undefined ? face.election!(other.view.replica) : null;
+  // A vote stays on disk after its election is over.
+  const isCurrent = !trial && its?.round === round && (its.goal > 0 || leadingOf(world, vote!) !== null);
   return {
     have,
     goal,
     trial,
     stands: vote === node || trial,
-    votedFor: its !== null && its.round === round && its.vote === vote ? vote! : 0,
+    votedFor: isCurrent && its.vote === vote ? vote! : 0,
   };
 }
 

@@ -60,10 +60,12 @@ function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly 
   const remarks = remarksOf(card, short, standalone).filter(([, text]) => text);
   // Small plates leave the roles to the line under the stage.
   const roles = card.showsRoles && hasRoomForRoles(look) ? wrapped(card.roles, fitsAs('quiet'))! : [];
+  // A value that the node gave up or disputes matters more than its roles.
+  const reserved = card.instead || card.rival ? 0 : roles.length;
   const lines: Line[] = [];
   const free = (): number => height / look.lineHeight - lines.length;
   for (const [tone, ...wordings] of remarks) {
-    const room = free() - (lines.length === 0 || tone === 'warn' ? 0 : roles.length);
+    const room = free() - (lines.length === 0 || tone === 'warn' ? 0 : reserved);
     const texts = wordings.map((text) => wrapped(text, fitsAs(tone))).find((one) => one !== null && one.length <= room);
     lines.push(...(texts ?? []).map((text) => ({ text, tone })));
   }
