@@ -28,6 +28,7 @@ const usual = {
   firstName: null,
   stderr: null,
   requireService: false,
+  requireRecovery: false,
 };
 
 const usualReplay = {
