@@ -98,6 +98,7 @@ describe('the quick controls', () => {
     ['Loss', '12', { loss: { probability: 0.12 } }],
     ['Loss', '7.5 %', { loss: { probability: 0.075 } }],
     ['Latency', '50', { latency: { distribution: 'constant', min: 50_000 } }],
+    ['Latency', '≥ 500 µs', { latency: { min: 500 } }],
     ['Latency', '1–2 s', { latency: { distribution: 'uniform', min: SECOND, max: 2 * SECOND } }],
     ['Latency', '800 ms - 1.5 s', { latency: { min: 800_000, max: 1_500_000 } }],
   ])('%s typed as %s sets the network', async (label, text, network) => {

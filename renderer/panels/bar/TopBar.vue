@@ -6,6 +6,7 @@ import ActionItem from '../../components/ActionItem.vue';
 import MenuButton from '../../components/MenuButton.vue';
 import { useFindable } from '../../findable.ts';
 import LearnButtons from '../../learn/LearnButtons.vue';
+import { useColumn } from '../../stores/column.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi, type Theme } from '../../stores/ui.ts';
 import LabChip from '../lab/LabChip.vue';
@@ -16,6 +17,7 @@ import RunMenu from './RunMenu.vue';
 import WordMark from './WordMark.vue';
 
 const run = useRun();
+const column = useColumn();
 const ui = useUi();
 
 const themes: readonly { value: Theme; label: string; icon: typeof Sun }[] = [
@@ -41,6 +43,7 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
       <RunAlerts />
       <LabChip />
       <LearnButtons />
+      <ActionButton v-if="!column.shown" name="toggle-side" look="ghost" word>Story</ActionButton>
       <ActionButton name="present" look="ghost" word />
       <ActionButton name="toggle-settings" look="ghost" word :pressed="ui.settingsOpen" />
       <ActionButton name="find" look="ghost" word>Find</ActionButton>

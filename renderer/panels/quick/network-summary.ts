@@ -38,8 +38,12 @@ export function scaledLatency(latency: FaultSettings, median: number, longest: n
   };
 }
 
-/** Parses one latency (`50`, `1.5 s`) or a range (`400–700 ms`). Bare numbers are ms. Returns `null` for other text. */
+/** Parses `50` (ms), `1.5 s`, a range (`400–700 ms`) or a new minimum (`≥ 1 ms`). Returns `null` for other text. */
 export function parseLatency(field: NumberRange, text: string): FaultSettings | null {
+  if (text.startsWith('≥')) {
+    const least = parseFieldValue(field, text.slice(1));
+    return least === null ? null : { min: least };
+  }
   const parts = text.trim().split(/\s*(?:[-–]|to)\s*/);
   const unit = /[^\d\s]*$/.exec(parts.at(-1)!)![0];
   const [min, max = min] = parts.map((part) => parseFieldValue(field, /\d$/.test(part) ? part + unit : part));

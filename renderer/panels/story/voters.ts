@@ -52,7 +52,9 @@ export function trackVoters(protocol: AnyProtocol, reader: ElectionReader) {
       const own = open.get(node);
       if (own?.candidacy.rank.round !== round || own.voters.size === 0) return undefined;
       const granted = reader.words(own.candidacy).granted.replace(nameOf(node), 'it');
-      return `${shortList([...own.voters].sort((a, b) => a - b))} ${granted}.`;
+      // A bare count would look one short of a quorum, since the winner's own vote is left out.
+      const voters = shortList([...own.voters].sort((a, b) => a - b)).replace(' nodes', ' others');
+      return `${voters} ${granted}.`;
     },
   };
 }

@@ -30,7 +30,7 @@ function placeText({ index, count, more }: PhaseShown): string {
     data-no-drag
   >
     <header>
-      <h2 class="truncate">{{ quorums.title }}</h2>
+      <h2>{{ quorums.title }}</h2>
       <ActionButton name="quorums" look="ghost" square class="close"
         ><template #icon><X aria-hidden="true" /></template
       ></ActionButton>
@@ -126,14 +126,16 @@ header {
   display: flex;
   align-items: center;
   justify-content: space-between;
-  height: 22px;
+  min-height: 22px;
 }
 
 h2 {
+  overflow-wrap: anywhere;
   font-weight: 600;
 }
 
 .close {
+  flex: none;
   width: 22px;
   height: 22px;
 }
