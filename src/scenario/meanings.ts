@@ -5,7 +5,7 @@ import type { CommandType } from '../engine/cluster/commands/commands.ts';
 export const fieldMeanings: { readonly [field: string]: string } = {
   synod: 'Version of the format: `1`.',
   title: 'Shown in the bar of the window, 1 to 120 characters.',
-  about: 'What to watch for, up to 4,000 characters.',
+  about: 'What to watch for, up to 20,000 characters.',
   protocol: 'What the nodes run.',
   like: 'Instead of `protocol`: `etcd` or `zookeeper`. Sets the protocol, transport, timers and options of that [real system](../guide/like.md).',
   program:
