@@ -79,7 +79,7 @@ const rows = computed(() => {
 });
 
 /** On a small screen at a large zoom, the stage keeps its minimum size and the window scrolls. */
-const isTiny = mediaQuery('(max-width: 739px), (max-height: 499px)');
+const isTiny = mediaQuery('(max-width: 739px), (max-height: 479px)');
 const scrolls = computed(() => !ui.presenting && isTiny.value);
 watch(
   () => ui.lowerOpen && ui.lowerTab,
