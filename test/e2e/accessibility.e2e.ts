@@ -159,7 +159,7 @@ for (const theme of THEMES) {
       .getByRole('button')
       .first()
       .click();
-    await expect(page.getByText('The past:')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
     await expectAccessible(person, 'checks at a moment before the violation');
   });
 }

@@ -43,7 +43,7 @@ test('a violation pauses the run; its card covers no node, and leads to the even
   await expect(behind).toHaveCount(4);
   const told = await behind.nth(2).locator('.sentence').textContent();
   await behind.nth(2).click();
-  await expect(page.getByText('The past:')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
   await expect(page.locator('.row.moment .sentence')).toHaveText(told!);
   await expect(agreement(page)).toContainText('holds here');
   await expect(behind.nth(2)).toHaveAttribute('aria-current', 'true');

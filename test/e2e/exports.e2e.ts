@@ -103,7 +103,9 @@ for (const [story, seconds] of Object.entries(moments).slice(0, breadth(1, Infin
     await reader.open(readFileSync(file, 'utf8'));
     const { headline, ...seen } = await reader.seek(1);
     const stage = app.page.locator('section.stage');
-    await expect(stage).toContainText(headline);
+    // The window spreads these sentences over two lines, and names the leader more briefly.
+    for (const sentence of headline.replace(/leads (with|in) /, 'leads ').split(/\.(?: |$)/))
+      await expect(stage.locator('.headline')).toContainText(sentence);
     const values = (selector: string, name: string) =>
       stage.locator(selector).evaluateAll((all, key) => all.map((one) => one.getAttribute(key)!).sort(), name);
     expect(seen).toMatchObject({

@@ -32,7 +32,9 @@ test('the first screen shows stage, ballots and story, takes a value, loss and l
   const { x, y } = (await loss.boundingBox())!;
   await loss.hover();
   await page.mouse.down();
-  await page.mouse.move(x + 280, y, { steps: 4 });
+  // The slider takes the first move as the place where it was grabbed.
+  await page.mouse.move(x + 8, y);
+  await page.mouse.move(x + 270, y, { steps: 4 });
   await page.mouse.up();
   await expect(loss).toHaveAttribute('aria-valuetext', '100 %');
   await app.request('session:command', { type: 'link', from: 1, to: 2, settings: { loss: { probability: 0.5 } } });

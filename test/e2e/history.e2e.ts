@@ -20,7 +20,7 @@ test('a stale read is reported as not linearizable, and Enter seeks to it', asyn
   await expect(page.locator('#operation-in-focus')).toContainText('c1: get x, answered old, fits nowhere');
   await page.keyboard.press('Enter');
   await expect(panel(person).getByRole('status')).toHaveText('Linearizable');
-  await expect(page.getByText('The past:')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
   await page.keyboard.press('Shift+Enter');
   await expect(panel(person).getByRole('status')).toHaveText('Not linearizable');
 });

@@ -19,7 +19,8 @@ test('a dragged-away Raft leader stays where it is dropped and takes a write, wh
     .getByRole('group', { name: 'Protocol' })
     .getByRole('radio')
     .or(dialog.getByRole('group', { name: 'Protocol' }).getByRole('button'));
-  for (const text of await choices.allInnerTexts()) expect(text).toMatch(/^[^\n]+\n+[A-Z][^\n]+\.$/);
+  await expect(choices.first()).toBeVisible();
+  for (const choice of await choices.all()) await expect(choice).toHaveAttribute('title', /^[A-Z].+\.$/);
   await dialog.getByText('Raft', { exact: true }).click();
   await dialog.getByLabel('Seed', { exact: true }).fill('7');
   await dialog.getByRole('switch', { name: 'Start paused' }).click();

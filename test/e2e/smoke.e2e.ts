@@ -19,9 +19,9 @@ test('a start, a drag, a fork and a save', async ({ launch, folder }) => {
   await app.advance(5);
 
   await person.menu('step-back');
-  await expect(page.getByText('The past:')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
   await person.menu('fork');
-  await expect(page.getByText('The past:')).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Go live' })).toBeHidden();
 
   const path = join(folder, 'my run.synod');
   await app.chooseFile(path);
