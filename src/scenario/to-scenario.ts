@@ -30,7 +30,7 @@ import { longestRoundTrip } from '../engine/cluster/timer-presets.ts';
 interface ScenarioNotes {
   /** 1 to 120 characters. */
   readonly title: string;
-  /** At most 4,000 characters. */
+  /** At most `ABOUT_MAX` characters. */
   readonly about?: string;
   /** The end time in virtual µs. */
   readonly until?: number;
