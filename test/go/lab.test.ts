@@ -289,6 +289,18 @@ test.each<[string, number, string, Parameters<typeof lab>]>([
     'passed, passed, passed, failed',
     [2025, 'replicates', ['SnapshotIndex: l.Base', 'SnapshotIndex: 1']],
   ],
+  [
+    'applies only on its leader',
+    7,
+    'passed, failed, not tested, not tested',
+    [2025, 'replicates', ['; applied < l.end()', '; r.leads && applied < l.end()']],
+  ],
+  [
+    'needs 25 s to restart',
+    7,
+    'passed, passed, failed, not tested',
+    [2025, 'replicates', ['for range', 'if len(disk.ReadRaftState()) > 0 { time.Sleep(25 * time.Second) }; for range']],
+  ],
   ['works', 0, 'passed, passed, passed, passed', [2025, 'replicates']],
 ])('synod test judges each part of a lab that %s', async (_, exit, parts, fixture) => {
   lab(...fixture);
