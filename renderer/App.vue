@@ -348,6 +348,11 @@ onUnmounted(() => {
   box-shadow: inset 0 0 0 2px var(--past);
 }
 
+/* The invitation to drag would distract from a failure. */
+.violated :deep(.hint) {
+  visibility: hidden;
+}
+
 .read-only {
   display: flex;
   gap: var(--space-2);

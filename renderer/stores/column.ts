@@ -1,6 +1,7 @@
 /** What the right column holds. An exercise or a finding takes the story's place, in any window. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
+import { FINDING_TITLE } from '../../src/contract/index.ts';
 import { useChecks } from './checks.ts';
 import { useHistory } from './history.ts';
 import { useLesson } from './lesson.ts';
@@ -17,8 +18,19 @@ export const useColumn = defineStore('column', () => {
   const why = useWhy();
 
   const isIncidentClosed = shallowRef(false);
-  /** A program may yet recover from an outage, so its incident interrupts only a paused run. */
-  const incident = computed(() => (isIncidentClosed.value || run.playing ? null : history.incident));
+  /** What `synod test` printed about this finding. A retry keeps the text, which then describes the earlier run. */
+  const account = computed(() => {
+    const { title = '', about = '' } = run.session ?? {};
+    return run.program !== null && FINDING_TITLE.test(title) ? about.split('\n').filter(Boolean) : [];
+  });
+  /** A program's failure that no live check reports. It may yet recover, so only a paused run is interrupted. */
+  const incident = computed(() => {
+    if (isIncidentClosed.value || run.playing) return null;
+    const seen = history.incident;
+    const [title, ...lines] = account.value;
+    if (title !== undefined && checks.known.length === 0) return { title, account: lines, seq: seen?.seq };
+    return seen && { title: seen.headline, account: seen.steps.map(({ text }) => text), seq: seen.seq };
+  });
   const card = computed(() => {
     if (lesson.shown) return 'lesson';
     if (run.session?.header.challenge !== undefined) return 'challenge';
@@ -65,5 +77,5 @@ export const useColumn = defineStore('column', () => {
     { flush: 'sync' },
   );
 
-  return { card, incident, isIncidentClosed, shown, hasControls, typedValue };
+  return { card, account, incident, isIncidentClosed, shown, hasControls, typedValue };
 });

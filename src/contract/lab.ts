@@ -120,3 +120,6 @@ export const labUpdateShape = z.object({
   from: count,
   findings: z.array(z.object({ id: z.int().min(1), violation: z.object({ check: z.string(), text: z.string() }) })),
 });
+
+/** Matches the title of a finding's run, and captures the name of its check. */
+export const FINDING_TITLE = /^(\w+) violated[,:].* seed \d+$/;

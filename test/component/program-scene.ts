@@ -30,7 +30,13 @@ function mute(mode: ProgramMode, report?: object): Programs {
   };
 }
 
-export async function opened(mode: ProgramMode, report?: object, programs = mute(mode, report), clients = 2) {
+export async function opened(
+  mode: ProgramMode,
+  report?: object,
+  programs = mute(mode, report),
+  clients = 2,
+  texts = {},
+) {
   const header = programHeader({ command: 'mute', mode, nodes: 2, clients, seed: 1 });
   const cluster = new InlineCluster(header, { programs, twice: true });
   cluster.runUntil(1000);
@@ -44,7 +50,7 @@ export async function opened(mode: ProgramMode, report?: object, programs = mute
   } = cluster.scheduler;
   const file = { title: '', app: '0.1.0', run: cluster.run(), end: { at, seq }, digest, marks: [], expect: null };
   const on = await scene({ nodes: 1 });
-  writeFileSync(join(on.bridge.folder, on.bridge.picked!), runFileText(file));
+  writeFileSync(join(on.bridge.folder, on.bridge.picked!), runFileText({ ...file, ...texts }));
   await on.files.open();
   await advanceClock(200);
   expect(on.ui.toasts).toEqual([]);

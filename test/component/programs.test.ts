@@ -5,6 +5,7 @@ import ExportDialog from '../../renderer/dialogs/ExportDialog.vue';
 import ChecksPanel from '../../renderer/panels/checks/ChecksPanel.vue';
 import HistoryPanel from '../../renderer/panels/history/HistoryPanel.vue';
 import StderrPanel from '../../renderer/panels/program/StderrPanel.vue';
+import SidePanel from '../../renderer/panels/side/SidePanel.vue';
 import StageHeadline from '../../renderer/stage/StageHeadline.vue';
 import { useLinearizability } from '../../renderer/stores/linearizability.ts';
 import { useDatabase } from '../../renderer/stores/database.ts';
@@ -128,6 +129,16 @@ it('a run opens at its wrong reply with a headline, a mark and standard error; e
   await advanceClock(1500);
   expect(one('.headline .now').textContent).not.toContain('wrong reply');
   expect(history.markAfter()).toEqual(mark);
+});
+
+it.each([
+  ['Recovery violated, seed 1', ['n2 never caught up.', 'n2 crashed at 3 s.']],
+  ['Retry of the Recovery finding', []],
+])('the right column of “%s” shows the account %j', async (title, lines) => {
+  await opened('lock-step', undefined, undefined, 0, { title, about: 'n2 never caught up.\nn2 crashed at 3 s.' });
+  show(SidePanel);
+  await advanceClock(100);
+  expect([...document.querySelectorAll('.exercise h2, .account li')].map((line) => line.textContent)).toEqual(lines);
 });
 
 it('a finding without clients shows standard error, and awaits no verdict on a history', async () => {

@@ -1,3 +1,4 @@
+import { FINDING_TITLE } from '../../../src/contract/lab.ts';
 import { isHostWritten } from '../../../src/engine/cluster/commands/commands.ts';
 import type { Run, RunHeader } from '../../../src/engine/cluster/run.ts';
 import { journalWithLeaderPlaceholders } from '../../../src/engine/cluster/script/leader-faults.ts';
@@ -21,5 +22,5 @@ export function rerunHeader(run: Run, mode: ProgramMode): RunHeader {
 
 /** A finding's title names its violation, which the edited program may no longer have. */
 export function rerunTitle(title: string): string {
-  return title.replace(/^(\w+) violated[,:].* seed \d+$/, 'Retry of the $1 finding');
+  return title.replace(FINDING_TITLE, 'Retry of the $1 finding');
 }

@@ -7,8 +7,8 @@ import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 
-/** `seq` is the event at which the run failed. */
-defineProps<{ title: string; seq: number; account: readonly string[] }>();
+/** `seq` is the event at which the run failed, if there is one. */
+defineProps<{ title: string; seq: number | undefined; account: readonly string[] }>();
 defineEmits<{ close: [] }>();
 
 const run = useRun();
@@ -32,7 +32,9 @@ const history = useHistory();
         <li v-for="(line, i) in account" :key="i"><NodeText :text="line" /></li>
       </ol>
       <div class="buttons">
-        <button type="button" class="button primary" @click="history.seek(seq + 1)">Show the moment</button>
+        <button v-if="seq !== undefined" type="button" class="button primary" @click="history.seek(seq + 1)">
+          Show the moment
+        </button>
         <slot name="buttons" />
         <button v-if="run.program !== null" type="button" class="button" @click="ui.showBelow('stderr')">
           Show standard error
@@ -73,6 +75,7 @@ h2 {
   flex: 1;
   min-width: 0;
   font-weight: 600;
+  overflow-wrap: anywhere;
 }
 
 header .button {

@@ -9,6 +9,7 @@ import type { DisagreementForecast } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { consequenceOf, isHarm } from '../../../src/view/model/disaster.ts';
 import { useChecks } from '../../stores/checks.ts';
+import { useColumn } from '../../stores/column.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
@@ -20,13 +21,13 @@ import { factsText, useViolationLocationText } from './violation-text.ts';
 const run = useRun();
 const ui = useUi();
 const checks = useChecks();
+const column = useColumn();
 const why = useWhy();
 const placeText = useViolationLocationText();
 
 const violation = computed(() => checks.undismissed[0] ?? null);
 const more = computed(() => checks.undismissed.length - 1);
 const meaning = computed(() => checks.states.find(({ name }) => name === violation.value?.check)?.meaning ?? '');
-const account = computed(() => (run.program === null ? [] : (run.session?.about ?? '').split('\n').filter(Boolean)));
 const isOpen = ref(false);
 /** The result of searching for harm that the violation can cause; `null` until known. */
 const disaster = shallowRef<DisagreementForecast | null>(null);
@@ -65,11 +66,11 @@ function resume(): void {
     aria-label="A rule is broken"
     :title="consequence || 'A rule is broken'"
     :seq="violation.seq"
-    :account="account"
+    :account="column.account.slice(1)"
     @close="checks.close()"
   >
     <p class="meaning">The rule: {{ meaning }}</p>
-    <p class="text selectable">{{ factsText(violation) }}</p>
+    <p class="text selectable">{{ column.account[0] ?? factsText(violation) }}</p>
     <p class="place">{{ placeText(violation) }}<template v-if="more > 0"> · and {{ more }} more</template></p>
     <CorrectionNote :check="violation.check" />
     <template #buttons>

@@ -22,7 +22,7 @@ import ScenarioCard from '../story/ScenarioCard.vue';
 import StoryPanel from '../story/StoryPanel.vue';
 
 const ChallengeCard = onDemand(() => import('../../learn/ChallengeCard.vue'));
-const IncidentCard = onDemand(() => import('../checks/IncidentCard.vue'));
+const FindingCard = onDemand(() => import('../checks/FindingCard.vue'));
 const LessonPanel = onDemand(() => import('../../learn/LessonPanel.vue'));
 const ViolationCard = onDemand(() => import('../checks/ViolationCard.vue'));
 const WhyPanel = onDemand(() => import('../why/WhyPanel.vue'));
@@ -72,7 +72,7 @@ function toggleStory(): void {
       <LessonPanel v-if="column.card === 'lesson'" :view="lesson.view!" />
       <ChallengeCard v-else-if="column.card === 'challenge'" :challenge="run.session!.header.challenge!" />
       <ViolationCard v-else-if="column.card === 'violation'" />
-      <IncidentCard v-else :incident="column.incident!" @close="column.isIncidentClosed = true" />
+      <FindingCard v-else v-bind="column.incident!" aria-label="Finding" @close="column.isIncidentClosed = true" />
     </div>
 
     <div v-if="why.question !== null" class="detail"><WhyPanel /></div>

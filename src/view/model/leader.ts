@@ -1,4 +1,12 @@
-import { compareRanks, leaderOf, type NodeId, type Term, type World } from '../../contract/index.ts';
+import {
+  compareRanks,
+  faceOf,
+  protocolNamed,
+  leaderOf,
+  type NodeId,
+  type Term,
+  type World,
+} from '../../contract/index.ts';
 
 export { leaderOf };
 
@@ -10,7 +18,7 @@ export function leadingOf(world: World, node: NodeId): 'leader' | 'deposed' | nu
   const shown = world.nodes.get(node);
   if (shown?.up !== true) return null;
   const term = termOf(world, node);
-  if (term !== null) return leaderOf(world)?.node === node && successorOf(world, term) === null ? 'leader' : 'deposed';
+  if (term !== null) return successorOf(world, term) === null ? 'leader' : 'deposed';
   return shown.view !== null && shown.view.replica === undefined && shown.view.leading ? 'leader' : null;
 }
 
@@ -21,11 +29,11 @@ export function termOf(world: World, node: NodeId): Term | null {
 
 /**
  * Returns the latest higher-ranked term that overlaps or follows `own`, or null. A term that has ended counts too,
- * because its voters never go back to a lower rank.
+ * because its voters never go back to a lower rank. Two leaders of one term are rivals, and neither succeeds the other.
  */
 export function successorOf(world: World, own: Term): Term | null {
-  return (
-    world.terms.findLast(({ rank, until }) => (until ?? Infinity) >= own.from && compareRanks(rank, own.rank) > 0) ??
-    null
-  );
+  const face = faceOf(protocolNamed(world.protocol));
+  const isHigher = ({ rank }: Term) =>
+    compareRanks(rank, own.rank) > 0 && face.rank(rank).text !== face.rank(own.rank).text;
+  return world.terms.findLast((term) => (term.until ?? Infinity) >= own.from && isHigher(term)) ?? null;
 }

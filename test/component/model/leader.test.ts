@@ -36,6 +36,12 @@ describe('the leader', () => {
     expect(leadingOf(worldWith(term(2, 5, 9), { ...term(1, 1), from: 10 }), 1)).toBe('leader');
   });
 
+  it('of two leaders in one Raft term neither is deposed, unlike those of one Paxos round', () => {
+    const world = worldWith(term(3, 2), term(1, 2));
+    expect([1, 3].map((node) => leadingOf(world, node))).toEqual(['deposed', 'leader']);
+    expect([1, 3].map((node) => leadingOf({ ...world, protocol: 'raft' }, node))).toEqual(['leader', 'leader']);
+  });
+
   it('a crashed node or one whose term has ended is never shown as leader', () => {
     const world = worldWith(term(2, 5, 9), term(1, 4));
     expect([1, 2].map((node) => leadingOf(world, node))).toEqual(['deposed', null]);

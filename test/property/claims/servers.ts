@@ -44,10 +44,13 @@ function databaseAt({ ledger }: AuditScene, applied: number): Database {
 export function checkDatabasePanel(scene: AuditScene): void {
   const { servers, keys, counters } = tablesOf(scene.world);
   for (const [i, { node, seen, applied, leads, deposed }] of servers.entries()) {
-    const isInOffice = scene.ledger.servers.get(node)?.leads != null;
+    const rank = scene.ledger.servers.get(node)?.leads;
+    const isInOffice = rank != null;
+    // A broken protocol can elect two leaders in one term.
+    const isRival = !scene.isSound && isInOffice && rank.round === leadingRank(scene)?.round;
     scene.recordClaim(
       'database: leader',
-      leads ? leadingRank(scene)?.node === node : deposed === isInOffice,
+      leads ? leadingRank(scene)?.node === node || isRival : deposed === isInOffice,
       servers[i],
     );
     if (!seen || !scene.isSound) continue;

@@ -251,7 +251,8 @@ function ownSlot(face: Face, { view }: NodeWorld, focused: SlotView | undefined)
 
 function outdatedText(world: World, own: Term): string {
   const leader = leaderOf(world);
-  const other = leader?.node === own.node ? successorOf(world, own) : leader;
+  const successor = successorOf(world, own);
+  const other = successor === null || leader?.node === own.node ? successor : leader;
   return other === null
     ? ''
     : `${nameOf(other.node)} ${other === leader ? 'leads' : 'has led'} ${rankPhrase(faceIn(world).rank(other.rank), 'with')}`;
