@@ -1,6 +1,7 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times. */
 import type { TimelineMark } from '../../src/contract/index.ts';
 import { capital, preciseTime } from '../../src/view/model/moment-text.ts';
+import { slotWord, withoutClient } from '../../src/view/model/words.ts';
 import { withoutVerdicts } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useHistory } from '../stores/history.ts';
@@ -35,12 +36,21 @@ export function sentenceEntries(run: RunStore, history: HistoryStore): PaletteEn
   const story = new Story(run.protocol, session);
   for (let position = rows.start; position < rows.end; position++) story.addRow(rows.at(position)!, world);
   const entries = story.entries(world);
-  return (run.withholds ? withoutVerdicts(entries) : entries).toReversed().map(({ seq, at, title, detail }, i) => ({
-    id: `sentence ${i}`,
-    title: detail ? `${title}: ${detail}` : title,
-    kind: preciseTime(at),
-    perform: () => history.seek(seq + 1),
+  // The story folds a log's decisions, but each can be found by its value.
+  const decisions = [...(run.hasLogs ? world.chosen.values() : [])].map(({ seq, at, slot, value }) => ({
+    seq,
+    at,
+    title: `${capital(slotWord(run.protocol))} ${slot}`,
+    detail: withoutClient(run.face, value),
   }));
+  return (run.withholds ? withoutVerdicts(entries) : [...decisions, ...entries])
+    .toReversed()
+    .map(({ seq, at, title, detail }, i) => ({
+      id: `sentence ${i}`,
+      title: detail ? `${title}: ${detail}` : title,
+      kind: preciseTime(at),
+      perform: () => history.seek(seq + 1),
+    }));
 }
 
 export function timeEntries(typed: string, run: RunStore, history: HistoryStore): PaletteEntry[] {

@@ -97,7 +97,7 @@ const diskTexts = {
         <h2>{{ nameOf(node.node) }}</h2>
         <span class="state" :class="{ down: !node.up }">{{ node.up ? 'running' : 'crashed' }}</span>
         <span v-if="isClient(node.node)" class="roles truncate">client</span>
-        <span v-else-if="node.roles !== ''" class="roles truncate" tabindex="0" :data-explain="rolesMeaning">{{
+        <span v-else-if="node.roles !== ''" class="roles" tabindex="0" :data-explain="rolesMeaning">{{
           node.roles
         }}</span>
       </header>
@@ -202,6 +202,7 @@ h2 {
 }
 
 .roles {
+  text-align: right;
   margin-left: auto;
   color: var(--text-2);
   font-size: var(--size-s);

@@ -154,7 +154,9 @@ export function layOut(request: LayoutRequest): StageLayout {
   const largest = groups.reduce((most, nodes) => (nodes.length > most.length ? nodes : most));
   const displacement = ({ islands }: StageLayout): number =>
     wishes.reduce((sum, { wanted, weight, byRing }, i) => {
-      const stays = byRing && !request.isAutomatic && (groups[i] !== largest || weight === DROP_WEIGHT);
+      // An island that gains a node is rearranged anyway, so its old place is not worth tighter rings.
+      const isKept = groups[i] !== largest && request.memory?.islands[islandKey(groups[i]!)] !== undefined;
+      const stays = byRing && !request.isAutomatic && (isKept || weight === DROP_WEIGHT);
       return stays ? sum + Math.abs(islands[i]!.centre.x - wanted.x) : sum;
     }, 0);
   let best: StageLayout | null = null;
