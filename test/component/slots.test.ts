@@ -131,7 +131,7 @@ describe('panel of slots', () => {
       .find(({ title }) => title === 'Fit the whole log')!
       .perform();
     await settled();
-    expect(one('[data-row="1"]').textContent).toContain('snapshot');
+    expect(one('[data-row="1"]').textContent).toMatch(/snapshot(?! up to)/);
     expect(document.querySelectorAll('*').length).toBeLessThanOrEqual(before);
     const labels = [...document.querySelectorAll('.server')].map((each) => each.getAttribute('aria-label'));
     const lag = logExtent(serverRows(on.run.world!)).applied - serverRows(on.run.world!)[1]!.applied;

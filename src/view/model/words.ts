@@ -47,6 +47,10 @@ export function fateOf(face: Face, value: string): { readonly value: string; rea
   return face.outcome?.(value) ?? { value, fate: face.words.chosen };
 }
 
+export function isAborted(face: Face, value: string): boolean {
+  return face.outcome?.(value).fate === 'aborted';
+}
+
 /**
  * Returns ` in instance 2` if slots are decided independently. Without it, a second decision would seem to overturn the
  * first.

@@ -3,6 +3,7 @@ import { chosenValues, isDecided, protocolNamed, type World } from '../../../con
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';
+import { isAborted } from '../../model/words.ts';
 import { answerLabel, labelOf } from './labels.ts';
 import { logCell, type LogCell } from './logs.ts';
 import { NEUTRAL, type RankColour, type RankColours } from './rank-colour.ts';
@@ -22,6 +23,8 @@ export interface Cell extends RankColour {
 
 export interface ColumnContents {
   readonly verdict: 'chosen' | 'conflict' | 'open' | 'withheld';
+  /** The heading's colour, if the verdict is `chosen`. */
+  readonly hue: string;
   /** The chosen value, or both values of a conflict. */
   readonly values: readonly string[];
   readonly cells: readonly (Cell | null)[];
@@ -34,7 +37,15 @@ export interface CellSource {
   readonly withholds: boolean;
 }
 
-const LEARNED: RankColour = { hue: '--chosen' };
+const hueOf = (world: World, value: string): string => (isAborted(faceIn(world), value) ? '--warn' : '--chosen');
+
+/** The colour of decided slots: grey if they may hold both commits and aborts. */
+function decidedHue(world: World, from: number, to: number): string {
+  if (faceIn(world).outcome === undefined) return '--chosen';
+  const decided = [...world.chosen.values()].filter(({ slot }) => from <= slot && slot <= to);
+  const hues = [...new Set(decided.map(({ value }) => hueOf(world, value)))];
+  return hues.length === 1 && decided.length > to - from ? hues[0]! : '--text-2';
+}
 
 /** Whether the slots form a log, rather than being decided independently. */
 export function hasLog(world: World): boolean {
@@ -46,12 +57,18 @@ export function slotContents(source: CellSource, slot: number): ColumnContents {
   const chosen = withholds ? undefined : world.chosen.get(slot);
   const values = chosen?.conflict ? [chosen.value, chosen.conflict.value] : chosen ? chosenValues(chosen) : [];
   const cells = hasLog(world) ? entryCells(source, slot) : rows.map((row) => instanceCell(source, row, slot, values));
-  return { verdict: values.length > 1 ? 'conflict' : verdictOn(source, slot, slot), values, cells };
+  return {
+    verdict: values.length > 1 ? 'conflict' : verdictOn(source, slot, slot),
+    hue: decidedHue(world, slot, slot),
+    values,
+    cells,
+  };
 }
 
 /** Summarises the slots `from` to `to`. The cost is bounded by the world's records, not by the number of slots. */
 export function foldContents(source: CellSource, from: number, to: number): ColumnContents {
   const { world, rows, colourOf } = source;
+  const hue = decidedHue(world, from, to);
   const cells = rows.map((row): Cell | null => {
     const last = Math.min(to, row.highest);
     if (last < from || to <= row.snapshot) return null;
@@ -62,14 +79,14 @@ export function foldContents(source: CellSource, from: number, to: number): Colu
       if (from > world.chosenLetGo && ![...row.slots.keys(), ...world.chosen.keys()].some(has)) return null;
       let slot = Math.max(from, world.chosenLetGo + 1);
       while (slot <= last && learnedBy(world, row, slot) !== undefined) slot++;
-      return { ...fold, ...(slot > last && last > world.chosenLetGo ? LEARNED : NEUTRAL), isDashed: false };
+      return { ...fold, ...(slot > last && last > world.chosenLetGo ? { hue } : NEUTRAL), isDashed: false };
     }
     const [a, b] = [from, last].map((slot) => logCell(world, row, slot)?.rank);
     const isOneRank = a && b && a.round === b.round && a.node === b.node;
     const isMixed = from <= row.applied && row.applied < last;
     return { ...fold, ...colourOf(isOneRank && !isMixed ? a : null), isDashed: from > row.applied };
   });
-  return { verdict: verdictOn(source, from, to), values: [], cells };
+  return { verdict: verdictOn(source, from, to), hue, values: [], cells };
 }
 
 function verdictOn({ world, rows, withholds }: CellSource, from: number, to: number): ColumnContents['verdict'] {
@@ -122,7 +139,7 @@ function instanceCell(source: CellSource, row: ServerRow, slot: number, heading:
   const learned = learnedBy(world, row, slot);
   if (learned !== undefined) {
     const { value, fate } = face.outcome?.(learned) ?? { value: learned, fate: 'learned' };
-    const cell = { ...LEARNED, state: 'learned', isDashed: false, rank: '' } as const;
+    const cell = { hue: hueOf(world, learned), state: 'learned', isDashed: false, rank: '' } as const;
     if (heading.length === 1 && heading[0] === learned) return { ...cell, label: fate };
     const hue = source.withholds || learned === heading[0] ? cell.hue : '--danger';
     return { ...cell, hue, label: value, phrases: [[`${fate} `, '']] };

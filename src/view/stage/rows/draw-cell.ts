@@ -10,7 +10,6 @@ const SIZES = [14, 13, 12];
 /** A phrase must leave this much room for a long value. */
 const LABEL_EMS_MIN = 8;
 const HEADINGS = {
-  chosen: ['--chosen', '--on-node'],
   conflict: ['--danger', '--on-node'],
   open: ['--sunken', '--text-2'],
   withheld: ['--sunken', '--text-2'],
@@ -57,7 +56,7 @@ export function drawCell(cell: Cell, { rank, text, size }: CellText, width: numb
 /** @param abridge `null` in a log, whose heading has no room for values */
 export function drawHeading(column: Column, width: number, height: number, abridge: Abridge | null): string {
   const { from, to, verdict, values } = column;
-  const [fill, ink] = HEADINGS[verdict];
+  const [fill, ink] = verdict === 'chosen' ? [column.hue, '--on-node'] : HEADINGS[verdict];
   const number = spanText(from, to);
   const box = element('rect', { width, height, rx: 5, fill });
   if (abridge === null || from < to) return box + line(width / 2, height / 2, 13, { ...CENTRED, fill: ink }, number);

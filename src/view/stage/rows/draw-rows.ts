@@ -104,7 +104,8 @@ function drawRow({ columns, width }: RowsTable, row: TableRow, index: number, ga
     line(LEFT + 32, y, size, { fill: up ? '--text-2' : '--danger' }, status),
     row.isCutOff && row.leading !== null ? translated(LEFT + 84, y, element('path', { d: CROWN, fill: colour })) : '',
     row.isUnreported ? line(NAMES_WIDTH + 8, y, size, QUIET, unreported) : '',
-    band(1, snapshot, `snapshot up to ${snapshot}`, 'snapshot'),
+    // The snapshot may reach further, because a log keeps some of the entries that it covers.
+    band(1, snapshot, `snapshot; log from ${snapshot + 1}`, 'snapshot'),
     band(snapshot + 1, forgotten, 'too old to show', 'too old'),
   );
 }

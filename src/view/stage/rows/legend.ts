@@ -10,7 +10,7 @@ type Item = readonly [sign: string, meaning: string];
 
 /** Explains the signs of the rows, most important first. */
 export function rowsLegend(world: World): Item[] {
-  const { words, entries, isOpaque } = faceIn(world);
+  const { words, entries, isOpaque, outcome } = faceIn(world);
   const isLog = hasLog(world);
   const unknown = `The server does not ${isOpaque ? 'report' : 'know'} that it is ${words.chosen}.`;
   const items: (Item | false)[] = [
@@ -19,7 +19,12 @@ export function rowsLegend(world: World): Item[] {
       `The ${words.rank} of the ${entries || isOpaque ? 'entry' : 'server’s own vote'}, in its ${isLog ? 'leader' : words.proposer}’s colour.`,
     ],
     ['Dashed', isLog || words.rank === '' ? unknown : 'A promise without a vote.'],
-    ['Teal heading', isOpaque ? `A server reported it as ${words.chosen}.` : `It is ${words.chosen}, known or not.`],
+    outcome !== undefined
+      ? ['Heading', 'Teal is committed, amber is aborted. A grey fold may hold both.']
+      : [
+          'Teal heading',
+          isOpaque ? `A server reported it as ${words.chosen}.` : `It is ${words.chosen}, known or not.`,
+        ],
     ['Shaded row', `The server’s island has no ${isOpaque ? 'majority' : 'quorum'}.`],
     ['1…8', 'Folded columns. Click to see them.'],
     entries !== undefined && ['Corner', entries.replacedMeaning],

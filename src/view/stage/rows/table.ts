@@ -179,8 +179,8 @@ function columnsOf(source: CellSource, request: RowsRequest, notes: readonly Col
   const extra = spans !== whole ? slack : Math.min(slack, zoom === 0 ? ENTRY.min : SPARE_MAX);
   let x = NAMES_WIDTH;
   return spans.map(({ from, to, width }) => {
-    const { verdict, values, cells } = from === to ? at(from) : foldContents(source, from, to);
-    const column = { from, to, x, width: width + extra, verdict, values, cells };
+    const { verdict, hue, values, cells } = from === to ? at(from) : foldContents(source, from, to);
+    const column = { from, to, x, width: width + extra, verdict, hue, values, cells };
     x += column.width;
     return column;
   });
