@@ -77,14 +77,15 @@ export function leaderObstacle(world: World): { readonly brief: string; readonly
   if (isFrozen(leader, world.at))
     return { brief: 'makes no progress', why: isFrozenNow({ nodes: [leader.node], status: 'frozen' }) };
   const brief = `cannot reach a ${quorumsOf(world).type === 'majority' ? 'majority' : 'quorum'}`;
-  const status = islandStatus(world, island);
-  if (!status.able) return { brief, why: say`Its island has only ${islandLacks({ nodes: island, status })}.` };
+  // A larger island would not help a deposed leader.
   const later = successorOf(world, term!);
   if (later !== null)
     return {
       brief: 'has been deposed',
       why: say`It has not heard that ${hasLed({ rank: later.rank, nodes: [] }, faceIn(world))}.`,
     };
+  const status = islandStatus(world, island);
+  if (!status.able) return { brief, why: say`Its island has only ${islandLacks({ nodes: island, status })}.` };
   const nodes = reachableVoters(world, leader.node, island).answering;
   const linked = islandStatus(world, nodes);
   return linked.able ? null : { brief, why: say`Too few replies reach it: ${hears({ nodes, status: linked })}.` };

@@ -22,7 +22,7 @@ import { clusterOf, faceIn } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { briefDecision, type HeadlineText } from './headline.ts';
 import { islandStatus, leaderObstacle } from './islands.ts';
-import { leaderOf, termOf } from './leader.ts';
+import { leaderOf, successorOf, termOf } from './leader.ts';
 import { capital } from './moment-text.ts';
 import { programLine } from './program-line.ts';
 import { slotInFocus } from './slots.ts';
@@ -51,7 +51,8 @@ const noMore = (stuck: string): string =>
 
 const leadsRank = phrase(
   'leader',
-  ({ rank }, face: Face) => `${nameOf(rank!.node)} leads ${face.words.rank} ${face.rank(rank!).text}`,
+  ({ rank }, face: Face, isDeposed: boolean) =>
+    `${nameOf(rank!.node)} ${isDeposed ? 'thinks it leads' : 'leads'} ${face.words.rank} ${face.rank(rank!).text}`,
 );
 const areCutOff = phrase('cutOff', ({ nodes }, list: List) => `${list(nodes)} ${are(nodes)} cut off`);
 const cutOffWith = phrase('cutOff', ({ nodes: [, ...others] }, list: List) =>
@@ -129,7 +130,7 @@ function wordingsOf(world: World, isMutant: boolean): { facts: Statement[]; rema
 
   function leaderSentence(list: List): Statement | null {
     if (opening !== null || leader === null) return opening;
-    const who = leadsRank({ rank: leader.rank }, face);
+    const who = leadsRank({ rank: leader.rank }, face, successorOf(world, leader) !== null);
     if (obstacle === null || able.length === 0) return say`${who}.`;
     const nodes = [leader.node, ...away.filter((node) => node !== leader.node)];
     return say`${who} but ${isLeaderAway ? cutOffWith({ nodes, from }, list) : { ...obstacle.why, text: obstacle.brief }}.`;

@@ -46,6 +46,7 @@ const hadVoted = phrase(
   ({ nodes, value, rank }, face: Face, isOwn: boolean) =>
     `${isOwn ? 'it' : namesOf(nodes)} had ${face.words.held} ${readable(face, value)} ${inRank(face, rank!)}`,
 );
+const hadCrashed = phrase('stopped', ({ node }) => `${nameOf(node)} had crashed before deciding, and restarted.`);
 const saidSo = phrase('reported', () => ', and said so in its reply');
 const reportedVote = phrase(
   'reported',
@@ -254,6 +255,17 @@ function messageReasons({ protocol, trace, chosen }: ChoiceContext, decided: Sig
   const wish = latest(
     trace.signs.filter((sign) => sign.type === 'asked' && sign.seq < decided.seq && sign.slot === chosen.slot),
   );
+  const restart = trace.signs.findLast(
+    ({ type, node, seq }) => type === 'restarted' && node === decided.node && seq < decided.seq,
+  );
+  if (restart !== undefined && wish !== null && wish.seq < restart.seq) {
+    const text = hadCrashed({ node: restart.node, before: restart.seq, hasCrashed: true });
+    reasons.splice(
+      reasons.findLastIndex(({ seq }) => seq! > restart.seq) + 1,
+      0,
+      reasonOf(restart, text, [restart.step]),
+    );
+  }
   return wish === null
     ? reasons
     : [

@@ -5,6 +5,7 @@
 import {
   nameOf,
   leads,
+  phrase,
   Reader,
   say,
   type ReplyState,
@@ -17,7 +18,7 @@ import {
 import { faceIn } from '../cluster.ts';
 import { isFrozen } from '../freeze.ts';
 import { leaderObstacle } from '../islands.ts';
-import { leaderOf, termOf } from '../leader.ts';
+import { leaderOf, successorOf, termOf } from '../leader.ts';
 import { reasonOf, type Explanation, type Reason, type Remedy } from './reason.ts';
 import { uniqueRemedies } from './remedies.ts';
 import {
@@ -30,6 +31,8 @@ import {
   isAwaited,
   type WhyContext,
 } from './waiting.ts';
+
+const thinksItLeads = phrase('leader', ({ rank }) => `${nameOf(rank!.node)} thinks it leads`);
 
 /** Whether this log lacks a leader that gets the answers of a quorum. */
 export function isStuck(world: World): boolean {
@@ -49,7 +52,7 @@ export function whyStuck(known: WhyContext): Explanation {
   const summary =
     leader === null
       ? say`${leads({ rank: null })}, so nothing new is ${faceIn(world).words.chosen}.`
-      : say`${leads({ rank: leader.rank })}. ${leaderObstacle(world)?.why ?? 'Nothing is blocking it now.'}`;
+      : say`${successorOf(world, leader) === null ? leads({ rank: leader.rank }) : thinksItLeads({ rank: leader.rank })}. ${leaderObstacle(world)?.why ?? 'Nothing is blocking it now.'}`;
   return {
     title: 'What does the cluster wait for?',
     summary: say`${summary}${down}`,
@@ -67,7 +70,8 @@ function mayAsk(world: World, shown: NodeWorld): boolean {
 }
 
 /** Explains a server's last broadcast request; null if it is obsolete or fully answered. */
-function serverWaits({ trace, world, protocol }: WhyContext, { node, view }: NodeWorld): Reason | null {
+function serverWaits(known: WhyContext, { node, view }: NodeWorld): Reason | null {
+  const { trace, world, protocol } = known;
   const asksOf = (step: TraceStep, kind: number): readonly Flight[] =>
     step.sent.filter((flight) => flight.kind === kind && flight.to !== node);
   const term = termOf(world, node);
@@ -95,25 +99,47 @@ function serverWaits({ trace, world, protocol }: WhyContext, { node, view }: Nod
     (protocol.messages[last.kind]!.name === 'join' && view?.replica?.standing === 'member')
   )
     return null;
+  const { elections } = faceIn(world);
+  const candidacy = isLeader ? null : elections?.request(messageOf(protocol, last), node);
+  if (candidacy && !elections!.isStillCandidate(view!, candidacy)) return null;
+  let { seq } = last.sentBy!;
   const asked = asksOf(last.sentBy!, last.kind).filter(({ to }) => isAwaited(world, to));
   const states = new Map(
     asked.map((flight): readonly [number, ReplyState] => {
       const answers = flight.takenBy?.sent.filter(({ to }) => to === node) ?? [];
-      return [
-        flight.to,
-        answers.some((answer) => flightFate(world, answer) === 'arrived')
-          ? 'answered'
-          : obstacleOf(world, flight, answers),
-      ];
+      if (answers.some((answer) => flightFate(world, answer) === 'arrived')) return [flight.to, 'answered'];
+      const state = obstacleOf(world, flight, answers);
+      const agreement = state === 'under way' ? sameNomination(known, flight) : undefined;
+      seq = Math.min(seq, agreement?.sentSeq ?? seq);
+      return [flight.to, agreement === undefined ? state : 'answered'];
     }),
   );
   if ([...states.values()].every((state) => state === 'answered')) return null;
   return reasonOf(
     last.sentBy!,
-    say`${nameOf(node)} ${actionText(protocol, last, isLeader)}. ${repliesTo(last.sentBy!, null, states)}.`,
+    say`${nameOf(node)} ${actionText(protocol, last, isLeader)}. ${repliesTo({ node, seq }, null, states)}.`,
     [last.sentBy!],
     asked,
   );
+}
+
+const messageOf = (protocol: AnyProtocol, { kind, body }: Flight): unknown => protocol.decode(kind, new Reader(body));
+
+/** Nominations are broadcast again and again, and get no reply. The answer is the receiver's own, if it agrees. */
+function sameNomination({ trace, world, protocol }: WhyContext, flight: Flight): Flight | undefined {
+  const { from, to, kind } = flight;
+  const face = faceIn(world);
+  const own = face.election?.(world.nodes.get(from)!.view!.replica!);
+  const heard = trace.flights.findLast(
+    (one) => one.from === to && one.to === from && one.kind === kind && flightFate(world, one) === 'arrived',
+  );
+  if (!own?.vote || heard === undefined) return undefined;
+  const answer = face.elections?.answer(messageOf(protocol, heard), {
+    candidacy: { stage: 'nomination', rank: { round: own.round, node: own.vote }, slot: 0 },
+    request: messageOf(protocol, flight),
+    lastEntry: () => null,
+  });
+  return answer === 'granted' ? heard : undefined;
 }
 
 /**
