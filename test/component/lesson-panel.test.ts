@@ -25,7 +25,7 @@ const FACT =
 /** The lesson's own words, and the legend's definitions of the messages. */
 const EXEMPT = '.lesson-panel, #stage .legend';
 const MARKS =
-  '.decider, .outdated, .island:not(.able), [data-state="chosen"], [data-state="held"], .violated, .decision, .hulls, .value.chosen, li.chosen, li.broken';
+  '.decider, .outdated, .island:not(.able), [data-state="chosen"], [data-state="held"], .violated, .decision, .hulls, .value.chosen, li.chosen, li.aborted, li.broken';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);

@@ -4,6 +4,7 @@ import { onMounted, shallowRef, watch } from 'vue';
 import NodeText from '../../components/NodeText.vue';
 import { inOwnFrame } from '../../animation-frames.ts';
 import { useHistory } from '../../stores/history.ts';
+import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../throttle.ts';
 import { withIncident, withoutVerdicts, type StoryEntry } from './entries.ts';
@@ -15,12 +16,13 @@ const EVERY_FAST_MS = 600;
 
 const run = useRun();
 const history = useHistory();
+const lesson = useLesson();
 const entries = shallowRef<readonly StoryEntry[]>([]);
 let story: Story | null = null;
 let read = 0;
 
 function rebuild(): void {
-  story = run.session && new Story(run.protocol, run.session);
+  story = run.session && new Story(run.protocol, run.session, lesson.shown);
   read = run.rows.start;
   update();
 }
@@ -50,7 +52,7 @@ const updateThrottled = throttledTogether<null>(
 );
 watch([() => run.world?.seq, () => run.playing, () => history.shownIncident], () => updateThrottled(null));
 watch(() => run.withholds, update);
-watch([() => run.session?.run, () => run.past, () => run.backfills], rebuild);
+watch([() => run.session?.run, () => run.past, () => run.backfills, () => lesson.shown], rebuild);
 onMounted(rebuild);
 </script>
 
@@ -143,6 +145,10 @@ button::before {
 
 .chosen {
   --of: var(--chosen);
+}
+
+.aborted {
+  --of: var(--warn);
 }
 
 .broken button {

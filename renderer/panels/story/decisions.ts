@@ -14,7 +14,7 @@ import { clusterOf, faceIn } from '../../../src/view/model/cluster.ts';
 import { carrierOf } from '../../../src/view/model/entries.ts';
 import { groundsOf, quorumVoted } from '../../../src/view/model/grounds.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
-import { fateOf, isPlainWord, slotWord, withoutClient } from '../../../src/view/model/words.ts';
+import { fateOf, isAborted, isPlainWord, slotWord, withoutClient } from '../../../src/view/model/words.ts';
 import type { StoryEntry } from './entries.ts';
 
 /** Without a log, this many of the latest decisions keep their own entries. */
@@ -33,7 +33,8 @@ export function decisionStatement(world: World, chosen: ChosenWorld): Statement 
 }
 
 /**
- * Returns the decisions' entries. Routine decisions fold into one entry until something else happens.
+ * Returns the decisions' entries. Routine decisions fold into one entry until something else happens, or the
+ * outcome changes.
  * @param others the story's other entries
  * @param isAsked whether the user or a script asked for the decision, which then never folds
  */
@@ -44,12 +45,14 @@ export function decisionEntries(
 ): StoryEntry[] {
   const isLog = protocolNamed(world.protocol).propose === null;
   const all = [...world.chosen.values()].sort((a, b) => a.seq - b.seq || a.slot - b.slot);
+  const hasAborted = ({ value }: ChosenWorld): boolean => isAborted(faceIn(world), value);
   const stretches: { place: number | null; members: ChosenWorld[] }[] = [];
   for (const [i, one] of all.entries()) {
     const isNamed =
       !isDecided(one) || one.sort === 'members' || isAsked(one) || (!isLog && i >= all.length - NAMED_LATEST);
     const place = isNamed ? null : countUpTo(others, one.seq, ({ seq }) => seq);
-    if (place !== null && stretches.at(-1)?.place === place) stretches.at(-1)!.members.push(one);
+    if (place !== null && stretches.at(-1)?.place === place && hasAborted(one) === hasAborted(all[i - 1]!))
+      stretches.at(-1)!.members.push(one);
     else stretches.push({ place, members: [one] });
   }
   return stretches.map(({ place, members }) => {
@@ -62,7 +65,7 @@ export function decisionEntries(
       title: isFolded ? foldedTitle(world, members, isLog) : titleOf(world, last),
       detail: hasDetail ? decisionStatement(world, last).text : undefined,
       node: null,
-      tone: isDecided(last) ? 'chosen' : 'broken',
+      tone: !isDecided(last) ? 'broken' : hasAborted(last) ? 'aborted' : 'chosen',
     };
   });
 }
@@ -71,10 +74,10 @@ function foldedTitle(world: World, members: readonly ChosenWorld[], isLog: boole
   const slots = members.map(({ slot }) => slot);
   const [first, last] = [Math.min(...slots), Math.max(...slots)];
   const noun = slotWord(protocolNamed(world.protocol), slots.length);
-  const { chosen } = faceIn(world).words;
-  if (first === last) return `${capital(noun)} ${first} is ${chosen}`;
-  if (last - first >= slots.length) return `${slots.length} more ${noun} are ${chosen}`;
-  return `${isLog ? '' : `${capital(noun)} `}${first} ${slots.length === 2 ? 'and' : 'to'} ${last} are ${chosen}`;
+  const { fate } = fateOf(faceIn(world), members[0]!.value);
+  if (first === last) return `${capital(noun)} ${first} is ${fate}`;
+  if (last - first >= slots.length) return `${slots.length} more ${noun} are ${fate}`;
+  return `${isLog ? '' : `${capital(noun)} `}${first} ${slots.length === 2 ? 'and' : 'to'} ${last} are ${fate}`;
 }
 
 function titleOf(world: World, chosen: ChosenWorld): string {

@@ -12,7 +12,7 @@ export interface StoryEntry {
   readonly detail?: string | undefined;
   /** `null` for a cluster-wide entry. */
   readonly node: NodeId | null;
-  readonly tone: 'node' | 'own' | 'fault' | 'chosen' | 'broken' | 'evidence';
+  readonly tone: 'node' | 'own' | 'fault' | 'chosen' | 'aborted' | 'broken' | 'evidence';
 }
 
 /** Merges neighbours that say the same of different nodes: `n1 and n2 crashed`. */
@@ -52,7 +52,7 @@ export function withIncident(entries: readonly StoryEntry[], incident: Incident 
 /** Leaves out the decisions and violations, and the remarks on what is unsafe or stale. */
 export function withoutVerdicts(entries: readonly StoryEntry[]): readonly StoryEntry[] {
   return entries
-    .filter(({ tone }) => tone !== 'chosen' && tone !== 'broken')
+    .filter(({ tone }) => tone !== 'chosen' && tone !== 'aborted' && tone !== 'broken')
     .map((entry) => ({
       ...entry,
       title: shownText(entry.title, true),

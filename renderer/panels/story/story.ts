@@ -52,6 +52,8 @@ export class Story {
   private readonly protocol: AnyProtocol;
   private readonly face: Face;
   private readonly session: Pick<SessionInfo, 'header' | 'proven' | 'title'>;
+  /** Events do not tell a lesson's requests from the user's. */
+  private readonly isLesson: boolean;
   private readonly changes: ChangeDescriber;
   private readonly overwrites: OverwriteTracker;
   private readonly voters: ReturnType<typeof trackVoters> | undefined;
@@ -62,14 +64,17 @@ export class Story {
   private readonly campaigns = new Map<NodeId, string>();
   /** Servers that have written a note since they last began to follow. */
   private readonly noted = new Set<NodeId>();
+  /** The number of elections won so far. */
+  private wins = 0;
   private saves = createSaves();
   /** The next expected event number, to detect gaps. */
   private next = 0;
 
-  constructor(protocol: AnyProtocol, session: Story['session']) {
+  constructor(protocol: AnyProtocol, session: Story['session'], isLesson = false) {
     this.protocol = protocol;
     this.face = faceOf(protocol);
     this.session = session;
+    this.isLesson = isLesson;
     this.changes = new ChangeDescriber(protocol, session.header);
     this.overwrites = new OverwriteTracker(protocol);
     this.voters = protocol.leaders && this.face.elections ? trackVoters(protocol, this.face.elections) : undefined;
@@ -202,7 +207,7 @@ export class Story {
       return { detail: tally ? `It has ${tally.text}.` : undefined };
     };
     const text = wantedText(wanted);
-    if (isRoutine || isScripted(this.session.header, wanted))
+    if (isRoutine || this.isLesson || isScripted(this.session.header, wanted))
       return this.add(event, `${name} ${isClient(node) ? 'sends' : 'wants'} ${text}`, { revise });
     const to = body.server === undefined ? '' : ` to ${nameOf(body.server)}`;
     this.add(event, isClient(node) ? `You send ${text}${to}` : `You ask ${name} for ${text}`, { tone: 'own', revise });
@@ -223,8 +228,12 @@ export class Story {
   private onSend(event: Event<'send'>): void {
     const { node, to, kind, body } = event;
     const name = this.protocol.messages[kind]?.name ?? '';
-    if (name === this.face.followKind && this.noted.delete(node))
-      return this.add(event, `${nameOf(node)} follows ${nameOf(to)}`, { topic: `${node} looks for a leader` });
+    if (name === this.face.followKind && this.noted.delete(node)) {
+      this.retract(`${node} looks for a leader`);
+      // A later election must not rewrite who followed in this one.
+      const title = `${nameOf(node)} follows ${nameOf(to)}`;
+      return this.add(event, title, { topic: `${title} after ${this.wins}` });
+    }
     const text = this.face.storyPhrases?.[name]?.(this.protocol.decode(kind, new Reader(body)) as never);
     if (text === undefined || this.campaigns.get(node) === text) return;
     this.campaigns.set(node, text);
@@ -257,6 +266,7 @@ export class Story {
       const detail = note && (note.detail ?? `${note.title.replace(/^\S+/, 'It')}.`);
       return this.add(event, `${nameOf(node)} no longer leads`, { detail });
     }
+    this.wins++;
     this.retract(`${node} campaigns`);
     this.retract(`${node} looks for a leader`);
     const office = rank.round === 0 ? '' : ` ${words.rank} ${this.face.rank(rank).text}`;
@@ -299,8 +309,9 @@ export class Story {
     const last = gone.length === 1 ? '' : ` ${gone.length === 2 ? 'and' : 'to'} ${gone.at(-1)!.slot}`;
     const which = `${slotWord(this.protocol, gone.length)} ${gone[0]!.slot}${last}`;
     const what = gone.map(({ command }) => readable(this.face, this.protocol.votes!.valueOf(command)));
+    // The leader may hold the same command elsewhere, from a client's retry.
     this.add(event, `${nameOf(event.node)} ${this.face.entries!.replacedVerb} ${which}`, {
-      detail: `The ${this.face.words.proposer} does not have ${gone.length <= 2 ? what.join(' or ') : 'them'}.`,
+      detail: `The ${this.face.words.proposer} does not have ${gone.length <= 2 ? `that copy of ${what.join(' or ')}` : 'them'}.`,
     });
   }
 

@@ -1,0 +1,117 @@
+/** Moments at which the headline, *Why?*, the story and the rows could contradict each other. */
+import { expect, it } from 'vitest';
+import { decisionEntries } from '../../../renderer/panels/story/decisions.ts';
+import { withoutVerdicts } from '../../../renderer/panels/story/entries.ts';
+import { Story } from '../../../renderer/panels/story/story.ts';
+import { logRow } from '../../../src/contract/log.ts';
+import { readEvents } from '../../../src/engine/cluster/events/event-log.ts';
+import { applyEvent, createWorld } from '../../../src/engine/cluster/world/world.ts';
+import { FIRST_LOG_MARK } from '../../../src/explore/search/replay-path.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { proofSummaryOf } from '../../../src/protocols/proofs.ts';
+import { situationOf } from '../../../src/view/model/situation.ts';
+import { whyChosen } from '../../../src/view/model/why/choice.ts';
+import { whyStuck } from '../../../src/view/model/why/stuck.ts';
+import { drawHeading } from '../../../src/view/stage/rows/draw-cell.ts';
+import { rowsTable } from '../../../src/view/stage/rows/table.ts';
+import { played, runOf } from '../../support/scenarios.ts';
+import { replayed } from '../../support/traced.ts';
+
+function moment(setup: string, commands: readonly string[], seconds: number) {
+  const script = commands.map((command) => `{ ${command} }`).join(', ');
+  const run = runOf(
+    `{ synod: 1, title: Moment, seed: 11, network: { latency: 100 ms }, ${setup}, commands: [${script}], until: ${seconds} s }`,
+  );
+  const cluster = played(run);
+  const protocol = protocolNamed(run.header.protocol);
+  const known = { ...replayed(run.header, cluster), protocol };
+  function told(isLesson = false) {
+    const world = createWorld(run.header);
+    const session = { header: { ...run.header, script: [] }, proven: proofSummaryOf(protocol.name), title: '' };
+    const story = new Story(protocol, session, isLesson);
+    for (const event of readEvents(cluster.scheduler.log.since(FIRST_LOG_MARK)!)) {
+      story.addRow(logRow(world, event), known.world);
+      applyEvent(world, event);
+    }
+    return story.entries(known.world);
+  }
+  return { ...known, told, titles: (isLesson = false) => told(isLesson).map(({ title }) => title) };
+}
+
+const crash = (at: number, node: number) => `at: ${at} s, type: crash, node: n${node}`;
+const campaign = (at: number, node: number) =>
+  `at: ${at} s, type: request, node: n${node}, request: { type: campaign }`;
+const propose = (at: number, slot: number) => `at: ${at} s, type: propose, node: n1, value: v${slot}, slot: ${slot}`;
+const TWO_PHASE = 'protocol: twophase, nodes: 3';
+
+it('a deposed leader only thinks it leads after its successor crashes, and a former candidate asks no more', () => {
+  const run = moment(
+    'protocol: raft, nodes: 5, config: { preVote: false, checkQuorum: false }',
+    [
+      campaign(0.001, 1),
+      'at: 1 s, type: partition, groups: [[n1, n2], [n3, n4, n5, c1, c2]]',
+      campaign(1.5, 3),
+      crash(2, 3),
+      campaign(2.5, 4),
+      campaign(3, 5),
+    ],
+    3.5,
+  );
+  expect(situationOf(run.world).text).toMatch(/^n1 thinks it leads term 1\. No island can commit\./);
+  const { summary, reasons } = whyStuck(run);
+  expect(summary.text).toBe('n1 thinks it leads. It has not heard that n3 has led since, in term 2. n3 is down.');
+  expect(reasons.flatMap(({ text }) => /^n\d asks[^.]*/.exec(text) ?? [])).toEqual(['n5 asks for a vote in term 4']);
+});
+
+it('a nomination that is counted is an answer', () => {
+  const { reasons } = whyStuck(
+    moment(
+      'protocol: zab, nodes: 5',
+      [3, 4, 5].map((node) => crash(2, node)),
+      20,
+    ),
+  );
+  expect(reasons.slice(0, 2).map(({ text }) => text.split(/[.;] /)[1])).toEqual(['n2 has answered', 'n1 has answered']);
+});
+
+it('a later election leaves the followers of an earlier one in the story', () => {
+  const follows = (seconds: number, ...commands: string[]) =>
+    moment('protocol: zab, nodes: 5', commands, seconds)
+      .titles()
+      .filter((title) => / follows? /.test(title));
+  const before = follows(15, crash(3, 5));
+  const after = follows(30, crash(3, 5), crash(15, Number(before[0]!.at(-1))));
+  expect(after.length).toBeGreaterThan(before.length);
+  expect(after.slice(0, before.length)).toEqual(before);
+});
+
+it('aborts and commits differ in the rows and in the story', () => {
+  const commands = [propose(1, 1), propose(2, 2), crash(3, 3), ...[3, 4, 5, 6].map((slot) => propose(3 * slot, slot))];
+  const run = moment(TWO_PHASE, commands, 22);
+  const { columns } = rowsTable(run.world, { width: 2000, height: 200 });
+  const hues = columns
+    .slice(1, 3)
+    .map((one) => [/fill="(.*?)"/.exec(drawHeading(one, 99, 20, null))![1], one.cells[0]!.hue]);
+  expect(hues).toEqual([
+    ['--chosen', '--chosen'],
+    ['--warn', '--warn'],
+  ]);
+  expect(decisionEntries(run.world, [], () => false).slice(0, 2)).toMatchObject([
+    { title: 'Transactions 1 and 2 are committed', tone: 'chosen' },
+    { title: 'Transactions 3 and 4 are aborted', tone: 'aborted' },
+  ]);
+  expect(JSON.stringify(withoutVerdicts(run.told()))).not.toContain('aborted');
+});
+
+it('only the transaction that the coordinator’s crash interrupted names it', () => {
+  const run = moment(TWO_PHASE, [propose(1, 1), crash(1.05, 1), 'at: 2 s, type: restart, node: n1', propose(6, 2)], 8);
+  const reasons = (slot: number) =>
+    whyChosen({ ...run, chosen: run.world.chosen.get(slot)! }).reasons.map(({ text }) => text);
+  expect(reasons(1)[1]).toBe('n1 had crashed before deciding, and restarted.');
+  expect(reasons(2).join()).not.toContain('crashed');
+});
+
+it('a lesson’s request is not told as the user’s', () => {
+  const { titles } = moment(TWO_PHASE, [propose(1, 1)], 2);
+  expect([titles(false)[0], titles(true)[0]]).toEqual(['You ask n1 for v1', 'n1 wants v1']);
+});
