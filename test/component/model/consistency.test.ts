@@ -13,6 +13,7 @@ import { situationOf } from '../../../src/view/model/situation.ts';
 import { whyChosen } from '../../../src/view/model/why/choice.ts';
 import { whyStuck } from '../../../src/view/model/why/stuck.ts';
 import { drawHeading } from '../../../src/view/stage/rows/draw-cell.ts';
+import { drawRows } from '../../../src/view/stage/rows/draw-rows.ts';
 import { rowsTable } from '../../../src/view/stage/rows/table.ts';
 import { played, runOf } from '../../support/scenarios.ts';
 import { replayed } from '../../support/traced.ts';
@@ -114,4 +115,13 @@ it('only the transaction that the coordinator’s crash interrupted names it', (
 it('a lesson’s request is not told as the user’s', () => {
   const { titles } = moment(TWO_PHASE, [propose(1, 1)], 2);
   expect([titles(false)[0], titles(true)[0]]).toEqual(['You ask n1 for v1', 'n1 wants v1']);
+});
+
+it('a snapshot’s band says where the log begins, and breaks at an outlined column', () => {
+  const { world } = moment('protocol: raft, nodes: 3', [], 20);
+  Object.assign(world.nodes.get(1)!.view!.replica!, { snapshot: 5 });
+  const band = (slot: number | null) =>
+    drawRows(rowsTable(world, { width: 9000, height: 200, own: { slot, text: 'x' } })).ground[0]![2]();
+  expect(band(null)).toContain('snapshot; log from 6');
+  expect([null, 3].map((slot) => band(slot).match(/<rect/g)!.length)).toEqual([1, 3]);
 });

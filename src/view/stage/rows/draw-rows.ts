@@ -5,13 +5,16 @@ import { BOLD, CENTRED, element, line, span, translated, type SvgLayer } from '.
 import { cellText, drawCell, drawHeading } from './draw-cell.ts';
 import { abridger, emsOf } from './labels.ts';
 import { HEAD_HEIGHT, NOTES_HEIGHT } from './placed-rows.ts';
-import { MARGIN, NAMES_WIDTH, type Column, type RowsTable, type TableRow } from './table.ts';
+import { MARGIN, NAMES_WIDTH, type Column, type ColumnNote, type RowsTable, type TableRow } from './table.ts';
 
 const GAP = 3;
 const LEFT = 24;
 const QUIET = { fill: '--text-2' };
 const MARK = { fill: '--text', stroke: '--surface', 'stroke-width': 1.25 };
 const CROWN = 'M1 5L0-4l4 3 3-5 3 5 4-3-1 9z';
+
+/** Whether a note marks the left edge of its column, rather than the whole column. */
+const isEdge = (kind: ColumnNote['kind']): boolean => kind === 'diverge' || kind === 'behind';
 
 /** The parts of the picture, from back to front. */
 export type RowsLayers = Record<'ground' | 'cells' | 'head' | 'marks', SvgLayer[]>;
@@ -76,14 +79,18 @@ export function columnAt({ columns }: RowsTable, slot: number | null | undefined
 }
 
 /** The water, the server's name and status, and the parts of its log that have no cells. */
-function drawRow({ columns, width }: RowsTable, row: TableRow, index: number, gap: number): string {
+function drawRow({ columns, notes, width }: RowsTable, row: TableRow, index: number, gap: number): string {
   const { node, up, status, height, snapshot, forgotten } = row;
   const [y, size] = [height / 2, Math.min(14, height - 2)];
   const band = (from: number, to: number, ...texts: string[]): string => {
     const runs: { x: number; width: number }[] = [];
     for (const column of columns) {
       if (column.to < from || column.to > to || column.cells[index] !== null) continue;
-      const open = runs.at(-1);
+      // A note's outline would cut through the text of a band that went on across it.
+      const isAtOutline = notes.some(
+        ({ kind, slot }) => !isEdge(kind) && (slot === column.from || slot === column.from - 1),
+      );
+      const open = isAtOutline ? undefined : runs.at(-1);
       if (open !== undefined && open.x + open.width + GAP === column.x) open.width += column.width;
       else runs.push({ x: column.x, width: column.width - GAP });
     }
@@ -120,8 +127,7 @@ function drawNotes(table: RowsTable): string {
     .flatMap((note) => {
       const column = columnAt(table, note.slot);
       const width = 12 * emsOf(note.text) + 14;
-      const isEdge = note.kind === 'diverge' || note.kind === 'behind';
-      return column === undefined ? [] : { ...note, width, x: column.x + (isEdge ? 0 : column.width / 2) };
+      return column === undefined ? [] : { ...note, width, x: column.x + (isEdge(note.kind) ? 0 : column.width / 2) };
     })
     .sort((a, b) => b.x - a.x);
   let [right, rest] = [table.width - MARGIN, placed.reduce((sum, { width }) => sum + width, 0)];
@@ -139,8 +145,7 @@ function drawOutlines(table: RowsTable): string {
     const column = columnAt(table, slot);
     if (column === undefined) return '';
     const x = column.x - GAP / 2;
-    if (kind === 'diverge' || kind === 'behind')
-      return element('rect', { x: x - 1, y, width: 2, height, fill: '--text' });
+    if (isEdge(kind)) return element('rect', { x: x - 1, y, width: 2, height, fill: '--text' });
     const look = kind === 'own' ? { stroke: '--text-2' } : { stroke: '--danger', 'stroke-width': 2 };
     return element('rect', { x, y, width: column.width, height, rx: 6, fill: 'none', ...look });
   });
