@@ -13,7 +13,7 @@ import { faceOf, protocolOf } from '../protocols/kits.ts';
 import { Refusal } from '../util/refusal.ts';
 import { futureFinding } from './future-finding.ts';
 import type { AdversaryRequest, Job } from './job.ts';
-import { futureFrom, shortestPath, quickPath, type StateBudget, type OutcomePath } from './outlook.ts';
+import { futureFrom, shortestPath, quickPath, stateBudget, type OutcomePath } from './outlook.ts';
 import { eventsOf, type OutlookOptions } from './search/outlook.ts';
 import { deliverablePackets, settleConnections, takeOverNetwork } from './search/replay-path.ts';
 
@@ -95,7 +95,7 @@ function outcomesOf(cluster: InlineCluster, slot: number, enough: number): Reado
 function hasTwoOutcomes(cluster: InlineCluster, slot: number, events: readonly RunEvent[]): boolean {
   const future = InlineCluster.resume(cluster.run(), cluster.checkpoint(), { checks: false });
   if (future.scheduler.protocol.channels === 'ordered') settleConnections(future);
-  const budget: StateBudget = { left: STATES_MAX, looked: 0 };
+  const budget = stateBudget(STATES_MAX);
   const besides: string[] = [];
   try {
     while (besides.length < 2) {

@@ -13,7 +13,7 @@ import { Ways } from './exact/way.ts';
 import { futureFinding } from './future-finding.ts';
 import type { RunPrefix, DecisionRequest, Job, JobUpdate, JobResult } from './job.ts';
 import { RunMoment, type Decided } from './moment.ts';
-import { futureFrom, replayOutcomePath, shortestPath, type StateBudget } from './outlook.ts';
+import { futureFrom, replayOutcomePath, shortestPath, stateBudget, type StateBudget } from './outlook.ts';
 import { outlookFrom, valueAsked } from './search/outlook.ts';
 import { FIRST_LOG_MARK } from './search/replay-path.ts';
 import { trials, type Witness } from './trials.ts';
@@ -47,7 +47,7 @@ export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
   for (let back = 1; shut - open > 1; back *= 2) {
     // Search backwards first: the decision point is usually at or just before the deciding vote.
     const at = open < 0 ? Math.max(0, last - back) : (open + shut) >> 1;
-    const budget: StateBudget = { left: statesMax, looked: 0 };
+    const budget = stateBudget(statesMax);
     const other = yield* findOtherOutcome(places[at]!, true, budget);
     if (other === null && budget.left <= 0) return resultAt(last, false);
     if (other !== null) open = at;
@@ -55,7 +55,7 @@ export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
   }
   // Prefer an example with an already requested value to one with a new value.
   for (const anew of open < 0 ? [] : [false, true]) {
-    const other = yield* findOtherOutcome(places[open]!, anew, { left: statesMax, looked: 0 });
+    const other = yield* findOtherOutcome(places[open]!, anew, stateBudget(statesMax));
     if (other === null) continue;
     yield {
       type: 'finding',

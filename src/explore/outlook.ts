@@ -13,10 +13,18 @@ import type { SearchStep } from './search/search.ts';
 
 /** States between checks for cancellation: some tens of milliseconds. */
 const PIECE_STATES = 500;
+/** Every step serialises a whole log, so a count of states alone does not bound the time. This is some seconds. */
+const BULK_MAX = 40_000_000;
 
 export interface StateBudget {
   left: number;
   looked: number;
+  /** See `Locals.bulk`. When it runs out, so does `left`. */
+  bulkLeft: number;
+}
+
+export function stateBudget(states: number): StateBudget {
+  return { left: states, looked: 0, bulkLeft: BULK_MAX };
 }
 
 export interface OutcomePath {
@@ -33,10 +41,10 @@ export interface OutcomePath {
 export function* searchOutcomes({ from, slot, statesMax }: OutlookRequest): Job {
   const cluster = futureFrom(from);
   const { decided, fresh } = outlookFrom(cluster, slot);
-  const budget: StateBudget = { left: statesMax, looked: 0 };
+  const budget = stateBudget(statesMax);
   const known = [...decided];
   const progress = (): JobResult['progress'] => ({
-    done: Math.min(1, budget.looked / statesMax),
+    done: Math.min(1, Math.max(budget.looked / statesMax, 1 - budget.bulkLeft / BULK_MAX)),
     counts: [{ name: 'distinct states', value: budget.looked }],
   });
   for (let hasMore = true; hasMore;) {
@@ -82,11 +90,14 @@ export function* shortestPath(
       outlookFrom(cluster, slot, { ...scope, ...(candidate !== undefined && { candidate }) }),
       budget.left,
     );
-    for (let before = 0, hasMore = true; hasMore;) {
+    const { bulkLeft } = budget;
+    for (let before = 0, hasMore = true; hasMore && budget.bulkLeft > 0;) {
       hasMore = search.advance(PIECE_STATES);
       budget.left -= search.size - before;
       budget.looked += search.size - before;
       before = search.size;
+      if (locals instanceof Locals) budget.bulkLeft = bulkLeft - locals.bulk;
+      if (budget.bulkLeft <= 0) budget.left = 0;
       yield { type: 'progress', progress: progress() };
     }
     const { value } = search;

@@ -35,6 +35,8 @@ const SEEDS = 16;
 /** Upper bounds on labels and on crash points per step, used to pack cache keys. */
 const LABELS_MAX = 2 ** 16;
 const PLACES_MAX = 2 ** 6;
+/** A node with a short log serialises to fewer characters than this. */
+const SMALL_CORE_LENGTH = 4_000;
 
 const NONE: readonly Transition[] = [];
 const NOTHING: readonly CachedStep[] = [];
@@ -48,6 +50,8 @@ export class Locals {
   readonly said: number[] = [];
   readonly crashes: number[] = [];
   readonly tellings: unknown[] = [];
+  /** The characters serialised beyond those of small states, which measures what long logs have cost. */
+  bulk = 0;
   /** Words per receiver in a row of `open`. */
   width = 1;
   /** For each output set and receiver, a bitset of the messages that can arrive. */
@@ -336,7 +340,9 @@ export class Locals {
   }
 
   #addCore(core: NodeCore): number {
-    const number = this.#coreNames.number(canonical(core, this.model.words));
+    const text = canonical(core, this.model.words);
+    this.bulk += Math.max(0, text.length - SMALL_CORE_LENGTH);
+    const number = this.#coreNames.number(text);
     if (number < this.#cores.length) return number;
     this.#cores.push(core);
     this.#disks.push(this.#diskNames.number(`${core.node} ${JSON.stringify(core.disk)}`));

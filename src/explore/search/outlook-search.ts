@@ -13,6 +13,9 @@ import type { SearchStep } from './search.ts';
  */
 type OutlookVisitor = (steps: readonly SearchStep[], next: Int32Array, evidenceChanged: boolean) => void;
 
+/** Large states end a call of `advance` early, so that the search can still be cancelled. */
+const PIECE_BULK = 500_000;
+
 export class OutlookSearch {
   readonly #locals: Locals;
   readonly #initial: Int32Array;
@@ -43,7 +46,8 @@ export class OutlookSearch {
 
   /** Expands up to `states` states. Returns false when the search is finished. */
   advance(states: number): boolean {
-    for (let left = states; left > 0 && this.#hasMore; left--) {
+    const bulkMax = this.#locals.bulk + PIECE_BULK;
+    for (let left = states; left > 0 && this.#hasMore && this.#locals.bulk < bulkMax; left--) {
       const from = this.#expanded++;
       this.#visited.read(from, this.#current);
       this.#successors(this.#current, (_, next, evidenceChanged) => {

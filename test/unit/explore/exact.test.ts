@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { basisText, futureVerdict, paperText } from '../../../src/explore/answer.ts';
 import { electable, exactOutcomes } from '../../../src/explore/exact/analysis.ts';
 import { RunMoment } from '../../../src/explore/moment.ts';
+import { futureFrom, shortestPath, stateBudget } from '../../../src/explore/outlook.ts';
+import { finish } from '../../../src/host/replay.ts';
 import { faceOf } from '../../../src/protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { runOf } from '../../support/scenarios.ts';
@@ -205,6 +207,17 @@ describe('where the paper allows more', () => {
   it('long logs that two partial repairs can undo get no exact answer', () => {
     const state = logs([1, ...Array(64).fill(3), 5], [1, 6], [1, 6], [1, 6], [...Array(65).fill(1), 4], [2], []);
     expect(exactOutcomes(RunMoment.at(momentIn('raft', 7, state, 0)), 1)).toHaveProperty('outside');
+  });
+
+  it.each([
+    [3, false],
+    [66, true],
+  ])('logs of %i entries end the search before its limit of states: %s', (length, endsEarly) => {
+    const log = Array<number>(length).fill(1);
+    const cluster = futureFrom(momentIn('raft', 5, logs(log, log, [], [], []), 0));
+    const budget = { ...stateBudget(300), bulkLeft: 1 };
+    finish(shortestPath(cluster, 1, { besides: ['A', 'no-op'] }, budget, () => ({ done: null, counts: [] })));
+    expect([budget.left <= 0, budget.looked < 300]).toEqual([true, endsEarly]);
   });
 
   it('figure 8 has the same answer in both, and names its entries by their terms', () => {
