@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The history that leads to a given state. Each step begins with its rank and a colon. */
+/** The history that leads to a given state. Each step begins with a label, such as its rank, and a colon. */
 defineProps<{ steps: readonly string[] }>();
 </script>
 

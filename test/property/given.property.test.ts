@@ -148,3 +148,11 @@ it.each([
   });
   expect(isCaught).toBe(true);
 });
+
+it.each([
+  [{ n1: { log: [1, 3] }, n2: { log: [1, 3] }, n3: { log: [2, 4] } }, /^Note: in the fields that you left out/],
+  [{ n1: { log: [1] }, n2: { log: [1] } }, /^Term 1: /],
+])('a history says so if it needs other votes than the run starts with: %j', (given, last) => {
+  const found = givenReach(createHeader(protocolNamed('raft'), { nodes: 3, seed: 1, given }));
+  expect(found.type === 'reachable' && found.history().steps.at(-1)).toMatch(last);
+});

@@ -34,6 +34,8 @@ export function checkGiven(header: GivenHeader): { readonly given?: GivenState }
   return Object.keys(state).length === 0 ? {} : { given: state };
 }
 
+const OMITTED_DIFFER = 'Note: in the fields that you left out, this history may differ from the run’s starting state.';
+
 /** Decides whether any run reaches the header's given state, which must be valid. */
 export function givenReach(header: GivenHeader): Reachability {
   if (header.given === undefined) return REACHABLE;
@@ -46,7 +48,9 @@ export function givenReach(header: GivenHeader): Reachability {
     history() {
       const filled = reach(read(header).complete);
       const history = filled.type === 'reachable' ? filled.history() : null;
-      return history?.isPlain === true ? history : stated.history();
+      if (history?.isPlain === true) return history;
+      const { steps, isPlain } = stated.history();
+      return history !== null && !isPlain ? history : { steps: [...steps, OMITTED_DIFFER], isPlain };
     },
   };
 }
