@@ -39,7 +39,8 @@ const isWordy = computed(() => props.view.answers.join('').length > WORDY_LETTER
 
 useLessonHighlight(() => props.view.point);
 
-const go = (by: number) => lesson.act({ type: 'go', step: props.view.index + by });
+const go = (by: number) => lesson.review(props.view.index + by);
+const reset = () => lesson.act({ type: 'go', step: props.view.index });
 const show = () => lesson.act({ type: 'show' });
 const play = () => run.setTransport({ playing: true });
 
@@ -245,7 +246,7 @@ watch(
         </template>
         <p v-if="notice !== ''" class="aside" :class="{ strayed: view.drift === 'strayed' || view.shortfall?.isFinal }">
           <span><NodeText :text="notice" /></span>
-          <button v-if="view.drift !== 'none'" type="button" class="button" @click="go(0)">Reset step</button>
+          <button v-if="view.drift !== 'none'" type="button" class="button" @click="reset">Reset step</button>
         </p>
       </div>
     </div>
@@ -273,7 +274,7 @@ watch(
         <template v-if="view.future === 'waiting'"><Play aria-hidden="true" />Play it</template>
         <template v-else><RotateCcw aria-hidden="true" />Rewind</template>
       </button>
-      <button v-else-if="view.phase === 'done' && view.kind !== 'read'" type="button" class="button" @click="go(0)">
+      <button v-else-if="view.phase === 'done' && view.kind !== 'read'" type="button" class="button" @click="reset">
         <RotateCcw aria-hidden="true" />Again
       </button>
       <button

@@ -76,9 +76,12 @@ export const useLesson = defineStore('lesson', () => {
     if (answer.ok) result.value = answer.value;
   }
 
-  /** Goes from the result to a question, from 0. The first answers stay. */
+  /** Goes to a step, from 0. A practice question that was answered shows its first answer and the explanation. */
   async function review(step: number): Promise<void> {
     await act({ type: 'go', step });
+    const now = view.value;
+    const guess = now?.practice && now.index === step ? progress.of(now.id).picks?.[step] : undefined;
+    if (guess !== undefined && isPredicting.value) await act({ type: 'show', ...(guess !== null && { guess }) });
     result.value = null;
   }
 

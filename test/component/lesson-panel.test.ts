@@ -277,6 +277,10 @@ describe('saved progress', () => {
     await useLesson().practise('paxos', 7);
     await advanceClock(700);
     expect(one('.lesson-panel .result').textContent).toMatch(RegExp(`${score} of 10 right.*9 unanswered`, 's'));
+    await useLesson().review(0);
+    expect(useLesson().view).toMatchObject({ index: 0, phase: 'done', guess: 1 });
+    await useLesson().startAgain();
+    expect(useLesson().view).toMatchObject({ index: 0, phase: 'task', guess: null });
   });
 
   it('is kept for the last 50 practice sets, and for every lesson', async () => {

@@ -8,6 +8,10 @@ const SLIP = 0.1;
 const AGREEING_MIN = 2;
 /** It must also make the answers this many times as likely as slips or guesses do, because a dozen are tried. */
 const ODDS_MIN = 8;
+/** The odds that a student applies a misconception to only some kinds of question. */
+const PARTLY = 0.2;
+/** Odds within this factor are a tie, which goes to the misconception that gives more of the wrong answers. */
+const TIE = 2;
 
 export interface MarkedQuestion {
   readonly answers: readonly unknown[];
@@ -26,6 +30,9 @@ export interface Diagnosis {
   /** `explains` lists the steps, from 1, whose wrong answers it gives. */
   readonly misconception: (Misconception & { readonly name: string; readonly explains: readonly number[] }) | null;
 }
+
+/** Questions of one kind know the same misconceptions. */
+const kindOf = ({ misconceptions = {} }: MarkedQuestion): string => Object.keys(misconceptions).join();
 
 /** @param picks the first answer to each step, from 0; null if the student gave none */
 export function diagnose(
@@ -50,15 +57,21 @@ export function diagnose(
     likelihood(({ right }) => right),
     likelihood(() => -1),
   );
-  const [best] = Object.entries(practiceKits[protocol]?.misconceptions ?? {})
+  const failedKinds = new Set(wrong.map(kindOf));
+  const fitting = Object.entries(practiceKits[protocol]?.misconceptions ?? {})
     .map(([name, misconception]) => {
       const intended = ({ misconceptions, right }: Answered): number => (misconceptions?.[name] ?? right + 1) - 1;
       const explains = wrong.filter((one) => intended(one) === one.pick).map(({ number }) => number);
       const against = wrong.filter((one) => intended(one) >= 0).length - explains.length;
-      return { found: { ...misconception, name, explains }, against, odds: likelihood(intended) / baseline };
+      const partly = PARTLY * likelihood((one) => (failedKinds.has(kindOf(one)) ? intended(one) : one.right));
+      const odds = Math.max(likelihood(intended), partly) / baseline;
+      return { found: { ...misconception, name, explains }, against, odds };
     })
     .filter(({ found, against, odds }) => found.explains.length >= Math.max(AGREEING_MIN, against) && odds >= ODDS_MIN)
     .sort((a, b) => b.odds - a.odds);
+  const [best] = fitting
+    .filter(({ odds }) => odds * TIE >= fitting[0]!.odds)
+    .sort((a, b) => b.found.explains.length - a.found.explains.length);
   return {
     questions: steps.filter(({ right }) => right !== null).length,
     right: answered.length - wrong.length,

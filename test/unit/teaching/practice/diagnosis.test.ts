@@ -32,3 +32,16 @@ it('a question that was shown without an answer is neither right nor wrong', () 
     misconception: { explains: [1, 2, 4], lesson: 'lesson-8', step: 7 },
   });
 });
+
+it('a misconception is named although the student gets one kind of question right without it', () => {
+  const asked = (options: number, majority: number, others: object) => ({
+    answers: Array.from({ length: options }),
+    right: 0,
+    misconceptions: { 'majority-is-safe': majority, ...others },
+  });
+  const safe = [2, 2, 0].map((answer) => asked(4, answer || 1, { 'earlier-terms-are-safe': answer }));
+  const arise = [2, 2, 1].map((answer) => asked(2, answer, { 'any-logs-arise': 1 }));
+  const electable = [2, 2, 2, 1].map((answer) => asked(4, answer, { 'anybody-wins': 3 }));
+  const { misconception } = diagnose('raft', [...safe, ...arise, ...electable], [1, 1, 0, 1, 0, 0, 0, 0, 0, 0]);
+  expect(misconception).toMatchObject({ name: 'majority-is-safe', explains: [1, 2, 4] });
+});
