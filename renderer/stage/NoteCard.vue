@@ -159,6 +159,20 @@ kbd {
   }
 }
 
+/* A low stage has room for the islands only beside the note. */
+@container (max-height: 339px) {
+  .note:not(.docked, .holding) {
+    right: 12px;
+    bottom: 36px;
+    left: auto;
+    grid-template-columns: minmax(0, 1fr);
+    max-width: 38%;
+    max-height: calc(100% - 80px);
+    overflow-y: auto;
+    transform: none;
+  }
+}
+
 .docked {
   max-width: min(560px, calc(100% - 156px));
 }

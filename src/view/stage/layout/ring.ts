@@ -140,7 +140,10 @@ function withPlates(
 ): Resident[] | null {
   const isNearNext = (a: Point, i: number): boolean =>
     Math.hypot(a.x - discs.at(i - 1)!.x, a.y - discs.at(i - 1)!.y) < (2 + DISC_GAP) * look.radius;
-  if (discs.some(isNearNext)) return null;
+  // In a flat ring, a disc can also meet the one across from it.
+  const touches = (a: Point, i: number): boolean =>
+    discs.some((b, j) => j < i && Math.hypot(a.x - b.x, a.y - b.y) < 2 * look.radius + CLEARANCE);
+  if (discs.some(isNearNext) || discs.some(touches)) return null;
   const taken = discs.map((disc) => discRect(look, disc));
   const places: Resident[] = [];
   for (const disc of discs) {
