@@ -26,7 +26,7 @@ test('a region fails, is cut off and returns in one gesture each', async ({ pers
   await app.advance(6);
   await expect(page.locator('button[data-node="6"]')).toHaveAccessibleName(/in Tokyo, non-voting/);
 
-  await expect(page.getByRole('group', { name: 'Quick controls' })).toContainText('0.1–120 ms');
+  await expect(page.getByRole('textbox', { name: 'Latency as a number' })).toHaveValue('0.1–120 ms');
 
   await button('Fail region America').click();
   for (const node of [1, 2, 16]) await person.expectUp(node, false);

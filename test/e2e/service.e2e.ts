@@ -19,8 +19,7 @@ test('the Service view shows the failover after a crash of the leader', async ({
 test('each compared cluster loses its own leader @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });
-  // A lower window leaves out the line under the headline.
-  await app.resize(1364, 800);
+  await app.resize(1024, 700);
   const clusters = ['multipaxos', 'raft', 'zab'].map((protocol) => ({ protocol }));
   await app.request('compare:new', { clusters, nodes: 5, seed: 11, paused: true });
   await app.advance(20, 'compare');
@@ -28,6 +27,9 @@ test('each compared cluster loses its own leader @long', async ({ person }) => {
   await page.getByRole('button', { name: 'Isolate the leader' }).click();
   await app.advance(1, 'compare');
   await expect(page.getByRole('heading', { name: /^None of them has a leader/ })).toBeVisible();
+  await expect(page.getByRole('main', { name: 'Comparison' }).locator('button[data-island]')).toHaveCount(6);
+  // A lower window leaves out the line under the headline.
+  await app.resize(1364, 800);
   await expect(page.getByText('Isolation of the leader 1 s ago, in all three at once.')).toBeVisible();
   await app.advance(30, 'compare');
   await expect(page.getByRole('img', { name: /^Who led when/ })).toContainText(/term 2.*epoch 2/s);

@@ -65,6 +65,7 @@ watch(
           <ActionButton name="next-mark" look="ghost" square side="top" />
         </div>
       </template>
+      <p v-else-if="run.isWallClock && !run.playing" class="branch">Stopped</p>
       <p v-else-if="branches.list.length > 1" class="branch truncate" :title="branches.current?.name">
         {{ branches.current?.name }}
       </p>
