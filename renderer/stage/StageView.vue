@@ -460,7 +460,7 @@ function showMenuFor(event: MouseEvent): void {
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">
           {{ knife.text.value }}
         </p>
-        <p v-else-if="cast !== '' && isReady" class="cast">{{ cast }}</p>
+        <p v-else-if="cast !== '' && isReady && !run.holding" class="cast">{{ cast }}</p>
         <StageTip
           :packet="scene.tip.value"
           :link="scene.linkTip.value"

@@ -188,6 +188,7 @@ async function lab(person: Person): Promise<void> {
   await expect(dialog.locator('[data-finding]').first()).toBeVisible();
   await expectAccessible(person, 'the lab, with findings');
   await dialog.getByRole('tab', { name: 'Search' }).click();
+  await dialog.getByLabel('Highest round').fill('1');
   await dialog.getByRole('button', { name: 'Start search' }).click();
   await expect(dialog.getByText(/^All [\d,]+ states/)).toBeVisible();
   await expectAccessible(person, 'the lab, a search that is through');

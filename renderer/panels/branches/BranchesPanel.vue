@@ -138,8 +138,8 @@ function compare(branch: Branch): void {
           @dblclick="edit(branch)"
         >
           <span class="name truncate">{{ branch.name }}<span v-if="branch.current" class="now">now</span></span>
-          <span class="fact truncate">{{ forkPointText(branch) }}</span>
-          <span class="fact truncate">{{ countsText(branch) }}</span>
+          <span class="fact truncate" :title="forkPointText(branch)">{{ forkPointText(branch) }}</span>
+          <span class="fact truncate" :title="countsText(branch)">{{ countsText(branch) }}</span>
         </button>
         <div v-if="editing !== branch.id" class="tools">
           <UiTip text="Rename it" side="left">

@@ -119,7 +119,7 @@ function cellTitle(cell: DatabaseCell): string {
                 >
                   <NodeDot :node="server.node" :hollow="!server.up" small />
                   <Crown v-if="server.leads" class="icon" aria-hidden="true" />
-                  <span class="state truncate">{{ stateText(server) }}</span>
+                  <span class="state truncate" :title="stateText(server)">{{ stateText(server) }}</span>
                 </button>
               </UiTip>
             </th>

@@ -93,7 +93,7 @@ onMounted(takeFocus);
         </UiTip>
       </ToggleGroupRoot>
       <p v-if="beginning > 0" class="none truncate" role="status">Waiting for its ID…</p>
-      <p v-else-if="open.length === 0" class="none truncate">No open transaction</p>
+      <p v-else-if="open.length === 0" class="none truncate" title="No open transaction">No open transaction</p>
       <UiTip text="Makes all writes of the transaction visible at once.">
         <button
           type="button"

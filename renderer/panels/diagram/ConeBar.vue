@@ -45,7 +45,7 @@ const text = computed(() => {
         <Plus aria-hidden="true" />
       </button>
     </UiTip>
-    <span class="text truncate" role="status">{{ text }}</span>
+    <span class="text truncate" role="status" :title="text">{{ text }}</span>
     <UiTip text="Clear the highlight" side="top">
       <button
         type="button"

@@ -56,7 +56,7 @@ const tone = computed(() => {
   >
     <span class="time">{{ clockText(row.event.at) }}</span>
     <component :is="icon" class="glyph" aria-hidden="true" />
-    <span class="sentence truncate" :title="run.program === null ? undefined : text"
+    <span class="sentence truncate" :title="run.withholds ? undefined : text"
       ><template v-for="(part, i) in parts" :key="i"
         ><span v-if="part.node !== null" class="node" :style="{ color: `var(--node-${part.node})` }">{{
           part.text

@@ -69,7 +69,9 @@ watch(
   <template v-if="more.length > 0">
     <button type="button" class="more" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
       <ChevronRight class="icon" aria-hidden="true" />More faults
-      <span v-if="!isOpen" class="which truncate">{{ more.map(({ label }) => label.toLowerCase()).join(', ') }}</span>
+      <span v-if="!isOpen" class="which truncate" :title="more.map(({ label }) => label.toLowerCase()).join(', ')">{{
+        more.map(({ label }) => label.toLowerCase()).join(', ')
+      }}</span>
     </button>
     <div v-if="isOpen" :id="id" class="rest">
       <section v-for="fault in more" :key="fault.name" :aria-label="fault.label">

@@ -47,7 +47,7 @@ function nodeNow(): NodeWorld | undefined {
   <section class="faults" aria-label="Clock, disk and timers">
     <button type="button" class="head" :aria-expanded="isOpen" :aria-controls="id" @click="isOpen = !isOpen">
       <ChevronRight class="icon" aria-hidden="true" />Clock, disk and timers
-      <span class="summary truncate" :class="{ bad: acting.length > 0, frozen }">{{ summary }}</span>
+      <span class="summary truncate" :class="{ bad: acting.length > 0, frozen }" :title="summary">{{ summary }}</span>
     </button>
     <p v-if="isOpen && lacking !== null" :id="id" class="body none">{{ lacking }}</p>
     <div v-else-if="isOpen" :id="id" class="body">

@@ -102,7 +102,9 @@ const diskTexts = {
         }}</span>
       </header>
       <p v-if="node.error" class="status error selectable" tabindex="0">{{ node.error }}</p>
-      <p v-else class="status truncate">{{ node.up ? node.status : 'only its disk remains' }}</p>
+      <p v-else class="status truncate" :title="node.up ? node.status : 'only its disk remains'">
+        {{ node.up ? node.status : 'only its disk remains' }}
+      </p>
 
       <div class="actions">
         <template v-if="node.up">
@@ -116,7 +118,7 @@ const diskTexts = {
 
       <div class="facts">
         <span :class="{ unsafe }">{{ shownText(startText, run.withholds) }}</span>
-        <span v-if="!isOpaque" class="truncate" :title="timers">{{
+        <span v-if="!isOpaque" class="truncate" :title="timers && `timers: ${timers}`">{{
           timers === '' ? 'no timer is set' : `timers: ${timers}`
         }}</span>
       </div>

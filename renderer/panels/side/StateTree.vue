@@ -25,7 +25,7 @@ const rows = computed(() => stateTreeRows(props.inspection, (path) => touched.ge
         :key="row.path"
         :class="{ differs: row.differs && !row.open, changed: changed.has(row.path), open: row.open }"
       >
-        <th scope="row" :style="{ paddingLeft: `${6 + row.depth * 10}px` }">
+        <th scope="row" :title="row.name" :style="{ paddingLeft: `${6 + row.depth * 10}px` }">
           <button
             v-if="row.branch"
             type="button"
