@@ -277,3 +277,10 @@ it("clients are placed outside the hull of their island's servers", () => {
     { numRuns: breadth(6, 30) },
   );
 });
+
+it('an island of any size is laid out on a stage that is too small for it', () => {
+  for (let count = 1; count < 15; count++) {
+    const groups = [[...Array.from({ length: count }, (_, i) => i + 1), 16, 17], [15]];
+    expect(layOut({ groups, width: 120, height: 120, memory: null, drop: null }).nodes.size).toBe(count + 3);
+  }
+});

@@ -176,9 +176,9 @@ export function layOut(request: LayoutRequest): StageLayout {
   if (best !== null) return best;
   // The stage is below the minimum size: use the preferred positions even if they overlap.
   const least = styles.at(-1)!;
-  const rings = orders.map((nodes) =>
-    ringOf(nodes, least, { regions, width: Infinity, height: Infinity, loneSide: 'below' })!,
-  );
+  const site = { regions, width: Infinity, height: Infinity, loneSide: 'below' } as const;
+  // In the tightest ring of four, two discs stand too near above each other, however wide it is.
+  const rings = orders.map((nodes) => ringOf(nodes, least, site) ?? ringOf(nodes, { ...least, spread: 1.2 }, site)!);
   const placement = { centres: wishes.map(({ wanted }) => wanted), heal: groups.length > 1 ? middleOf(room) : null };
   return { ...finish(request, room, least.look, rings, placement), overflows: true };
 }
