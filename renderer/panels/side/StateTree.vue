@@ -74,6 +74,7 @@ tr {
 }
 
 tbody th {
+  text-overflow: ellipsis;
   overflow: hidden;
   padding-right: 4px;
   color: var(--text-2);
