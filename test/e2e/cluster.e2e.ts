@@ -20,7 +20,7 @@ test('five nodes choose values, and stage, panels and log agree about each of th
     await person.selectColumn(slot);
     const table = page.getByRole('table', { name: `Ballots of instance ${slot}`, exact: true });
     await expect(table).toBeVisible();
-    const ballot = await person.panel('chosen').locator('.voters .rank').innerText();
+    const ballot = /chosen in ballot (\S+)/.exec(await person.panel('chosen').innerText())![1];
     const votes = (await person.ballots()).filter((vote) => vote.value === value && vote.accepted === ballot);
     expect(votes.map(({ node }) => node)).toEqual(expect.arrayContaining([...quorum]));
     expect(quorum.length).toBeGreaterThanOrEqual(3);
