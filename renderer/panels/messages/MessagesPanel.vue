@@ -57,7 +57,7 @@ const none = computed(() => counters.value === null || counters.value.purposes.e
 </script>
 
 <template>
-  <div class="panel">
+  <div class="panel" tabindex="0">
     <UiEmpty
       v-if="none || counters === null"
       title="No messages yet"
