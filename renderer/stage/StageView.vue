@@ -15,6 +15,7 @@ import { useStage, type WindowPoint } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
 import type { DragOutcome } from './gestures/drag.ts';
 import type { Point } from '../../src/view/stage/layout/geometry.ts';
+import { presented } from '../../src/view/stage/layout/look.ts';
 import type { Side } from '../../src/view/stage/layout/plate.ts';
 import HoldList from './packets/HoldList.vue';
 import IslandCaption from './islands/IslandCaption.vue';
@@ -139,8 +140,9 @@ const cast = computed(() => {
   if (run.world === null || layout.value === null || (!run.holding && (run.world.holding || held.value > 0))) return '';
   return memberChange.value || rolesLine(run.world, hasRoomForRoles(layout.value.look));
 });
+const look = computed(() => layout.value && (ui.isPresentation ? presented(layout.value.look) : layout.value.look));
 const lengths = computed(() => {
-  const { fontSize = 0, lineHeight = 0, plateGap = 0 } = layout.value?.look ?? {};
+  const { fontSize = 0, lineHeight = 0, plateGap = 0 } = look.value ?? {};
   return {
     '--dock': `${edgeWidth.value}px`,
     '--font-size': `${fontSize}px`,
@@ -405,7 +407,7 @@ function showMenuFor(event: MouseEvent): void {
             :ref="scene.captionRef(island.id)"
             :class="{ away: !isReady }"
             :island="island"
-            :font-size="layout.look.fontSize"
+            :font-size="look!.fontSize"
           />
           <div class="nodes" role="group" aria-label="Nodes">
             <StageNode
@@ -413,7 +415,7 @@ function showMenuFor(event: MouseEvent): void {
               :key="card.node"
               :ref="scene.nodeRef(card.node)"
               :card="card"
-              :look="layout.look"
+              :look="look!"
               :standalone="ui.compared"
               :side="sideOf(card.node)"
               :selected="selection.node === card.node"

@@ -227,7 +227,9 @@ test("picture: the comparison of the manual's example", async ({ person, folder 
   await app.chooseFile(file);
   await person.menu('open');
   await expect(page.getByRole('region', { name: 'Raft', exact: true })).toBeVisible();
-  await app.advance(40, 'compare');
+  // The file opens playing.
+  const now = await app.request('compare:advance', { by: 1 });
+  await app.advance(40 - now / 1e6, 'compare');
   await take(person, 'compare');
 });
 

@@ -84,7 +84,8 @@ export function separatePackets(
       if (!held) reached.set(lane, share);
       return spot;
     }
-    lanes.point(from, to, progress, spot);
+    // With no free place, a dot at least keeps away from the discs at the lane's ends.
+    lanes.point(from, to, clamp(progress, 0.35, 0.65), spot);
     return dot ? spot : undefined;
   }
 

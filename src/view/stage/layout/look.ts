@@ -11,6 +11,8 @@ export interface NodeLook {
   readonly form: NodeForm;
   readonly radius: number;
   readonly fontSize: number;
+  /** Text that cannot have this size is left out. */
+  readonly fontMin?: number;
   readonly lineHeight: number;
   /** The size of the plate (the text beside the disc); zero if there is none. */
   readonly plateWidth: number;
@@ -44,6 +46,12 @@ function lookOf(form: NodeForm, radius: number): NodeLook {
     plateGap: radius < 26 ? 9 : 12,
     pad: Math.max(9, Math.round(radius / 2)),
   };
+}
+
+/** Enlarges small type for a projector. A presentation at 1920 × 1080 zooms 13 px to 22. */
+export function presented(look: NodeLook): NodeLook {
+  const fontMin = 13;
+  return { ...look, fontMin, fontSize: Math.max(fontMin, look.fontSize) };
 }
 
 /** All node sizes, largest first. The last fits fifteen nodes in any partition on the smallest stage. */

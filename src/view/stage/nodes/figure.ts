@@ -28,8 +28,10 @@ export const TAG_SIZE = 11;
 export function figureOf(card: NodeCard, look: NodeLook, standalone = false) {
   const radius = reachOf(card.node, look.radius);
   return {
-    nameSize: Math.round(clamp(radius * (isClient(card.node) ? 0.7 : 0.52), radius < 16 ? 11 : 13, 26)),
-    rank: rankOn(card, radius),
+    nameSize: Math.round(
+      clamp(radius * (isClient(card.node) ? 0.7 : 0.52), look.fontMin ?? (radius < 16 ? 11 : 13), 26),
+    ),
+    rank: rankOn(card, radius, look.fontMin),
     lines: linesOf(card, look, standalone),
     /** One word on the rim of a disc that has no plate. */
     tag: look.form === 'tiny' ? tagOf(card, radius, standalone) : null,
@@ -39,7 +41,11 @@ export function figureOf(card: NodeCard, look: NodeLook, standalone = false) {
 
 export type Figure = ReturnType<typeof figureOf>;
 
-function rankOn({ promise, promiseName }: NodeCard, radius: number): { text: string; size: number } | null {
+function rankOn(
+  { promise, promiseName }: NodeCard,
+  radius: number,
+  fontMin?: number,
+): { text: string; size: number } | null {
   if (promise === '' || radius < 16) return null;
   const sizeOf = (text: string): number =>
     Math.floor(
@@ -48,8 +54,8 @@ function rankOn({ promise, promiseName }: NodeCard, radius: number): { text: str
         (RANK_WIDTH * radius) / widthOf(text, 1, true),
       ),
     );
-  const text = sizeOf(promiseName) >= NAMED_SIZE_MIN ? promiseName : promise;
-  return sizeOf(text) < RANK_SIZE_MIN ? null : { text, size: sizeOf(text) };
+  const text = sizeOf(promiseName) >= (fontMin ?? NAMED_SIZE_MIN) ? promiseName : promise;
+  return sizeOf(text) < (fontMin ?? RANK_SIZE_MIN) ? null : { text, size: sizeOf(text) };
 }
 
 function linesOf(card: NodeCard, look: NodeLook, standalone: boolean): readonly Line[] {
