@@ -8,6 +8,7 @@ import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
 import { useFiles } from '../stores/files.ts';
 import { useHistory } from '../stores/history.ts';
+import { useLesson } from '../stores/lesson.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
@@ -24,6 +25,7 @@ const ui = useUi();
 const files = useFiles();
 const kinds = usePacketKinds();
 const history = useHistory();
+const lesson = useLesson();
 const selection = useSelection();
 const actions = useActions();
 const query = ref('');
@@ -72,7 +74,7 @@ function onKeydown(event: KeyboardEvent): void {
 
 watch(query, ({ length }) => {
   at.value = 0;
-  if (length >= SENTENCE_QUERY_LENGTH_MIN) sentences.value ??= sentenceEntries(run, history);
+  if (length >= SENTENCE_QUERY_LENGTH_MIN) sentences.value ??= sentenceEntries(run, history, lesson.shown);
 });
 onMounted(async () => {
   field.value?.focus();

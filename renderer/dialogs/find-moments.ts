@@ -5,7 +5,6 @@ import { slotWord, withoutClient } from '../../src/view/model/words.ts';
 import { withoutVerdicts } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
 import type { useHistory } from '../stores/history.ts';
-import { useLesson } from '../stores/lesson.ts';
 import type { useRun } from '../stores/run.ts';
 import type { PaletteEntry } from './find.ts';
 
@@ -31,10 +30,10 @@ function markEntries(history: HistoryStore): PaletteEntry[] {
 }
 
 /** Returns the story's sentences, newest first. Scans every cached log row. */
-export function sentenceEntries(run: RunStore, history: HistoryStore): PaletteEntry[] {
+export function sentenceEntries(run: RunStore, history: HistoryStore, isLesson: boolean): PaletteEntry[] {
   const { rows, session, world } = run;
   if (session === null || world === null) return [];
-  const story = new Story(run.protocol, session, useLesson().shown);
+  const story = new Story(run.protocol, session, isLesson);
   for (let position = rows.start; position < rows.end; position++) story.addRow(rows.at(position)!, world);
   const entries = story.entries(world);
   // The story folds a log's decisions, but each can be found by its value.
