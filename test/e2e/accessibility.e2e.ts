@@ -122,7 +122,11 @@ for (const { size, theme } of APPEARANCES) {
       await expectAccessible(person, `the stage with servers and clients, and ${tab} below it`);
     }
     await page.getByRole('button', { name: 'Legend' }).click();
-    await expect(page.getByRole('list', { name: 'Kinds of packets' })).toBeInViewport({ ratio: 1 });
+    const kinds = page.getByRole('list', { name: 'Kinds of packets' }).getByRole('button');
+    for (const kind of [kinds.last(), kinds.first()]) {
+      await kind.evaluate((one) => one.scrollIntoView({ block: 'center' }));
+      await expect(kind).toBeInViewport({ ratio: 1 });
+    }
     await expectAccessible(person, 'the card of packets');
     await page.getByRole('button', { name: 'Legend' }).click();
 

@@ -28,6 +28,7 @@ const exemptions: Record<string, readonly string[]> = {
   'It is short for link commands at time 0, which are drawn': ['key links'],
   'It is the same as leaving the field out': ['command crash.power=false', 'command fail-region.power=false'],
   'Only searches issue it, and tcp.property.test.ts draws it': ['command hold.endTcp'],
+  'No node sees it: it only picks the slot and delays the automatic client': ['command propose.priority'],
   'It only records that the node was picked as the leader': ['command crash.leader', 'command partition.leader'],
   'The protocols assume that a disk keeps what it has synced': [
     'fault lying-disk',

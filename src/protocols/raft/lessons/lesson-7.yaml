@@ -94,6 +94,7 @@ steps:
       leader.
 
   - say: Each candidate has drawn a new timeout at random. Watch the rings run down.
+    point: [n1, n2, n3]
     until: a node leads in term 2
     for: 700 ms
     expect: [n3 leads in term 2, never 1 request-vote from n1 sent, never 1 request-vote from n2 sent]
