@@ -27,7 +27,8 @@ test('a lock-step program shows its leader and logs, and F6 reruns it after an e
   const file = copyRaft(folder);
   await begin(person, file);
   await person.pause();
-  await app.advanceUntil(page.locator('[data-column="3"][data-chosen]'), 1);
+  // Which columns are folded depends on how long the run played before the pause.
+  await app.advanceUntil(page.locator('[data-column][data-chosen]').nth(2), 1);
   await expect(page.locator('.headline')).toContainText(/n\d reports that it leads term/);
   await expect(person.rows.locator('[data-log-cell]').first()).toBeVisible();
   await app.expectInRunMenu('This run is exact');

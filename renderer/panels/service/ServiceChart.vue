@@ -24,7 +24,8 @@ const description = computed(() => {
   return `Latency and decisions over time. Faults: ${[...new Set(faults)].join('; ') || 'none'}.`;
 });
 
-watch([size, () => props.clusters], throttled(REDRAW_MS, draw));
+watch(size, draw);
+watch(() => props.clusters, throttled(REDRAW_MS, draw));
 onUnmounted(() => chart?.dispose());
 
 function draw(): void {
