@@ -1,7 +1,7 @@
 // Builds everything into out/, leaving alone what is up to date. As a command: node build/build.mjs [TARGET ...]
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { NOTICES, notices } from './notices.mjs';
@@ -66,7 +66,8 @@ export const CLI_TARGETS = ['router', 'node', 'job', 'pipes', 'cli'];
  */
 export async function build(names = Object.keys(TARGETS)) {
   await runStep(TITLE, async (step) => {
-    const stale = names.filter((name) => !isFresh(name));
+    const listings = new Map();
+    const stale = names.filter((name) => !isFresh(name, listings));
     if (stale.length === 0) return { outcome: 'up to date' };
     return withLock(`build ${root}`, async () => {
       const failures = [];
@@ -106,7 +107,11 @@ async function buildTarget(name) {
     rmSync(dirname(output), { recursive: true, force: true });
     rename(staging, dirname(output));
   } else {
-    for (const file of readdirSync(staging)) rename(join(staging, file), join(dirname(output), file));
+    const built = readdirSync(staging);
+    for (const file of built) rename(join(staging, file), join(dirname(output), file));
+    // The names of the command line's chunks change with its imports, and old chunks would be packed.
+    const outdated = name === 'cli' ? readdirSync(dirname(output)).filter((file) => !built.includes(file)) : [];
+    for (const file of outdated) rmSync(join(dirname(output), file));
   }
   mkdirSync(join(outDir, '.setup'), { recursive: true });
   writeFileSync(keyFile(name), key);
@@ -122,25 +127,30 @@ async function page(folder) {
   await viteBuild(rendererConfig(folder));
 }
 
-function isFresh(name) {
+function isFresh(name, listings) {
   if (!existsSync(TARGETS[name].output) || !existsSync(keyFile(name))) return false;
-  return readFileSync(keyFile(name), 'utf8') === inputKey(name);
+  return readFileSync(keyFile(name), 'utf8') === inputKey(name, listings);
 }
 
 function keyFile(name) {
   return join(outDir, '.setup', `built-${name}`);
 }
 
-// Names, sizes and times of all inputs: a change of any of them rebuilds, and looking costs a few milliseconds.
-function inputKey(name) {
+// Names, sizes and times of all inputs: a change of any of them rebuilds. Targets that share `listings` read a folder once.
+function inputKey(name, listings = new Map()) {
   const hash = createHash('sha256');
   for (const input of TARGETS[name].inputs) {
-    for (const file of filesOf(join(root, input))) {
-      const { size, mtimeMs } = statSync(file);
-      hash.update(`${relative(root, file)} ${size} ${mtimeMs}\n`);
-    }
+    if (!listings.has(input)) listings.set(input, listingOf(input));
+    hash.update(listings.get(input));
   }
   return hash.digest('hex');
+}
+
+function listingOf(input) {
+  return filesOf(join(root, input)).map((file) => {
+    const { size, mtimeMs } = statSync(file);
+    return `${file.slice(root.length)} ${size} ${mtimeMs}\n`;
+  }).join('');
 }
 
 function filesOf(path) {

@@ -12,8 +12,9 @@ import { RUN_EXTENSION } from '../../electron/main/files/save-dialog.ts';
 import { archive, archiveFiles, distribution, unpacked } from './distribution.ts';
 
 const WORKERS = ['compare', 'router', 'node', 'history', 'job', 'program'].map((name) => `out/main/${name}-worker.cjs`);
+const CLI_CHUNKS = readdirSync(new URL('../../out/cli', import.meta.url)).filter((name) => name.endsWith('.cjs'));
 /** Bundles that are loaded as plain files, and so must be outside the asar archive. */
-const LOADED = [...WORKERS, ...['cli', 'cli-level', 'cli-svg'].map((name) => `out/cli/${name}.cjs`)];
+const LOADED = [...WORKERS, ...CLI_CHUNKS.map((name) => `out/cli/${name}`)];
 const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
   version: string;
 };
@@ -25,6 +26,7 @@ describe('the packaged application', () => {
   it('the package contains the main, preload and page bundles', () => {
     const needed = [
       'package.json',
+      'out/cli/cli.cjs',
       'out/main/main.cjs',
       'out/preload/preload.cjs',
       'out/renderer/index.html',
