@@ -1,5 +1,5 @@
 /** The registry of user actions, from which tooltips, menus, the `?` dialog and key bindings derive. */
-import type { NodeId } from '../src/contract/index.ts';
+import type { NodeId } from '../src/kit/protocol.ts';
 import type { Action, ActionContext } from './actions/action.ts';
 import { databaseActions } from './actions/database-actions.ts';
 import { labActions } from './actions/lab-actions.ts';

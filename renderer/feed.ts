@@ -4,25 +4,18 @@
  * instead of an unbounded queue.
  */
 import {
-  applyEvent,
-  applyView,
-  createWorld,
   logRow,
   lossIn,
   mainMessages,
-  splitEvents,
-  type Frame,
   type LogRow,
-  type LossCause,
-  type TimelineMoment,
-  type PackedEvents,
-  type PacketWorld,
   type MainProblem,
-  type SessionInfo,
   type SynodBridge,
-  type Transport,
-  type World,
 } from '../src/contract/index.ts';
+import type { LossCause } from '../src/engine/cluster/events/events.ts';
+import type { Frame, SessionInfo, Transport } from '../src/engine/cluster/events/frames.ts';
+import { splitEvents, type PackedEvents } from '../src/engine/cluster/events/packed-events.ts';
+import type { TimelineMoment } from '../src/engine/cluster/timeline.ts';
+import { applyEvent, applyView, createWorld, type PacketWorld, type World } from '../src/engine/cluster/world/world.ts';
 import { LogRows, type EventRecord } from './log-rows.ts';
 import { asSentences } from '../src/view/model/moment-text.ts';
 

@@ -1,5 +1,6 @@
 import type { Component } from 'vue';
-import type { Feature, NodeId } from '../../src/contract/index.ts';
+import type { NodeId } from '../../src/kit/protocol.ts';
+import type { Feature } from '../../src/protocols/program/availability.ts';
 import type { Chord } from '../keys.ts';
 import type { useBranches } from '../stores/branches.ts';
 import type { useDatabase } from '../stores/database.ts';

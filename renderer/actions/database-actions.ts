@@ -1,5 +1,6 @@
 import { Database, Ticket } from '@lucide/vue';
-import { nameOf, protocols } from '../../src/contract/index.ts';
+import { nameOf } from '../../src/kit/protocol.ts';
+import { protocols } from '../../src/protocols/kits.ts';
 import type { Action, ActionContext } from './action.ts';
 
 function databaseProtocol() {

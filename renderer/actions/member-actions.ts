@@ -1,5 +1,6 @@
 import { CirclePlus, Replace, Trash2, Undo2, Zap } from '@lucide/vue';
-import { isClient, isMember, nameOf } from '../../src/contract/index.ts';
+import { isMember } from '../../src/engine/cluster/members/membership.ts';
+import { isClient, nameOf } from '../../src/kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
 
 const fixed = 'This protocol cannot change its servers.';

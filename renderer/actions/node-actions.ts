@@ -1,5 +1,6 @@
 import { Eraser, FileX, Link2, MessageSquarePlus, Power, Skull, Undo2, Unlink, Unplug } from '@lucide/vue';
-import { isClient, isolate, nameOf, type Groups, type NodeId } from '../../src/contract/index.ts';
+import { isolate, type Groups } from '../../src/engine/network/topology.ts';
+import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
 import { isAlone, moveToIsland, partition, withCompanions } from './partition.ts';
 

@@ -1,13 +1,9 @@
 import { Copy, Hand, Play, Send, Trash2 } from '@lucide/vue';
 import type { Component } from 'vue';
-import {
-  isClient,
-  type AnyProtocol,
-  type CommandPlace,
-  type PacketAction,
-  type PacketWorld,
-  type World,
-} from '../../src/contract/index.ts';
+import type { CommandPlace } from '../../src/contract/index.ts';
+import type { PacketAction } from '../../src/engine/cluster/commands/commands.ts';
+import type { PacketWorld, World } from '../../src/engine/cluster/world/world.ts';
+import { isClient, type AnyProtocol } from '../../src/kit/protocol.ts';
 import { isBlocked } from '../../src/view/model/links.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action } from './action.ts';

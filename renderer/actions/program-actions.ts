@@ -1,5 +1,5 @@
 import { ListChecks, RefreshCw, Square, SquareTerminal } from '@lucide/vue';
-import { PROGRAM } from '../../src/contract/index.ts';
+import { PROGRAM } from '../../src/protocols/program/config.ts';
 import type { Action } from './action.ts';
 
 const needsProgram: NonNullable<Action['blocked']> = ({ run }) =>

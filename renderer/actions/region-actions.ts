@@ -3,7 +3,8 @@
  * regions.
  */
 import { CloudOff, RotateCcw, Unplug, ZapOff } from '@lucide/vue';
-import { LEADERS_REGION, regionText } from '../../src/contract/index.ts';
+import { regionText } from '../../src/contract/command-text.ts';
+import { LEADERS_REGION } from '../../src/engine/network/regions.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { regionStatuses, type RegionStatus } from '../../src/view/model/regions.ts';
 import type { Action, ActionContext } from './action.ts';

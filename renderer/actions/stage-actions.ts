@@ -1,5 +1,5 @@
 import { CircleDashed, Hand, Slice, Users } from '@lucide/vue';
-import { hasQuorums } from '../../src/contract/index.ts';
+import { hasQuorums } from '../../src/kit/votes/quorum.ts';
 import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
 import type { Action } from './action.ts';
 

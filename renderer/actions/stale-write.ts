@@ -1,7 +1,8 @@
 /** Sends a write to a leader that is cut off, so that it holds an entry which it cannot commit. */
 import { PenLine } from '@lucide/vue';
 import { computed, type ComputedRef } from 'vue';
-import { nameOf, type NodeId, type World } from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
 import { reachableVoters } from '../../src/view/model/cluster.ts';
 import { islandStatus } from '../../src/view/model/islands.ts';
 import { termOf } from '../../src/view/model/leader.ts';

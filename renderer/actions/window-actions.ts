@@ -20,7 +20,7 @@ import {
   ZoomIn,
   ZoomOut,
 } from '@lucide/vue';
-import { unpartitioned } from '../../src/contract/index.ts';
+import { unpartitioned } from '../../src/engine/network/topology.ts';
 import { latestSlot, slotInFocus } from '../../src/view/model/slots.ts';
 import { isStuck } from '../../src/view/model/why/stuck.ts';
 import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';

@@ -2,7 +2,8 @@
 /** One compared cluster: its title, its leader, the votes in the latest round or term, and its stage. */
 import { Maximize2, SlidersHorizontal } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch } from 'vue';
-import { nameOf, type ComparisonInfo } from '../../src/contract/index.ts';
+import type { ComparisonInfo } from '../../src/contract/index.ts';
+import { nameOf } from '../../src/kit/protocol.ts';
 import { useBridge } from '../bridge.ts';
 import UiTip from '../components/UiTip.vue';
 import { slotWord } from '../../src/view/model/words.ts';

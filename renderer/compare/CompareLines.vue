@@ -1,14 +1,12 @@
 <script setup lang="ts">
 /** Leader timelines of all clusters on one time axis, with leaderless gaps, decisions and faults. Drag to seek. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import {
-  shortened,
-  latencyText,
-  nameOf,
-  type ComparisonStatus,
-  type Face,
-  type World,
-} from '../../src/contract/index.ts';
+import type { ComparisonStatus } from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import type { Face } from '../../src/kit/face/face.ts';
+import { nameOf } from '../../src/kit/protocol.ts';
+import { latencyText } from '../../src/util/format.ts';
+import { shortened } from '../../src/util/graphemes.ts';
 import { useSize } from '../use-size.ts';
 import { faultText } from './headline.ts';
 import {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import { clockText, type ComparisonStatus } from '../../src/contract/index.ts';
+import type { ComparisonStatus } from '../../src/contract/index.ts';
+import { clockText } from '../../src/util/format.ts';
 import { useSize } from '../use-size.ts';
 import { faultText } from './headline.ts';
 

@@ -2,15 +2,11 @@
 /** Shows several clusters under the same faults: their stages, leader timelines and metrics. */
 import { Repeat2, X } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import {
-  faceOf,
-  latencyText,
-  REPEAT_SEEDS,
-  type TitledMeasurement,
-  type ComparisonInfo,
-  type Face,
-  type World,
-} from '../../src/contract/index.ts';
+import { REPEAT_SEEDS, type TitledMeasurement, type ComparisonInfo } from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import type { Face } from '../../src/kit/face/face.ts';
+import { faceOf } from '../../src/protocols/kits.ts';
+import { latencyText } from '../../src/util/format.ts';
 import { useBridge } from '../bridge.ts';
 import NoteDialog from '../dialogs/NoteDialog.vue';
 import UiSegments from '../components/UiSegments.vue';

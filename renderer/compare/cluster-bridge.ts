@@ -1,5 +1,6 @@
 /** An IPC bridge for one compared cluster: maps single-run requests to their `compare:` equivalents. */
-import type { IpcResult, ComparedCommandResult, Frame, SynodBridge, WindowArgument } from '../../src/contract/index.ts';
+import type { IpcResult, ComparedCommandResult, SynodBridge, WindowArgument } from '../../src/contract/index.ts';
+import type { Frame } from '../../src/engine/cluster/events/frames.ts';
 
 interface ClusterBridgeHost {
   together(): boolean;

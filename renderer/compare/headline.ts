@@ -1,15 +1,11 @@
-import {
-  commandText,
-  isClient,
-  latencyText,
-  listText,
-  namesLeader,
-  nodeList,
-  type Command,
-  type ComparisonStatus,
-  type World,
-  withoutCheckName,
-} from '../../src/contract/index.ts';
+import { commandText } from '../../src/contract/command-text.ts';
+import { namesLeader, type ComparisonStatus } from '../../src/contract/index.ts';
+import type { Command } from '../../src/engine/cluster/commands/commands.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import { listText, nodeList } from '../../src/kit/face/listing.ts';
+import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
+import { isClient } from '../../src/kit/protocol.ts';
+import { latencyText } from '../../src/util/format.ts';
 import { islandStatus } from '../../src/view/model/islands.ts';
 import { capital } from '../../src/view/model/moment-text.ts';
 

@@ -1,11 +1,7 @@
-import {
-  compareRanks,
-  type ComparisonStatus,
-  type LeaderlessGap,
-  type NodeId,
-  type Term,
-  type World,
-} from '../../src/contract/index.ts';
+import type { ComparisonStatus, LeaderlessGap } from '../../src/contract/index.ts';
+import type { Term, World } from '../../src/engine/cluster/world/world.ts';
+import type { NodeId } from '../../src/kit/protocol.ts';
+import { compareRanks } from '../../src/kit/votes/rank.ts';
 
 export const SPAN_US = 30_000_000;
 

@@ -1,4 +1,6 @@
-import { shortList, type NodeId, type World } from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import { shortList } from '../../src/kit/face/phrases.ts';
+import type { NodeId } from '../../src/kit/protocol.ts';
 import { faceIn } from '../../src/view/model/cluster.ts';
 import { islandStatus, leaderObstacle } from '../../src/view/model/islands.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';

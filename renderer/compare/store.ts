@@ -1,8 +1,8 @@
 /** The store of the open comparison. Each cluster also has its own set of run stores. */
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { commandText } from '../../src/contract/command-text.ts';
 import {
-  commandText,
   mainMessages,
   type IpcResult,
   type ComparisonDocument,
@@ -10,13 +10,11 @@ import {
   type ComparisonStatus,
   type ComparisonStory,
   type ComparedCommandResult,
-  type Frame,
   type FrameNumber,
   type RepeatedComparison,
-  type SessionInfo,
-  type Transport,
   type WindowArgument,
 } from '../../src/contract/index.ts';
+import type { Frame, SessionInfo, Transport } from '../../src/engine/cluster/events/frames.ts';
 import { useBridge } from '../bridge.ts';
 import { commitTyping } from '../commit-typing.ts';
 import { useRun } from '../stores/run.ts';

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Compares two branches at the same time: first difference, state, chosen values and packet counts. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import { clockText, type Comparison } from '../../src/contract/index.ts';
+import type { Comparison } from '../../src/engine/cluster/timeline.ts';
+import { clockText } from '../../src/util/format.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { decisionsText, slotWord } from '../../src/view/model/words.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Explains exact replay, and shows how many events were verified or where the replay diverged. */
 import { computed } from 'vue';
-import { nameOf } from '../../src/contract/index.ts';
+import { nameOf } from '../../src/kit/protocol.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { countText } from '../../src/view/model/moment-text.ts';
 import { useHistory } from '../stores/history.ts';

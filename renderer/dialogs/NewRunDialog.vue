@@ -2,22 +2,15 @@
 import { SlidersHorizontal } from '@lucide/vue';
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, ref, shallowRef } from 'vue';
-import {
-  CLIENTS_MAX,
-  givenProtocols,
-  hasQuorums,
-  NODES_MAX,
-  NODES_MIN,
-  PLAIN_WRITES,
-  PROGRAM,
-  programClients,
-  protocolNamed,
-  protocols,
-  applyPresets,
-  systemOf,
-  systems,
-  type QuorumSystem,
-} from '../../src/contract/index.ts';
+import { givenProtocols } from '../../src/engine/cluster/given.ts';
+import { applyPresets } from '../../src/engine/cluster/presets.ts';
+import { programClients } from '../../src/engine/cluster/program.ts';
+import { CLIENTS_MAX, NODES_MAX, NODES_MIN } from '../../src/kit/protocol.ts';
+import { hasQuorums, type QuorumSystem } from '../../src/kit/votes/quorum.ts';
+import { protocolNamed, protocols } from '../../src/protocols/kits.ts';
+import { PROGRAM } from '../../src/protocols/program/config.ts';
+import { systemOf, systems } from '../../src/protocols/systems.ts';
+import { PLAIN_WRITES } from '../../src/service/client/config.ts';
 import { useBridge } from '../bridge.ts';
 import { defaultClusterChoice } from '../compare/choice.ts';
 import ClusterSettings from '../compare/ClusterSettings.vue';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue';
-import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '../../src/contract/index.ts';
+import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '../../src/kit/protocol.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { capital } from '../../src/view/model/moment-text.ts';

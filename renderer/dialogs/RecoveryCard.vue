@@ -2,7 +2,8 @@
 /** A non-modal card that offers to restore runs that were not closed properly. */
 import { ArchiveRestore, X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { dateText, recentText, type RecentRun } from '../../src/contract/index.ts';
+import type { RecentRun } from '../../src/engine/cluster/timeline.ts';
+import { dateText, recentText } from '../../src/util/format.ts';
 import UiTip from '../components/UiTip.vue';
 import { useFiles } from '../stores/files.ts';
 

@@ -1,14 +1,10 @@
 /** Builds and searches the command palette's entries: actions, views, nodes, protocols, scenarios and settings. */
-import {
-  gossipIn,
-  nameOf,
-  nodeFaults,
-  presets,
-  protocols,
-  speeds,
-  type LibraryListing,
-  type NodeId,
-} from '../../src/contract/index.ts';
+import type { LibraryListing } from '../../src/contract/index.ts';
+import { speeds } from '../../src/engine/cluster/events/frames.ts';
+import { nodeFaults } from '../../src/engine/network/faults/registry.ts';
+import { presets } from '../../src/engine/network/settings.ts';
+import { gossipIn, nameOf, type NodeId } from '../../src/kit/protocol.ts';
+import { protocols } from '../../src/protocols/kits.ts';
 import type { useActions } from '../actions.ts';
 import { fireTimer, mendFault, setFault } from '../actions/fault-actions.ts';
 import { choosePreset, cutPattern, patternsFor } from '../actions/link-actions.ts';

@@ -1,7 +1,10 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed } from 'vue';
-import { latencyText, moveTexts, scoreText, type ChallengeMove, type RunHeader } from '../../src/contract/index.ts';
+import { moveTexts, type ChallengeMove } from '../../src/engine/cluster/commands/moves.ts';
+import type { RunHeader } from '../../src/engine/cluster/run.ts';
+import { scoreText } from '../../src/teaching/challenge/verdict.ts';
+import { latencyText } from '../../src/util/format.ts';
 import { capital, asSentences } from '../../src/view/model/moment-text.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';

@@ -3,7 +3,8 @@
 import { Grid3x3, X } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot } from 'reka-ui';
 import { computed, ref, shallowRef } from 'vue';
-import { nameOf, type Direction } from '../../src/contract/index.ts';
+import type { Direction } from '../../src/engine/network/topology.ts';
+import { nameOf } from '../../src/kit/protocol.ts';
 import LinkEditor from '../panels/settings/LinkEditor.vue';
 import { useStage } from '../stores/stage.ts';
 import { pointReference } from './point-reference.ts';

@@ -2,7 +2,7 @@
 /** The stage's headline: the situation or a failure in one line and, while paused, the detail below it. */
 import { computed, ref } from 'vue';
 import NodeText from '../components/NodeText.vue';
-import { withoutCheckName } from '../../src/contract/index.ts';
+import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
 import { breachText } from '../../src/view/model/disaster.ts';
 import { headlineOf } from '../../src/view/model/headline.ts';
 import { detailOf, HEADLINE_MAX } from '../../src/view/model/situation.ts';

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The tooltip of a packet, a link or a node on the stage. */
 import { computed, onUnmounted, ref, watch } from 'vue';
-import { isClient, nameOf, shortened, type NodeId } from '../../src/contract/index.ts';
+import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
+import { shortened } from '../../src/util/graphemes.ts';
 import { fateOf } from '../../src/view/model/words.ts';
 import { useRun } from '../stores/run.ts';
 import { rowTexts, type NodeCard } from '../../src/view/stage/nodes/cards.ts';

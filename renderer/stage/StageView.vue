@@ -3,7 +3,7 @@
 import { Hand } from '@lucide/vue';
 import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui';
 import { computed, nextTick, provide, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import type { NodeId } from '../../src/contract/index.ts';
+import type { NodeId } from '../../src/kit/protocol.ts';
 import { heldCount } from '../actions/packet-actions.ts';
 import { partition, withCompanions } from '../actions/partition.ts';
 import { stableList } from '../stable.ts';

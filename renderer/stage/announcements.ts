@@ -1,15 +1,11 @@
 /**
  * Builds screen reader announcements of violations, decisions, leaders, network faults, crashes and membership changes.
  */
-import {
-  nameOf,
-  nodeList,
-  sameGroups,
-  withoutCheckName,
-  type Groups,
-  type NodeId,
-  type World,
-} from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import { sameGroups, type Groups } from '../../src/engine/network/topology.ts';
+import { nodeList } from '../../src/kit/face/listing.ts';
+import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
+import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
 import { chosenStatement, isDecided } from '../../src/view/model/chosen.ts';
 import { faceIn } from '../../src/view/model/cluster.ts';
 import { islandStatus } from '../../src/view/model/islands.ts';

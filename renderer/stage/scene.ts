@@ -1,6 +1,7 @@
 import type { InjectionKey } from 'vue';
 import type { StageScene } from '../../src/view/stage/scene.ts';
-import type { IslandStatus, PacketWorld } from '../../src/contract/index.ts';
+import type { PacketWorld } from '../../src/engine/cluster/world/world.ts';
+import type { IslandStatus } from '../../src/kit/face/face.ts';
 import type { LinkPair } from '../../src/view/model/links.ts';
 import type { ShownIsland } from './islands/shores.ts';
 

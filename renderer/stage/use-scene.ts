@@ -1,6 +1,9 @@
 /** Drives the stage's animation outside Vue's reactivity: node springs, island outlines and the painter. */
 import { nextTick, onMounted, onUnmounted, shallowRef, watch, type ComponentPublicInstance, type Ref } from 'vue';
-import { CLIENT_FIRST, ownersOf, type Groups, type NodeId, type Phase } from '../../src/contract/index.ts';
+import type { Groups } from '../../src/engine/network/topology.ts';
+import { CLIENT_FIRST, type NodeId } from '../../src/kit/protocol.ts';
+import type { Phase } from '../../src/kit/votes/quorum.ts';
+import { ownersOf } from '../../src/picture/owners.ts';
 import { useCone } from '../stores/cone.ts';
 import { useHistory } from '../stores/history.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';

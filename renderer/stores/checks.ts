@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { GroupedCheck, ViolationWorld } from '../../src/contract/index.ts';
+import type { GroupedCheck } from '../../src/contract/index.ts';
+import type { ViolationWorld } from '../../src/engine/cluster/world/world.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { isHarm } from '../../src/view/model/disaster.ts';

@@ -1,6 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { nameOf, type CommandPlace, type NodeId, type Operation, type ReadMode } from '../../src/contract/index.ts';
+import type { CommandPlace } from '../../src/contract/index.ts';
+import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
+import type { Operation, ReadMode } from '../../src/service/operation.ts';
 import { canSendOperation } from './can-send-operation.ts';
 import { useRun } from './run.ts';
 

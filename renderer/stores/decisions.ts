@@ -4,7 +4,8 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { isSafe, type DecisionPoint } from '../../src/contract/index.ts';
+import type { DecisionPoint } from '../../src/contract/index.ts';
+import { isSafe } from '../../src/kit/votes/quorum.ts';
 import { useBridge } from '../bridge.ts';
 import { useComparisonHost } from '../comparison-host.ts';
 import { quorumsOf, votersOf } from '../../src/view/model/voters.ts';

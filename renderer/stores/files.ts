@@ -1,12 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import {
-  mainMessages,
-  type LibraryListing,
-  type RecentRun,
-  type TaskProgress,
-  type WindowArgument,
-} from '../../src/contract/index.ts';
+import { mainMessages, type LibraryListing, type WindowArgument } from '../../src/contract/index.ts';
+import type { RecentRun, TaskProgress } from '../../src/engine/cluster/timeline.ts';
 import { useBridge } from '../bridge.ts';
 import { commitTyping } from '../commit-typing.ts';
 import { useRun } from './run.ts';

@@ -4,17 +4,12 @@
  */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import {
-  countUpTo,
-  mainMessages,
-  readEvents,
-  STRETCH_EVENTS,
-  type DatedExpectation,
-  type Exactness,
-  type Incident,
-  type TimelineMark,
-  type TimelineUpdate,
-} from '../../src/contract/index.ts';
+import type { Incident } from '../../src/check/incident/incident.ts';
+import { mainMessages } from '../../src/contract/index.ts';
+import { STRETCH_EVENTS } from '../../src/engine/cluster/events/overview.ts';
+import { readEvents } from '../../src/engine/cluster/events/packed-events.ts';
+import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '../../src/engine/cluster/timeline.ts';
+import { countUpTo } from '../../src/util/bisect.ts';
 import { useBridge } from '../bridge.ts';
 import { useComparisonHost } from '../comparison-host.ts';
 import { eventsUpTo, pastOf } from '../past.ts';

@@ -4,14 +4,9 @@
  */
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import {
-  latencyText,
-  nameOf,
-  packetLabel,
-  type CommandPlace,
-  type MessageKind,
-  type NodeId,
-} from '../../src/contract/index.ts';
+import type { CommandPlace } from '../../src/contract/index.ts';
+import { nameOf, packetLabel, type MessageKind, type NodeId } from '../../src/kit/protocol.ts';
+import { latencyText } from '../../src/util/format.ts';
 import { isBlocked } from '../../src/view/model/links.ts';
 import { useRun } from './run.ts';
 

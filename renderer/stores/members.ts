@@ -1,14 +1,10 @@
 /** The store for adding, removing and replacing servers. The engine carries out the steps. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import {
-  isClient,
-  nameOf,
-  foundersOf,
-  type CommandPlace,
-  type Membership,
-  type NodeId,
-} from '../../src/contract/index.ts';
+import type { CommandPlace } from '../../src/contract/index.ts';
+import { foundersOf } from '../../src/engine/cluster/deployment.ts';
+import type { Membership } from '../../src/engine/cluster/members/membership.ts';
+import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
 import { membershipOf, nextServerNumber } from '../../src/view/model/members.ts';
 import { asSentences } from '../../src/view/model/moment-text.ts';
 import { useRun } from './run.ts';

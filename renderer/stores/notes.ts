@@ -1,7 +1,7 @@
 /** The store of timeline notes. A note appears when its time is reached; a question also pauses the run. */
 import { defineStore } from 'pinia';
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
-import type { RunNote } from '../../src/contract/index.ts';
+import type { RunNote } from '../../src/engine/cluster/run-file/notes.ts';
 import { useBridge } from '../bridge.ts';
 import { noteReached } from '../../src/view/model/notes.ts';
 import { eventsUpTo } from '../past.ts';

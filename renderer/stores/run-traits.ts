@@ -1,13 +1,10 @@
 /** The capabilities of the shown run. A built-in protocol declares them; a program's are inferred from its reports. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import {
-  programOf,
-  whyUnavailable,
-  type AnyProtocol,
-  type Feature,
-  type SessionInfo,
-  type World,
-} from '../../src/contract/index.ts';
+import type { SessionInfo } from '../../src/engine/cluster/events/frames.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import type { AnyProtocol } from '../../src/kit/protocol.ts';
+import { whyUnavailable, type Feature } from '../../src/protocols/program/availability.ts';
+import { programOf } from '../../src/protocols/program/config.ts';
 import { asSentences } from '../../src/view/model/moment-text.ts';
 
 export function runTraits(

@@ -4,30 +4,16 @@
  */
 import { defineStore } from 'pinia';
 import { computed, markRaw, shallowRef, triggerRef, watch } from 'vue';
-import {
-  actorsOf,
-  CANCELLED,
-  faceOf,
-  isClient,
-  isFast,
-  nameOf,
-  NEED_A_STEP,
-  protocolNamed,
-  protocols,
-  whyForbidden,
-  type IpcResult,
-  type AnyProtocol,
-  type CommandPlace,
-  type Face,
-  type TimelineMoment,
-  type NodeId,
-  type NodeInspection,
-  type SessionInfo,
-  type Speed,
-  type Transport,
-  type WindowArgument,
-  type World,
-} from '../../src/contract/index.ts';
+import { CANCELLED, type IpcResult, type CommandPlace, type WindowArgument } from '../../src/contract/index.ts';
+import { NEED_A_STEP } from '../../src/engine/cluster/commands/commands.ts';
+import { whyForbidden } from '../../src/engine/cluster/commands/moves.ts';
+import { isFast, type SessionInfo, type Speed, type Transport } from '../../src/engine/cluster/events/frames.ts';
+import { actorsOf, type NodeInspection } from '../../src/engine/cluster/run.ts';
+import type { TimelineMoment } from '../../src/engine/cluster/timeline.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import type { Face } from '../../src/kit/face/face.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../src/kit/protocol.ts';
+import { faceOf, protocolNamed, protocols } from '../../src/protocols/kits.ts';
 import { OptimisticTransport } from '../optimistic-transport.ts';
 import { useBridge } from '../bridge.ts';
 import { VirtualClock } from '../clock.ts';

@@ -1,6 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { DisagreementForecast, Flight, FutureAnswer, ViolationWorld } from '../../src/contract/index.ts';
+import type { DisagreementForecast, FutureAnswer } from '../../src/contract/index.ts';
+import type { ViolationWorld } from '../../src/engine/cluster/world/world.ts';
+import type { Flight } from '../../src/picture/diagram/trace.ts';
 import { useBridge } from '../bridge.ts';
 import { useComparisonHost } from '../comparison-host.ts';
 import { slotInFocus, urgentSlot } from '../../src/view/model/slots.ts';

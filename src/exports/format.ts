@@ -1,6 +1,6 @@
 import type { RunNote } from '../engine/cluster/run-file/notes.ts';
 import type { World } from '../engine/cluster/world/world.ts';
-import type { StagePlaces } from '../contract/index.ts';
+import type { StagePlaces } from '../engine/cluster/run-file/stage.ts';
 import type { LogGroup, LogRow } from '../contract/log.ts';
 import type { AnyProtocol } from '../kit/protocol.ts';
 

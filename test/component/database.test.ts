@@ -5,7 +5,7 @@ import { leaderOf } from '../../src/view/model/leader.ts';
 import { tablesOf } from '../../renderer/panels/database/tables.ts';
 import { explainWait } from '../../renderer/panels/database/waiting.ts';
 import { useDatabase } from '../../renderer/stores/database.ts';
-import type { Operation } from '../../src/contract/index.ts';
+import type { Operation } from '../../src/service/operation.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 import { type } from './typing.ts';
 

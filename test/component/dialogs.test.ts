@@ -5,7 +5,7 @@ import NewRunDialog from '../../renderer/dialogs/NewRunDialog.vue';
 import ProposeDialog from '../../renderer/dialogs/ProposeDialog.vue';
 import ShortcutsDialog from '../../renderer/dialogs/ShortcutsDialog.vue';
 import { parseSeedText } from '../../renderer/dialogs/seed.ts';
-import { presets } from '../../src/contract/index.ts';
+import { presets } from '../../src/engine/network/settings.ts';
 import { clear, one, scene, settled, show } from './mounting.ts';
 
 function type(input: HTMLInputElement, text: string): void {

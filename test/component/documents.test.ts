@@ -8,7 +8,7 @@ import OpenDialog from '../../renderer/dialogs/OpenDialog.vue';
 import RunMenu from '../../renderer/panels/bar/RunMenu.vue';
 import BranchesPanel from '../../renderer/panels/branches/BranchesPanel.vue';
 import { useNotes } from '../../renderer/stores/notes.ts';
-import { recentText } from '../../src/contract/index.ts';
+import { recentText } from '../../src/util/format.ts';
 import { sessionText } from '../../src/engine/cluster/run-file/journal.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from './mounting.ts';
 

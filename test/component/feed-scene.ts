@@ -1,5 +1,6 @@
 import { createFeed } from '../../renderer/feed.ts';
-import type { Frame, MainProblem } from '../../src/contract/index.ts';
+import type { MainProblem } from '../../src/contract/index.ts';
+import type { Frame } from '../../src/engine/cluster/events/frames.ts';
 import { InlineBridge } from './harness.ts';
 
 export interface FrameOptions {

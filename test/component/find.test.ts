@@ -3,7 +3,7 @@ import FindDialog from '../../renderer/dialogs/FindDialog.vue';
 import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
 import SettingsColumn from '../../renderer/panels/settings/SettingsColumn.vue';
 import StageTools from '../../renderer/stage/StageTools.vue';
-import { presets } from '../../src/contract/index.ts';
+import { presets } from '../../src/engine/network/settings.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from './mounting.ts';
 import { opened } from './headline.ts';

@@ -18,16 +18,15 @@ import { requestHandlers } from '../../electron/main/requests.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
 import type {
   IpcResult,
-  Frame,
   MainChannel,
   MainMessage,
   SynodBridge,
-  Transport,
   WindowArgument,
   WindowChannel,
   WindowResults,
-  World,
 } from '../../src/contract/index.ts';
+import type { Frame, Transport } from '../../src/engine/cluster/events/frames.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
 import type { InlineCluster } from '../../src/host/inline.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { appInfo, noPrograms, testService } from '../unit/electron/main/cluster.ts';

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { foldRows } from '../../renderer/feed.ts';
 import { LogRows, type EventRecord } from '../../renderer/log-rows.ts';
-import { createWorld, type LogRow } from '../../src/contract/index.ts';
+import type { LogRow } from '../../src/contract/index.ts';
+import { createWorld } from '../../src/engine/cluster/world/world.ts';
 import { protocols } from '../../src/protocols/kits.ts';
 import { InlineBridge } from './harness.ts';
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { choicesFor } from '../../renderer/actions/packet-actions.ts';
-import { protocolNamed, type PacketWorld } from '../../src/contract/index.ts';
+import type { PacketWorld } from '../../src/engine/cluster/world/world.ts';
+import { protocolNamed } from '../../src/protocols/kits.ts';
 
 it.each([
   { protocol: 'zab', to: 2, offered: false },

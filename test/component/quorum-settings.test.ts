@@ -16,7 +16,7 @@ import {
   addQuorumSet,
   withWeight,
 } from '../../renderer/panels/settings/quorum-kinds.ts';
-import { checkQuorum, isSafe, SETS_MAX, type QuorumSystem } from '../../src/contract/index.ts';
+import { checkQuorum, isSafe, SETS_MAX, type QuorumSystem } from '../../src/kit/votes/quorum.ts';
 import { clear, one, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 
 afterEach(clear);

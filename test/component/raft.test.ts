@@ -13,7 +13,7 @@ import WhyPanel from '../../renderer/panels/why/WhyPanel.vue';
 import { cardOf, type NodeCard } from '../../src/view/stage/nodes/cards.ts';
 import { threadsOf } from '../../src/view/stage/paint/paint-threads.ts';
 import { useWhy } from '../../renderer/stores/why.ts';
-import type { World } from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
 import { clear, one, play, scene, settled, show, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

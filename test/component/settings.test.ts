@@ -12,14 +12,10 @@ import {
   fieldValueText,
   withUnit,
 } from '../../renderer/panels/settings/fault-fields.ts';
-import {
-  linkFaults,
-  nodeFaults,
-  presets,
-  protocols,
-  type ListField,
-  type FaultNumberField,
-} from '../../src/contract/index.ts';
+import type { ListField, FaultNumberField } from '../../src/engine/network/faults/fault.ts';
+import { linkFaults, nodeFaults } from '../../src/engine/network/faults/registry.ts';
+import { presets } from '../../src/engine/network/settings.ts';
+import { protocols } from '../../src/protocols/kits.ts';
 import { clear, one, play, scene, settled, show, advanceClock } from './mounting.ts';
 import { type } from './typing.ts';
 

@@ -4,7 +4,8 @@ import NodePanel from '../../renderer/panels/side/NodePanel.vue';
 import { useWhy } from '../../renderer/stores/why.ts';
 import { latestSlot } from '../../src/view/model/slots.ts';
 import { changedPaths, leavesOf, stateTreeRows } from '../../renderer/panels/side/json-rows.ts';
-import { acceptedBy, formatRank } from '../../src/contract/index.ts';
+import { acceptedBy } from '../../src/engine/cluster/world/votes.ts';
+import { formatRank } from '../../src/kit/votes/rank.ts';
 import type { PaxosSlot } from '../../src/protocols/paxos-family/view.ts';
 import { clear, one, play, scene, settled, show, advanceClock } from './mounting.ts';
 

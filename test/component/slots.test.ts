@@ -6,7 +6,8 @@ import { slotTipFactsOf } from '../../renderer/panels/rows/slot-facts.ts';
 import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
 import { findableEntries } from '../../renderer/findable.ts';
 import { logCells } from '../support/log-cells.ts';
-import { formatRank, type World } from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
+import { formatRank } from '../../src/kit/votes/rank.ts';
 import { clear, one, play, press, scene, settled, show, flushThrottled, type TestScene } from './mounting.ts';
 
 const SECOND = 1_000_000;

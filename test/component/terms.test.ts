@@ -10,7 +10,11 @@ import {
 import { TermMemory } from '../../renderer/panels/timeline/terms.ts';
 import TimelineStrip from '../../renderer/panels/timeline/TimelineStrip.vue';
 import { TimeScale } from '../../renderer/time-scale.ts';
-import { faceOf, readEvents, type TimelineMark, type RunEvent, type Term } from '../../src/contract/index.ts';
+import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
+import { readEvents } from '../../src/engine/cluster/events/packed-events.ts';
+import type { TimelineMark } from '../../src/engine/cluster/timeline.ts';
+import type { Term } from '../../src/engine/cluster/world/world.ts';
+import { faceOf } from '../../src/protocols/kits.ts';
 import { eventsOf } from './past.ts';
 import { clear, one, play, scene, settled, show, advanceClock, type TestScene } from './mounting.ts';
 

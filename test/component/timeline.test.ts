@@ -9,7 +9,7 @@ import {
 import { placeMarkLabels } from '../../renderer/panels/timeline/labels.ts';
 import { preciseTime } from '../../src/view/model/moment-text.ts';
 import { TimeScale } from '../../renderer/time-scale.ts';
-import type { TimelineMark, MarkKind } from '../../src/contract/index.ts';
+import type { TimelineMark, MarkKind } from '../../src/engine/cluster/timeline.ts';
 
 const mark = (seq: number, kind: MarkKind): TimelineMark => ({
   seq,

@@ -1,6 +1,8 @@
 import type { ClusterStartOptions } from '../../electron/main/run/handles.ts';
 import type { LogMark } from '../../src/engine/cluster/events/event-log.ts';
-import { applyEvent, applyView, createWorld, readEvents, type Frame, type World } from '../../src/contract/index.ts';
+import type { Frame } from '../../src/engine/cluster/events/frames.ts';
+import { readEvents } from '../../src/engine/cluster/events/packed-events.ts';
+import { applyEvent, applyView, createWorld, type World } from '../../src/engine/cluster/world/world.ts';
 import { TestCluster } from '../unit/electron/main/cluster.ts';
 
 export class WatchedCluster extends TestCluster {

@@ -1,4 +1,4 @@
-import type { World } from '../../src/contract/index.ts';
+import type { World } from '../../src/engine/cluster/world/world.ts';
 import type { ServerRow } from '../../src/view/model/server-rows.ts';
 import { slotsFrom } from '../../src/view/stage/rows/folding.ts';
 import { logCell, type LogCell } from '../../src/view/stage/rows/logs.ts';

@@ -21,7 +21,19 @@ const BELOW_FRONT_ENDS = [
   'src/exports',
   'src/workers',
 ];
-const CONTRACT = 'src/contract/index.ts';
+/** What the window may import of `src`: code that needs neither Node nor threads. */
+const SHARED = [
+  ...ENGINE,
+  'src/picture',
+  'src/check',
+  'src/scenario/sweep.ts',
+  'src/explore/job.ts',
+  'src/explore/fuzz/program/target.ts',
+  ...['coverage', 'report', 'stages'].map((name) => `src/explore/test/${name}.ts`),
+  'src/experiments/sweep',
+  'src/teaching/challenge/verdict.ts',
+  'src/contract',
+];
 
 /** The folders, files and packages that each layer may import, besides itself. */
 const allowedImports: Record<string, readonly string[]> = {
@@ -82,17 +94,24 @@ const allowedImports: Record<string, readonly string[]> = {
   'electron/main': [...BELOW_FRONT_ENDS, 'node', 'electron', 'zod', 'shell-path'],
   'electron/preload': ['src/contract', 'electron'],
   // The window's layers: model, then stores, then components.
-  'src/view/model': [CONTRACT],
-  'src/view/stage': [CONTRACT, 'src/view/model', 'src/picture', 'src/util'],
-  'renderer/chart': [CONTRACT, 'vue'],
-  'renderer/stores': [CONTRACT, 'renderer/*', 'src/view/model', 'vue', 'pinia'],
-  'renderer/components': [CONTRACT, 'renderer/*', 'src/view/model', 'renderer/stores', 'vue', 'reka-ui', '@lucide/vue'],
-  'renderer/actions': [CONTRACT, 'renderer/*', 'src/view/model', 'renderer/stores', 'vue', '@lucide/vue'],
+  'src/view/model': SHARED,
+  'src/view/stage': [...SHARED, 'src/view/model'],
+  'renderer/chart': [...SHARED, 'vue'],
+  'renderer/stores': [...SHARED, 'renderer/*', 'src/view/model', 'vue', 'pinia'],
+  'renderer/components': [
+    ...SHARED,
+    'renderer/*',
+    'src/view/model',
+    'renderer/stores',
+    'vue',
+    'reka-ui',
+    '@lucide/vue',
+  ],
+  'renderer/actions': [...SHARED, 'renderer/*', 'src/view/model', 'renderer/stores', 'vue', '@lucide/vue'],
   renderer: [
-    CONTRACT,
+    ...SHARED,
     'src/view/model',
     'src/view/stage',
-    'src/experiments/sweep/chart',
     'src/experiments/atlas',
     'renderer',
     'vue',
@@ -142,7 +161,7 @@ describe('import layers', () => {
     expect(isAllowed({ from: 'src/engine/cluster/x.ts', to: 'node:fs' })).toBe(false);
     expect(isAllowed({ from: 'src/exports/x.ts', to: 'node:fs' })).toBe(false);
     expect(isAllowed({ from: 'electron/main/x.ts', to: 'src/cli/files.ts' })).toBe(false);
-    expect(isAllowed({ from: 'renderer/App.vue', to: 'src/engine/cluster/run.ts' })).toBe(false);
+    expect(isAllowed({ from: 'renderer/App.vue', to: 'src/host/inline.ts' })).toBe(false);
   });
 
   it('every source file imports only from its allowed layers', () => {

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 /** The chart of a sweep. A click on a mark opens its run; the table beside it does the same by keyboard. */
 import { onMounted, onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { caveatsOf, measureOf, positionText, type ChartKind, type SweepReport } from '../../../src/contract/index.ts';
+import type { SweepReport } from '../../../src/experiments/sweep/sweep.ts';
+import { caveatsOf, measureOf, positionText } from '../../../src/experiments/sweep/text.ts';
+import type { ChartKind } from '../../../src/scenario/sweep.ts';
 import { createChart } from '../../../src/experiments/sweep/chart/echarts.ts';
 import { chartHeight, chartOption, type ChartMark } from '../../../src/experiments/sweep/chart/option.ts';
 import { useTokens } from '../../tokens.ts';

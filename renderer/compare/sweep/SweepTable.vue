@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import type { SweepReport } from '../../../src/experiments/sweep/sweep.ts';
 import {
   besideText,
   caveatsOf,
@@ -9,8 +10,7 @@ import {
   sampleText,
   unfinishedText,
   worstWord,
-  type SweepReport,
-} from '../../../src/contract/index.ts';
+} from '../../../src/experiments/sweep/text.ts';
 
 const props = defineProps<{ report: SweepReport }>();
 const emit = defineEmits<{ open: [point: number, seed: number] }>();

@@ -3,7 +3,9 @@
 import { Download } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onMounted, watch } from 'vue';
-import { measureOf, notesOf, scopeText, sweepColumns, type ChartKind } from '../../../src/contract/index.ts';
+import { sweepColumns } from '../../../src/contract/index.ts';
+import { measureOf, notesOf, scopeText } from '../../../src/experiments/sweep/text.ts';
+import type { ChartKind } from '../../../src/scenario/sweep.ts';
 import { defaultChart, keyText } from '../../../src/experiments/sweep/chart/option.ts';
 import { useBridge } from '../../bridge.ts';
 import MenuButton from '../../components/MenuButton.vue';

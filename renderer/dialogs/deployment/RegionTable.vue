@@ -3,14 +3,13 @@
 import { nextTick, reactive, useTemplateRef } from 'vue';
 import {
   LEADERS_REGION,
-  nameOf,
   REGION_NAME_MAX,
   regionNamed,
   ROUND_TRIP_MAX_US,
-  type NodeId,
-  type NumberRange,
   type Region,
-} from '../../../src/contract/index.ts';
+} from '../../../src/engine/network/regions.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import type { NumberRange } from '../../../src/kit/settings.ts';
 import { parseFieldValue, fieldValueText } from '../../panels/settings/fault-fields.ts';
 
 const props = defineProps<{ regions: readonly Region[]; nonVoting: readonly NodeId[] }>();

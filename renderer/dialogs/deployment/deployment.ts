@@ -1,21 +1,13 @@
 /** Converts the regions, network, transport, timers and non-voting members chosen in a dialog into run options. */
-import {
-  clientsOf,
-  longestRoundTrip,
-  assignToRegions,
-  presets,
-  REGION_NETWORK,
-  speedFor,
-  timingOf,
-  withNodeIn,
-  protocolNamed,
-  timingFor,
-  systemNamed,
-  type NodeId,
-  type RegionPreset,
-  type TimerName,
-  type PresetChoice,
-} from '../../../src/contract/index.ts';
+import { timingFor, type PresetChoice } from '../../../src/engine/cluster/presets.ts';
+import { clientsOf } from '../../../src/engine/cluster/run.ts';
+import { longestRoundTrip, speedFor, timingOf, type TimerName } from '../../../src/engine/cluster/timer-presets.ts';
+import { assignToRegions, REGION_NETWORK, type RegionPreset } from '../../../src/engine/network/region-presets.ts';
+import { withNodeIn } from '../../../src/engine/network/regions.ts';
+import { presets } from '../../../src/engine/network/settings.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { systemNamed } from '../../../src/protocols/systems.ts';
 
 export interface DeploymentChoice {
   readonly preset: string;

@@ -1,13 +1,8 @@
-import {
-  BrokenRule,
-  givenKitOf,
-  givenReach,
-  nameOf,
-  NODES_MAX,
-  ProtocolError,
-  protocolNamed,
-} from '../../../src/contract/index.ts';
-import type { GivenStart, GivenState, Reachability } from '../../../src/contract/index.ts';
+import { givenKitOf, givenReach } from '../../../src/engine/cluster/given.ts';
+import { BrokenRule, type GivenStart, type GivenState } from '../../../src/kit/given.ts';
+import { nameOf, NODES_MAX, ProtocolError } from '../../../src/kit/protocol.ts';
+import type { Reachability } from '../../../src/kit/reachability.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 
 export interface GivenDraft {

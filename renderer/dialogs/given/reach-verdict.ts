@@ -1,5 +1,5 @@
 import { shallowRef, watch, type Ref } from 'vue';
-import type { Reachability } from '../../../src/contract/index.ts';
+import type { Reachability } from '../../../src/kit/reachability.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 import type { GivenDraftStart } from './draft.ts';
 

@@ -9,7 +9,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { systemOf } from '../../../src/contract/index.ts';
+import { systemOf } from '../../../src/protocols/systems.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import ActionItem from '../../components/ActionItem.vue';
 import { useFiles } from '../../stores/files.ts';

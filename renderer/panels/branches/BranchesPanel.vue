@@ -2,7 +2,8 @@
 /** The run's branches as a tree, each with its fork point, event count and number of chosen values. */
 import { GitCompareArrows, Pencil, Trash2 } from '@lucide/vue';
 import { computed, nextTick, ref } from 'vue';
-import { BRANCH_NAME_MAX, type Branch } from '../../../src/contract/index.ts';
+import { BRANCH_NAME_MAX } from '../../../src/contract/index.ts';
+import type { Branch } from '../../../src/engine/cluster/timeline.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import UiTip from '../../components/UiTip.vue';

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { clockText, type ViolationWorld } from '../../../src/contract/index.ts';
+import type { ViolationWorld } from '../../../src/engine/cluster/world/world.ts';
+import { clockText } from '../../../src/util/format.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,6 +1,8 @@
 /** Describes the events that led to a violation, from cached log rows or else from the history thread. */
 import { reactive, watch } from 'vue';
-import { partitionPoint, sentence, type LogRow, type NodeId } from '../../../src/contract/index.ts';
+import { sentence, type LogRow } from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { partitionPoint } from '../../../src/util/bisect.ts';
 import { pastOf } from '../../past.ts';
 import type { RetainedList } from '../../retained-list.ts';
 import { useRun } from '../../stores/run.ts';

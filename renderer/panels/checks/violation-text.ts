@@ -1,4 +1,5 @@
-import { withoutCheckName, type ViolationWorld } from '../../../src/contract/index.ts';
+import type { ViolationWorld } from '../../../src/engine/cluster/world/world.ts';
+import { withoutCheckName } from '../../../src/kit/proofs/harm.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
 import { capital, countText, preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';

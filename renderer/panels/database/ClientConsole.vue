@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf, type NodeId } from '../../../src/contract/index.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
 import { stableList } from '../../stable.ts';
 import { useDatabase, type DatabaseFormName } from '../../stores/database.ts';

@@ -2,7 +2,7 @@
 /** Each server's database as a table row, highlighting differences from the most advanced server. */
 import { Crown } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
-import { nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import UiTip from '../../components/UiTip.vue';
 import { slotWord } from '../../../src/view/model/words.ts';

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 /** One operation: its client, request, result and timing, with a bar on a shared time axis. */
 import { computed } from 'vue';
-import { describeOperation, describeResult, latencyText, nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
+import { describeOperation, describeResult } from '../../../src/service/operation.ts';
+import { latencyText } from '../../../src/util/format.ts';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
 import { isWaiting, type ParsedOperation } from './operations.ts';

@@ -7,7 +7,7 @@ import {
   VALUE_LENGTH_MAX,
   type Operation,
   type ReadMode,
-} from '../../../src/contract/index.ts';
+} from '../../../src/service/operation.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';

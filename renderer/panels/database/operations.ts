@@ -1,13 +1,7 @@
 /** Derives client operations, open transactions and throughput from a world, live or past. */
-import {
-  isUserSession,
-  operationKey,
-  type NodeId,
-  type Operation,
-  type OperationResult,
-  type OperationWorld,
-  type World,
-} from '../../../src/contract/index.ts';
+import { operationKey, type OperationWorld, type World } from '../../../src/engine/cluster/world/world.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { isUserSession, type Operation, type OperationResult } from '../../../src/service/operation.ts';
 import { mostAdvancedServer } from './tables.ts';
 
 export interface ParsedOperation {

@@ -1,11 +1,5 @@
-import {
-  isClient,
-  type DatabaseView,
-  type NodeId,
-  type NodeWorld,
-  type MemberStatus,
-  type World,
-} from '../../../src/contract/index.ts';
+import type { NodeWorld, World } from '../../../src/engine/cluster/world/world.ts';
+import { isClient, type DatabaseView, type NodeId, type MemberStatus } from '../../../src/kit/protocol.ts';
 import { leadingOf } from '../../../src/view/model/leader.ts';
 
 export interface ReplicaStatus {

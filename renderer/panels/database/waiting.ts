@@ -1,5 +1,9 @@
 /** Explains, in terms that a beginner knows, why an operation has no reply yet. */
-import { connected, directionKey, isQuorum, nodeList, type NodeId, type World } from '../../../src/contract/index.ts';
+import type { World } from '../../../src/engine/cluster/world/world.ts';
+import { connected, directionKey } from '../../../src/engine/network/topology.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { isQuorum } from '../../../src/kit/votes/quorum.ts';
 import { faceIn } from '../../../src/view/model/cluster.ts';
 import { leaderOf } from '../../../src/view/model/leader.ts';
 import { quorumsOf, votersOf } from '../../../src/view/model/voters.ts';

@@ -5,16 +5,11 @@
  */
 import { ArrowRightToLine, Maximize2, Minus, Plus } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import {
-  drawDiagram,
-  isClient,
-  latencyText,
-  packetText,
-  plainSentence,
-  svgOf,
-  tickText,
-  type NodeId,
-} from '../../../src/contract/index.ts';
+import { packetText, plainSentence } from '../../../src/contract/index.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
+import { drawDiagram } from '../../../src/picture/diagram/draw.ts';
+import { svgOf } from '../../../src/picture/svg.ts';
+import { latencyText, tickText } from '../../../src/util/format.ts';
 import { useChartPointer } from '../../chart/use-chart-pointer.ts';
 import PictureMenu from '../../components/PictureMenu.vue';
 import UiEmpty from '../../components/UiEmpty.vue';

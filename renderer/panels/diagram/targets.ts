@@ -1,13 +1,8 @@
 /** Hit testing and keyboard targets for the diagram's event markers (`Sign`) and packets. */
-import {
-  diagramView,
-  flightsIn,
-  type Flight,
-  type NodeId,
-  type Sign,
-  type TraceStep,
-  type Trace,
-} from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { flightsIn } from '../../../src/picture/diagram/draw.ts';
+import type { Flight, Sign, TraceStep, Trace } from '../../../src/picture/diagram/trace.ts';
+import * as diagramView from '../../../src/picture/diagram/view.ts';
 
 /** The hit tolerance, px. */
 const HIT_TOLERANCE_PX = 8;

@@ -1,5 +1,7 @@
 import { computed, ref, shallowRef } from 'vue';
-import { diagramView, type NodeId, type Trace } from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { Trace } from '../../../src/picture/diagram/trace.ts';
+import * as diagramView from '../../../src/picture/diagram/view.ts';
 import type { ChartBounds } from '../../chart/chart-viewport.ts';
 import { useChartViewport } from '../../chart/use-chart-viewport.ts';
 

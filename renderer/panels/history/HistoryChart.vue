@@ -6,17 +6,13 @@
 import { ArrowRightToLine, FileDown, Maximize2, Minus, Plus } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onUnmounted, ref, watch } from 'vue';
-import {
-  drawPicture,
-  historyText,
-  pictureView,
-  placeOrder,
-  svgOf,
-  tickText,
-  type Bar,
-  type ClientHistory,
-  type HistoryPicture,
-} from '../../../src/contract/index.ts';
+import { historyText } from '../../../src/check/linearizability/file.ts';
+import type { ClientHistory } from '../../../src/check/linearizability/history.ts';
+import { drawPicture } from '../../../src/check/linearizability/picture/draw.ts';
+import { placeOrder, type Bar, type HistoryPicture } from '../../../src/check/linearizability/picture/layout.ts';
+import * as pictureView from '../../../src/check/linearizability/picture/view.ts';
+import { svgOf } from '../../../src/picture/svg.ts';
+import { tickText } from '../../../src/util/format.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import UiTip from '../../components/UiTip.vue';

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, markRaw, onUnmounted, ref, watch, type VNode } from 'vue';
-import { layOut, type CheckedFile } from '../../../src/contract/index.ts';
+import type { CheckedFile } from '../../../src/check/linearizability/check-file.ts';
+import { layOut } from '../../../src/check/linearizability/picture/layout.ts';
 import { useBridge } from '../../bridge.ts';
 import UiDialog from '../../components/UiDialog.vue';
 import { STATES_MAX, STATES_MORE } from '../../stores/linearizability.ts';

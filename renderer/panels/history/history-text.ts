@@ -1,14 +1,10 @@
-import {
-  countOf,
-  describeOperation,
-  describeResult,
-  latencyText,
-  programVerdict,
-  type Bar,
-  type Call,
-  type PartialOrder,
-  type LinearizabilityVerdict,
-} from '../../../src/contract/index.ts';
+import { programVerdict } from '../../../src/check/linearizability/answered.ts';
+import type { PartialOrder, LinearizabilityVerdict } from '../../../src/check/linearizability/check.ts';
+import type { Call } from '../../../src/check/linearizability/history.ts';
+import type { Bar } from '../../../src/check/linearizability/picture/layout.ts';
+import { countOf } from '../../../src/check/linearizability/sentences.ts';
+import { describeOperation, describeResult } from '../../../src/service/operation.ts';
+import { latencyText } from '../../../src/util/format.ts';
 import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { extraFaults, usualFaults, type ProgramFault } from '../../../src/contract/index.ts';
+import { extraFaults, usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 
 defineProps<{ command: string; offered?: readonly ProgramFault[] | undefined }>();

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleSlash, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { eventLabel, type LabKind } from '../../../src/contract/index.ts';
+import { eventLabel } from '../../../src/contract/event-label.ts';
+import type { LabKind } from '../../../src/contract/index.ts';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { capital, countText } from '../../../src/view/model/moment-text.ts';
 import { useLab } from '../../stores/lab.ts';

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { explorableHere, faceOf, whyUnavailable } from '../../../src/contract/index.ts';
+import { faceOf } from '../../../src/protocols/kits.ts';
+import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
+import { explorableHere } from '../../../src/protocols/proofs.ts';
 import UiSwitch from '../../components/UiSwitch.vue';
 import { capital, countText } from '../../../src/view/model/moment-text.ts';
 import { useLab } from '../../stores/lab.ts';

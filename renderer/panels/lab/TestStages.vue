@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleHelp, CircleSlash, CircleX, Hourglass } from '@lucide/vue';
-import type { TestReport } from '../../../src/contract/index.ts';
+import type { TestReport } from '../../../src/explore/test/report.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 
 defineProps<{ report: TestReport }>();

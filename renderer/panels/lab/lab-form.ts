@@ -1,24 +1,19 @@
 /** The state of the lab's forms. Values persist across restarts. */
 import { computed, ref, type ComputedRef, type Ref } from 'vue';
+import { labRanges, type WindowArgument } from '../../../src/contract/index.ts';
+import { PROGRAM_RUNS, usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
+import type { AnyProtocol } from '../../../src/kit/protocol.ts';
+import { mutantsOf, protocolNamed, protocols } from '../../../src/protocols/kits.ts';
+import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
+import { programOf } from '../../../src/protocols/program/config.ts';
 import {
   disasterOf,
   explorable,
   explorableHere,
   fuzzable,
-  labRanges,
-  mutantsOf,
-  PROGRAM_RUNS,
-  programOf,
-  protocolNamed,
-  protocols,
   searchedChecks,
   searchOf,
-  usualFaults,
-  whyUnavailable,
-  type AnyProtocol,
-  type ProgramFault,
-  type WindowArgument,
-} from '../../../src/contract/index.ts';
+} from '../../../src/protocols/proofs.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import { parseSeedText } from '../../dialogs/seed.ts';
 import { disasterTitle } from '../../../src/view/model/disaster.ts';

@@ -1,12 +1,8 @@
-import {
-  coverageText as reachedText,
-  uncheckedInJob,
-  faceOf,
-  protocolNamed,
-  type LabUpdate,
-  type LabRequest,
-  type RunSize,
-} from '../../../src/contract/index.ts';
+import type { LabUpdate, LabRequest } from '../../../src/contract/index.ts';
+import { uncheckedInJob } from '../../../src/explore/fuzz/program/target.ts';
+import type { RunSize } from '../../../src/explore/job.ts';
+import { coverageText as reachedText } from '../../../src/explore/test/coverage.ts';
+import { faceOf, protocolNamed } from '../../../src/protocols/kits.ts';
 import { capital, countText } from '../../../src/view/model/moment-text.ts';
 import type { LabJobState } from '../../stores/lab.ts';
 

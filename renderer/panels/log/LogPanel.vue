@@ -2,7 +2,8 @@
 /** The live, filtered event list. Scrolling up stops following; scrolling to the end or clicking Latest resumes. */
 import { ArrowDown, Copy } from '@lucide/vue';
 import { computed, nextTick, onUnmounted, ref, shallowRef, watch } from 'vue';
-import type { LogRow, NodeId } from '../../../src/contract/index.ts';
+import type { LogRow } from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useFixedRows } from '../../fixed-rows.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';

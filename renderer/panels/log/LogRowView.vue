@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Ellipsis, Hand, Hourglass, Users } from '@lucide/vue';
 import { computed, type Component } from 'vue';
-import { clockText, type EventType, type LogRow } from '../../../src/contract/index.ts';
+import type { LogRow } from '../../../src/contract/index.ts';
+import type { EventType } from '../../../src/engine/cluster/events/events.ts';
+import { clockText } from '../../../src/util/format.ts';
 import { ANSWER_FIRST, shownText } from '../../../src/view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';

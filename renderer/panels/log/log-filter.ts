@@ -1,4 +1,5 @@
-import { logGroups, type AnyProtocol, type LogGroup, type LogRow, type NodeId } from '../../../src/contract/index.ts';
+import { logGroups, type LogGroup, type LogRow } from '../../../src/contract/index.ts';
+import type { AnyProtocol, NodeId } from '../../../src/kit/protocol.ts';
 
 export interface LogFilter {
   /** Keeps events of these nodes and cluster-wide events. Empty means all nodes. */

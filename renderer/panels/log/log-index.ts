@@ -2,7 +2,8 @@
  * An incremental index of the log rows that pass the filter. It scans in time slices, newest first, so that neither a
  * filter change nor a burst of events blocks rendering. Each row is tested once per filter.
  */
-import { partitionPoint, type LogRow } from '../../../src/contract/index.ts';
+import type { LogRow } from '../../../src/contract/index.ts';
+import { partitionPoint } from '../../../src/util/bisect.ts';
 import type { RetainedList } from '../../retained-list.ts';
 import { passesLogFilter, type LogFilter, type TextTest } from './log-filter.ts';
 

@@ -1,5 +1,6 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import { clockText, type LogRow } from '../../../src/contract/index.ts';
+import type { LogRow } from '../../../src/contract/index.ts';
+import { clockText } from '../../../src/util/format.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,4 +1,4 @@
-import type { AnyProtocol } from '../../../src/contract/index.ts';
+import type { AnyProtocol } from '../../../src/kit/protocol.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
 import type { LowerTab, SideTab } from '../../stores/panes.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Packet counts by kind: in total, under the current leader, and per chosen value. */
 import { computed, shallowRef, watch } from 'vue';
-import { nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import KindGlyph from '../../components/KindGlyph.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { rankPhrase, slotWord } from '../../../src/view/model/words.ts';

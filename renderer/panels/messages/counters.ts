@@ -1,4 +1,5 @@
-import type { AnyProtocol, MessageKind, Term, World } from '../../../src/contract/index.ts';
+import type { Term, World } from '../../../src/engine/cluster/world/world.ts';
+import type { AnyProtocol, MessageKind } from '../../../src/kit/protocol.ts';
 
 /** Packet categories: agreement, client traffic, and the rest (learning and heartbeats). */
 export const purposes = ['agreement', 'clients', 'rest'] as const;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { CircleCheck, CircleHelp, CircleX, Hourglass } from '@lucide/vue';
 import { computed } from 'vue';
-import { programVerdict } from '../../../src/contract/index.ts';
+import { programVerdict } from '../../../src/check/linearizability/answered.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useLinearizability } from '../../stores/linearizability.ts';

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Lines of standard error. The list follows the newest line, and holds still while the user has scrolled up. */
 import { onMounted, shallowRef, useTemplateRef, watch } from 'vue';
-import { clockText, nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
+import { clockText } from '../../../src/util/format.ts';
 import { useRun } from '../../stores/run.ts';
 import type { NodeStderrLine } from './stderr.ts';
 

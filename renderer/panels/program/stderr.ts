@@ -1,4 +1,5 @@
-import type { NodeId, NodeInspection } from '../../../src/contract/index.ts';
+import type { NodeInspection } from '../../../src/engine/cluster/run.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 
 export interface NodeStderrLine {
   readonly node: NodeId;

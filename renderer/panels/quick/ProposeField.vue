@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A field in which the user proposes a value. With a replicated log, a client writes the value. */
 import { computed, toRef, useTemplateRef } from 'vue';
-import { nameOf, TEXT_LENGTH_MAX } from '../../../src/contract/index.ts';
+import { nameOf, TEXT_LENGTH_MAX } from '../../../src/kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
 import { canSendOperation } from '../../stores/can-send-operation.ts';
 import { useColumn } from '../../stores/column.ts';

@@ -1,13 +1,8 @@
 /** Turns a typed value into a proposal, or into a client's write if the protocol serves a database. */
-import {
-  isClient,
-  KEY_LENGTH_MAX,
-  protocolNamed,
-  VALUE_LENGTH_MAX,
-  type NodeId,
-  type Operation,
-  type World,
-} from '../../../src/contract/index.ts';
+import type { World } from '../../../src/engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, type Operation } from '../../../src/service/operation.ts';
 import { faceIn } from '../../../src/view/model/cluster.ts';
 import { islandStatus } from '../../../src/view/model/islands.ts';
 import { rolesOf } from '../../../src/view/model/voters.ts';

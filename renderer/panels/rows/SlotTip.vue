@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { nameOf, type Face, type NodeId } from '../../../src/contract/index.ts';
+import type { Face } from '../../../src/kit/face/face.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
 import type { ServerRow, ServerSlotState } from '../../../src/view/model/server-rows.ts';

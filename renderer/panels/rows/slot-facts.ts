@@ -1,14 +1,8 @@
-import {
-  compareRanks,
-  nodeList,
-  nameOf,
-  sameRank,
-  type Face,
-  type NodeId,
-  type ShownRank,
-  type ValueSort,
-  type World,
-} from '../../../src/contract/index.ts';
+import type { World } from '../../../src/engine/cluster/world/world.ts';
+import type { Face, ShownRank } from '../../../src/kit/face/face.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
+import { nameOf, type NodeId, type ValueSort } from '../../../src/kit/protocol.ts';
+import { compareRanks, sameRank } from '../../../src/kit/votes/rank.ts';
 import { faceIn, rankOf } from '../../../src/view/model/cluster.ts';
 import { chosenEntry, isChosenEntry, replacedAt } from '../../../src/view/model/entries.ts';
 import { stateOf, type ServerRow, type ServerSlotState } from '../../../src/view/model/server-rows.ts';

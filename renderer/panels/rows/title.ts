@@ -1,4 +1,5 @@
-import { faceOf, type AnyProtocol } from '../../../src/contract/index.ts';
+import type { AnyProtocol } from '../../../src/kit/protocol.ts';
+import { faceOf } from '../../../src/protocols/kits.ts';
 
 /** The label of the rows' tab. */
 export function rowsTitle(protocol: Pick<AnyProtocol, 'name' | 'leaders'>): string {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { nameOf, type ClientSettings, type NodeId } from '../../../src/contract/index.ts';
+import type { ClientSettings } from '../../../src/engine/cluster/client/client-settings.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import UiSection from '../../components/UiSection.vue';
 import UiSwitch from '../../components/UiSwitch.vue';
 import UiTip from '../../components/UiTip.vue';

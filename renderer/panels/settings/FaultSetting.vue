@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { everyFault, type FaultSettings, type LinkFault } from '../../../src/contract/index.ts';
+import type { FaultSettings, LinkFault } from '../../../src/engine/network/faults/fault.ts';
+import { everyFault } from '../../../src/engine/network/settings.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';
 import { useDraft } from './use-draft.ts';

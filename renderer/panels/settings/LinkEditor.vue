@@ -2,7 +2,9 @@
 import { Link, RotateCcw, Unlink } from '@lucide/vue';
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import { linkFaults, nameOf, type Direction, type NodeId } from '../../../src/contract/index.ts';
+import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
+import type { Direction } from '../../../src/engine/network/topology.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import { cut, mend } from '../../actions/link-actions.ts';
 import {
   cutDirections,

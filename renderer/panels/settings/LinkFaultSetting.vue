@@ -1,11 +1,8 @@
 <script setup lang="ts">
-import {
-  nameOf,
-  type CommandPlace,
-  type Direction,
-  type FaultSettings,
-  type LinkFault,
-} from '../../../src/contract/index.ts';
+import type { CommandPlace } from '../../../src/contract/index.ts';
+import type { FaultSettings, LinkFault } from '../../../src/engine/network/faults/fault.ts';
+import type { Direction } from '../../../src/engine/network/topology.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import { settingsOf } from '../../../src/view/model/links.ts';
 import { useRun } from '../../stores/run.ts';
 import FaultFields from './FaultFields.vue';

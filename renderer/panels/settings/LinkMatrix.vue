@@ -1,7 +1,9 @@
 <script setup lang="ts">
 /** A sender-by-receiver table of all links, with an editor for the selected one. */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
-import { nameOf, nodeList, type Direction, type NodeId } from '../../../src/contract/index.ts';
+import type { Direction } from '../../../src/engine/network/topology.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import UiDialog from '../../components/UiDialog.vue';

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
-import { everyFault, linkFaults, presets, type LinkFault, type NetworkSettings } from '../../../src/contract/index.ts';
+import type { LinkFault } from '../../../src/engine/network/faults/fault.ts';
+import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
+import { everyFault, presets, type NetworkSettings } from '../../../src/engine/network/settings.ts';
 import { choosePreset } from '../../actions/link-actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiSection from '../../components/UiSection.vue';

@@ -2,7 +2,10 @@
 /** The inspector's section for a node's clock faults, disk faults and timers. */
 import { ChevronRight, Zap } from '@lucide/vue';
 import { computed, useId } from 'vue';
-import { latencyText, nodeFaults, type NodeId, type NodeWorld } from '../../../src/contract/index.ts';
+import type { NodeWorld } from '../../../src/engine/cluster/world/world.ts';
+import { nodeFaults } from '../../../src/engine/network/faults/registry.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { latencyText } from '../../../src/util/format.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
 import { activeFaults, isFrozen } from '../../../src/view/model/freeze.ts';
 import { persistedRef } from '../../stores/persisted-ref.ts';

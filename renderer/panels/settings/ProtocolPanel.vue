@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasQuorums, systemOf } from '../../../src/contract/index.ts';
+import { hasQuorums } from '../../../src/kit/votes/quorum.ts';
+import { systemOf } from '../../../src/protocols/systems.ts';
 import UiSection from '../../components/UiSection.vue';
 import { useRun } from '../../stores/run.ts';
 import ProtocolSettings from './ProtocolSettings.vue';

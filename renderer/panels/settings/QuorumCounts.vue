@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { NodeId, QuorumSystem } from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { QuorumSystem } from '../../../src/kit/votes/quorum.ts';
 import UiTip from '../../components/UiTip.vue';
 import { countedPresets } from './quorum-kinds.ts';
 import QuorumThreshold from './QuorumThreshold.vue';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { QuorumSystem } from '../../../src/contract/index.ts';
+import type { QuorumSystem } from '../../../src/kit/votes/quorum.ts';
 import { stableList } from '../../stable.ts';
 import { votersOf, quorumsOf } from '../../../src/view/model/voters.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { Minus, Plus } from '@lucide/vue';
 import { computed } from 'vue';
-import { WEIGHT_MAX, nameOf, type NodeId, type QuorumSystem } from '../../../src/contract/index.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
+import { WEIGHT_MAX, type QuorumSystem } from '../../../src/kit/votes/quorum.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import { totalWeightOf, withWeight, type WeightedQuorums } from './quorum-kinds.ts';
 import QuorumThreshold from './QuorumThreshold.vue';

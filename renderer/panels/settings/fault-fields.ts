@@ -2,17 +2,16 @@
  * Formats and parses setting values, and maps them to sliders. Shares are displayed as percentages, and times in
  * milliseconds.
  */
-import {
-  countBelow,
-  hasAmbiguousComma,
-  type Fault,
-  type FaultSettings,
-  type FaultField,
-  type FieldValue,
-  type ListField,
-  type NumberRange,
-  type Setting,
-} from '../../../src/contract/index.ts';
+import type {
+  Fault,
+  FaultSettings,
+  FaultField,
+  FieldValue,
+  ListField,
+} from '../../../src/engine/network/faults/fault.ts';
+import type { NumberRange, Setting } from '../../../src/kit/settings.ts';
+import { countBelow } from '../../../src/util/bisect.ts';
+import { hasAmbiguousComma } from '../../../src/util/spelling.ts';
 
 type FieldUnit = NumberRange['unit'];
 

@@ -1,3 +1,4 @@
+import { ProtocolError, type NodeId } from '../../../src/kit/protocol.ts';
 import {
   checkQuorum,
   describePhase,
@@ -6,12 +7,10 @@ import {
   failuresSurvived,
   majorityOf,
   minimalQuorums,
-  ProtocolError,
   SETS_MAX,
-  type NodeId,
   type Phase,
   type QuorumSystem,
-} from '../../../src/contract/index.ts';
+} from '../../../src/kit/votes/quorum.ts';
 
 type QuorumKind = QuorumSystem['type'];
 export type WeightedQuorums = Extract<QuorumSystem, { type: 'weighted' }>;

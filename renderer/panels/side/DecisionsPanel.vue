@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The selected column of the rows: its outcome, its voters, and what each server holds. */
 import { computed } from 'vue';
-import { nameOf, pluralOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
+import { pluralOf } from '../../../src/util/plural.ts';
 import {
   chosenStatement,
   conflictOf,

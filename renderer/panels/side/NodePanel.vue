@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The inspector for a server or client: its status, memory, disk and actions. */
 import { computed } from 'vue';
-import { isClient, nameOf } from '../../../src/contract/index.ts';
+import { isClient, nameOf } from '../../../src/kit/protocol.ts';
 import { isAlone } from '../../actions/partition.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';

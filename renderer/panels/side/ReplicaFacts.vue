@@ -1,6 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { nodeList, pluralOf, type InspectorLine, type NodeId } from '../../../src/contract/index.ts';
+import type { InspectorLine } from '../../../src/kit/face/face.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { pluralOf } from '../../../src/util/plural.ts';
 import RankTag from '../../components/RankTag.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import { countText } from '../../../src/view/model/moment-text.ts';

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 /** What each server has promised and holds in one slot. */
 import { computed } from 'vue';
-import { isClient, nameOf, type ChosenWorld, type LabelledValue, type NodeId } from '../../../src/contract/index.ts';
+import type { ChosenWorld } from '../../../src/engine/cluster/world/world.ts';
+import type { LabelledValue } from '../../../src/kit/face/face.ts';
+import { isClient, nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
 import { isDecided } from '../../../src/view/model/chosen.ts';

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
-import {
-  commandText,
-  latencyText,
-  patternText,
-  type LibraryListing,
-  type ScriptedCommand,
-} from '../../../src/contract/index.ts';
+import { commandText } from '../../../src/contract/command-text.ts';
+import type { LibraryListing } from '../../../src/contract/index.ts';
+import { patternText } from '../../../src/engine/cluster/script/pattern-text.ts';
+import type { ScriptedCommand } from '../../../src/engine/cluster/script/scripted.ts';
+import { latencyText } from '../../../src/util/format.ts';
 import NodeText from '../../components/NodeText.vue';
 import { capital, preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';

@@ -1,14 +1,9 @@
-import {
-  countUpTo,
-  phrase,
-  protocolNamed,
-  say,
-  shortList,
-  type ChosenWorld,
-  type Face,
-  type Statement,
-  type World,
-} from '../../../src/contract/index.ts';
+import type { ChosenWorld, World } from '../../../src/engine/cluster/world/world.ts';
+import { phrase, say, type Statement } from '../../../src/kit/face/claim.ts';
+import type { Face } from '../../../src/kit/face/face.ts';
+import { shortList } from '../../../src/kit/face/phrases.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
+import { countUpTo } from '../../../src/util/bisect.ts';
 import { isDecided, onlyBelieved } from '../../../src/view/model/chosen.ts';
 import { clusterOf, faceIn } from '../../../src/view/model/cluster.ts';
 import { carrierOf } from '../../../src/view/model/entries.ts';

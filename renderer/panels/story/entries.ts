@@ -1,4 +1,6 @@
-import { nameOf, shortList, type Incident, type NodeId } from '../../../src/contract/index.ts';
+import type { Incident } from '../../../src/check/incident/incident.ts';
+import { shortList } from '../../../src/kit/face/phrases.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import { namesOf } from '../../../src/view/model/why/reason.ts';
 import { shownText } from '../../../src/view/model/withheld.ts';
 

@@ -1,6 +1,7 @@
 /** Detects overwritten log entries from a node's `save` events. */
-import type { AnyProtocol, Json, Rank, NodeId, RunEvent } from '../../../src/contract/index.ts';
-import { sameRank } from '../../../src/contract/index.ts';
+import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
+import type { AnyProtocol, Json, NodeId } from '../../../src/kit/protocol.ts';
+import { type Rank, sameRank } from '../../../src/kit/votes/rank.ts';
 
 const KEPT_MAX = 1000;
 

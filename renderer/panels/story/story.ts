@@ -1,24 +1,14 @@
 /** Turns log rows into the story: short entries about requests, elections, faults and decisions. */
-import {
-  createSaves,
-  describeResult,
-  faceOf,
-  isClient,
-  isUserSession,
-  nameOf,
-  operationKey,
-  Reader,
-  savedBy,
-  sentence,
-  type AnyProtocol,
-  type ChosenWorld,
-  type Face,
-  type LogRow,
-  type NodeId,
-  type RunEvent,
-  type SessionInfo,
-  type World,
-} from '../../../src/contract/index.ts';
+import { sentence, type LogRow } from '../../../src/contract/index.ts';
+import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
+import type { SessionInfo } from '../../../src/engine/cluster/events/frames.ts';
+import { createSaves, savedBy } from '../../../src/engine/cluster/scheduler/saves.ts';
+import { operationKey, type ChosenWorld, type World } from '../../../src/engine/cluster/world/world.ts';
+import type { Face } from '../../../src/kit/face/face.ts';
+import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../../src/kit/protocol.ts';
+import { faceOf } from '../../../src/protocols/kits.ts';
+import { describeResult, isUserSession } from '../../../src/service/operation.ts';
+import { Reader } from '../../../src/util/codec.ts';
 import { breachText, isHarm } from '../../../src/view/model/disaster.ts';
 import { capital } from '../../../src/view/model/moment-text.ts';
 import { isScripted, ownValueOf, wantedText } from '../../../src/view/model/own-value.ts';

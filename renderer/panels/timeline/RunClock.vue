@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The virtual clock. It is a separate component, so that its updates re-render nothing else. */
 import { computed, shallowRef, watch } from 'vue';
-import { clockText } from '../../../src/contract/index.ts';
+import { clockText } from '../../../src/util/format.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../throttle.ts';
 

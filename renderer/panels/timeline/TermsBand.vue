@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A bar for each leader's term, above the timeline. Overlapping terms use a second lane. */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { ledRanks, rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
 import { useHistory } from '../../stores/history.ts';

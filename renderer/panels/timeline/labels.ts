@@ -1,5 +1,6 @@
 /** Places labels beside timeline marks where they overlap nothing. Lengths are in CSS pixels. */
-import { textWidth, type TimelineMark } from '../../../src/contract/index.ts';
+import type { TimelineMark } from '../../../src/engine/cluster/timeline.ts';
+import { textWidth } from '../../../src/picture/shapes.ts';
 import type { MarkCluster } from './mark-clusters.ts';
 
 /**

@@ -2,7 +2,7 @@
 /** Shows the last moment at which another value could have been chosen, and offers to play that alternative. */
 import { Flag, Play } from '@lucide/vue';
 import { computed } from 'vue';
-import type { ChosenWorld } from '../../../src/contract/index.ts';
+import type { ChosenWorld } from '../../../src/engine/cluster/world/world.ts';
 import NodeText from '../../components/NodeText.vue';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useDecisions } from '../../stores/decisions.ts';

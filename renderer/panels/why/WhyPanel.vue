@@ -2,7 +2,8 @@
 /** Explains an outcome as numbered reasons. Each jumps to its moment and is highlighted in the diagram. */
 import { ArrowLeft, Copy, Telescope } from '@lucide/vue';
 import { computed } from 'vue';
-import { clockText, nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
+import { clockText } from '../../../src/util/format.ts';
 import { useActions } from '../../actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';

@@ -5,7 +5,8 @@
  */
 import { Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
-import { nameOf, nodeList } from '../../../src/contract/index.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import { useActions } from '../../actions.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useMembers } from '../../stores/members.ts';

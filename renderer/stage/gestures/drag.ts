@@ -1,13 +1,6 @@
 /** A DOM-free state machine for dragging on the stage. */
-import {
-  isClient,
-  isolate,
-  join,
-  normalise,
-  sameGroups,
-  type Groups,
-  type NodeId,
-} from '../../../src/contract/index.ts';
+import { isolate, join, normalise, sameGroups, type Groups } from '../../../src/engine/network/topology.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
 import { rectBetween, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 
 export type Grip =

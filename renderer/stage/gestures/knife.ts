@@ -1,5 +1,6 @@
 /** Finds the links that a knife stroke crosses. Coordinates are in px. */
-import type { Direction, Groups, NodeId } from '../../../src/contract/index.ts';
+import type { Direction, Groups } from '../../../src/engine/network/topology.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import type { Point } from '../../../src/view/stage/layout/geometry.ts';
 import { isLinked, type LinkPair } from '../../../src/view/model/links.ts';
 

@@ -1,4 +1,5 @@
-import { isClient, type NodeId, type World } from '../../../src/contract/index.ts';
+import type { World } from '../../../src/engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
 import { isLinked, type LinkPair } from '../../../src/view/model/links.ts';
 import type { Point } from '../../../src/view/stage/layout/geometry.ts';
 import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';

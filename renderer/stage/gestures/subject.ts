@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import type { LinkPair } from '../../../src/view/model/links.ts';
 
 export type StageSubject =

@@ -1,5 +1,6 @@
 import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import type { Groups, NodeId } from '../../../src/contract/index.ts';
+import type { Groups } from '../../../src/engine/network/topology.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import {
   fitsBin,
   heldNodes,

@@ -1,6 +1,7 @@
 /** The knife tool: pointer strokes that cut links, and the keys that toggle it. */
 import { computed, onMounted, onUnmounted, shallowRef, watch, type Ref } from 'vue';
-import { nameOf, type Direction, type Groups } from '../../../src/contract/index.ts';
+import type { Direction, Groups } from '../../../src/engine/network/topology.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import { cut } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';

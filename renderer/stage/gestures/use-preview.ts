@@ -1,6 +1,7 @@
 /** Previews a drop: the links that it would cut and heal, and a description. */
 import { computed, type Ref } from 'vue';
-import { cutLinks, healedLinks, nameOf, type Groups, type NodeId } from '../../../src/contract/index.ts';
+import { cutLinks, healedLinks, type Groups } from '../../../src/engine/network/topology.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Drag } from './drag.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The caption under an island: its number of voters, and whether they can decide. */
 import { computed } from 'vue';
-import { nodeList } from '../../../src/contract/index.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
 import { countTexts } from '../../../src/view/model/islands.ts';
 import { captionOf } from '../../../src/view/stage/captions.ts';
 import type { IslandView } from '../scene.ts';

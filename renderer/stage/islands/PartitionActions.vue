@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What a partition offers: *Heal* between the islands, and a write for a leader that is cut off. */
 import { computed } from 'vue';
-import { nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import type { Point } from '../../../src/view/stage/layout/geometry.ts';
 import type { StageLayout } from '../../../src/view/stage/layout/layout.ts';
 import type { NodeCard } from '../../../src/view/stage/nodes/cards.ts';

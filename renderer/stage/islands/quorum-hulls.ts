@@ -1,4 +1,5 @@
-import type { NodeId, Phase } from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { Phase } from '../../../src/kit/votes/quorum.ts';
 import type { NodeLook } from '../../../src/view/stage/layout/look.ts';
 import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
 import { blend, DIRECTIONS, outline, shorePath } from '../../../src/view/stage/layout/shore.ts';

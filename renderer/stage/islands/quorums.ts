@@ -1,16 +1,15 @@
 /** Chooses the quorums to draw on the stage, and their descriptions. */
+import type { World } from '../../../src/engine/cluster/world/world.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
+import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import {
   describePhase,
   disjointPair,
   minimalQuorums,
   missingFor,
-  nameOf,
-  nodeList,
-  type NodeId,
   type Phase,
   type QuorumSystem,
-  type World,
-} from '../../../src/contract/index.ts';
+} from '../../../src/kit/votes/quorum.ts';
 import { faceIn, reachableVoters } from '../../../src/view/model/cluster.ts';
 import { quorumsOf, votersOf, votersUp } from '../../../src/view/model/voters.ts';
 import { withoutClient } from '../../../src/view/model/words.ts';

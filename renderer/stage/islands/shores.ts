@@ -1,5 +1,6 @@
 /** Tracks the identity of islands as the partition changes, and animates their outlines. */
-import type { Groups, NodeId } from '../../../src/contract/index.ts';
+import type { Groups } from '../../../src/engine/network/topology.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import type { NodeLook } from '../../../src/view/stage/layout/look.ts';
 import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
 import type { Side } from '../../../src/view/stage/layout/plate.ts';

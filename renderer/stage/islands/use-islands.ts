@@ -1,5 +1,6 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { Groups, NodeId } from '../../../src/contract/index.ts';
+import type { Groups } from '../../../src/engine/network/topology.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import { stableList } from '../../stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { captionStatus, changeText, pendingChange } from '../../../src/view/stage/captions.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../src/contract/index.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import type { Point } from '../../../src/view/stage/layout/geometry.ts';
 
 const ways: Record<string, Point> = {

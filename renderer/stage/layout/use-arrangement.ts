@@ -1,6 +1,8 @@
 /** Recomputes the layout when the partition or the stage's size changes, or the user moves an island. */
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import { sameGroups, type CommandPlace, type Groups, type NodeId } from '../../../src/contract/index.ts';
+import type { CommandPlace } from '../../../src/contract/index.ts';
+import { sameGroups, type Groups } from '../../../src/engine/network/topology.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';

@@ -2,7 +2,9 @@
  * Remembers island positions per partition, so the stage looks the same after an undo, a seek or a branch switch. The
  * main process saves them in run files; localStorage covers runs without a file.
  */
-import { isClient, type Groups, type NodeId, type StagePlaces } from '../../../src/contract/index.ts';
+import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
+import type { Groups } from '../../../src/engine/network/topology.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
 import { useBridge } from '../../bridge.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Point } from '../../../src/view/stage/layout/geometry.ts';

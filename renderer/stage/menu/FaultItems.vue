@@ -3,7 +3,8 @@
 import { HeartPulse, Undo2 } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { nodeFaults, type NodeId } from '../../../src/contract/index.ts';
+import { nodeFaults } from '../../../src/engine/network/faults/registry.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import { mendFault, setFault } from '../../actions/fault-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { activeFaults } from '../../../src/view/model/freeze.ts';

@@ -2,7 +2,7 @@
 import { ArrowLeft, ArrowRight, Link, SlidersHorizontal, Unlink } from '@lucide/vue';
 import { ContextMenuItem, ContextMenuLabel } from 'reka-ui';
 import { computed } from 'vue';
-import { nameOf } from '../../../src/contract/index.ts';
+import { nameOf } from '../../../src/kit/protocol.ts';
 import { cut, mend } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
 import { cutDirections, directionsOf, uncutDirections, type LinkPair } from '../../../src/view/model/links.ts';

@@ -1,5 +1,7 @@
 /** Chooses the timer to draw as a countdown ring around a node. */
-import { connected, isClient, type NodeId, type NodeWorld, type World } from '../../../src/contract/index.ts';
+import type { NodeWorld, World } from '../../../src/engine/cluster/world/world.ts';
+import { connected } from '../../../src/engine/network/topology.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
 import { leaderOf } from '../../../src/view/model/leader.ts';
 
 export interface TimerScene {

@@ -2,7 +2,7 @@
 /** The packet kinds with their counts, and how to read the stage. It stays open while the user works on the stage. */
 import { Crown } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import { isHollow, shapePath } from '../../../src/contract/index.ts';
+import { isHollow, shapePath } from '../../../src/picture/signs.ts';
 import { capital, countText } from '../../../src/view/model/moment-text.ts';
 import UiTip from '../../components/UiTip.vue';
 import { usePacketKinds } from '../../stores/packet-kinds.ts';

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { lossCauses, type LossCause } from '../../../src/contract/index.ts';
+import type { LossCause } from '../../../src/engine/cluster/events/events.ts';
+import { lossCauses } from '../../../src/engine/network/packet.ts';
 import { useRun } from '../../stores/run.ts';
 
 const words: Record<LossCause, string> = {

@@ -1,5 +1,5 @@
 /** Places the cause labels of lost packets where they cover no other text. Sizes are in px. */
-import type { LossCause } from '../../../src/contract/index.ts';
+import type { LossCause } from '../../../src/engine/cluster/events/events.ts';
 import type { RecentLoss } from '../../feed.ts';
 import { isWithin, overlaps, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 

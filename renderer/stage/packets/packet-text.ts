@@ -1,14 +1,10 @@
-import {
-  latencyText,
-  nameOf,
-  packetLabel,
-  Reader,
-  shortened,
-  waitText,
-  type AnyProtocol,
-  type Face,
-  type PacketWorld,
-} from '../../../src/contract/index.ts';
+import { waitText } from '../../../src/contract/index.ts';
+import type { PacketWorld } from '../../../src/engine/cluster/world/world.ts';
+import type { Face } from '../../../src/kit/face/face.ts';
+import { nameOf, packetLabel, type AnyProtocol } from '../../../src/kit/protocol.ts';
+import { Reader } from '../../../src/util/codec.ts';
+import { latencyText } from '../../../src/util/format.ts';
+import { shortened } from '../../../src/util/graphemes.ts';
 
 /** For example, `prepare · n1 → n2 · duplicate`. */
 export function packetTitle(protocol: AnyProtocol, packet: PacketWorld): string {

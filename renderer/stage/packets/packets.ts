@@ -2,14 +2,9 @@
  * Draws packets in flight. Each is painted once on a `Sticker` (a small canvas) that the compositor moves. When there
  * are too many, they are drawn on one shared canvas instead.
  */
-import {
-  directionKey,
-  packetProgress,
-  type MessageKind,
-  type NodeId,
-  type PacketWorld,
-  type World,
-} from '../../../src/contract/index.ts';
+import { packetProgress, type PacketWorld, type World } from '../../../src/engine/cluster/world/world.ts';
+import { directionKey } from '../../../src/engine/network/topology.ts';
+import type { MessageKind, NodeId } from '../../../src/kit/protocol.ts';
 import { CUT_AT, type Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { boundingBox, isWithin, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';

@@ -2,7 +2,9 @@
  * Picks one packet of each broadcast to carry its label, as a pill. A pill can be as wide as the gap between two discs,
  * so it travels only the stretch of its lane on which it covers nothing. Sizes are in px.
  */
-import { isClient, packetProgress, textWidth, type NodeId, type PacketWorld } from '../../../src/contract/index.ts';
+import { packetProgress, type PacketWorld } from '../../../src/engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
+import { textWidth } from '../../../src/picture/shapes.ts';
 import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { clamp, overlaps, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 import type { Disc } from './separate-packets.ts';

@@ -1,5 +1,6 @@
 /** A program's packets arrive before any frame can show them. Copies retrace their paths afterwards, in wall time. */
-import { directionKey, type PacketWorld } from '../../../src/contract/index.ts';
+import type { PacketWorld } from '../../../src/engine/cluster/world/world.ts';
+import { directionKey } from '../../../src/engine/network/topology.ts';
 import type { RecentArrival } from '../../feed.ts';
 import type { PacketScene } from './packets.ts';
 

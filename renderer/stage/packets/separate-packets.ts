@@ -1,5 +1,7 @@
 /** Positions paused and held packets without overlap, as near to their true positions as possible. Sizes are in px. */
-import { directionKey, isClient, type NodeId, type PacketWorld } from '../../../src/contract/index.ts';
+import type { PacketWorld } from '../../../src/engine/cluster/world/world.ts';
+import { directionKey } from '../../../src/engine/network/topology.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
 import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { clamp, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 import { DOT_RADIUS } from '../paint/sprites.ts';

@@ -1,5 +1,6 @@
 /** Paints the countdown rings of timers and freezes around nodes, on one sticker per node. */
-import { isClient, type NodeId, type NodeWorld } from '../../../src/contract/index.ts';
+import type { NodeWorld } from '../../../src/engine/cluster/world/world.ts';
+import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
 import { freezeOf } from '../../../src/view/model/freeze.ts';
 import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';

@@ -1,5 +1,7 @@
 /** Draws the packets of an explanation as arrows along their lanes. A lost packet ends in a cross. */
-import type { Flight, NodeId, World } from '../../../src/contract/index.ts';
+import type { World } from '../../../src/engine/cluster/world/world.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import type { Flight } from '../../../src/picture/diagram/trace.ts';
 import type { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { clamp } from '../../../src/view/stage/layout/geometry.ts';
 import type { SvgContext } from '../../../src/view/stage/paint/svg-context.ts';

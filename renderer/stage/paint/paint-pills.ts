@@ -1,5 +1,7 @@
 /** Paints each pill once on a sticker, which the compositor then moves. */
-import { isHollow, type MessageKind, type PacketWorld } from '../../../src/contract/index.ts';
+import type { PacketWorld } from '../../../src/engine/cluster/world/world.ts';
+import type { MessageKind } from '../../../src/kit/protocol.ts';
+import { isHollow } from '../../../src/picture/signs.ts';
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';
 import { DRIFT_MS, type PacketScene } from '../packets/packets.ts';
 import { PILL, pillCentre, type Pill } from '../packets/pills.ts';

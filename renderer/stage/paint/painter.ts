@@ -3,14 +3,9 @@
  * small canvases that the compositor moves and fades. One large canvas would instead be copied and blended whole on
  * every frame.
  */
-import {
-  directionKey,
-  packetProgress,
-  type MessageKind,
-  type NodeId,
-  type PacketWorld,
-  type World,
-} from '../../../src/contract/index.ts';
+import { packetProgress, type PacketWorld, type World } from '../../../src/engine/cluster/world/world.ts';
+import { directionKey } from '../../../src/engine/network/topology.ts';
+import type { MessageKind, NodeId } from '../../../src/kit/protocol.ts';
 import { SvgContext } from '../../../src/view/stage/paint/svg-context.ts';
 import { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { squareAround, type Point } from '../../../src/view/stage/layout/geometry.ts';

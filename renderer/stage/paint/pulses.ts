@@ -1,5 +1,6 @@
 /** Expanding rings that mark a packet's arrival or a decision at a node. Each is painted once, then animated. */
-import type { NodeId, World } from '../../../src/contract/index.ts';
+import type { World } from '../../../src/engine/cluster/world/world.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
 import type { RecentArrival } from '../../feed.ts';
 import { enclosingRadius } from './halos.ts';
 import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';

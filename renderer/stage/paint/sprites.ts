@@ -1,6 +1,8 @@
 /** Sprite sheets of packets, drawn once off screen and then copied. */
 import type { Palette } from '../../../src/view/stage/paint/palette.ts';
-import { isHollow, NO_OWNER, shapePath, type MessageKind, type NodeId } from '../../../src/contract/index.ts';
+import type { MessageKind, NodeId } from '../../../src/kit/protocol.ts';
+import { NO_OWNER } from '../../../src/picture/owners.ts';
+import { isHollow, shapePath } from '../../../src/picture/signs.ts';
 
 /** `duplicate` is a copy made by the network; `dot` is used in crowds. */
 type SpriteVariant = 'plain' | 'duplicate' | 'dot';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onUnmounted, shallowRef, triggerRef } from 'vue';
-import type { Groups } from '../../../src/contract/index.ts';
+import type { Groups } from '../../../src/engine/network/topology.ts';
 import type { RegionStatus } from '../../../src/view/model/regions.ts';
 import type { StageLayout } from '../../../src/view/stage/layout/layout.ts';
 import type { NodeMotion } from '../../../src/view/stage/layout/motion.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Crown } from '@lucide/vue';
 import { computed } from 'vue';
-import { nodeList } from '../../../src/contract/index.ts';
+import { nodeList } from '../../../src/kit/face/listing.ts';
 import { regionLabel, roundTripsText, type RegionStatus } from '../../../src/view/model/regions.ts';
 import { tintOf } from '../../../src/view/stage/regions.ts';
 import ActionButton from '../../components/ActionButton.vue';

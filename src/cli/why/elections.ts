@@ -1,6 +1,6 @@
 import { readEvents } from '../../engine/cluster/events/event-log.ts';
 import { applyEvent, applyView, createWorld } from '../../engine/cluster/world/world.ts';
-import { clockText } from '../../contract/index.ts';
+import { clockText } from '../../util/format.ts';
 import { InlineCluster } from '../../host/inline.ts';
 import { replayTo } from '../../host/replay.ts';
 import { slotInFocus } from '../../view/model/slots.ts';

@@ -1,4 +1,6 @@
-import { nodeFaults, type FaultSettings, type NodeFault, type NodeWorld } from '../../contract/index.ts';
+import type { NodeWorld } from '../../engine/cluster/world/world.ts';
+import type { FaultSettings, NodeFault } from '../../engine/network/faults/fault.ts';
+import { nodeFaults } from '../../engine/network/faults/registry.ts';
 
 /** The period of a freeze, in virtual µs. */
 export interface Freeze {

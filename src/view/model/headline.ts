@@ -1,22 +1,9 @@
-import {
-  faceOf,
-  haveStatus,
-  joined,
-  leads,
-  nameOf,
-  phrase,
-  protocolNamed,
-  say,
-  sharesText,
-  shortList,
-  wantedValue,
-  type AnyProtocol,
-  type ChosenWorld,
-  type Claim,
-  type Face,
-  type Statement,
-  type World,
-} from '../../contract/index.ts';
+import type { ChosenWorld, World } from '../../engine/cluster/world/world.ts';
+import { joined, phrase, say, type Claim, type Statement } from '../../kit/face/claim.ts';
+import type { Face } from '../../kit/face/face.ts';
+import { haveStatus, leads, sharesText, shortList, wantedValue } from '../../kit/face/phrases.ts';
+import { nameOf, type AnyProtocol } from '../../kit/protocol.ts';
+import { faceOf, protocolNamed } from '../../protocols/kits.ts';
 import { capital } from './moment-text.ts';
 import { conflictOf, isDecided, knowersOf, knowIt, onlyBelieved } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';

@@ -1,12 +1,8 @@
-import {
-  compareRanks,
-  faceOf,
-  protocolNamed,
-  leaderOf,
-  type NodeId,
-  type Term,
-  type World,
-} from '../../contract/index.ts';
+import { leaderOf } from '../../engine/cluster/world/leader.ts';
+import type { Term, World } from '../../engine/cluster/world/world.ts';
+import type { NodeId } from '../../kit/protocol.ts';
+import { compareRanks } from '../../kit/votes/rank.ts';
+import { faceOf, protocolNamed } from '../../protocols/kits.ts';
 
 export { leaderOf };
 

@@ -1,4 +1,6 @@
-import { isClient, membershipWith, NODES_MAX, type Membership, type NodeId, type World } from '../../contract/index.ts';
+import { membershipWith, type Membership } from '../../engine/cluster/members/membership.ts';
+import type { World } from '../../engine/cluster/world/world.ts';
+import { isClient, NODES_MAX, type NodeId } from '../../kit/protocol.ts';
 
 export function membershipOf(world: World): Membership {
   return membershipWith(world.members, world.founders, highestApplied(world));

@@ -1,16 +1,13 @@
 /** The fate of the user's latest value or write. */
-import {
-  chosenValues,
-  concerns,
-  describeOperation,
-  nameOf,
-  protocolNamed,
-  shortList,
-  type Operation,
-  type RunHeader,
-  type UserRequest,
-  type World,
-} from '../../contract/index.ts';
+import type { RunHeader } from '../../engine/cluster/run.ts';
+import { chosenValues } from '../../engine/cluster/world/credits.ts';
+import { concerns } from '../../engine/cluster/world/user-request.ts';
+import type { UserRequest } from '../../engine/cluster/world/world-types.ts';
+import type { World } from '../../engine/cluster/world/world.ts';
+import { shortList } from '../../kit/face/phrases.ts';
+import { nameOf } from '../../kit/protocol.ts';
+import { protocolNamed } from '../../protocols/kits.ts';
+import { describeOperation, type Operation } from '../../service/operation.ts';
 import { faceIn } from './cluster.ts';
 import { capital } from './moment-text.ts';
 import { abridged, fateOf, isPlainWord, slotWord } from './words.ts';

@@ -1,5 +1,7 @@
 /** The headline for a user's program, from its own reports and the state of its processes, network and clients. */
-import { joined, nameOf, phrase, say, type Statement, type World } from '../../contract/index.ts';
+import type { World } from '../../engine/cluster/world/world.ts';
+import { joined, phrase, say, type Statement } from '../../kit/face/claim.ts';
+import { nameOf } from '../../kit/protocol.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { islandStatus } from './islands.ts';
 import { leaderOf } from './leader.ts';

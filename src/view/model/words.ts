@@ -1,16 +1,8 @@
-import {
-  faceOf,
-  graphemesOf,
-  shortened,
-  protocolNamed,
-  rankPhrase,
-  slotWord as wordOf,
-  type AnyProtocol,
-  type ChosenWorld,
-  type Face,
-  type ShownRank,
-  type World,
-} from '../../contract/index.ts';
+import type { ChosenWorld, World } from '../../engine/cluster/world/world.ts';
+import { rankPhrase, slotWord as wordOf, type Face, type ShownRank } from '../../kit/face/face.ts';
+import type { AnyProtocol } from '../../kit/protocol.ts';
+import { faceOf, protocolNamed } from '../../protocols/kits.ts';
+import { graphemesOf, shortened } from '../../util/graphemes.ts';
 import { capital } from './moment-text.ts';
 
 export { rankPhrase, shortened };

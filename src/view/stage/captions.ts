@@ -1,5 +1,7 @@
 /** The line under an island, and the change of members that its numbers refer to. */
-import { isClient, type IslandStatus, type NodeId, type World } from '../../contract/index.ts';
+import type { World } from '../../engine/cluster/world/world.ts';
+import type { IslandStatus } from '../../kit/face/face.ts';
+import { isClient, type NodeId } from '../../kit/protocol.ts';
 import { islandStatus } from '../model/islands.ts';
 import { leaderOf, successorOf } from '../model/leader.ts';
 import { membershipOf } from '../model/members.ts';

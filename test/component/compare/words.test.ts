@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import {
-  columns,
-  createWorld,
-  readEvents,
-  applyEvent,
-  applyView,
-  type ComparisonStatus,
-  type World,
-} from '../../../src/contract/index.ts';
+import { columns, type ComparisonStatus } from '../../../src/contract/index.ts';
+import { readEvents } from '../../../src/engine/cluster/events/packed-events.ts';
+import { createWorld, applyEvent, applyView, type World } from '../../../src/engine/cluster/world/world.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';

@@ -1,16 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import {
-  completeNetwork,
-  createWorld,
-  directionKey,
-  faceOf,
-  isolate,
-  protocolNamed,
-  unpartitioned,
-  type NodeId,
-  type NodeView,
-  type World,
-} from '../../../src/contract/index.ts';
+import { createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
+import { completeNetwork } from '../../../src/engine/network/settings.ts';
+import { directionKey, isolate, unpartitioned } from '../../../src/engine/network/topology.ts';
+import type { NodeId, NodeView } from '../../../src/kit/protocol.ts';
+import { faceOf, protocolNamed } from '../../../src/protocols/kits.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import { clusterOf } from '../../../src/view/model/cluster.ts';
 import { countTexts, dropText, islandStatus, islandText } from '../../../src/view/model/islands.ts';

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
-import { createWorld, protocolNamed, type NodeId, type Term, type World } from '../../../src/contract/index.ts';
+import { createWorld, type Term, type World } from '../../../src/engine/cluster/world/world.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { leadingOf } from '../../../src/view/model/leader.ts';
 import { serverRows } from '../../../src/view/model/server-rows.ts';
 import { tablesOf } from '../../../renderer/panels/database/tables.ts';

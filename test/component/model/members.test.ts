@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import {
-  applyEvent,
-  createWorld,
-  isMember,
-  protocolNamed,
-  type RunEvent,
-  type World,
-} from '../../../src/contract/index.ts';
-import type { EventBody } from '../../../src/engine/cluster/events/events.ts';
+import type { RunEvent, EventBody } from '../../../src/engine/cluster/events/events.ts';
+import { isMember } from '../../../src/engine/cluster/members/membership.ts';
+import { applyEvent, createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import { cardOf } from '../../../src/view/stage/nodes/cards.ts';
 import { membershipOf } from '../../../src/view/model/members.ts';

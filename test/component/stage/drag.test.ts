@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Groups } from '../../../src/contract/index.ts';
+import type { Groups } from '../../../src/engine/network/topology.ts';
 import {
   fitsBin,
   heldNodes,

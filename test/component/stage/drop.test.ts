@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { CLIENT_FIRST, isolate, type Groups } from '../../../src/contract/index.ts';
+import { isolate, type Groups } from '../../../src/engine/network/topology.ts';
+import { CLIENT_FIRST } from '../../../src/kit/protocol.ts';
 import { isWithin, overlaps, rectAround, type Point } from '../../../src/view/stage/layout/geometry.ts';
 import { layOut, layoutMemoryOf, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
 import { offerRect } from '../../../src/view/stage/layout/offer.ts';

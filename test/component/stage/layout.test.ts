@@ -1,14 +1,7 @@
 import * as fc from '../../support/properties.ts';
 import { describe, expect, it } from 'vitest';
-import {
-  CLIENT_FIRST,
-  isClient,
-  isolate,
-  normalise,
-  unpartitioned,
-  type Groups,
-  type NodeId,
-} from '../../../src/contract/index.ts';
+import { isolate, normalise, unpartitioned, type Groups } from '../../../src/engine/network/topology.ts';
+import { CLIENT_FIRST, isClient, type NodeId } from '../../../src/kit/protocol.ts';
 import { boundingBox, overlaps, rectAround, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 import { centred, layOut, layoutMemoryOf, roomOf, type StageLayout } from '../../../src/view/stage/layout/layout.ts';
 import { layOutAroundCards } from '../../../renderer/stage/layout/make-room.ts';

@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { Packets } from '../../../renderer/stage/packets/packets.ts';
 import { paletteOf } from '../../../src/view/stage/paint/palette.ts';
-import { protocolNamed, type PacketWorld, type World } from '../../../src/contract/index.ts';
+import type { PacketWorld, World } from '../../../src/engine/cluster/world/world.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
 
 const packet = {
   packet: 1,

@@ -3,7 +3,7 @@ import { pillLabels } from '../../../renderer/stage/packets/packet-text.ts';
 import { pillBox, Pills } from '../../../renderer/stage/packets/pills.ts';
 import { Retraces } from '../../../renderer/stage/packets/retraces.ts';
 import { BreakPainter } from '../../../renderer/stage/paint/paint-breaks.ts';
-import type { PacketWorld } from '../../../src/contract/index.ts';
+import type { PacketWorld } from '../../../src/engine/cluster/world/world.ts';
 import { defaultNetwork } from '../../../src/engine/network/settings.ts';
 import { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { overlaps, squareAround } from '../../../src/view/stage/layout/geometry.ts';

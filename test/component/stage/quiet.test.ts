@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { gossipIn } from '../../../src/contract/index.ts';
+import { gossipIn } from '../../../src/kit/protocol.ts';
 import { leaderOf } from '../../../src/view/model/leader.ts';
 import { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import { layOut } from '../../../src/view/stage/layout/layout.ts';

@@ -2,14 +2,10 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '../../../renderer/actions.ts';
 import { marksOf, quorumFacts, quorumsShown } from '../../../renderer/stage/islands/quorums.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
-import {
-  createWorld,
-  directionKey,
-  protocolNamed,
-  type ChosenWorld,
-  type NodeId,
-  type World,
-} from '../../../src/contract/index.ts';
+import { createWorld, type ChosenWorld, type World } from '../../../src/engine/cluster/world/world.ts';
+import { directionKey } from '../../../src/engine/network/topology.ts';
+import type { NodeId } from '../../../src/kit/protocol.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { one, settled } from '../mounting.ts';
 import { clearStage, stubStageLayout, node, stage } from './stage-scene.ts';
 

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { isHollow, protocolNamed } from '../../../src/contract/index.ts';
+import { isHollow } from '../../../src/picture/signs.ts';
+import { protocolNamed } from '../../../src/protocols/kits.ts';
 import StageLegend from '../../../renderer/stage/packets/StageLegend.vue';
 import { eventually } from '../../support/eventually.ts';
 import { clear, one, play, scene, settled, show } from '../mounting.ts';

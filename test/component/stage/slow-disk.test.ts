@@ -6,7 +6,7 @@ import { faultBadges } from '../../../src/view/stage/nodes/fault-badges.ts';
 import { viewOfDisk } from '../../../src/engine/cluster/world/disk-view.ts';
 import { durableRecordsOf } from '../../../src/engine/cluster/world/node-disk.ts';
 import { slotReaderOf } from '../../../src/engine/cluster/world/votes.ts';
-import type { NodeView } from '../../../src/contract/index.ts';
+import type { NodeView } from '../../../src/kit/protocol.ts';
 import { eventually } from '../../support/eventually.ts';
 import { clear, play, scene, show, type TestScene } from '../mounting.ts';
 import { fullHeadline } from '../headline.ts';

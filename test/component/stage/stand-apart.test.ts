@@ -6,7 +6,7 @@ import type { Rect } from '../../../src/view/stage/layout/geometry.ts';
 import { Packets } from '../../../renderer/stage/packets/packets.ts';
 import { paletteOf } from '../../../src/view/stage/paint/palette.ts';
 import { separatePackets, type StationaryPacket } from '../../../renderer/stage/packets/separate-packets.ts';
-import type { PacketWorld, World } from '../../../src/contract/index.ts';
+import type { PacketWorld, World } from '../../../src/engine/cluster/world/world.ts';
 
 const RADIUS = 9.5;
 const REACH = 36;

@@ -19,7 +19,8 @@ const root = resolve(import.meta.dirname, '../../..');
 const SCRIPT = `
   await import('./test/support/native/register.mjs');
   const { actions } = await import('./renderer/actions.ts');
-  const { menuActions, protocols } = await import('./src/contract/index.ts');
+  const { menuActions } = await import('./src/contract/index.ts');
+  const { protocols } = await import('./src/protocols/kits.ts');
   console.log(JSON.stringify({ actions, menuActions, protocols: protocols.map(({ name }) => name) }));
 `;
 let known: Registry | undefined;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tickText } from '../../../src/contract/index.ts';
+import { tickText } from '../../../src/util/format.ts';
 
 const SECOND = 1_000_000;
 

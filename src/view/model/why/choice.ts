@@ -2,26 +2,15 @@
  * Explains why a value is chosen: the last vote, the request for that vote, and any earlier vote that forced the
  * proposer to use the value. For a protocol without votes, it lists the preceding messages.
  */
-import {
-  causesOf,
-  compareRanks,
-  coneOf,
-  nameOf,
-  inRank,
-  phrase,
-  say,
-  wantedValue,
-  type Face,
-  Reader,
-  sameRank,
-  type AnyProtocol,
-  type Rank,
-  type ChosenWorld,
-  type Flight,
-  type Sign,
-  type Trace,
-  type World,
-} from '../../../contract/index.ts';
+import type { ChosenWorld, World } from '../../../engine/cluster/world/world.ts';
+import { phrase, say } from '../../../kit/face/claim.ts';
+import { inRank, type Face } from '../../../kit/face/face.ts';
+import { wantedValue } from '../../../kit/face/phrases.ts';
+import { nameOf, type AnyProtocol } from '../../../kit/protocol.ts';
+import { compareRanks, sameRank, type Rank } from '../../../kit/votes/rank.ts';
+import { causesOf, coneOf } from '../../../picture/diagram/causes.ts';
+import type { Flight, Sign, Trace } from '../../../picture/diagram/trace.ts';
+import { Reader } from '../../../util/codec.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
 import { isDecided, onlyBelieved } from '../chosen.ts';
 import { groundsOf, lastVote, proposerOf, quorumVoted, shareVoted } from '../grounds.ts';

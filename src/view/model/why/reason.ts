@@ -1,14 +1,9 @@
 /** One sentence of an explanation. Reasons are ordered from the effect back to the root cause. */
-import {
-  nodeList,
-  type AnyProtocol,
-  type Flight,
-  type NodeId,
-  type Statement,
-  type Trace,
-  type TraceStep,
-  type World,
-} from '../../../contract/index.ts';
+import type { World } from '../../../engine/cluster/world/world.ts';
+import type { Statement } from '../../../kit/face/claim.ts';
+import { nodeList } from '../../../kit/face/listing.ts';
+import type { AnyProtocol, NodeId } from '../../../kit/protocol.ts';
+import type { Flight, Trace, TraceStep } from '../../../picture/diagram/trace.ts';
 import { capital } from '../moment-text.ts';
 
 export interface WhyContext {

@@ -1,11 +1,8 @@
-import {
-  connected,
-  type Flight,
-  type NodeId,
-  type Rank,
-  type VoterOutcome,
-  type TraceStep,
-} from '../../../contract/index.ts';
+import { connected } from '../../../engine/network/topology.ts';
+import type { VoterOutcome } from '../../../kit/face/claim.ts';
+import type { NodeId } from '../../../kit/protocol.ts';
+import type { Rank } from '../../../kit/votes/rank.ts';
+import type { Flight, TraceStep } from '../../../picture/diagram/trace.ts';
 import { faceIn } from '../cluster.ts';
 import { messageOf, type Campaign } from './campaigns.ts';
 import { flightFate, isSent, isStalled, type WhyContext } from './waiting.ts';

@@ -1,13 +1,10 @@
-import {
-  ownersOf,
-  lossIn,
-  sameGroups,
-  type AnyProtocol,
-  type PacketWorld,
-  type RunEvent,
-  type StagePlaces,
-  type World,
-} from '../../../contract/index.ts';
+import { lossIn } from '../../../contract/index.ts';
+import type { RunEvent } from '../../../engine/cluster/events/events.ts';
+import type { StagePlaces } from '../../../engine/cluster/run-file/stage.ts';
+import type { PacketWorld, World } from '../../../engine/cluster/world/world.ts';
+import { sameGroups } from '../../../engine/network/topology.ts';
+import type { AnyProtocol } from '../../../kit/protocol.ts';
+import { ownersOf } from '../../../picture/owners.ts';
 import { visibleProgress } from '../queues.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { isFlapping } from '../../model/links.ts';

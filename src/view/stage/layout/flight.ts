@@ -1,4 +1,6 @@
-import { isClient, type Groups, type LossCause, type NodeId } from '../../../contract/index.ts';
+import type { LossCause } from '../../../engine/cluster/events/events.ts';
+import type { Groups } from '../../../engine/network/topology.ts';
+import { isClient, type NodeId } from '../../../kit/protocol.ts';
 import type { NodeMotion } from './motion.ts';
 import { contains } from './shore.ts';
 

@@ -1,18 +1,8 @@
-import {
-  isClient,
-  nameOf,
-  regionOf,
-  type ChosenWorld,
-  type Face,
-  type LabelledValue,
-  type FaultSettings,
-  type NodeFault,
-  type NodeId,
-  type NodeWorld,
-  type SlotView,
-  type Term,
-  type World,
-} from '../../../contract/index.ts';
+import type { ChosenWorld, NodeWorld, Term, World } from '../../../engine/cluster/world/world.ts';
+import type { FaultSettings, NodeFault } from '../../../engine/network/faults/fault.ts';
+import { regionOf } from '../../../engine/network/regions.ts';
+import type { Face, LabelledValue } from '../../../kit/face/face.ts';
+import { isClient, nameOf, type NodeId, type SlotView } from '../../../kit/protocol.ts';
 import { isDecided } from '../../model/chosen.ts';
 import { clusterOf, faceIn, rankOf } from '../../model/cluster.ts';
 import { activeFaults, isFrozen } from '../../model/freeze.ts';

@@ -1,5 +1,5 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
-import { isClient, nameOf } from '../../../contract/index.ts';
+import { isClient, nameOf } from '../../../kit/protocol.ts';
 import { clamp } from '../layout/geometry.ts';
 import type { NodeLook } from '../layout/look.ts';
 import { plateSize, reachOf } from '../layout/plate.ts';

@@ -1,5 +1,7 @@
 /** Says which roles the servers have: on the nodes where they differ, otherwise once for the whole stage. */
-import { isClient, nodeList, type NodeWorld, type World } from '../../../contract/index.ts';
+import type { NodeWorld, World } from '../../../engine/cluster/world/world.ts';
+import { nodeList } from '../../../kit/face/listing.ts';
+import { isClient } from '../../../kit/protocol.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { capital } from '../../model/moment-text.ts';
 import { rolesOf } from '../../model/voters.ts';

@@ -1,4 +1,4 @@
-import type { World } from '../../../contract/index.ts';
+import type { World } from '../../../engine/cluster/world/world.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { windowOf } from '../../model/server-rows.ts';
 import { line, span } from '../svg/markup.ts';

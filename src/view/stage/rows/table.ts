@@ -1,5 +1,6 @@
 /** The rows below the stage, for every protocol: a row per server, a column per slot. Lengths are in px. */
-import { shortList, type ViolationWorld, type World } from '../../../contract/index.ts';
+import type { ViolationWorld, World } from '../../../engine/cluster/world/world.ts';
+import { shortList } from '../../../kit/face/phrases.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { capital } from '../../model/moment-text.ts';
 import { logExtent } from '../../model/server-rows.ts';

@@ -1,12 +1,6 @@
-import {
-  hasLetter,
-  isHollow,
-  letterDrop,
-  NO_OWNER,
-  shapePath,
-  type MessageKind,
-  type NodeId,
-} from '../../../contract/index.ts';
+import type { MessageKind, NodeId } from '../../../kit/protocol.ts';
+import { NO_OWNER } from '../../../picture/owners.ts';
+import { hasLetter, isHollow, letterDrop, shapePath } from '../../../picture/signs.ts';
 import { widthBound } from '../../../picture/shapes.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { BOLD, CENTRED, element, line, translated, span } from './markup.ts';

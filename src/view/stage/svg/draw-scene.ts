@@ -1,4 +1,6 @@
-import { ownersOf, protocolNamed, type NodeId } from '../../../contract/index.ts';
+import type { NodeId } from '../../../kit/protocol.ts';
+import { ownersOf } from '../../../picture/owners.ts';
+import { protocolNamed } from '../../../protocols/kits.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { captionOf, COUNT_GAP } from '../captions.ts';
 import { clamp, middleOf } from '../layout/geometry.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { faceOf } from '../../../../src/contract/index.ts';
+import { faceOf } from '../../../../src/protocols/kits.ts';
 import { fold, slotsFrom, spanText, totalWidth } from '../../../../src/view/stage/rows/folding.ts';
 import { abridger, emsOf, labelOf } from '../../../../src/view/stage/rows/labels.ts';
 import { rankColours } from '../../../../src/view/stage/rows/rank-colour.ts';

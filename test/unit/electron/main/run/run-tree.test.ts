@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import type { Branch, TimelineUpdate } from '../../../../../src/contract/index.ts';
+import type { Branch, TimelineUpdate } from '../../../../../src/engine/cluster/timeline.ts';
 import { ClusterService } from '../../../../../electron/main/run/cluster-service.ts';
 import { defaultRunStart } from '../../../../../electron/main/run/runs.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
