@@ -14,7 +14,7 @@ import { runActions } from './actions/run-actions.ts';
 import { stageActions } from './actions/stage-actions.ts';
 import { statusActions } from './actions/status-actions.ts';
 import { timeActions } from './actions/time-actions.ts';
-import { transportActions } from './actions/transport-actions.ts';
+import { playbackActions } from './actions/playback-actions.ts';
 import { windowActions } from './actions/window-actions.ts';
 import { useBranches } from './stores/branches.ts';
 import { useDatabase } from './stores/database.ts';
@@ -35,7 +35,7 @@ import { regionActions } from './actions/region-actions.ts';
 export { actionGroups, type Action, type ActionGroup } from './actions/action.ts';
 
 export const actions: readonly Action[] = [
-  ...transportActions,
+  ...playbackActions,
   ...timeActions,
   staleWriteAction,
   ...nodeActions,

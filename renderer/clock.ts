@@ -1,5 +1,5 @@
 /** Interpolates virtual time between frames, for painters that draw at their own rate. */
-import type { Transport } from '../src/engine/cluster/events/frames.ts';
+import type { Playback } from '../src/engine/cluster/events/frames.ts';
 
 /** The longest extrapolation past the last frame, wall ms. */
 const AHEAD_MAX_MS = 150;
@@ -20,8 +20,8 @@ export class VirtualClock {
   private base = 0;
 
   /** Records a frame's virtual time `now` (µs) and its arrival time `wall` (ms). */
-  sample(now: number, transport: Transport, wall: number): void {
-    const rate = transport.playing && transport.speed !== 'max' ? transport.speed * US_PER_MS : 0;
+  sample(now: number, playback: Playback, wall: number): void {
+    const rate = playback.playing && playback.speed !== 'max' ? playback.speed * US_PER_MS : 0;
     const base = now - rate * wall;
     const off = base - this.base;
     const smooth = rate === this.rate && rate > 0 && Math.abs(off) < AHEAD_MAX_MS * rate;

@@ -12,7 +12,7 @@ import {
   type SynodBridge,
 } from '../src/contract/index.ts';
 import type { LossCause } from '../src/engine/cluster/events/events.ts';
-import type { Frame, SessionInfo, Transport } from '../src/engine/cluster/events/frames.ts';
+import type { Frame, SessionInfo, Playback } from '../src/engine/cluster/events/frames.ts';
 import { splitEvents, type PackedEvents } from '../src/engine/cluster/events/packed-events.ts';
 import type { TimelineMoment } from '../src/engine/cluster/timeline.ts';
 import { applyEvent, applyView, createWorld, type PacketWorld, type World } from '../src/engine/cluster/world/world.ts';
@@ -52,7 +52,7 @@ export interface FeedState {
   readonly arrivals: RecentArrival[];
   /** Virtual time of the last frame, µs. */
   now: number;
-  transport: Transport;
+  playback: Playback;
   /** Incremented when the world changes. Many frames only advance the time. */
   version: number;
   jumps: number;
@@ -107,7 +107,7 @@ export function createFeed(options: FeedOptions): Feed {
     losses: [],
     arrivals: [],
     now: 0,
-    transport: { playing: false, speed: 1 },
+    playback: { playing: false, speed: 1 },
     version: 0,
     jumps: 0,
     viewsPending: false,
@@ -196,7 +196,7 @@ export function createFeed(options: FeedOptions): Feed {
     }
     awaitingSnapshot = false;
     state.now = frame.now;
-    state.transport = frame.transport;
+    state.playback = frame.playback;
     return true;
   }
 
@@ -240,7 +240,7 @@ export function createFeed(options: FeedOptions): Feed {
     lastSeq = -1;
     state.losses.length = state.arrivals.length = 0;
     state.now = 0;
-    state.transport = session.transport;
+    state.playback = session.playback;
     state.version++;
     unacknowledged = 0;
     awaitingSnapshot = false;
@@ -287,8 +287,8 @@ export function foldRows(world: World, events: PackedEvents, take: (row: LogRow,
   });
 }
 
-function isTimeOnly({ world, events, views, transport }: Frame): boolean {
-  return transport.playing && world === null && events.count === 0 && views.length === 0;
+function isTimeOnly({ world, events, views, playback }: Frame): boolean {
+  return playback.playing && world === null && events.count === 0 && views.length === 0;
 }
 
 function expireTraces(traces: { readonly at: number }[], now: number): void {

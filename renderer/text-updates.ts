@@ -1,5 +1,5 @@
 /** Throttles the text about a playing run, which updates less often than the stage is painted. */
-import { isFast, isSlow, type Transport } from '../src/engine/cluster/events/frames.ts';
+import { isFast, isSlow, type Playback } from '../src/engine/cluster/events/frames.ts';
 import type { FeedState } from './feed.ts';
 import { inOwnFrame } from './animation-frames.ts';
 import { throttledTogether } from './throttle.ts';
@@ -11,8 +11,8 @@ const EVERY_FAST_MS = 200;
 const NEXT_FRAME_MS = 20;
 
 /** Schedules a commit for the next animation frame. A slow run commits immediately, since it sends few frames. */
-export function scheduleCommit(transport: Transport, commit: () => void): void {
-  if (isSlow(transport) && !document.hidden) queueMicrotask(commit);
+export function scheduleCommit(playback: Playback, commit: () => void): void {
+  if (isSlow(playback) && !document.hidden) queueMicrotask(commit);
   else requestAnimationFrame(commit);
 }
 
@@ -20,11 +20,11 @@ export function throttleTextUpdates(write: (state: FeedState) => void): (state: 
   let latest: FeedState;
   const writeLatest = (): void => write(latest);
   return throttledTogether<FeedState>(
-    ({ transport }) => (isFast(transport) ? EVERY_FAST_MS : EVERY_MS),
+    ({ playback }) => (isFast(playback) ? EVERY_FAST_MS : EVERY_MS),
     (state) => {
       latest = state;
       // In a fast run nearly all text changes at once, so give the update its own frame.
-      if (isFast(state.transport)) inOwnFrame(writeLatest);
+      if (isFast(state.playback)) inOwnFrame(writeLatest);
       else writeLatest();
     },
     NEXT_FRAME_MS,

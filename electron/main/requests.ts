@@ -67,9 +67,9 @@ export function requestHandlers({
     'session:command': (command) => service.command(command),
     'session:undo': () => service.undo(),
     'session:redo': () => service.redo(),
-    'transport:set': (change) => service.setTransport(change),
-    'transport:step': (what) => service.step(what?.due),
-    'transport:advance': ({ by }) => service.advance(by),
+    'playback:set': (change) => service.setPlayback(change),
+    'playback:step': (what) => service.step(what?.due),
+    'playback:advance': ({ by }) => service.advance(by),
     'challenge:status': ({ run }) => challenges.status(run),
     'node:inspect': ({ node }) => service.inspect(node),
     'history:seek': (moment) => service.seek(moment),
@@ -151,8 +151,8 @@ export function requestHandlers({
     'compare:state': () => comparisons.state,
     'compare:attach': ({ cluster }) => comparisons.attach(cluster),
     'compare:command': (what) => comparisons.command(what),
-    'compare:transport': ({ playing, speed }) =>
-      comparisons.thread.ask('transport', {
+    'compare:playback': ({ playing, speed }) =>
+      comparisons.thread.ask('playback', {
         ...(playing !== undefined && { playing }),
         ...(speed !== undefined && { speed }),
       }),

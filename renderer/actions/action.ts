@@ -17,7 +17,7 @@ import type { useStage } from '../stores/stage.ts';
 import type { useUi } from '../stores/ui.ts';
 import type { useWhy } from '../stores/why.ts';
 
-export const actionGroups = ['Transport', 'Time', 'Node', 'Network', 'Run', 'Window'] as const;
+export const actionGroups = ['Playback', 'Time', 'Node', 'Network', 'Run', 'Window'] as const;
 export type ActionGroup = (typeof actionGroups)[number];
 
 export interface ActionContext {

@@ -1,8 +1,8 @@
 import { ChevronsRight, GitFork, ListTree, Redo2, SkipBack, SkipForward, StepBack, Undo2 } from '@lucide/vue';
 import type { Action, ActionContext } from './action.ts';
 
-function undoTitle(verb: string, deed = ''): string {
-  return deed === '' ? verb : `${verb} ${deed}`;
+function undoTitle(verb: string, action = ''): string {
+  return action === '' ? verb : `${verb} ${action}`;
 }
 
 /** Returns the event count at the previous mark or note, or `null` if there is none. */

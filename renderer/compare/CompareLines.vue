@@ -52,8 +52,8 @@ const lines = computed(() =>
   })),
 );
 const ticks = computed(() => ticksFrom(from.value));
-const deeds = computed(() =>
-  props.news.deeds
+const faults = computed(() =>
+  props.news.faults
     .map(({ at, command }) => ({ at: shareOf(at, from.value), text: faultText(command) }))
     .filter(({ at }) => at >= 0 && at <= 1),
 );
@@ -92,9 +92,9 @@ function label(face: Face, { node, term, left, right }: LeaderSpan): string {
       <text class="axis" x="12" y="12">decisions</text>
       <path class="decision" d="M2 7v9" />
       <text v-for="tick in ticks" :key="tick.text" class="axis middle" :x="x(tick.at)" y="12">{{ tick.text }}</text>
-      <g v-for="(deed, i) in deeds" :key="i" class="deed">
-        <path :d="`M${x(deed.at)} 18V${height}`" />
-        <title>{{ deed.text }}</title>
+      <g v-for="(fault, i) in faults" :key="i" class="fault">
+        <path :d="`M${x(fault.at)} 18V${height}`" />
+        <title>{{ fault.text }}</title>
       </g>
       <g v-for="({ title, face, line }, row) in lines" :key="title" :transform="`translate(0 ${HEAD + row * ROW})`">
         <text class="title" x="0" :y="BAR / 2 + 1">{{ shortened(title, 20) }}</text>
@@ -215,7 +215,7 @@ text {
   stroke-width: 2;
 }
 
-.deed path {
+.fault path {
   stroke: var(--text-3);
   stroke-dasharray: 2 4;
 }

@@ -28,7 +28,7 @@ const comparison = useComparison();
 const by = ref<string | null>(null);
 const reversed = ref(false);
 const visible = computed(() => (props.isFull ? columns : columns.filter(({ id }) => MAIN_COLUMNS.includes(id))));
-const faultAt = computed(() => Math.min(...(comparison.status?.deeds ?? []).map(({ at }) => at)));
+const faultAt = computed(() => Math.min(...(comparison.status?.faults ?? []).map(({ at }) => at)));
 const column = computed(() => visible.value.find(({ id }) => id === by.value) ?? null);
 const shown = computed(() => sortedBy(props.rows, column.value, sortValue, reversed.value));
 const notes = computed(() => {

@@ -12,10 +12,10 @@ import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
 
 const comparison = useComparison();
-const playing = computed(() => comparison.status?.transport.playing ?? false);
+const playing = computed(() => comparison.status?.playback.playing ?? false);
 const speed = computed({
-  get: () => String(comparison.status?.transport.speed ?? 1),
-  set: (text) => void comparison.setTransport({ speed: text === 'max' ? 'max' : (Number(text) as Speed) }),
+  get: () => String(comparison.status?.playback.speed ?? 1),
+  set: (text) => void comparison.setPlayback({ speed: text === 'max' ? 'max' : (Number(text) as Speed) }),
 });
 const choices = speeds.map((each) => ({ value: String(each), label: speedText(each) }));
 const notes = useComparisonNotes();
@@ -33,12 +33,12 @@ const undoing = computed(() =>
   [
     { label: 'Undo', icon: Undo2, chord: 'Mod+Z', command: comparison.status?.undo },
     { label: 'Redo', icon: Redo2, chord: 'Mod+Shift+Z', command: comparison.status?.redo },
-  ].map(({ command, ...button }) => ({ ...button, deed: command ? commandText(command) : '' })),
+  ].map(({ command, ...button }) => ({ ...button, what: command ? commandText(command) : '' })),
 );
 </script>
 
 <template>
-  <footer class="time" :class="{ past: comparison.past !== null }" role="group" aria-label="Transport">
+  <footer class="time" :class="{ past: comparison.past !== null }" role="group" aria-label="Playback">
     <!-- v-memo keeps the controls from re-rendering when the time changes. -->
     <UiTip
       v-memo="[comparison.at === 0]"
@@ -61,7 +61,7 @@ const undoing = computed(() =>
         type="button"
         class="button primary square play"
         :aria-label="playing ? 'Pause' : 'Play'"
-        @click="comparison.setTransport({ playing: !playing })"
+        @click="comparison.setPlayback({ playing: !playing })"
       >
         <component :is="playing ? Pause : Play" class="solid" aria-hidden="true" />
       </button>
@@ -78,7 +78,7 @@ const undoing = computed(() =>
     <div class="line">
       <CompareTrack
         v-if="comparison.status !== null"
-        :deeds="comparison.status.deeds"
+        :faults="comparison.status.faults"
         :at="comparison.at"
         :end="comparison.status.end"
         @seek="comparison.seek"
@@ -99,9 +99,9 @@ const undoing = computed(() =>
     </div>
     <div class="edits">
       <UiTip
-        v-for="{ label, icon, chord, deed } in undoing"
+        v-for="{ label, icon, chord, what } in undoing"
         :key="label"
-        :text="`${label} ${deed}`"
+        :text="`${label} ${what}`"
         :chord="chord"
         side="top"
       >
@@ -109,7 +109,7 @@ const undoing = computed(() =>
           type="button"
           class="button ghost square"
           :aria-label="label"
-          :aria-disabled="deed === ''"
+          :aria-disabled="what === ''"
           @click="comparison.undo(label === 'Redo')"
         >
           <component :is="icon" aria-hidden="true" />

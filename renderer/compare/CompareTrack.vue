@@ -6,7 +6,7 @@ import { useSize } from '../use-size.ts';
 import { faultText } from './headline.ts';
 
 const props = defineProps<{
-  deeds: ComparisonStatus['deeds'];
+  faults: ComparisonStatus['faults'];
   /** `at` is the virtual time shown and `end` the live time, both in µs. */
   at: number;
   end: number;
@@ -32,7 +32,7 @@ const placeOf = (at: number): number => (props.end === 0 ? 1 : Math.min(1, at / 
 /** One mark per fault. Where labels would overlap, the later fault keeps its label. */
 const marks = computed(() => {
   let free = size.value.width;
-  return props.deeds.toReversed().map(({ at, command, only }) => {
+  return props.faults.toReversed().map(({ at, command, only }) => {
     const [x, text] = [placeOf(at), `${only === undefined ? '' : `${only.join(', ')}: `}${faultText(command)}`];
     const fits = x + 8 + text.length * LETTER <= free;
     if (fits) free = x;

@@ -23,9 +23,9 @@ export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterB
         if (done.ok) host.followed(done.value);
         return done;
       }
-      case 'transport:set':
-        return main.request('compare:transport', argument as WindowArgument<'transport:set'>);
-      case 'transport:step':
+      case 'playback:set':
+        return main.request('compare:playback', argument as WindowArgument<'playback:set'>);
+      case 'playback:step':
         return main.request('compare:step', { which: argument === undefined ? 'next' : 'due' });
       case 'node:inspect':
         return main.request('compare:inspect', { cluster, ...(argument as WindowArgument<'node:inspect'>) });

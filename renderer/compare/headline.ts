@@ -65,11 +65,11 @@ const together = ['', '', 'in both', 'in all three', 'in all four'];
  * @param count the number of clusters
  */
 export function latestFaultText(
-  { at, deeds }: Pick<ComparisonStatus, 'at' | 'deeds'>,
+  { at, faults }: Pick<ComparisonStatus, 'at' | 'faults'>,
   count: number,
   actsOnAll = true,
 ): string {
-  const last = deeds.findLast((deed) => deed.at <= at);
+  const last = faults.findLast((fault) => fault.at <= at);
   if (last === undefined)
     return `Drag a node off its island${count === 1 || !actsOnAll ? ' to cut it off' : ': it is cut off in every cluster'}.`;
   const ago = Math.round((at - last.at) / 100_000) * 100_000;

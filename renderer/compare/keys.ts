@@ -24,7 +24,7 @@ export function useCompareKeys(): void {
       detail: 'Open a cluster alone, with the arrows above its stage.',
     });
   const entries = {
-    'play-pause': () => comparison.setTransport({ playing: comparison.status?.transport.playing !== true }),
+    'play-pause': () => comparison.setPlayback({ playing: comparison.status?.playback.playing !== true }),
     step: () => comparison.step(),
     'step-back': () => comparison.step('back'),
     // Always seek, because the view can be in the past before `comparison.status` reports it.

@@ -14,7 +14,7 @@ import {
   type RepeatedComparison,
   type WindowArgument,
 } from '../../src/contract/index.ts';
-import type { Frame, SessionInfo, Transport } from '../../src/engine/cluster/events/frames.ts';
+import type { Frame, SessionInfo, Playback } from '../../src/engine/cluster/events/frames.ts';
 import { useBridge } from '../bridge.ts';
 import { commitTyping } from '../commit-typing.ts';
 import { useRun } from '../stores/run.ts';
@@ -42,7 +42,7 @@ export const useComparison = defineStore('comparison', () => {
   const moves = ref(0);
   /** The results of "Repeat with other seeds"; `null` until requested. */
   const repeated = shallowRef<RepeatedComparison | null>(null);
-  const faults = computed(() => JSON.stringify(status.value?.deeds));
+  const faults = computed(() => JSON.stringify(status.value?.faults));
   const repeatedFaults = ref('');
   const isRepeatOutdated = computed(() => repeatedFaults.value !== faults.value);
   const repeating = ref(false);
@@ -80,7 +80,7 @@ export const useComparison = defineStore('comparison', () => {
   watch(shown, (on) => (ui.covered = on), { flush: 'sync' });
   watch(shown, (on) => void bridge.request('window:comparison', { shown: on }), { flush: 'sync' });
   // Pause hidden clusters to free the CPU for the other view.
-  watch(showsClusters, (on) => on || void bridge.request('compare:transport', { playing: false }));
+  watch(showsClusters, (on) => on || void bridge.request('compare:playback', { playing: false }));
   // A newly started or opened run hides the comparison. The app's initial run does not.
   watch(
     () => run.session?.run,
@@ -143,10 +143,10 @@ export const useComparison = defineStore('comparison', () => {
     return answer.ok ? answer.value : [];
   }
 
-  async function setTransport(change: Partial<Transport>): Promise<void> {
+  async function setPlayback(change: Partial<Playback>): Promise<void> {
     await run.withErrorToast(
       change.playing === undefined ? 'Change the speed' : change.playing ? 'Play' : 'Pause',
-      bridge.request('compare:transport', change),
+      bridge.request('compare:playback', change),
     );
   }
 
@@ -246,7 +246,7 @@ export const useComparison = defineStore('comparison', () => {
 
   function hideComparison(): void {
     if (!shown.value) return;
-    void bridge.request('compare:transport', { playing: false });
+    void bridge.request('compare:playback', { playing: false });
     shown.value = false;
     ui.toast({
       tone: 'done',
@@ -314,7 +314,7 @@ export const useComparison = defineStore('comparison', () => {
     begin,
     beginStory,
     stories,
-    setTransport,
+    setPlayback,
     step,
     seek,
     seekEvent,

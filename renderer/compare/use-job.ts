@@ -13,7 +13,7 @@ export function useJob<State extends JobState>(ask: () => Promise<IpcResult<Stat
   let [latest, shown, opening] = [0, true, false];
   onUnmounted(() => (shown = false));
   // Pause the hidden clusters to leave the CPU to the job.
-  if (comparison.status?.transport.playing === true) void comparison.setTransport({ playing: false });
+  if (comparison.status?.playback.playing === true) void comparison.setPlayback({ playing: false });
 
   async function refresh(): Promise<void> {
     clearTimeout(timer);

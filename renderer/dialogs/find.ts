@@ -107,7 +107,7 @@ export function paletteEntries({ actions, run, ui, scenarios, files, kinds, sele
       kind: 'Action',
       about: speedText(speed).replace('×', 'x'),
       blocked: run.speedLock,
-      perform: () => run.setTransport({ speed }),
+      perform: () => run.setPlayback({ speed }),
     })),
     ...packetKindEntries(run, kinds),
     ...findableEntries().map((offer): PaletteEntry => ({ ...offer, id: offer.title, kind: 'Action' })),

@@ -44,7 +44,7 @@ useLessonHighlight(() => props.view.point);
 const go = (by: number) => lesson.review(props.view.index + by);
 const reset = () => lesson.act({ type: 'go', step: props.view.index });
 const show = () => lesson.act({ type: 'show' });
-const play = () => run.setTransport({ playing: true });
+const play = () => run.setPlayback({ playing: true });
 
 /** A warning for when the stage does not match the step's text. */
 const notice = computed(() => {
@@ -90,7 +90,7 @@ const primary = computed(() => {
 
 async function leave(): Promise<void> {
   await lesson.act({ type: 'leave' });
-  if (!lesson.shown) await run.setTransport({ playing: true, speed: 1 });
+  if (!lesson.shown) await run.setPlayback({ playing: true, speed: 1 });
 }
 
 async function finish(): Promise<void> {

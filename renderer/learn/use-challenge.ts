@@ -33,7 +33,7 @@ export function useChallenge() {
     status.value = answer.ok ? answer.value : null;
     // Pause, or the deciding moment would scroll away while the player reads the verdict.
     if (wasOpen && status.value !== null && status.value.outcome !== 'unfinished' && run.playing)
-      void run.setTransport({ playing: false });
+      void run.setPlayback({ playing: false });
     if (status.value?.outcome !== 'solved') return;
     const { id, moves } = status.value;
     // The file's own commands did the work.
@@ -52,7 +52,7 @@ export function useChallenge() {
   );
 
   async function startAgain(): Promise<void> {
-    if (await run.fork(0)) await run.withErrorToast('Start again', bridge.request('transport:step', { due: true }));
+    if (await run.fork(0)) await run.withErrorToast('Start again', bridge.request('playback:step', { due: true }));
   }
 
   return { status, error, best, startAgain };

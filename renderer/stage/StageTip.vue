@@ -71,10 +71,10 @@ const cardLines = computed(() => {
   const lines = isClient(card.node) ? clientLines(card) : serverLines(card);
   const roles = Object.entries(run.face.roles).filter(([role]) => card.roles.split(', ').includes(role));
   const named = isClient(card.node) ? 'client' : roles.map(([role]) => role).join(', ');
-  const deeds = isClient(card.node) ? '' : roles.map(([, { deed }]) => deed).join(', ');
+  const duties = isClient(card.node) ? '' : roles.map(([, { duty }]) => duty).join(', ');
   return {
     title: [nameOf(card.node), named].filter((text) => text !== '').join(' · '),
-    lines: [deeds, ...lines].filter((text) => text !== ''),
+    lines: [duties, ...lines].filter((text) => text !== ''),
   };
 });
 
@@ -90,8 +90,8 @@ function serverLines(card: NodeCard): string[] {
     card.outdated === '' ? '' : `outdated: ${card.outdated}`,
     standings[card.standing],
     card.leaving,
-    card.wish && `wants ${card.wish}${card.instead && ` but must ask for ${card.instead}`}`,
-    card.wishText,
+    card.proposal && `wants ${card.proposal}${card.instead && ` but must ask for ${card.instead}`}`,
+    card.proposalText,
     ...rowTexts(card).map(run.face.inFull),
     card.chosen === '' ? '' : `${card.mistaken ? 'wrongly believes' : 'knows'} that “${value}” is ${fate}`,
     ...troubles(card),

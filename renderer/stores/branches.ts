@@ -17,8 +17,8 @@ export const useBranches = defineStore('branches', () => {
   /** Descriptions of the next undo and redo; `null` until the main process reports them. */
   const undoLabels = shallowRef<UndoLabels | null>(null);
 
-  bridge.on('deeds', (message) => {
-    const told = mainMessages.deeds.safeParse(message);
+  bridge.on('undoLabels', (message) => {
+    const told = mainMessages.undoLabels.safeParse(message);
     if (told.success) undoLabels.value = told.data;
   });
   bridge.on('branches', (message) => {

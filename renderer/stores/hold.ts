@@ -68,14 +68,14 @@ export const useHold = defineStore('hold', () => {
   });
 
   async function hold(): Promise<void> {
-    if (run.playing) await run.setTransport({ playing: false });
+    if (run.playing) await run.setPlayback({ playing: false });
     run.holding = true;
   }
 
   async function release(): Promise<void> {
     run.holding = false;
     if (run.world?.holding === true) await run.command({ type: 'hold', on: false }, 'Release the packets');
-    await run.setTransport({ playing: true });
+    await run.setPlayback({ playing: true });
   }
 
   function deliver({ packet, timer, title }: HoldEntry): Promise<CommandPlace | null> {

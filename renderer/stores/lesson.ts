@@ -137,7 +137,7 @@ export const useLesson = defineStore('lesson', () => {
       next.drift === 'none' &&
       run.playing
     )
-      void run.setTransport({ playing: false });
+      void run.setPlayback({ playing: false });
   }
 
   function scheduleEvaluation(): void {

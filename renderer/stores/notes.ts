@@ -112,7 +112,7 @@ export const useNotes = defineStore('notes', () => {
     const { past } = run;
     const question = shown.value;
     show(null);
-    if (past === null) return void run.setTransport({ playing: true });
+    if (past === null) return void run.setPlayback({ playing: true });
     if (question === null || question.at <= past.at || momentOf(question) !== past.seq) return history.replay();
     // Move to the question's exact time, because a replay from the preceding event would ask it again.
     run.showPast({ ...past, at: question.at });
@@ -175,7 +175,7 @@ export const useNotes = defineStore('notes', () => {
     if (reached === null) return;
     show(reached);
     if (reached.answers === undefined) return;
-    if (run.past === null) void run.setTransport({ playing: false });
+    if (run.past === null) void run.setPlayback({ playing: false });
     else history.halt();
   });
   watch([() => run.playing, () => history.replaying], ([playing, replaying]) => (playing || replaying) && show(null));

@@ -7,14 +7,14 @@ import { computed, markRaw, shallowRef, triggerRef, watch } from 'vue';
 import { CANCELLED, type IpcResult, type CommandPlace, type WindowArgument } from '../../src/contract/index.ts';
 import { NEED_A_STEP } from '../../src/engine/cluster/commands/commands.ts';
 import { whyForbidden } from '../../src/engine/cluster/commands/moves.ts';
-import { isFast, type SessionInfo, type Speed, type Transport } from '../../src/engine/cluster/events/frames.ts';
+import { isFast, type SessionInfo, type Speed, type Playback } from '../../src/engine/cluster/events/frames.ts';
 import { actorsOf, type NodeInspection } from '../../src/engine/cluster/run.ts';
 import type { TimelineMoment } from '../../src/engine/cluster/timeline.ts';
 import type { World } from '../../src/engine/cluster/world/world.ts';
 import type { Face } from '../../src/kit/face/face.ts';
 import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../src/kit/protocol.ts';
 import { faceOf, protocolNamed, protocols } from '../../src/protocols/kits.ts';
-import { OptimisticTransport } from '../optimistic-transport.ts';
+import { OptimisticPlayback } from '../optimistic-playback.ts';
 import { useBridge } from '../bridge.ts';
 import { VirtualClock } from '../clock.ts';
 import { createFeed, type Feed, type FeedState } from '../feed.ts';
@@ -35,7 +35,7 @@ export const useRun = defineStore('run', () => {
   /** The past moment on screen; `null` when live. */
   const past = shallowRef<PastMoment | null>(null);
   const world = shallowRef<World | null>(null);
-  const transport = shallowRef<Transport>({ playing: false, speed: 1 });
+  const playback = shallowRef<Playback>({ playing: false, speed: 1 });
   const liveSeq = shallowRef(0);
   const liveChosen = shallowRef(0);
   const liveNow = shallowRef(0);
@@ -48,7 +48,7 @@ export const useRun = defineStore('run', () => {
   const changes = shallowRef(0);
   const paintedVersion = shallowRef(0);
   const clock = new VirtualClock();
-  const asked = new OptimisticTransport();
+  const asked = new OptimisticPlayback();
   /** Set during a branch switch. The old branch stays on screen until the new one's first frame. */
   let changing = false;
   let shownVersion = -1;
@@ -57,7 +57,7 @@ export const useRun = defineStore('run', () => {
 
   const feed: Feed = createFeed({
     bridge,
-    schedule: (commit) => scheduleCommit(transport.value, commit),
+    schedule: (commit) => scheduleCommit(playback.value, commit),
     onCommit: (state) => {
       const first = changing || frameRun.value !== state.session?.run;
       if (changing) {
@@ -65,12 +65,12 @@ export const useRun = defineStore('run', () => {
         past.value = null;
         clock.reset();
       }
-      asked.onFrame(state.transport, state.world?.violations.length ?? 0);
-      setTransportShown(state.transport);
-      clock.sample(state.now, state.transport, performance.now());
+      asked.onFrame(state.playback, state.world?.violations.length ?? 0);
+      setPlaybackShown(state.playback);
+      clock.sample(state.now, state.playback, performance.now());
       paintedVersion.value = state.version;
       // In a paused run, show the effect of a step or command immediately.
-      if (first || !state.transport.playing) showFrame(state);
+      if (first || !state.playback.playing) showFrame(state);
       else if (!state.viewsPending) showSoon(state);
     },
     onSession: (state) => {
@@ -87,7 +87,7 @@ export const useRun = defineStore('run', () => {
         liveSeq.value = liveChosen.value = liveNow.value = changes.value = 0;
         show();
       }
-      setTransportShown(state.transport);
+      setPlaybackShown(state.playback);
     },
     onNews: (state) => {
       if (!isSameInfo(session.value, state.session)) session.value = state.session;
@@ -110,10 +110,10 @@ export const useRun = defineStore('run', () => {
   const traits = runTraits(session, world, protocol);
   const { isRecording, isWallClock } = traits;
   /** Whether the live run is shown and playing. A recording continues in the background while its past is shown. */
-  const playing = computed(() => transport.value.playing && !(isRecording.value && past.value !== null));
+  const playing = computed(() => playback.value.playing && !(isRecording.value && past.value !== null));
   /** A wall-clock program runs at 1×: only replays of its past have another speed. */
   const replaySpeed = shallowRef<Speed>(1);
-  const speed = computed(() => (isWallClock.value && !playing.value ? replaySpeed.value : transport.value.speed));
+  const speed = computed(() => (isWallClock.value && !playing.value ? replaySpeed.value : playback.value.speed));
   /** Why the speed cannot be changed now, or `null`. */
   const speedLock = computed(() => (isRecording.value && past.value === null ? traits.whyNot('speed') : null));
   const frameNow = computed(() => past.value?.at ?? liveNow.value);
@@ -162,12 +162,12 @@ export const useRun = defineStore('run', () => {
     triggerRef(world);
   }
 
-  function setTransportShown(told: Transport): void {
+  function setPlaybackShown(told: Playback): void {
     const next = asked.overlay(told);
     if (next.playing) holding.value = false;
-    const shown = transport.value;
-    // Most frames repeat the same transport; avoid triggering its dependents.
-    if (next.playing !== shown.playing || next.speed !== shown.speed) transport.value = next;
+    const shown = playback.value;
+    // Most frames repeat the same playback; avoid triggering its dependents.
+    if (next.playing !== shown.playing || next.speed !== shown.speed) playback.value = next;
   }
 
   /**
@@ -236,7 +236,7 @@ export const useRun = defineStore('run', () => {
     if (!answer.ok) return null;
     changes.value++;
     if (holding.value || (!playing.value && NEED_A_STEP.has(argument.type))) {
-      await withErrorToast(what, bridge.request('transport:step', { due: true }));
+      await withErrorToast(what, bridge.request('playback:step', { due: true }));
     }
     return answer.value;
   }
@@ -245,7 +245,7 @@ export const useRun = defineStore('run', () => {
    * Changes playback optimistically, so that a second key press builds on the first. Starting playback returns to the
    * live run.
    */
-  async function setTransport(patch: WindowArgument<'transport:set'>): Promise<void> {
+  async function setPlayback(patch: WindowArgument<'playback:set'>): Promise<void> {
     if (patch.playing === true) showLive();
     if (patch.playing !== undefined) wasPlaying = false;
     if (isWallClock.value) {
@@ -253,19 +253,19 @@ export const useRun = defineStore('run', () => {
       return;
     }
     asked.request(patch);
-    setTransportShown(feed.state.transport);
+    setPlaybackShown(feed.state.playback);
     const answer = await withErrorToast(
       patch.speed !== undefined ? 'Change the speed' : patch.playing === true ? 'Play' : 'Pause',
-      bridge.request('transport:set', patch),
+      bridge.request('playback:set', patch),
     );
-    if (asked.onReply(answer.ok)) setTransportShown(feed.state.transport);
+    if (asked.onReply(answer.ok)) setPlaybackShown(feed.state.playback);
   }
 
   /** Pauses, then runs one node step or network event. */
   async function step(): Promise<void> {
     asked.forget();
     wasPlaying = false;
-    await withErrorToast('Step', bridge.request('transport:step', undefined));
+    await withErrorToast('Step', bridge.request('playback:step', undefined));
   }
 
   function backfill(moment: TimelineMoment): void {
@@ -276,7 +276,7 @@ export const useRun = defineStore('run', () => {
   /** Pauses for a drag on the timeline, and remembers to resume. */
   function hold(): void {
     if (past.value !== null || !playing.value) return;
-    void setTransport({ playing: false });
+    void setPlayback({ playing: false });
     wasPlaying = true;
   }
 
@@ -293,7 +293,7 @@ export const useRun = defineStore('run', () => {
     leaveLive();
     past.value = moment;
     if (!isRecording.value) asked.expectPause();
-    setTransportShown(feed.state.transport);
+    setPlaybackShown(feed.state.playback);
     show();
   }
 
@@ -308,7 +308,7 @@ export const useRun = defineStore('run', () => {
    * @param held whether the user is still dragging the timeline, which keeps the run paused
    */
   function goLive(held = false): void {
-    if (wasPlaying && !held) void setTransport({ playing: true });
+    if (wasPlaying && !held) void setPlayback({ playing: true });
     else showLive();
   }
 
@@ -320,7 +320,7 @@ export const useRun = defineStore('run', () => {
   /** Restarts the run in a new branch, without the user's commands. */
   async function restart(): Promise<boolean> {
     const begun = await forkAt('Restart the run', 0);
-    if (begun) await setTransport({ playing: true });
+    if (begun) await setPlayback({ playing: true });
     return begun;
   }
 
@@ -390,10 +390,9 @@ export const useRun = defineStore('run', () => {
     playing,
     speed,
     speedLock,
-    fast: computed(() => isFast(transport.value)),
+    fast: computed(() => isFast(playback.value)),
     /** Returns the text update interval for `throttledTogether`, wall ms; 0 while paused. */
-    updateInterval: (ms: number, fastMs: number): number =>
-      !playing.value ? 0 : isFast(transport.value) ? fastMs : ms,
+    updateInterval: (ms: number, fastMs: number): number => (!playing.value ? 0 : isFast(playback.value) ? fastMs : ms),
     frameNow,
     horizon,
     /** Whether a question is open, so that the window must show facts only (src/view/model/withheld.ts). */
@@ -419,7 +418,7 @@ export const useRun = defineStore('run', () => {
     withErrorToast,
     refuse,
     command,
-    setTransport,
+    setPlayback,
     step,
     backfill,
     hold,

@@ -144,7 +144,7 @@ export const useWhy = defineStore('why', () => {
     const { past } = run;
     ask({ type: 'slot', slot });
     if (futureBlocked.value !== null) return;
-    if (run.playing) await run.setTransport({ playing: false });
+    if (run.playing) await run.setPlayback({ playing: false });
     const mine = ++asked;
     future.value = { slot, answer: null, failure: '' };
     const place = past === null ? null : { at: past.at, seq: past.seq };

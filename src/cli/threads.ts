@@ -100,14 +100,14 @@ export async function withThreadCluster<T>(
   use: (watched: WatchedCluster) => Promise<T>,
 ): Promise<T> {
   const directory = await makeWorkFolder();
-  const transport = { playing: false, speed: 1 };
+  const playback = { playing: false, speed: 1 };
   const { port1, port2 } = new MessageChannel();
   const cluster = await ThreadCluster.start({
     header,
     run: 1,
     directory,
     workers,
-    transport,
+    playback,
     observe: false,
     history: port2,
   });

@@ -102,7 +102,7 @@ export const compareRequests = {
   'compare:attach': z.strictObject({ cluster }),
   /** Applies a command to one cluster or, with `all`, to every cluster at the same virtual time. */
   'compare:command': z.strictObject({ cluster, all: z.boolean(), command: commandSchema }),
-  'compare:transport': z.strictObject({
+  'compare:playback': z.strictObject({
     playing: z.boolean().optional(),
     speed: z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]).optional(),
   }),
@@ -153,7 +153,7 @@ export interface CompareResults {
   'compare:state': ComparisonInfo | null;
   'compare:attach': SessionInfo;
   'compare:command': ComparedCommandResult;
-  'compare:transport': null;
+  'compare:playback': null;
   'compare:step': null;
   /** The virtual time reached, µs. */
   'compare:advance': number;
@@ -201,9 +201,9 @@ const newsShape = z.object({
   at: z.number(),
   end: z.number(),
   seeks: z.int(),
-  transport: z.object({ playing: z.boolean() }),
+  playback: z.object({ playing: z.boolean() }),
   measured: z.array(z.object({ decisions: z.int() })),
-  deeds: z.array(z.unknown()),
+  faults: z.array(z.unknown()),
 });
 
 export const compareMessages = {

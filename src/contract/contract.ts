@@ -106,14 +106,14 @@ export const windowRequests = {
     paused: z.boolean().default(false),
   }),
   'session:command': commandSchema,
-  'transport:set': z.strictObject({ playing: z.boolean().optional(), speed: speedSchema.optional() }),
+  'playback:set': z.strictObject({ playing: z.boolean().optional(), speed: speedSchema.optional() }),
   /**
    * Pauses, then runs one node step or network event. With `due`, runs everything due now without advancing virtual
    * time.
    */
-  'transport:step': z.strictObject({ due: z.literal(true) }).optional(),
+  'playback:step': z.strictObject({ due: z.literal(true) }).optional(),
   /** Pauses, then advances virtual time by exactly `by`, as fast as possible. Stops early at a violation. */
-  'transport:advance': advanceSchema,
+  'playback:advance': advanceSchema,
   /** The judge's verdict on the current branch so far. */
   'challenge:status': z.strictObject({ run: z.int().min(0) }),
   'node:inspect': z.strictObject({ node }),
@@ -237,10 +237,10 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   'session:attach': SessionInfo;
   'session:new': SessionInfo;
   'session:command': CommandPlace;
-  'transport:set': null;
-  'transport:step': null;
+  'playback:set': null;
+  'playback:step': null;
   /** The virtual time reached, µs. */
-  'transport:advance': number;
+  'playback:advance': number;
   /** `null`: the run is not a challenge. */
   'challenge:status': ChallengeStatus | null;
   'node:inspect': NodeInspection;
@@ -354,7 +354,7 @@ export const mainMessages = {
     'a timeline update was expected',
   ),
   branches: z.custom<readonly Branch[]>((given) => branchesShape.safeParse(given).success, 'branches were expected'),
-  deeds: z.strictObject({ undo: z.string(), redo: z.string() }) satisfies z.ZodType<UndoLabels>,
+  undoLabels: z.strictObject({ undo: z.string(), redo: z.string() }) satisfies z.ZodType<UndoLabels>,
   /** Whether the open run has unsaved changes. */
   edited: z.boolean(),
   task: z.custom<TaskProgress>((given) => taskShape.safeParse(given).success, 'a task update was expected'),
@@ -380,7 +380,7 @@ export interface SynodBridge {
   on<C extends MainChannel>(channel: C, listener: (message: MainMessage<C>) => void): () => void;
 }
 
-const transportShape = z.object({ playing: z.boolean(), speed: speedSchema });
+const playbackShape = z.object({ playing: z.boolean(), speed: speedSchema });
 
 // Validates only the outer shape: a frame carries thousands of packed events, which their codec validates.
 const frameShape = z.object({
@@ -389,7 +389,7 @@ const frameShape = z.object({
   events: packedEventsSchema,
   views: z.array(z.object({ node, view: z.object({ slots: z.array(z.unknown()) }) })),
   now: z.number().min(0),
-  transport: transportShape,
+  playback: playbackShape,
   world: z.object({ seq: z.int().min(0), nodes: z.instanceof(Map) }).nullable(),
 });
 
@@ -397,7 +397,7 @@ const sessionShape = z.object({
   run: z.int().min(0),
   header: z.object({ protocol: z.string(), seed: seedSchema, nodes: z.array(node) }),
   title: z.string(),
-  transport: transportShape,
+  playback: playbackShape,
 });
 
 const timelineShape = z.object({

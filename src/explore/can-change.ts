@@ -11,7 +11,7 @@ import { faceOf } from '../protocols/kits.ts';
 import { exactKitOf } from '../protocols/proofs.ts';
 import type { FutureAnswer, FutureBounds, FutureOutcome } from './answer.ts';
 import { exactOutcomes, isSameOutcome, type ExactOutcome, type ExactOutcomes } from './exact/analysis.ts';
-import { Ways, whyUnplayed } from './exact/way.ts';
+import { Witnesses, whyUnplayed } from './exact/witnesses.ts';
 import { futureFinding, stepsOf } from './future-finding.ts';
 import type { Finding, Job, JobUpdate, JobResult, OutlookRequest } from './job.ts';
 import { RunMoment } from './moment.ts';
@@ -38,7 +38,7 @@ export function* canChangeJob(request: OutlookRequest): Job {
   const { breach } = moment;
   const { protocol } = moment.cluster.scheduler;
   const chosen = moment.world.chosen.get(slot);
-  if (chosen === undefined && slot <= moment.world.chosenLetGo)
+  if (chosen === undefined && slot <= moment.world.forgottenUpTo)
     throw new Refusal(
       `the votes of ${slotWord(faceOf(protocol), protocol)} ${slot} are no longer kept; ask at an earlier moment`,
     );
@@ -57,16 +57,16 @@ export function* canChangeJob(request: OutlookRequest): Job {
     return resultOf({ ...plain, canChange: false, outcomes: decided, proof });
   }
 
-  const ways = new OutcomePaths(moment, slot);
+  const paths = new OutcomePaths(moment, slot);
   const exact = exactOutcomes(moment, slot);
-  const isComplete = 'outcomes' in exact && (yield* playOutcomes(exact, ways, new Ways(moment, slot)));
-  const bounds = isComplete || ways.isOpen ? null : yield* search(request, moment, ways);
-  for (const { finding } of ways.all) yield { type: 'finding', finding };
-  const isFinal = 'outcomes' in exact && exact.outcomes.length === 1 && ways.has(exact.outcomes[0]!);
+  const isComplete = 'outcomes' in exact && (yield* playOutcomes(exact, paths, new Witnesses(moment, slot)));
+  const bounds = isComplete || paths.isOpen ? null : yield* search(request, moment, paths);
+  for (const { finding } of paths.all) yield { type: 'finding', finding };
+  const isFinal = 'outcomes' in exact && exact.outcomes.length === 1 && paths.has(exact.outcomes[0]!);
   return resultOf({
     ...plain,
-    canChange: ways.isOpen ? true : isFinal ? false : null,
-    outcomes: [...decided, ...ways.all.map(({ outcome }) => outcome)],
+    canChange: paths.isOpen ? true : isFinal ? false : null,
+    outcomes: [...decided, ...paths.all.map(({ outcome }) => outcome)],
     bounds,
     argument: 'outcomes' in exact && (isComplete || isFinal) ? exact.argument + leftOut(exact, moment) : null,
     inexact: bounds === null ? null : whyInexact(exact, moment),
@@ -74,11 +74,15 @@ export function* canChangeJob(request: OutlookRequest): Job {
   });
 }
 
-/** Plays a way to each outcome. Returns whether that settles the question, with no outcome left in doubt. */
-function* playOutcomes({ outcomes }: ExactOutcomes, paths: OutcomePaths, ways: Ways): Generator<JobUpdate, boolean> {
+/** Plays a schedule to each outcome. Returns whether that settles the question, with no outcome left in doubt. */
+function* playOutcomes(
+  { outcomes }: ExactOutcomes,
+  paths: OutcomePaths,
+  schedules: Witnesses,
+): Generator<JobUpdate, boolean> {
   let isComplete = outcomes.length > 0;
   for (const outcome of outcomes) {
-    const witnesses = ways.to(outcome);
+    const witnesses = schedules.to(outcome);
     // One example of a new entry is enough, unless there is nothing to tell it from but another new entry.
     const isAlone = outcomes.length === 1;
     for (const witness of isAlone ? witnesses : witnesses.slice(0, 1)) paths.add(witness, isAlone || !outcome.free);
@@ -103,7 +107,7 @@ function leftOut({ outcomes }: ExactOutcomes, { cluster }: RunMoment): string {
 }
 
 /** Adds the outcomes that directed trials and the state search find, and returns how far they got. */
-function* search(request: OutlookRequest, moment: RunMoment, ways: OutcomePaths): Generator<JobUpdate, FutureBounds> {
+function* search(request: OutlookRequest, moment: RunMoment, paths: OutcomePaths): Generator<JobUpdate, FutureBounds> {
   const { slot, statesMax } = request;
   const { protocol } = moment.cluster.scheduler;
   const bounds = { schedules: 0, stepsMax: TRIAL_STEPS_MAX, states: 0 };
@@ -111,20 +115,20 @@ function* search(request: OutlookRequest, moment: RunMoment, ways: OutcomePaths)
   const { votes } = moment.world;
   const isEmpty = protocol.propose === null && (votes?.log ?? votes)?.slots.has(slot) === false;
   for (const requests of isEmpty ? [true] : [false, true]) {
-    if (ways.isOpen) break;
+    if (paths.isOpen) break;
     for (const witness of trials(moment, slot, requests)) {
       bounds.schedules++;
-      if (witness !== null) ways.add(witness);
-      if (requests && ways.isOpen) break;
+      if (witness !== null) paths.add(witness);
+      if (requests && paths.isOpen) break;
       yield WORKING;
     }
   }
   try {
     for (const news of searchOutcomes({
       ...request,
-      statesMax: ways.isOpen ? Math.min(statesMax, ENOUGH_STATES) : statesMax,
+      statesMax: paths.isOpen ? Math.min(statesMax, ENOUGH_STATES) : statesMax,
     })) {
-      if (news.type === 'finding') ways.verify(news.finding);
+      if (news.type === 'finding') paths.verify(news.finding);
       else if (news.type === 'progress') {
         bounds.states = news.progress.counts[0]!.value;
         yield news;

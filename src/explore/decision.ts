@@ -9,7 +9,7 @@ import { isClient } from '../kit/protocol.ts';
 import { Refusal } from '../util/refusal.ts';
 import { witnessOf } from './can-change.ts';
 import { exactOutcomes } from './exact/analysis.ts';
-import { Ways } from './exact/way.ts';
+import { Witnesses } from './exact/witnesses.ts';
 import { futureFinding } from './future-finding.ts';
 import type { RunPrefix, DecisionRequest, Job, JobUpdate, JobResult } from './job.ts';
 import { RunMoment, type Decided } from './moment.ts';
@@ -77,7 +77,7 @@ export function* decisionJob({ from, slot, statesMax }: DecisionRequest): Job {
     if ('outcomes' in exact) {
       const others = exact.outcomes.filter((one) => (one.free ? anew : isOther(one)));
       if (others.length === 0) return null;
-      const ways = new Ways(moment, slot);
+      const ways = new Witnesses(moment, slot);
       for (const other of others) {
         const witness = ways.to(other).find(isOther);
         if (witness !== undefined) return witness;

@@ -12,7 +12,7 @@ import {
   SNAPSHOT_TAIL_EVENTS,
   type Frame,
   type PackedEvents,
-  type Transport,
+  type Playback,
 } from '../engine/cluster/events/frames.ts';
 import type { NodeOutput } from '../engine/cluster/scheduler/batch.ts';
 import type { Scheduler } from '../engine/cluster/scheduler/scheduler.ts';
@@ -29,9 +29,9 @@ const FAST_VIEW_INTERVAL_MS = 100;
 const WAITING_EVENTS_MAX = 20_000;
 
 /** Returns the wall time until the next frame, ms. @param changed whether anything happened since the last */
-export function frameIntervalMs(transport: Transport, changed: boolean): number {
-  if (!changed) return transport.playing ? FRAME_QUIET_MS : Infinity;
-  return isSlow(transport) ? FRAME_SLOW_MS : FRAME_MS;
+export function frameIntervalMs(playback: Playback, changed: boolean): number {
+  if (!changed) return playback.playing ? FRAME_QUIET_MS : Infinity;
+  return isSlow(playback) ? FRAME_SLOW_MS : FRAME_MS;
 }
 
 export class FrameSource {
@@ -94,8 +94,8 @@ export class FrameSource {
   }
 
   /** Returns the nodes whose views the next frame needs. @param wall wall time, ms */
-  viewsDue(wall: number, transport: Transport): ReadonlySet<NodeId> {
-    const isEarly = isFast(transport) && !this.behind && wall - this.viewsFetchedAt < FAST_VIEW_INTERVAL_MS;
+  viewsDue(wall: number, playback: Playback): ReadonlySet<NodeId> {
+    const isEarly = isFast(playback) && !this.behind && wall - this.viewsFetchedAt < FAST_VIEW_INTERVAL_MS;
     this.viewsPending = isEarly && this.stale.size > 0;
     if (isEarly) return new Set();
     this.viewsFetchedAt = wall;
@@ -106,7 +106,7 @@ export class FrameSource {
    * Returns the next frame; `null` if there is no viewer or it is behind on acknowledgements.
    * @param now the virtual time to show, µs
    */
-  next(now: number, transport: Transport): Frame | null {
+  next(now: number, playback: Playback): Frame | null {
     const waiting = this.scheduler.log.seq - this.mark.seq;
     if (!this.wanted) {
       if (waiting > WAITING_EVENTS_MAX) this.fold(this.pending());
@@ -130,7 +130,7 @@ export class FrameSource {
       events,
       views,
       now,
-      transport,
+      playback,
       world,
       ...(this.viewsPending && { viewsPending: true }),
     };

@@ -3,22 +3,22 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { FromLive, ToLive } from '../experiments/compare/live.ts';
 import type { ComparedStart } from '../experiments/compare/run/cluster.ts';
 import { LiveComparison } from '../experiments/compare/run/live-comparison.ts';
-import type { Transport } from '../engine/cluster/events/frames.ts';
+import type { Playback } from '../engine/cluster/events/frames.ts';
 
 export interface LiveData {
   readonly comparison: number;
   readonly starts: readonly ComparedStart[];
-  readonly transport: Transport;
+  readonly playback: Playback;
 }
 
 const port = parentPort!;
 serve(workerData as LiveData);
 
-function serve({ comparison, starts, transport }: LiveData): void {
+function serve({ comparison, starts, playback }: LiveData): void {
   const live = new LiveComparison(
     comparison,
     starts,
-    transport,
+    playback,
     (message: FromLive) => port.postMessage(message),
     () => performance.now(),
   );

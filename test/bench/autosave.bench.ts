@@ -112,7 +112,7 @@ async function measureWriteShare(folder: string): Promise<number> {
     run: 1,
     directory: join(folder, 'disks'),
     workers: realWorkers,
-    transport: { playing: true, speed: 16 },
+    playback: { playing: true, speed: 16 },
     observe: false,
   });
   cluster.onJournal = (entries, { end, digest: text }) => void journal.append({ entries, ...end, digest: text });

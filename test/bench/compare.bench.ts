@@ -67,8 +67,8 @@ async function run(): Promise<BenchRow[]> {
   try {
     for (let round = 0; round < ROUNDS; round++) {
       seen.empty.push(await watch(BARE, [], '', 0));
-      seen.one.push(await watch(SYNOD, ['--nodes', '5', '--seed', '1'], 'transport:set', 5));
-      seen.four.push(await watch(SYNOD, [file], 'compare:transport', 20));
+      seen.one.push(await watch(SYNOD, ['--nodes', '5', '--seed', '1'], 'playback:set', 5));
+      seen.four.push(await watch(SYNOD, [file], 'compare:playback', 20));
     }
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -105,10 +105,10 @@ async function runUntilEvents(
         clients: wanted.clients,
         seed: 1,
       });
-      await bridge.request('transport:set', { playing: true, speed: 'max' });
+      await bridge.request('playback:set', { playing: true, speed: 'max' });
       const count = (): number => Number(document.querySelector('[aria-label="Moment of the run"]')?.ariaValueMax ?? 0);
       while (count() < wanted.events) await new Promise((done) => setTimeout(done, 20));
-      await bridge.request('transport:set', { playing: false });
+      await bridge.request('playback:set', { playing: false });
     },
     { nodes, clients, events },
   );

@@ -62,7 +62,7 @@ async function synod(userData: string): Promise<DragMeasurement> {
     await electron.evaluate(async () => {
       const bridge = (window as unknown as { synod: { request(channel: string, argument: unknown): Promise<unknown> } })
         .synod;
-      await bridge.request('transport:set', { playing: true, speed: 16 });
+      await bridge.request('playback:set', { playing: true, speed: 16 });
       while (document.querySelectorAll('[data-node]').length < 9)
         await new Promise((done) => requestAnimationFrame(done));
     }, null);

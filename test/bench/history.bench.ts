@@ -45,7 +45,7 @@ async function measureLiveRun(followed: boolean): Promise<{ readonly rate: numbe
   const history = followed ? HistoryClient.start({ worker: __filename }) : null;
   await history?.load({ header, journal: [] }, START, { run: 1 });
   const cluster = await ThreadCluster.start({
-    ...{ header, run: 1, directory, workers, observe: false, transport: { playing: false, speed: 'max' } },
+    ...{ header, run: 1, directory, workers, observe: false, playback: { playing: false, speed: 'max' } },
     ...(history && { history: history.port() }),
   });
   await cluster.runUntil(10_000_000);

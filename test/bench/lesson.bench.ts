@@ -47,7 +47,7 @@ async function run(): Promise<BenchRow[]> {
       back.push(await electron.evaluate(timeOf, { button: 'Back', step }));
       await electron.evaluate(() => document.querySelector<HTMLElement>('.lesson-panel .leave').click(), null);
       await sleep(READING_MS / 3);
-      await electron.evaluate(() => window.synod.request('transport:set', { playing: false }), null);
+      await electron.evaluate(() => window.synod.request('playback:set', { playing: false }), null);
       cold.push(await electron.evaluate(timeOf, { button: 'Return to lesson', step }));
     }
   } finally {

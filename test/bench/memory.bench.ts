@@ -39,7 +39,7 @@ async function measureGrowth(
     run: 1,
     directory,
     workers,
-    transport: { playing: false, speed: 'max' },
+    playback: { playing: false, speed: 'max' },
     observe: false,
   });
   const measured: number[] = [];

@@ -31,9 +31,9 @@ async function start({ choice, seconds }: { choice: string; seconds: number }): 
   await frame();
   (await find('.dialog [type="submit"]')).click();
   while (document.querySelector('.dialog') !== null) await frame();
-  await window.synod.request('transport:advance', { by: seconds * 1e6 });
+  await window.synod.request('playback:advance', { by: seconds * 1e6 });
   (document.activeElement as HTMLElement).blur();
-  await window.synod.request('transport:set', { playing: true });
+  await window.synod.request('playback:set', { playing: true });
   for (let i = 0; i < 10; i++) await frame();
 }
 

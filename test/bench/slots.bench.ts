@@ -31,7 +31,7 @@ async function synod(): Promise<Omit<LogPanelFrames, 'bare'>> {
         .synod;
       const config = { load: { sessions: 8, pause: 0 }, window: 64 };
       await bridge.request('session:new', { protocol: 'multipaxos', nodes: 5, seed: 1, config });
-      await bridge.request('transport:set', { playing: true, speed: 'max' });
+      await bridge.request('playback:set', { playing: true, speed: 'max' });
     }, null);
     const slots = (): Promise<number> =>
       electron.evaluate(

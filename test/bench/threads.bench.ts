@@ -72,7 +72,7 @@ async function routed(header: RunHeader, virtualSeconds: number): Promise<number
     run: 1,
     directory,
     workers: { router: __filename, node: __filename },
-    transport: { playing: false, speed: 'max' },
+    playback: { playing: false, speed: 'max' },
     observe: false,
   });
   try {

@@ -54,7 +54,7 @@ async function watch(program: string, args: readonly string[]): Promise<WindowLo
       const { synod } = window as unknown as {
         synod?: { request(channel: string, argument: unknown): Promise<unknown> };
       };
-      await synod?.request('transport:set', { playing: on });
+      await synod?.request('playback:set', { playing: on });
     }, playing);
   try {
     await wait(WARM_UP_MS);

@@ -69,7 +69,7 @@ async function speedUp(nodes: number): Promise<number> {
     run: 1,
     directory,
     workers: { router: __filename, node: __filename },
-    transport: { playing: false, speed: 'max' },
+    playback: { playing: false, speed: 'max' },
     observe: false,
   });
   try {

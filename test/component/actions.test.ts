@@ -103,23 +103,23 @@ describe('keyboard', () => {
     expect(on.run.speed).toBe(8);
     await settled();
     expect(on.run.speed).toBe(8);
-    expect(on.bridge.transport.speed).toBe(8);
+    expect(on.bridge.playback.speed).toBe(8);
   });
 
   it('a requested speed is kept while the request is pending, even if a stale frame happens to show that speed', async () => {
-    await on.run.setTransport({ speed: 2 });
+    await on.run.setPlayback({ speed: 2 });
     await settled();
-    const { transport } = on.bridge;
+    const { playback } = on.bridge;
     let answer = (): void => {};
     const answered = new Promise<void>((resolve) => (answer = resolve));
     const ask = vi.spyOn(on.bridge, 'request').mockImplementation(async () => {
       await answered;
       return { ok: true, value: null as never };
     });
-    const asked = on.run.setTransport({ speed: 1 });
+    const asked = on.run.setPlayback({ speed: 1 });
     expect(on.run.speed).toBe(1);
     for (const speed of [1, 2]) {
-      on.bridge.transport = { ...transport, speed };
+      on.bridge.playback = { ...playback, speed };
       on.bridge.emit('frame', on.bridge.frame());
       await settled();
       expect(on.run.speed).toBe(1);
@@ -133,10 +133,10 @@ describe('keyboard', () => {
   it('a late frame for an earlier request does not reset the requested speed', async () => {
     const { bridge } = on;
     const frames = vi.spyOn(bridge, 'emit').mockImplementation(() => {});
-    await on.run.setTransport({ speed: 2 });
-    const asked = on.run.setTransport({ speed: 1 });
+    await on.run.setPlayback({ speed: 2 });
+    const asked = on.run.setPlayback({ speed: 1 });
     frames.mockRestore();
-    bridge.transport = { ...bridge.transport, speed: 2 };
+    bridge.playback = { ...bridge.playback, speed: 2 };
     bridge.emit('frame', bridge.frame());
     await settled();
     expect(on.run.speed).toBe(1);
@@ -149,22 +149,22 @@ describe('keyboard', () => {
     const ask = vi
       .spyOn(bridge, 'request')
       .mockReturnValue(new Promise((resolve) => (answer = () => resolve({ ok: true, value: null as never }))));
-    const asked = on.run.setTransport({ playing: false });
+    const asked = on.run.setPlayback({ playing: false });
     ask.mockRestore();
-    await bridge.request('transport:set', { playing: false });
+    await bridge.request('playback:set', { playing: false });
     await settled();
     answer();
     await asked;
-    await bridge.request('transport:set', { playing: true });
+    await bridge.request('playback:set', { playing: true });
     await settled();
     expect(on.run.playing).toBe(true);
   });
 
   it('a run that was just paused stays paused on going live, even if no frame has confirmed the pause yet', async () => {
-    await on.run.setTransport({ playing: true });
+    await on.run.setPlayback({ playing: true });
     await settled();
     const frames = vi.spyOn(on.bridge, 'emit').mockImplementation(() => {});
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     on.history.seek(0);
     await eventually(() => expect(on.run.past).not.toBeNull());
     on.history.goLive();
@@ -173,7 +173,7 @@ describe('keyboard', () => {
   });
 
   it('a refused speed change is rolled back', async () => {
-    await on.run.setTransport({ speed: 1000 });
+    await on.run.setPlayback({ speed: 1000 });
     expect(on.run.speed).toBe(1);
     expect(on.ui.toasts.at(-1)!.title).toBe('Could not change the speed');
   });

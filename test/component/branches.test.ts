@@ -118,7 +118,7 @@ describe('branches', () => {
   });
 
   it('Undo and Redo name their target, or the reason why they are blocked', async () => {
-    on.bridge.emit('deeds', { undo: 'crash of n2', redo: '' });
+    on.bridge.emit('undoLabels', { undo: 'crash of n2', redo: '' });
     await settled();
     const { bind } = useActions();
     expect(bind('undo')).toMatchObject({ title: 'Undo crash of n2', blocked: null });

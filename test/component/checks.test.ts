@@ -129,14 +129,14 @@ describe('the Checks panel', () => {
   it('a violation loads events that the log has dropped, and highlights their nodes', async () => {
     const { on, violation } = await violated();
     useChecks().close();
-    await on.run.setTransport({ playing: true });
+    await on.run.setPlayback({ playing: true });
     await settled();
     // Simulates a long run whose log has dropped these rows. They are loaded from the history only while paused.
     on.run.liveRows().clear();
     head('Agreement').click();
     await settled();
     expect(events().map(({ textContent }) => textContent)).toEqual(violation.events.map((seq) => `event ${seq + 1}`));
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     await settled();
     for (const event of events())
       expect(event.querySelector('.sentence')!.textContent).toMatch(/^n\d saved promised .*accepted/);
@@ -148,9 +148,9 @@ describe('the Checks panel', () => {
   it('playback shows as paused when a check fails before a frame has confirmed Play', async () => {
     const on = await disagreement();
     const ask = vi.spyOn(on.bridge, 'request').mockResolvedValue({ ok: true, value: null as never });
-    await on.run.setTransport({ playing: true });
+    await on.run.setPlayback({ playing: true });
     ask.mockRestore();
-    on.bridge.transport = { ...on.bridge.transport, playing: false };
+    on.bridge.playback = { ...on.bridge.playback, playing: false };
     on.bridge.emit('frame', on.bridge.frame());
     await settled();
     expect(on.run.playing).toBe(true);
@@ -213,10 +213,10 @@ describe('the violation card', () => {
 
   it('Continue closes the violation card and resumes the run until the next violation', async () => {
     const { on } = await violated();
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     button('Continue').click();
     await settled();
-    expect(on.bridge.transport.playing).toBe(true);
+    expect(on.bridge.playback.playing).toBe(true);
     expect(card()).toBeNull();
     await play(on, SECOND);
     on.history.seek(10);

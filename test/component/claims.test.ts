@@ -27,7 +27,7 @@ describe('figure 8', () => {
   it("in Raft's figure 8, the Why panel and the outcome search both cover entry 2, and Why cites the term rule", async () => {
     const on = await opened('figure-8');
     await play(on, 13 * SECOND);
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     show(WhyPanel);
     useActions().perform('why');
     await settled();

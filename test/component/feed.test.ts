@@ -90,7 +90,7 @@ describe('feed', () => {
   const bad: [string, FrameOptions][] = [
     ['no frame at all', { replace: 'nonsense' }],
     ['events that are no bytes', { change: (frame) => ({ ...frame, events: { ...frame.events, bytes: 'x' } }) }],
-    ['a speed out of range', { change: (frame) => ({ ...frame, transport: { playing: true, speed: 1000 } }) }],
+    ['a speed out of range', { change: (frame) => ({ ...frame, playback: { playing: true, speed: 1000 } }) }],
     ['time that is no number', { change: (frame) => ({ ...frame, now: Number.NaN }) }],
     [
       'bytes that are no events',

@@ -25,7 +25,7 @@ import type {
   WindowChannel,
   WindowResults,
 } from '../../src/contract/index.ts';
-import type { Frame, Transport } from '../../src/engine/cluster/events/frames.ts';
+import type { Frame, Playback } from '../../src/engine/cluster/events/frames.ts';
 import type { World } from '../../src/engine/cluster/world/world.ts';
 import type { InlineCluster } from '../../src/host/inline.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
@@ -169,12 +169,12 @@ export class InlineBridge implements SynodBridge {
     return this.live.run;
   }
 
-  get transport(): Transport {
-    return this.live.transport;
+  get playback(): Playback {
+    return this.live.playback;
   }
 
-  set transport(transport: Transport) {
-    this.live.transport = transport;
+  set playback(playback: Playback) {
+    this.live.playback = playback;
   }
 
   /** The world after all events that were sent. */

@@ -29,13 +29,13 @@ it('a proposer that had to adopt a value still names the vote that forced it, af
   const reasons = new Set<string>();
   for (let step = 0; step < 30; step++) {
     await play(on, 0.1 * SECOND);
-    const { instead, wishText } = cardOf(on.run.world!, on.run.world!.nodes.get(5)!, {
+    const { instead, proposalText } = cardOf(on.run.world!, on.run.world!.nodes.get(5)!, {
       slot: 1,
       picked: false,
       now: 0,
       leaving: new Map(),
     });
-    if (instead !== '') reasons.add(wishText.replace(/n\d/, 'n'));
+    if (instead !== '') reasons.add(proposalText.replace(/n\d/, 'n'));
   }
   expect([...reasons]).toEqual(['because n voted red in 1.1', 'because red had a vote in 1.1']);
 });
@@ -245,10 +245,10 @@ it('expectations show their earlier state at a past moment', async () => {
 it('resuming playback dismisses a violation', async () => {
   const on = await playedTo('lying-disk', 0.1);
   const checks = useChecks();
-  await on.run.setTransport({ playing: false });
+  await on.run.setPlayback({ playing: false });
   await play(on, 6.5 * SECOND);
   expect(checks.undismissed[0]?.check).toBe('PromisedNeverFalls');
-  await on.run.setTransport({ playing: true });
+  await on.run.setPlayback({ playing: true });
   await settled();
   expect(checks.undismissed).toEqual([]);
 });
@@ -256,9 +256,9 @@ it('resuming playback dismisses a violation', async () => {
 it('a violation that arrives just as playback starts is still shown', async () => {
   const on = await playedTo('lying-disk', 0.1);
   const checks = useChecks();
-  await on.run.setTransport({ playing: false });
+  await on.run.setPlayback({ playing: false });
   await settled();
-  const playing = on.run.setTransport({ playing: true });
+  const playing = on.run.setPlayback({ playing: true });
   checks.known = [{ seq: 9, at: 9, slot: 1, check: 'Agreement', text: 'two values' }] as never;
   await playing;
   await settled();

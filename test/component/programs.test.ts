@@ -37,7 +37,7 @@ it('a recording explains its blocked actions, and changes replay speed without t
   expect(bind('rerun-program').blocked).toBeNull();
   bind('slower').perform();
   expect(run.speed).toBe(0.5);
-  expect(bridge.requests.map(({ channel }) => channel)).not.toContain('transport:set');
+  expect(bridge.requests.map(({ channel }) => channel)).not.toContain('playback:set');
 });
 
 it('a recording can be exported although it is read-only', async () => {

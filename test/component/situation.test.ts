@@ -81,7 +81,7 @@ describe('the headline', () => {
     expect(now()).toBe(`n${node} leads term 1 but is cut off. The other four can elect a leader.`);
     await play(on, 20 * SECOND);
     expect(now()).toMatch(/^n\d leads term [2-9]\. n\d is cut off, and still thinks that it leads\.$/);
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     await settled();
     expect(one('.headline .why').textContent).toMatch(/^\d+ entries are committed\./);
   });
@@ -116,7 +116,7 @@ describe('the headline', () => {
   it('gives the first violation below two chosen values', async () => {
     const on = await opened('amnesia');
     await play(on, 15 * SECOND);
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     show(StageHeadline, { slotNumber: 1 });
     expect(one('.headline .why').textContent).toMatch(/^Earlier, n2 .* restarted with no promise on its disk\.$/);
   });

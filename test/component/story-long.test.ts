@@ -181,7 +181,7 @@ describe('nodes', () => {
     await play(on, 1.2 * SECOND);
     expect(
       cardsOf(on)
-        .map(({ wish, wishText, vote }) => [wish, wishText, vote])
+        .map(({ proposal, proposalText, vote }) => [proposal, proposalText, vote])
         .slice(0, 2),
     ).toEqual([
       ['red', expect.stringMatching(/^0 of \d votes$/), ''],
@@ -194,7 +194,7 @@ describe('nodes', () => {
   it('a crashed node shows no proposal', async () => {
     const on = await opened('coordinator-gone');
     await play(on, 5 * SECOND);
-    expect(cardsOf(on)[0]).toMatchObject({ up: false, wish: '', goal: 0 });
+    expect(cardsOf(on)[0]).toMatchObject({ up: false, proposal: '', goal: 0 });
   });
 
   it('nodes keep their colours in a cluster of up to nine servers', async () => {

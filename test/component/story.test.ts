@@ -75,7 +75,7 @@ describe('the headline', () => {
     await play(on, SECOND);
     for (let step = 0; step < 200 && cards().filter(({ vote }) => vote !== '').length < 2; step++) await play(on, 5000);
     expect(headline(on)).toMatch(/^n1 needs one more vote\. n1 and n\d have voted for red/);
-    expect(cards()[0]!.wishText).toBe('heard 1 of 3 votes');
+    expect(cards()[0]!.proposalText).toBe('heard 1 of 3 votes');
   });
 
   it('the headline names a candidate for leadership and its promises', async () => {
@@ -108,7 +108,7 @@ describe('the headline', () => {
     const on = await opened('broken-heedless');
     await play(on, 1000);
     show(StageHeadline, { slotNumber: 0 });
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     await eventually(() => expect(one('.why').textContent).toContain('The scenario proposes a value as it plays.'));
     await play(on, 6.1 * SECOND);
     expect(one('.now').textContent).toBe('n3 proposed a value that its promises do not allow.');

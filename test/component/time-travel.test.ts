@@ -59,7 +59,7 @@ describe('a past moment', () => {
     on.history.seek(200);
     await settled();
     expect(on.run.playing).toBe(false);
-    expect(on.bridge.transport.playing).toBe(false);
+    expect(on.bridge.playback.playing).toBe(false);
     on.history.goLive();
     await settled();
     expect(on.run.past).toBeNull();
@@ -103,7 +103,7 @@ describe('a past moment', () => {
   });
 
   it('going live leaves a paused run paused', async () => {
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     on.history.seek(200);
     await settled();
     on.history.goLive();
@@ -122,7 +122,7 @@ describe('a past moment', () => {
     useActions().perform('play-pause');
     await settled();
     expect([on.history.replaying, on.run.playing]).toEqual([false, false]);
-    await on.run.setTransport({ speed: 'max' });
+    await on.run.setPlayback({ speed: 'max' });
     useActions().perform('play-pause');
     await eventually(() => expect(on.run.past).toBeNull());
     // The run was playing before the seek.
@@ -211,7 +211,7 @@ describe('seeking', () => {
 
   it('seeking steps back and forward, and goes live after the last event', async () => {
     const { perform } = useActions();
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     await settled();
     const { total } = on.history;
     perform('step-back');

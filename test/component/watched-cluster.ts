@@ -28,13 +28,13 @@ export class WatchedCluster extends TestCluster {
 
   /** Returns the events since the last frame. A snapshot also includes the world before them. */
   nextFrame(snapshot: boolean): Frame {
-    const { engine, run, transport } = this;
+    const { engine, run, playback } = this;
     const world = snapshot ? structuredClone(this.world) : null;
     const events = engine.scheduler.log.since(this.#mark)!;
     this.#mark = engine.scheduler.log.mark();
     for (const event of readEvents(events)) applyEvent(this.world, event);
     const views = [...engine.views].map(([node, view]) => ({ node, view: structuredClone(view) }));
     for (const { node, view } of views) applyView(this.world, node, view);
-    return { run, frame: ++this.#frames, events, views, now: engine.now, transport, world };
+    return { run, frame: ++this.#frames, events, views, now: engine.now, playback, world };
   }
 }

@@ -97,7 +97,7 @@ describe('the point of decision', () => {
     show(WhyPanel);
     expect(document.querySelector('.decision')).toBeNull();
     useWhy().ask({ type: 'slot', slot: 1 });
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     const mark = await eventually(() => one<HTMLButtonElement>('.decision'));
     expect(mark.title).toContain(`no outcome other than ${chosen().value} was found`);
     expect(text('section[aria-label="Why"]')).toContain('Yes, until');
@@ -112,7 +112,7 @@ describe('the point of decision', () => {
     decide({ seq: chosen().seq + 1, at: chosen().at, exact: true, otherwise: 'blue', free: false });
     show(DecisionMarks, { total: on.history.total, width: 500 });
     useWhy().ask({ type: 'slot', slot: 1 });
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     const mark = await eventually(() => one<HTMLButtonElement>('.decision'));
     expect(mark.title).toContain(`nothing but ${chosen().value} can be chosen`);
   });
@@ -122,7 +122,7 @@ describe('the point of decision', () => {
     show(DecisionMarks, { total: on.history.total, width: 500 });
     show(WhyPanel);
     useWhy().ask({ type: 'slot', slot: 1 });
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     await eventually(() => expect(text('section[aria-label="Why"]')).toContain('There are too many futures to tell.'));
     expect(document.querySelector('.decision')).toBeNull();
   });
@@ -195,7 +195,7 @@ describe('notes', () => {
   }
 
   it("notes appear on the timeline, are stored with the run, and tally the audience's answers", async () => {
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     await ask();
     expect((await on.bridge.service.info()).notes).toEqual([
       { at: expect.any(Number) as number, seq: on.history.total, text: 'Who wins?', answers: ['red', 'blue'] },
@@ -240,7 +240,7 @@ describe('notes', () => {
       { at: SECOND, seq: 0, text: 'First' },
       { at: 2.01 * SECOND, seq: 0, text: 'Second' },
     ]);
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     const notes = useNotes();
     await play(on, 0);
     for (const text of ['First', 'Second']) {
@@ -269,7 +269,7 @@ describe('notes', () => {
   it('a note with a question pauses playback', async () => {
     await beginWith([{ at: 14 * SECOND, seq: 0, text: 'And now?', answers: ['yes', 'no'] }]);
     await settled();
-    await on.run.setTransport({ playing: true });
+    await on.run.setPlayback({ playing: true });
     await play(on, 13 * SECOND);
     expect(useNotes().shown).toBeNull();
     await play(on, 2 * SECOND);
@@ -281,7 +281,7 @@ describe('notes', () => {
 
 describe('a question in the past', () => {
   it('a question pauses a replay, which then continues to the present', async () => {
-    await on.run.setTransport({ playing: false });
+    await on.run.setPlayback({ playing: false });
     const total = on.history.total;
     on.history.seek(total - 60);
     await settled();
@@ -291,7 +291,7 @@ describe('a question in the past', () => {
     on.history.seek(total - 120);
     await settled();
     expect(on.run.past!.at).toBeLessThan(at);
-    await on.run.setTransport({ speed: 16 });
+    await on.run.setPlayback({ speed: 16 });
     useActions().perform('play-pause');
     expect(useActions().bind('play-pause').title).toBe('Pause');
     await eventually(() => expect(useNotes().shown?.text).toBe('And now?'));

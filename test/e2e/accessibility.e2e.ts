@@ -222,7 +222,7 @@ async function faults({ app, page }: Person): Promise<void> {
   await command({ type: 'fault', node: 1, fault: 'lying-disk', settings: { lies: 'yes' } });
   await command({ type: 'cut', links: [{ from: 2, to: 1 }] });
   await command({ type: 'propose', node: 1 });
-  await app.request('transport:step', undefined);
+  await app.request('playback:step', undefined);
   await expect(page.getByRole('group', { name: 'Held packets' })).toBeVisible();
   await expect(app.node(2)).toHaveAccessibleName(/frozen/);
 }

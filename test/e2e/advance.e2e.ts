@@ -19,5 +19,5 @@ test('advancing stops at a violation, and refuses more than a minute @long', asy
   await person.app.advance(60);
   await expect(person.page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();
   expect(await person.clock()).toBeLessThan(10_000);
-  expect(await person.app.ask('transport:advance', { by: 61e6 })).toMatchObject({ ok: false });
+  expect(await person.app.ask('playback:advance', { by: 61e6 })).toMatchObject({ ok: false });
 });

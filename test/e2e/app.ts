@@ -140,7 +140,7 @@ export class SynodApp {
   }
 
   /** Advances exactly `seconds` of virtual time, or less if a check fails, and waits for the window. */
-  async advance(seconds: number, what: 'transport' | 'compare' = 'transport'): Promise<void> {
+  async advance(seconds: number, what: 'playback' | 'compare' = 'playback'): Promise<void> {
     // The window may still have a command or a step to send.
     await this.waitForPaint();
     for (; seconds > ADVANCE_SECONDS_MAX; seconds -= ADVANCE_SECONDS_MAX)
@@ -165,7 +165,7 @@ export class SynodApp {
 
   /** Plays in real time. Use only to test playback, and wait only for lasting states. */
   async playAt(speed: Speed): Promise<void> {
-    await this.request('transport:set', { playing: true, speed });
+    await this.request('playback:set', { playing: true, speed });
     await expect(this.page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   }
 

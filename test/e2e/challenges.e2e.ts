@@ -67,7 +67,7 @@ test('a stale read pauses the window, and the run saved then is graded as the ca
   });
   await app.advance(29);
   await expect(card).toContainText('c1 answered old not yet');
-  await app.request('transport:set', { playing: true, speed: 1 });
+  await app.request('playback:set', { playing: true, speed: 1 });
   await expect(card).toContainText('Solved, at par');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const folder = mkdtempSync(join(tmpdir(), 'synod-challenge-'));
@@ -95,7 +95,7 @@ test('a challenge explains a forbidden move and a failed attempt, and counts dra
     page.getByText('does not let you move nodes between islands. You may cut a link.').first(),
   ).toBeVisible();
   await app.expectIslands([[1, 2, 3, 4, 5]]);
-  await app.request('transport:set', { playing: true, speed: 4 });
+  await app.request('playback:set', { playing: true, speed: 4 });
   await expect(card).toContainText(/“nothing chosen” was not met.*make a move/);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(card).toContainText('Moves 0');

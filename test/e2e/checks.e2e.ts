@@ -16,7 +16,7 @@ async function disagreement(person: Person): Promise<void> {
   await app.openStory('quorums-that-miss');
   await person.show('Events');
   // Plays in real time instead of calling `advance`, to test the automatic pause.
-  await app.request('transport:set', { playing: true, speed: 16 });
+  await app.request('playback:set', { playing: true, speed: 16 });
   await expect(alert(page)).toBeVisible();
 }
 

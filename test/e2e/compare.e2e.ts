@@ -162,7 +162,7 @@ test('a violation in one cluster pauses all, and becomes the headline @long', as
   await dialog.getByRole('button', { name: 'Start' }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await expect(comparison).toBeVisible();
-  await app.request('compare:transport', { speed: 'max' });
+  await app.request('compare:playback', { speed: 'max' });
   await expect(comparison.getByRole('heading', { level: 1 })).toHaveText(
     /^ZAB, committed-by-the-leader-alone: a rule is broken\.$/,
   );

@@ -36,7 +36,7 @@ test('the speed setting changes how fast virtual time passes, up to the maximum 
   const { app, page } = person;
   await person.begin({ seed: 33 });
   await person.play();
-  const speedOf = async () => (await app.request('session:attach', undefined)).transport.speed;
+  const speedOf = async () => (await app.request('session:attach', undefined)).playback.speed;
   await app.pick(/^Speed/, 'Faster');
   await expect.poll(speedOf).toBe(2);
   for (let press = 0; press < 5; press++) await page.keyboard.press('[');

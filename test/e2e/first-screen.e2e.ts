@@ -80,10 +80,10 @@ test('a question pauses playback even at maximum speed, hides later events, and 
   const question = page.getByRole('status', { name: 'Question' });
   const tally = page.getByRole('region', { name: 'Audience votes' });
   await expect(page.getByText('In the end, red wins.')).toBeVisible();
-  await app.request('transport:set', { playing: true, speed: 'max' });
+  await app.request('playback:set', { playing: true, speed: 'max' });
   await expect(question).toBeVisible();
   await expect(page.getByRole('timer')).toHaveText('00:01.000');
-  await app.request('transport:set', { speed: 1 });
+  await app.request('playback:set', { speed: 1 });
   for (const key of ['1', '1', '2', 'Space']) await page.keyboard.press(key);
   await app.advance(5);
   await expect(tally).toContainText(/Surely 2.*Never 1/);

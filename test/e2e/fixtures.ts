@@ -54,7 +54,7 @@ export const test = base.extend<Fixtures, { shared: SynodApp }>({
     await attachIfFailed(shared, info);
     // A run left playing would take CPU from the next test.
     await shared.ask('compare:close');
-    await shared.ask('transport:set', { playing: false });
+    await shared.ask('playback:set', { playing: false });
     expect(shared.unexpectedErrors).toEqual([]);
   },
   synod: async ({ person: { app } }, use) => {

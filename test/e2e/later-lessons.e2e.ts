@@ -83,7 +83,7 @@ for (const [name, steps, moves] of lessons) {
       await (move === undefined ? card.getByRole('button', { name: 'Show me' }).click() : move(person));
       if (move === undefined) {
         await expect(card).not.toHaveAttribute('data-phase', 'task');
-        await app.request('transport:set', { speed: 'max' });
+        await app.request('playback:set', { speed: 'max' });
       }
       await expect(card).toHaveAttribute('data-phase', 'done');
       await expect(card).not.toContainText('restore');

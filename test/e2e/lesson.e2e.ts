@@ -24,7 +24,7 @@ test('lesson 1 is offered at the start, and can be played to its end', async ({ 
   const predict = async (answer: string) => {
     await press(answer);
     await expect(card).not.toHaveAttribute('data-phase', 'task');
-    await app.request('transport:set', { speed: 'max' });
+    await app.request('playback:set', { speed: 'max' });
     await isIn('done');
   };
   await person.begin({ seed: 1, client: {} });

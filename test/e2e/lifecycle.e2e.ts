@@ -10,9 +10,9 @@ const duel = join(library, 'duelling-proposers.yaml');
 
 test('the app opens on a playing cluster of five that chooses a value', async ({ launch }) => {
   const app = await launch();
-  const { header, transport, title } = await app.request('session:attach', undefined);
+  const { header, playback, title } = await app.request('session:attach', undefined);
   expect(header).toMatchObject({ protocol: 'paxos', nodes: [1, 2, 3, 4, 5] });
-  expect({ transport, title }).toEqual({ transport: { playing: true, speed: 1 }, title: '' });
+  expect({ playback, title }).toEqual({ playback: { playing: true, speed: 1 }, title: '' });
   expect((await app.waitForChosen(1)).quorum.length).toBeGreaterThanOrEqual(3);
 
   // The page limits heap growth without the V8 modes that can hang it.
@@ -112,7 +112,7 @@ for (const playing of sample([false, true], 1)) {
       await synod.request('session:command', { type: 'propose', node: 1, value, slot });
       await synod.advanceToChosen(slot, [1, 2, 3, 4, 5]);
     }
-    await synod.request('transport:set', { playing, speed: 0.25 });
+    await synod.request('playback:set', { playing, speed: 0.25 });
     await synod.reload();
     await expect(synod.page.getByRole('list', { name: 'Story' }).getByRole('listitem').first()).toContainText(/first/i);
   });

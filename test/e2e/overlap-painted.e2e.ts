@@ -42,7 +42,7 @@ for (const nodes of sample([5, 9], 1)) {
     await page.keyboard.press('h');
     await expect(page.getByText('Time is stopped.')).toBeVisible();
     await app.request('session:command', { type: 'propose', node: 2, value: 'red', slot: 1 });
-    await app.request('transport:step', { due: true });
+    await app.request('playback:step', { due: true });
     await expect(page.getByRole('button', { name: new RegExp(`prepare.*n2.*n${nodes}`) }).first()).toBeAttached();
     for (const [width, height] of SIZES.filter(([across]) => across > 1024)) {
       await app.resize(width, height);

@@ -100,7 +100,7 @@ for (const name of sample(LESSONS, 11)) {
           .click();
         await expect(card).not.toHaveAttribute('data-phase', 'task');
       }
-      await app.request('transport:set', { speed: 'max' });
+      await app.request('playback:set', { speed: 'max' });
       await expect(card).toHaveAttribute('data-phase', 'done');
       await expectReadable(person, `step ${step}, done`, parts);
       await person.presenting(() => expectReadable(person, `step ${step}, presented`, parts));

@@ -72,7 +72,7 @@ test('a saved run reopens with the same events, and continues @long', async ({
   expect(info).toMatchObject({
     file: 'broken.synod',
     readOnly: '',
-    transport: { playing: false },
+    playback: { playing: false },
     header: { seed: 7 },
   });
   await listen(second);
@@ -114,7 +114,7 @@ test('a run file that was edited by hand opens read-only, with the reason @long'
   writeFileSync(path, readFileSync(path, 'utf8').replace(saved.digest, '0123456789abcdef'));
   const info = await app.request('run:open', undefined);
   expect(info!.readOnly).toContain('differs from the events in the file');
-  expect(await app.ask('transport:set', { playing: true })).toEqual({ ok: false, error: info!.readOnly });
+  expect(await app.ask('playback:set', { playing: true })).toEqual({ ok: false, error: info!.readOnly });
   expect(await app.ask('session:command', { type: 'crash', node: 1 })).toEqual({ ok: false, error: info!.readOnly });
   expect(await app.ask('branch:fork', { run: info!.run, seq: 5 })).toMatchObject({ ok: false });
   expect(await app.ask('run:save', { as: true })).toMatchObject({ ok: false });
@@ -154,7 +154,7 @@ test('after SIGKILL, the app restores the session with all its branches', async 
   expect(offer).toMatchObject({ name: 'Single-decree Paxos, 5 nodes', commands: 1, at: place.at, closed: false });
   await listen(second);
   const info = await second.request('recent:open', { id: offer!.id });
-  expect(info).toMatchObject({ branch: 2, readOnly: '', transport: { playing: false }, header: { seed: 7 } });
+  expect(info).toMatchObject({ branch: 2, readOnly: '', playback: { playing: false }, header: { seed: 7 } });
   expect(
     (await waitForExact(second, info.run)).marks.filter(({ kind }) => kind === 'crash').map(({ node }) => node),
   ).toEqual([3]);
@@ -188,11 +188,11 @@ test('a past moment can be forked, the branches switched and compared, and every
     .toBeGreaterThan(place.seq + 30);
   const moment = await synod.request('history:seek', { run, seq: place.seq, before: 10, after: 10 });
   expect(moment).toMatchObject({ run, seq: place.seq });
-  expect((await session(synod)).transport.playing).toBe(false);
+  expect((await session(synod)).playback.playing).toBe(false);
   expect((await synod.request('history:inspect', { run, seq: place.seq, node: 2 })).up).toBe(true);
 
   const forked = await synod.request('branch:fork', { run, seq: place.seq });
-  expect(forked).toMatchObject({ run: run + 1, branch: 2, transport: { playing: false } });
+  expect(forked).toMatchObject({ run: run + 1, branch: 2, playback: { playing: false } });
   expect((await synod.request('node:inspect', { node: 2 })).up).toBe(true);
   expect(await synod.ask('history:seek', { run, seq: 1, before: 0, after: 0 })).toMatchObject({ ok: false });
   await crash(synod, 4);
@@ -204,7 +204,7 @@ test('a past moment can be forked, the branches switched and compared, and every
   expect(comparison.first.a).toContain('n2 crashed');
 
   const back = await synod.request('branch:switch', { branch: 1 });
-  expect(back).toMatchObject({ run: run + 2, branch: 1, transport: { playing: false } });
+  expect(back).toMatchObject({ run: run + 2, branch: 1, playback: { playing: false } });
   expect((await synod.request('node:inspect', { node: 2 })).up).toBe(false);
   await synod.request('branch:switch', { branch: 2 });
   await expect

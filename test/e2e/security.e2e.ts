@@ -58,7 +58,7 @@ test('the page gets nothing from the main process but its own files and valid re
 
   await test.step('malformed and out-of-range requests are refused with a sentence, and change nothing', async () => {
     // Pauses the run, so that only the requests below could change its state.
-    await synod.request('transport:set', { playing: false });
+    await synod.request('playback:set', { playing: false });
     await synod.request('session:command', { type: 'client', settings: { enabled: false } });
     const before = await stateOf(synod);
     const wrong: [string, unknown, RegExp][] = [
@@ -77,10 +77,10 @@ test('the page gets nothing from the main process but its own files and valid re
       ['session:command', 'crash n1', /must be an object/],
       ['session:new', { nodes: 1e9, seed: 1 }, /^nodes: must be a whole number from 1 to 15/],
       ['session:new', { nodes: 5, seed: -1 }, /^seed: must be a whole number from 0/],
-      ['transport:set', { speed: 1e6 }, /^speed: must be a number from 0\.015625 to 64, or "max"/],
+      ['playback:set', { speed: 1e6 }, /^speed: must be a number from 0\.015625 to 64, or "max"/],
       ['node:inspect', { node: 1.5 }, /^node: must be a whole number/],
       ['frame:acknowledge', { run: 0 }, /^frame: is missing/],
-      ['transport:step', [], /^argument: must be an object with fields, not a list/],
+      ['playback:step', [], /^argument: must be an object with fields, not a list/],
       ['fs:read', 'notes.txt', /no request "fs:read"/],
       ['__proto__', null, /no request/],
     ];
@@ -327,7 +327,7 @@ async function startRecordingServer() {
 
 /** Returns the state that a request could have changed. */
 async function stateOf(synod: SynodApp): Promise<unknown> {
-  const { run, header, transport }: SessionInfo = await synod.request('session:attach', undefined);
+  const { run, header, playback }: SessionInfo = await synod.request('session:attach', undefined);
   const nodes = await Promise.all(header.nodes.map((node) => synod.request('node:inspect', { node })));
-  return { run, header, transport, nodes };
+  return { run, header, playback, nodes };
 }

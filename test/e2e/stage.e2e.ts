@@ -87,7 +87,7 @@ test('packets move during playback, and stop when it is paused', async ({ person
   await person.waitForStillStage();
   const before = await packetsOn(person);
   expect(before.gliding).toBe(0);
-  await app.request('transport:set', { playing: true, speed: 1 / 16 });
+  await app.request('playback:set', { playing: true, speed: 1 / 16 });
   await expect.poll(async () => (await packetsOn(person)).gliding).toBeGreaterThan(0);
   await expect.poll(async () => (await packetsOn(person)).places).not.toEqual(before.places);
   await person.pause();

@@ -134,7 +134,7 @@ test("the tutorial's steps for two leaders, a stale entry, an unsafe story and t
     await dialog.getByRole('button', { name: /^A node that forgets/ }).click();
     await expect(dialog).toHaveCount(0);
     await expect(page.getByRole('banner')).toContainText('A node that forgets');
-    await app.request('transport:set', { speed: 'max' });
+    await app.request('playback:set', { speed: 'max' });
     await page.keyboard.press('Space');
     await expect(page.getByRole('alert', { name: 'A rule is broken' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();

@@ -9,7 +9,7 @@ async function duel(person: Person): Promise<void> {
   await app.advance(3);
   await person.show('Instance');
   await app.request('session:command', { type: 'propose', node: 1, value: 'red', slot: 1 });
-  for (let i = 0; i < 12; i++) await app.request('transport:step', undefined);
+  for (let i = 0; i < 12; i++) await app.request('playback:step', undefined);
   await app.request('session:command', { type: 'propose', node: 3, value: 'blue', slot: 1 });
 }
 
@@ -98,7 +98,7 @@ test('a run can start paused, and Why explains an election that cannot succeed @
   await dialog.getByRole('button', { name: 'Start' }).click();
   await expect(dialog).toHaveCount(0);
   await expect(page.getByRole('button', { name: /^n1, .*\bup\b/ })).toBeVisible();
-  expect((await app.request('session:attach', undefined)).transport.playing).toBe(false);
+  expect((await app.request('session:attach', undefined)).playback.playing).toBe(false);
 
   await app.request('session:command', {
     type: 'partition',

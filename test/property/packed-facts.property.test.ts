@@ -92,17 +92,17 @@ describe('a Paxos record matched by its bytes', () => {
   it.each(['heron', 'a"b', 'a\\b', 'a\nb', 'é'])(
     'a record is recognised as a promise or a vote for %j only if its bytes match exactly',
     (value) => {
-      for (const deed of ['promise', 'vote']) {
+      for (const action of ['promise', 'vote']) {
         const slot = {
           promised: ballot,
-          acceptedBallot: deed === 'vote' ? ballot : { round: 0, node: 0 },
-          acceptedValue: deed === 'vote' ? value : '',
+          acceptedBallot: action === 'vote' ? ballot : { round: 0, node: 0 },
+          acceptedValue: action === 'vote' ? value : '',
         };
         const record = slotRecord(7, slot);
         const json = JSON.stringify(record.value);
         expect(readRecord({ key: record.key, value: JSON.parse(json) })).toEqual({ type: 'slot', instance: 7, slot });
         expect(recordKindIn(packed(json), numberOf(ballot), value)).toBe(
-          deed === 'promise' || value === 'heron' ? deed : null,
+          action === 'promise' || value === 'heron' ? action : null,
         );
         for (const other of neighboursOf(json))
           expect(recordKindIn(packed(other), numberOf(ballot), value), other).toBeNull();

@@ -1,7 +1,7 @@
 /** Holds the exact analysis against what runs really do, and against the exhaustive search. */
 import { witnessOf } from '../../src/explore/can-change.ts';
 import { exactOutcomes, isSameOutcome, type ExactOutcome } from '../../src/explore/exact/analysis.ts';
-import { messagesOf } from '../../src/explore/exact/scenes.ts';
+import { messagesOf } from '../../src/explore/exact/cluster-states.ts';
 import type { RunMoment } from '../../src/explore/moment.ts';
 import { searchOutcomes } from '../../src/explore/outlook.ts';
 import { deliverablePackets } from '../../src/explore/search/replay-path.ts';

@@ -4,7 +4,7 @@
  */
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { onTestFinished } from 'vitest';
-import type { Transport } from '../../src/engine/cluster/events/frames.ts';
+import type { Playback } from '../../src/engine/cluster/events/frames.ts';
 import type { AnyProtocol, NodeId } from '../../src/kit/protocol.ts';
 import type { RunHeader } from '../../src/engine/cluster/run.ts';
 import { NodeRunner } from '../../src/host/runner.ts';
@@ -33,12 +33,12 @@ export class FakeCluster {
 
   constructor(
     header: RunHeader,
-    options: { transport?: Partial<Transport>; observe?: boolean; headStart?: number; protocol?: AnyProtocol } = {},
+    options: { playback?: Partial<Playback>; observe?: boolean; headStart?: number; protocol?: AnyProtocol } = {},
   ) {
     const { observe = false, headStart = 0, protocol = puppet } = options;
     this.protocol = protocol;
-    const transport: Transport = { playing: false, speed: 'max', ...options.transport };
-    const data = { header, run: 1, transport, observe, headStart };
+    const playback: Playback = { playing: false, speed: 'max', ...options.playback };
+    const data = { header, run: 1, playback, observe, headStart };
     this.server = new RouterServer(
       data,
       protocol,
@@ -47,7 +47,7 @@ export class FakeCluster {
     );
     onTestFinished(() => {
       // Pause the server so that it sleeps after the test.
-      this.server.onMessage({ type: 'request', id: 0, request: { type: 'transport', change: { playing: false } } });
+      this.server.onMessage({ type: 'request', id: 0, request: { type: 'playback', change: { playing: false } } });
       for (const port of this.ports) port.close();
     });
     void this.server.serve();

@@ -59,7 +59,7 @@ async function main(): Promise<void> {
     run: 1,
     directory: join(folder, 'disks'),
     workers: { router, node },
-    transport: { playing: true, speed: 16 },
+    playback: { playing: true, speed: 16 },
     observe: false,
   });
   cluster.onProblem = ({ title, detail }) => say({ type: 'problem', text: `${title}: ${detail}` });

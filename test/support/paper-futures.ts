@@ -75,14 +75,14 @@ export function followExample(start: Logs, example: string): string {
   const named = (text: string): number[] => [...text.matchAll(/n(\d)/g)].map(([, digit]) => Number(digit) - 1);
   let own = '';
   for (const sentence of example.split('. ').slice(0, -1)) {
-    const [election, deed = ''] = sentence.split(', and ');
+    const [election, action = ''] = sentence.split(', and ');
     const voters = named(election!);
     own = logs[voters[0]!]!;
     if (2 * new Set(voters).size <= logs.length || voters.some((at) => recency(logs[at]!) > recency(own)))
       throw new Error(`no majority: ${sentence}`);
-    if (deed.startsWith('appends')) logs[voters[0]!] += String(1 + Math.max(...logs.join('').split('').map(Number)));
-    const sent = own.slice(0, Number(/up to entry (\d+)/.exec(deed)?.[1]));
-    for (const at of named(deed)) if (!logs[at]!.startsWith(sent)) logs[at] = sent;
+    if (action.startsWith('appends')) logs[voters[0]!] += String(1 + Math.max(...logs.join('').split('').map(Number)));
+    const sent = own.slice(0, Number(/up to entry (\d+)/.exec(action)?.[1]));
+    for (const at of named(action)) if (!logs[at]!.startsWith(sent)) logs[at] = sent;
   }
   return own;
 }

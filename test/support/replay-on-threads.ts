@@ -8,8 +8,8 @@ export async function replayOnThreads(
   end: RunPlace,
   options: Pick<ThreadClusterOptions, 'directory' | 'workers'>,
 ): Promise<ThreadReplay> {
-  const transport = { playing: false, speed: 'max' } as const;
-  const cluster = await ThreadCluster.start({ ...options, header: run.header, run: 1, transport, observe: false });
+  const playback = { playing: false, speed: 'max' } as const;
+  const cluster = await ThreadCluster.start({ ...options, header: run.header, run: 1, playback, observe: false });
   try {
     return await cluster.replay(run.journal, end);
   } finally {

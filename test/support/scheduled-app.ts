@@ -55,7 +55,7 @@ export function scheduledApp({ folder, dialogs, turn, report }: ScheduledAppOpti
         await turn('start threads');
         const cluster = new TestCluster(start);
         const ask = mailbox(turn, () => cluster.closed);
-        for (const name of ['command', 'snapshot', 'status', 'setTransport', 'step', 'attach'] as const) {
+        for (const name of ['command', 'snapshot', 'status', 'setPlayback', 'step', 'attach'] as const) {
           const method = cluster[name].bind(cluster) as (argument: unknown) => Promise<never>;
           cluster[name] = (argument?: unknown) => ask(name, () => method(argument));
         }
@@ -72,12 +72,12 @@ export function scheduledApp({ folder, dialogs, turn, report }: ScheduledAppOpti
     mayDiscard: async () => false,
     runList: null as never,
     sweepCache: null as never,
-    start({ comparison, starts, transport }, listener): ComparisonThread {
+    start({ comparison, starts, playback }, listener): ComparisonThread {
       let [reply, isClosed] = [null as FromLive | null, false];
       const live = new LiveComparison(
         comparison,
         starts,
-        transport,
+        playback,
         (message) => (reply = message),
         () => 0,
       );

@@ -29,7 +29,7 @@ export async function startCluster(
     run: 1,
     directory,
     workers: realWorkers,
-    transport: { playing: false, speed: 'max' },
+    playback: { playing: false, speed: 'max' },
     observe: false,
     ...options,
   });

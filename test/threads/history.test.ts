@@ -97,7 +97,7 @@ describe('a live run', () => {
       await cluster.runUntil(i * 100_000);
     }
     expect(told).toEqual((await cluster.run()).journal);
-    await cluster.setTransport({ playing: true, speed: 'max' });
+    await cluster.setPlayback({ playing: true, speed: 'max' });
     while (end.at <= 5_000_000) await new Promise((resume) => setTimeout(resume, 10));
   });
 

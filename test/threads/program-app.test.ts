@@ -23,15 +23,15 @@ test('a wall-clock run can be scrubbed while it plays, stopped, and reopened wit
   await eventually(() => expect(sent('timeline').at(-1)!.seq).toBeGreaterThan(end.seq + 10));
   expect(sent('timeline').at(-1)!.exactness.state).toBe('recorded');
   expect(sent('timeline').flatMap(({ marks }) => marks)).toMatchObject([{ kind: 'crash' }]);
-  expect(sent('deeds').at(-1)!.undo).toBe('');
-  await expect(service.setTransport({ playing: false })).rejects.toThrow('cannot be paused');
-  await expect(service.setTransport({ speed: 2 })).rejects.toThrow('1× only');
+  expect(sent('undoLabels').at(-1)!.undo).toBe('');
+  await expect(service.setPlayback({ playing: false })).rejects.toThrow('cannot be paused');
+  await expect(service.setPlayback({ speed: 2 })).rejects.toThrow('1× only');
   await expect(service.step()).rejects.toThrow('cannot be stepped');
   await expect(service.advance(1)).rejects.toThrow('cannot be stepped');
   await expect(service.fork({ run, seq: 3 })).rejects.toThrow('cannot be forked');
   await expect(service.undo()).rejects.toThrow('nothing can be undone');
 
-  expect(await programs.stop()).toMatchObject({ run, recording: true, transport: { playing: false } });
+  expect(await programs.stop()).toMatchObject({ run, recording: true, playback: { playing: false } });
   expect(running()).toEqual([]);
   const [before, { digest }] = [started(), await service.snapshot()];
   await files.save(false);
@@ -40,7 +40,7 @@ test('a wall-clock run can be scrubbed while it plays, stopped, and reopened wit
   const opened = await service.open('', recentRun(await recover(path('sessions'), recent!.id)));
   expect((await service.snapshot()).digest).toBe(digest);
   expect((await service.inspectPast({ run: opened.run, seq: end.seq, node: 2 })).stderr).toHaveLength(1);
-  await expect(service.setTransport({ playing: true })).rejects.toThrow('This is a recording');
+  await expect(service.setPlayback({ playing: true })).rejects.toThrow('This is a recording');
   await expect(service.command({ type: 'restart', node: 2, disk: 'kept' })).rejects.toThrow('This is a recording');
   expect(started()).toEqual(before);
   expect(sent('problem')).toEqual([]);
@@ -71,7 +71,7 @@ test('a lock-step run steps, forks and undoes; opened from a file, it continues 
   for (const request of [
     () => service.step(),
     () => service.advance(SECOND),
-    () => service.setTransport({ playing: true }),
+    () => service.setPlayback({ playing: true }),
     () => service.command(CRASH),
     () => programs.rerun(),
   ])

@@ -104,7 +104,7 @@ describe('a live run on threads', () => {
       const random = createRandom(seed, 8);
       const { cluster, problems } = await startCluster(header, {
         directory: join(folder, String(seed)),
-        transport: { playing: true, speed: 'max' },
+        playback: { playing: true, speed: 'max' },
       });
       for (let i = 0; i < 25; i++) {
         // The timing depends on the machine; the journal records it.
@@ -119,10 +119,10 @@ describe('a live run on threads', () => {
         }
         if (nextInteger(random, 0, 9) === 0) {
           await cluster.step();
-          await cluster.setTransport({ playing: true });
+          await cluster.setPlayback({ playing: true });
         }
       }
-      await cluster.setTransport({ playing: false });
+      await cluster.setPlayback({ playing: false });
       const { now, digest, events } = await cluster.status();
       const run = await cluster.run();
       await cluster.close();
@@ -138,13 +138,13 @@ describe('a live run on threads', () => {
 
   it('time advances while playing and stops while paused', async () => {
     const { header } = randomRun(3, SECONDS);
-    const { cluster } = await startCluster(header, { transport: { playing: true, speed: 64 } });
+    const { cluster } = await startCluster(header, { playback: { playing: true, speed: 64 } });
     let before = (await cluster.status()).now;
     for (let i = 0; i < 3; i++) {
       for (let now = before; now <= before;) ({ now } = await cluster.status());
       before = (await cluster.status()).now;
     }
-    await cluster.setTransport({ playing: false });
+    await cluster.setPlayback({ playing: false });
     const paused = await cluster.status();
     await new Promise((resume) => setTimeout(resume, 100));
     expect(await cluster.status()).toEqual(paused);

@@ -104,7 +104,7 @@ describe('a thread terminated while writing', () => {
       const { cluster, directory } = await startCluster(puppetHeader(2), {
         workers: puppetWorkers,
         observe: true,
-        transport: { playing: true, speed: 'max' },
+        playback: { playing: true, speed: 'max' },
       });
       const watcher = await watch(cluster, puppetHeader(2));
       // On a timer, n1 repeatedly saves a number and sends it to n2.
@@ -243,7 +243,7 @@ describe('closing a cluster', () => {
     const ends = () =>
       process.getActiveResourcesInfo().filter((name) => name === 'Worker' || name === 'MessagePort').length;
     const before = ends();
-    const { cluster } = await startCluster(header, { transport: { playing: true, speed: 'max' } });
+    const { cluster } = await startCluster(header, { playback: { playing: true, speed: 'max' } });
     await cluster.command({ type: 'crash', node: 1, point: 'now' });
     expect(ends()).toBeGreaterThan(before);
     const asked = cluster.runUntil(3600 * SECOND);

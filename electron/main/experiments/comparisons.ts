@@ -7,7 +7,7 @@ import {
   type RepeatedComparison,
 } from '../../../src/contract/compare.ts';
 import type { MainChannel, MainMessage, MainProblem, WindowOutput } from '../../../src/contract/contract.ts';
-import type { SessionInfo, Transport } from '../../../src/engine/cluster/events/frames.ts';
+import type { SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
 import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
 import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
 import { RUN_TITLE_MAX } from '../../../src/engine/cluster/run-file/schema.ts';
@@ -48,7 +48,7 @@ import { longestRoundTrip } from '../../../src/engine/cluster/timer-presets.ts';
 import { summariseRepeats } from '../../../src/experiments/compare/summary.ts';
 
 export interface ComparisonDeps {
-  readonly service: Pick<ClusterService, 'open' | 'tasks' | 'showProblem' | 'setTransport' | 'document' | 'dialogHold'>;
+  readonly service: Pick<ClusterService, 'open' | 'tasks' | 'showProblem' | 'setPlayback' | 'document' | 'dialogHold'>;
   readonly folder: string;
   readonly version: string;
   start(data: LiveData, listener: ComparisonListener): ComparisonThread;
@@ -113,7 +113,7 @@ export class Comparisons {
       await Promise.all([open.interrupt(), open.thread.close()]);
       throw error;
     }
-    await service.setTransport({ playing: false }).catch(() => undefined);
+    await service.setPlayback({ playing: false }).catch(() => undefined);
     // Another comparison may open during the await.
     while (this.#open !== null) await this.close();
     this.#open = open;
@@ -125,9 +125,9 @@ export class Comparisons {
   #start(begin: OpenComparisonOptions, playing: boolean): OpenComparison {
     const { service, folder, version, send, report } = this.#parts;
     const comparison = ++this.#count;
-    const transport: Transport = { playing, speed: begin.speed ?? 1 };
+    const playback: Playback = { playing, speed: begin.speed ?? 1 };
     const thread = this.#parts.start(
-      { comparison, starts: begin.starts, transport },
+      { comparison, starts: begin.starts, playback },
       {
         frames: ({ frames }) => send('compared-frames', { comparison, frames }),
         news: ({ news }) => {
@@ -148,7 +148,7 @@ export class Comparisons {
     );
     const open: OpenComparison = new OpenComparison(begin, {
       comparison,
-      transport,
+      playback,
       thread,
       folder,
       version,
@@ -165,7 +165,7 @@ export class Comparisons {
     const { document } = service;
     document.assertSavable();
     assertSupported(document.session.header, 'compare');
-    await service.setTransport({ playing: false });
+    await service.setPlayback({ playing: false });
     const { run, end, digest, expected, extras } = await document.contents();
     const title = titlesOf([run.header])[0]!;
     return this.begin({
@@ -297,7 +297,7 @@ export class Comparisons {
   /** Replays one cluster's run, verifies its digest and opens it as the window's run. */
   async openAsRun(cluster: number): Promise<SessionInfo> {
     const { starts, thread, notes } = this.document;
-    await thread.ask('transport', { playing: false });
+    await thread.ask('playback', { playing: false });
     const { run, end, digest, marks } = (await thread.ask('runs', null))[cluster] ?? throwNoSuchCluster();
     const { title, expected } = starts[cluster]!;
     return this.#parts.service.open(`Opening ${title}`, {

@@ -1,5 +1,5 @@
 import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import type { SessionInfo, Transport } from '../../../src/engine/cluster/events/frames.ts';
+import type { SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
 import type { RunNote } from '../../../src/engine/cluster/run-file/notes.ts';
 import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
 import type { ComparedStart } from '../../../src/experiments/compare/run/cluster.ts';
@@ -30,7 +30,7 @@ export interface OpenComparisonOptions extends Omit<ComparisonStart, 'seed' | 'u
 
 interface OpenComparisonDeps {
   readonly comparison: number;
-  readonly transport: Transport;
+  readonly playback: Playback;
   readonly thread: ComparisonThread;
   readonly folder: string;
   readonly version: string;
@@ -101,7 +101,7 @@ export class OpenComparison extends Document<ComparisonFile> {
       header,
       proven: proofSummaryOf(header.protocol),
       title,
-      transport: this.#parts.transport,
+      playback: this.#parts.playback,
       branch: 1,
       file: '',
       readOnly: '',

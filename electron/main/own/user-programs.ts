@@ -115,7 +115,7 @@ export class UserPrograms {
   async #startRerun(): Promise<SessionInfo> {
     const { service } = this.#parts;
     const { run, launch: known } = await service.recording();
-    const { title, about, transport, notes } = await service.info();
+    const { title, about, playback, notes } = await service.info();
     const launch = known ?? (await this.#locate(run.header));
     const mode = await this.#probe(launch, namingOf(run.header));
     // The user may have opened another run meanwhile.
@@ -124,7 +124,7 @@ export class UserPrograms {
       ...{ title: rerunTitle(title), launch, expected: run.expected },
       ...(about !== undefined && { about }),
       header: rerunHeader(run, mode),
-      speed: transport.speed === 'max' ? 1 : transport.speed,
+      speed: playback.speed === 'max' ? 1 : playback.speed,
       extras: { notes: notes.map((note) => ({ ...note, seq: 0 })) },
     });
   }

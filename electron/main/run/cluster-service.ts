@@ -8,7 +8,7 @@ import type {
   WindowArgument,
 } from '../../../src/contract/contract.ts';
 import { CommandError, type Command } from '../../../src/engine/cluster/commands/commands.ts';
-import type { SessionInfo, Transport } from '../../../src/engine/cluster/events/frames.ts';
+import type { SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
 import type { Linearization } from '../../../src/check/linearizability/linearization.ts';
 import type { RunNote } from '../../../src/engine/cluster/run-file/notes.ts';
 import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
@@ -90,9 +90,9 @@ export class ClusterService {
       if (program?.command !== launch?.command) throw new CommandError(NO_CONSENT);
       if (this.atRisk) await this.#confirmDiscard();
       const { paused = false, speed = 1 } = program?.mode === 'wall-clock' ? {} : start;
-      const transport = { playing: !paused, speed };
+      const playback = { playing: !paused, speed };
       const session = await RunSession.begin(this.#options.engine, {
-        ...this.#startOf(title, expected, transport),
+        ...this.#startOf(title, expected, playback),
         header,
         headStart,
         launch,
@@ -171,19 +171,19 @@ export class ClusterService {
       onStarted?.();
     }
     const place = await applying;
-    if (this.#isAttached && this.#document !== null) this.#options.send('deeds', this.#document.tree.undoLabels);
+    if (this.#isAttached && this.#document !== null) this.#options.send('undoLabels', this.#document.tree.undoLabels);
     return place;
   }
 
-  async setTransport(change: WindowArgument<'transport:set'>): Promise<null> {
+  async setPlayback(change: WindowArgument<'playback:set'>): Promise<null> {
     const session = await (change.playing === true ? this.#sessionWithConsent() : this.#current());
-    const { playing = session.transport.playing, speed = session.transport.speed } = change;
+    const { playing = session.playback.playing, speed = session.playback.speed } = change;
     // Pass the times of the notes' questions to the router thread, so that it pauses there. The window would react too
     // late: a fast run would already have shown the answer.
     const questions = (this.document.extras.notes ?? []).flatMap(({ at, answers }) =>
       answers === undefined ? [] : at,
     );
-    await session.setTransport({ playing, speed }, questions);
+    await session.setPlayback({ playing, speed }, questions);
     return null;
   }
 
@@ -252,12 +252,12 @@ export class ClusterService {
     const read = (): Promise<TimelineMoment> =>
       session.queryHistory(seq, (history) => history.seek(seq, before, after));
     if (pause === false) return read();
-    const { transport } = session;
+    const { playback } = session;
     await session.pause();
     try {
       return await read();
     } catch (error) {
-      await session.setTransport(transport);
+      await session.setPlayback(playback);
       throw error;
     }
   }
@@ -365,14 +365,14 @@ export class ClusterService {
     return change;
   }
 
-  #startOf(title: string, expected: Expected | null, transport: Transport): RunSessionOptions {
+  #startOf(title: string, expected: Expected | null, playback: Playback): RunSessionOptions {
     const run = ++this.#runs;
     return {
       run,
       title,
       expected,
       directory: join(this.#options.directory, `${this.#options.launch}-${run}`),
-      transport,
+      playback,
     };
   }
 
@@ -452,7 +452,7 @@ export class ClusterService {
   #sendBranches(): void {
     if (!this.#isAttached) return;
     this.#options.send('branches', this.document.tree.list());
-    this.#options.send('deeds', this.document.tree.undoLabels);
+    this.#options.send('undoLabels', this.document.tree.undoLabels);
   }
 
   get #session(): RunSession | undefined {

@@ -3,7 +3,7 @@ import type { CommandPlace, MainProblem } from '../../../src/contract/contract.t
 import type { Linearization } from '../../../src/check/linearizability/linearization.ts';
 import type { Command, JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
 import type { DigestMark } from '../../../src/engine/cluster/events/digest.ts';
-import type { Frame, Transport } from '../../../src/engine/cluster/events/frames.ts';
+import type { Frame, Playback } from '../../../src/engine/cluster/events/frames.ts';
 import type { Overview } from '../../../src/engine/cluster/events/overview.ts';
 import type { NodeInspection, RunPlace, Run, RunHeader } from '../../../src/engine/cluster/run.ts';
 import type { Comparison, TimelineMoment, TimelineUpdate } from '../../../src/engine/cluster/timeline.ts';
@@ -36,7 +36,7 @@ export interface ClusterHandle {
   /** Called when the router thread exits unexpectedly. */
   onLost: () => void;
   command(command: Command): Promise<CommandPlace>;
-  setTransport(change: Partial<Transport>, stops?: readonly number[]): Promise<void>;
+  setPlayback(change: Partial<Playback>, stops?: readonly number[]): Promise<void>;
   step(due: boolean): Promise<void>;
   advance(by: number): Promise<number>;
   pauseAt(at: number | null): Promise<void>;
@@ -83,7 +83,7 @@ export interface ClusterStartOptions {
   readonly header: RunHeader;
   readonly run: number;
   readonly directory: string;
-  readonly transport: Transport;
+  readonly playback: Playback;
   readonly headStart: number;
   readonly history: MessagePort;
   /** The checkpoint to resume from; `null` for a new run. */

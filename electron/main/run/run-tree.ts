@@ -2,7 +2,7 @@
 import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
 import type { CommandPlace } from '../../../src/contract/contract.ts';
 import type { Command, JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import type { Transport } from '../../../src/engine/cluster/events/frames.ts';
+import type { Playback } from '../../../src/engine/cluster/events/frames.ts';
 import type { BranchTree } from '../../../src/engine/cluster/run-file/branches.ts';
 import { readOnlyReason } from '../../../src/engine/cluster/run-file/schema.ts';
 import type { Branch, Comparison, UndoLabels } from '../../../src/engine/cluster/timeline.ts';
@@ -18,7 +18,7 @@ import { undoLabel, UndoStack, type UndoableAction, type UndoneAction } from './
 export interface TreeHost {
   readonly tasks: Tasks;
   session(): RunSession;
-  startOf(title: string, expected: Expected | null, transport: Transport): RunSessionOptions;
+  startOf(title: string, expected: Expected | null, playback: Playback): RunSessionOptions;
   install(next: RunSession): Promise<void>;
 }
 
@@ -159,18 +159,18 @@ export class RunTree {
     register: () => void,
   ): Promise<void> {
     const session = this.#host.session();
-    const { transport, title, expected } = session;
+    const { playback, title, expected } = session;
     await session.pause();
     // Wait for the count of chosen slots, because it is not updated once the branch is inactive.
     await session.waitForDecisionCount();
     // Take the snapshot last, so that it includes a command that was sent just before.
     const now = await session.cluster.snapshot();
-    const start = this.#host.startOf(title, expected, { ...transport, playing: false });
+    const start = this.#host.startOf(title, expected, { ...playback, playing: false });
     let next: RunSession;
     try {
       next = await session.openSuccessor(start, wanted, verdict, control);
     } catch (error) {
-      await session.setTransport(transport);
+      await session.setPlayback(playback);
       throw error;
     }
     this.#updateProgress();

@@ -6,7 +6,7 @@ import type { CommandPlace, MainProblem } from '../../../src/contract/contract.t
 import type { Linearization } from '../../../src/check/linearizability/linearization.ts';
 import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
 import type { Command, JournalEntry } from '../../../src/engine/cluster/commands/commands.ts';
-import type { Frame, SessionInfo, Transport } from '../../../src/engine/cluster/events/frames.ts';
+import type { Frame, SessionInfo, Playback } from '../../../src/engine/cluster/events/frames.ts';
 import type { RunFile } from '../../../src/engine/cluster/run-file/run-file.ts';
 import { canNodeExist, noNodeText } from '../../../src/engine/cluster/run-file/schema.ts';
 import type { ProgressMark } from '../../../src/engine/cluster/run-file/journal.ts';
@@ -30,7 +30,7 @@ export interface RunSessionOptions {
   readonly title: string;
   readonly expected: Expected | null;
   readonly directory: string;
-  readonly transport: Transport;
+  readonly playback: Playback;
   /** The user's consent to the run's program. @default none */
   readonly launch?: AllowedLaunch | null | undefined;
 }
@@ -75,7 +75,7 @@ export class RunSession {
   readonly journal: JournalEntry[];
   /** The last reported position, at or after every journaled command. */
   mark: ProgressMark;
-  transport: Transport;
+  playback: Playback;
   /** Why the run is read-only, in one sentence; empty if it may continue. */
   readonly readOnly: string;
   /** For a read-only run, the number of events known to match the original. */
@@ -99,7 +99,7 @@ export class RunSession {
     this.run = start.run;
     this.title = start.title;
     this.expected = start.expected;
-    this.transport = start.transport;
+    this.playback = start.playback;
     this.#directory = start.directory;
     this.begun = parts.begun.end;
     this.mark = { ...parts.begun.end, digest: null };
@@ -112,7 +112,7 @@ export class RunSession {
     this.cluster = parts.cluster;
     this.recording = programOf(this.header) && new Recording(this, start.launch ?? null, parts.isResumed === true);
     this.cluster.onFrame = (frame) => {
-      this.transport = frame.transport;
+      this.playback = frame.playback;
       this.onFrame(frame);
     };
     this.cluster.onProblem = (problem) => this.#reportProblem(problem);
@@ -224,7 +224,7 @@ export class RunSession {
       header: wanted.run.header,
       run,
       directory: start.directory,
-      transport: start.transport,
+      playback: start.playback,
       headStart: 0,
       history: history.port(),
       resume,
@@ -234,13 +234,13 @@ export class RunSession {
   }
 
   info(branch: number, file: string, { stage = [], notes = [] }: Pick<RunFile, 'stage' | 'notes'>): SessionInfo {
-    const { run, header, title, transport, readOnly } = this;
+    const { run, header, title, playback, readOnly } = this;
     const info = {
       run,
       header,
       proven: proofSummaryOf(header.protocol),
       title,
-      transport,
+      playback,
       branch,
       file,
       readOnly,
@@ -248,7 +248,7 @@ export class RunSession {
       notes,
     };
     if (readOnly !== '' || !this.recording?.ended) return info;
-    return { ...info, transport: { ...transport, playing: false }, readOnly: this.recording.ended, recording: true };
+    return { ...info, playback: { ...playback, playing: false }, readOnly: this.recording.ended, recording: true };
   }
 
   async snapshot(): Promise<SessionSnapshot> {
@@ -282,15 +282,15 @@ export class RunSession {
     return this.cluster.command(command);
   }
 
-  async setTransport(transport: Transport, stops: readonly number[] = []): Promise<void> {
-    if (transport.playing) this.assertCanContinue();
+  async setPlayback(playback: Playback, stops: readonly number[] = []): Promise<void> {
+    if (playback.playing) this.assertCanContinue();
     if (this.recording?.isRealTime) {
-      if (!transport.playing) assertSupported(this.header, 'pause');
-      if (transport.speed !== 1) assertSupported(this.header, 'speed');
+      if (!playback.playing) assertSupported(this.header, 'pause');
+      if (playback.speed !== 1) assertSupported(this.header, 'speed');
       return;
     }
-    await this.cluster.setTransport(transport, stops);
-    this.transport = transport;
+    await this.cluster.setPlayback(playback, stops);
+    this.playback = playback;
   }
 
   /** Pauses and runs one node step or network event; with `due`, everything due at this instant. */
@@ -298,7 +298,7 @@ export class RunSession {
     this.assertCanContinue();
     assertSupported(this.header, 'step');
     await this.cluster.step(due);
-    this.transport = { ...this.transport, playing: false };
+    this.playback = { ...this.playback, playing: false };
   }
 
   async advance(by: number): Promise<number> {
@@ -310,8 +310,8 @@ export class RunSession {
 
   /** Pauses the run, unless it follows the real clock. */
   async pause(): Promise<void> {
-    if (this.transport.playing && !this.recording?.isRealTime)
-      await this.setTransport({ ...this.transport, playing: false });
+    if (this.playback.playing && !this.recording?.isRealTime)
+      await this.setPlayback({ ...this.playback, playing: false });
   }
 
   /**

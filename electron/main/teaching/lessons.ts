@@ -79,8 +79,8 @@ export class Lessons {
       position: () => service.position(),
       command: (command) => service.command(command),
       runDue: () => service.step(true),
-      play: (speed) => service.setTransport({ playing: true, speed }),
-      pause: () => service.setTransport({ playing: false, speed: 1 }),
+      play: (speed) => service.setPlayback({ playing: true, speed }),
+      pause: () => service.setPlayback({ playing: false, speed: 1 }),
       pauseAt: (at) => service.pauseAt(at),
       async load(position, notes, keep) {
         // Otherwise each lesson step would be kept under Recent runs and push out the user's own runs.

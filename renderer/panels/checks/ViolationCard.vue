@@ -56,7 +56,7 @@ watch(
 
 function resume(): void {
   checks.close();
-  void run.setTransport({ playing: true });
+  void run.setPlayback({ playing: true });
 }
 </script>
 

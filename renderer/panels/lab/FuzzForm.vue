@@ -13,7 +13,7 @@ import LabWanted from './LabWanted.vue';
 const props = defineProps<{ id: string; form: FuzzForm }>();
 const SEED_COUNT = 2 ** 32;
 const lab = useLab();
-const { wanted, wishes, protocols, protocol, choices, mutant, runs, seed, seedNumber, shrink, request } = props.form;
+const { wanted, goals, protocols, protocol, choices, mutant, runs, seed, seedNumber, shrink, request } = props.form;
 const { program, unavailable, faults } = props.form;
 
 function drawSeed(): void {
@@ -31,7 +31,7 @@ function startJob(): void {
     <LabProgram v-if="program" v-model="faults" :command="program.command" />
     <template v-else>
       <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
-      <LabWanted v-model="wanted" :wishes="wishes" />
+      <LabWanted v-model="wanted" :goals="goals" />
     </template>
     <LabNumber
       label="Runs"

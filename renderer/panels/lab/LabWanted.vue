@@ -2,7 +2,7 @@
 import UiSelect from '../../components/UiSelect.vue';
 import UiTip from '../../components/UiTip.vue';
 
-defineProps<{ wishes: readonly { readonly value: string; readonly label: string }[] }>();
+defineProps<{ goals: readonly { readonly value: string; readonly label: string }[] }>();
 const wanted = defineModel<string>({ required: true });
 </script>
 
@@ -11,7 +11,7 @@ const wanted = defineModel<string>({ required: true });
     <UiTip text="The check to look for. Violations of other checks are ignored." side="right"
       ><span>Look for</span></UiTip
     >
-    <UiSelect v-model="wanted" label="Look for" :choices="wishes" />
+    <UiSelect v-model="wanted" label="Look for" :choices="goals" />
   </div>
 </template>
 

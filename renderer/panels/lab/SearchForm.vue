@@ -16,7 +16,7 @@ import LabWanted from './LabWanted.vue';
 const props = defineProps<{ id: string; form: SearchForm }>();
 const lab = useLab();
 const run = useRun();
-const { wanted, wishes, protocols, protocol, choices, mutant, here, symmetry, reduction, request } = props.form;
+const { wanted, goals, protocols, protocol, choices, mutant, here, symmetry, reduction, request } = props.form;
 
 const words = computed(() => faceOf({ name: here.value ? run.protocol.name : protocol.value }).words);
 const canBeHere = computed(() => explorableHere.includes(run.protocol.name));
@@ -46,7 +46,7 @@ function startJob(): void {
       <LabTarget :protocols="protocols" v-model:protocol="protocol" v-model:mutant="mutant" :mutants="choices" />
       <LabNumber label="Nodes" meaning="How many servers there are." :field="form.nodes" />
     </template>
-    <LabWanted v-model="wanted" :wishes="wishes" />
+    <LabWanted v-model="wanted" :goals="goals" />
     <LabNumber
       :label="`${capital(words.proposer)}s`"
       meaning="How many of the nodes propose."

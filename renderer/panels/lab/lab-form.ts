@@ -93,7 +93,7 @@ function useWantedViolation(kind: string, protocol: () => string, checks: () => 
     get: () => (remember.value === DISASTER || others.value.includes(remember.value) ? remember.value : ANY),
     set: (next) => (remember.value = next),
   });
-  const wishes = computed(() => [
+  const goals = computed(() => [
     { value: ANY, label: 'Any violation' },
     { value: DISASTER, label: disasterTitle(protocolNamed(protocol())) },
     ...others.value.map((name) => ({ value: name, label: name })),
@@ -101,7 +101,7 @@ function useWantedViolation(kind: string, protocol: () => string, checks: () => 
   const only = computed(() =>
     wanted.value === ANY ? {} : { only: [wanted.value === DISASTER ? disasterOf(protocol()) : wanted.value] },
   );
-  return { wanted, wishes, only };
+  return { wanted, goals, only };
 }
 
 export function useFuzzForm() {

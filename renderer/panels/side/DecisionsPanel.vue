@@ -37,7 +37,7 @@ const voters = stableList(() => (chosen.value?.rank ? [...votersFor(run.world!, 
 const outcome = computed(() => {
   const [world, { face }, decision] = [run.world!, run, chosen.value];
   if (decision === null)
-    return slot.value <= world.chosenLetGo ? 'It is too old to show.' : `Nothing is ${face.words.chosen} here yet.`;
+    return slot.value <= world.forgottenUpTo ? 'It is too old to show.' : `Nothing is ${face.words.chosen} here yet.`;
   if (decision.conflict !== null) {
     const { title, detail } = conflictOf(world, decision);
     return `${title}: ${detail.text}. Agreement is broken.`;

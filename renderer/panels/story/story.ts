@@ -191,7 +191,7 @@ export class Story {
         return { detail: world.userRequest?.request === request ? this.copies(world) : undefined };
       const chosen = world.chosen.get(slot);
       const isOpen = world.requests.has(request);
-      const hasWon = chosen ? fateOf(this.face, chosen.value).value === wanted : slot <= world.chosenLetGo && !isOpen;
+      const hasWon = chosen ? fateOf(this.face, chosen.value).value === wanted : slot <= world.forgottenUpTo && !isOpen;
       if (hasWon) return isRoutine ? null : {};
       const tally = isOpen ? tallyAt(world, world.nodes.get(node)!, slot) : null;
       return { detail: tally ? `It has ${tally.text}.` : undefined };

@@ -101,8 +101,8 @@ const tipX = computed(() =>
 );
 const spoken = computed(() => spans.value.slice(-SPOKEN_MAX).map(textOf).join('; '));
 
-function textOf({ deed, from, until }: TermSpan): string {
-  return `${deed} from ${preciseTime(from)} ${until === null ? 'on' : `to ${preciseTime(until)}`}`;
+function textOf({ summary, from, until }: TermSpan): string {
+  return `${summary} from ${preciseTime(from)} ${until === null ? 'on' : `to ${preciseTime(until)}`}`;
 }
 
 function move(event: PointerEvent): void {

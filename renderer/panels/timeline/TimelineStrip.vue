@@ -10,7 +10,7 @@ import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../throttle.ts';
 import TermsBand from './TermsBand.vue';
 import TimelineTrack from './TimelineTrack.vue';
-import TransportControls from './TransportControls.vue';
+import PlaybackControls from './PlaybackControls.vue';
 import NetworkSliders from '../quick/NetworkSliders.vue';
 import ProposeField from '../quick/ProposeField.vue';
 
@@ -50,7 +50,7 @@ watch(
 
 <template>
   <section class="strip" :class="{ past, crowded: !column.hasControls }" aria-label="Timeline">
-    <TransportControls />
+    <PlaybackControls />
     <div class="run">
       <TermsBand v-if="run.hasLeaders" class="terms" :total="shown.total" :position="shown.position" />
       <TimelineTrack :total="shown.total" :position="shown.position" :text="text" />

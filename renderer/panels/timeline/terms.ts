@@ -16,7 +16,7 @@ export interface TermSpan {
   readonly rank?: Rank;
   readonly text: string;
   /** The tooltip's text, such as `n2 led with 7.2`. */
-  readonly deed: string;
+  readonly summary: string;
   /** The number of the term's first event. */
   readonly seq: number;
   /** Virtual time, µs. `until` is `null` while the term lasts. */
@@ -54,7 +54,7 @@ export class TermMemory {
         node,
         rank: own,
         text: `${nameOf(node)} ${rank.name ?? rank.text}`,
-        deed: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`,
+        summary: `${nameOf(node)} led ${rankPhrase(rank, 'with')}`,
         seq,
         from,
         until,
@@ -68,7 +68,7 @@ export class TermMemory {
         {
           node: mark.node,
           text: nameOf(mark.node),
-          deed: nameOf(mark.node),
+          summary: nameOf(mark.node),
           seq: mark.seq,
           from: mark.at,
           until: end?.at ?? null,

@@ -52,7 +52,7 @@ const crown = computed(() =>
     </ul>
     <LossCount />
     <div class="primer">
-      <p v-for="[role, { deed }] in roles" :key="role"><b>{{ capital(role) }}</b>: {{ deed }}.</p>
+      <p v-for="[role, { duty }] in roles" :key="role"><b>{{ capital(role) }}</b>: {{ duty }}.</p>
       <p v-if="crown !== undefined"><Crown role="img" aria-label="Crown" /> {{ crown }}</p>
       <p v-for="text in run.face.words.primer ?? [run.face.slotMeaning(1)]" :key="text">{{ text }}</p>
       <p>A cross at the shore is a packet that could not leave its island.</p>

@@ -1,5 +1,5 @@
 import { membershipWith } from '../../engine/cluster/members/membership.ts';
-import { isLinkOpen } from '../../engine/cluster/world/reach.ts';
+import { isLinkOpen } from '../../engine/cluster/world/open-links.ts';
 import { readerOf } from '../../engine/cluster/world/votes.ts';
 import type { NodeWorld, World } from '../../engine/cluster/world/world.ts';
 import { nodeFaults } from '../../engine/network/faults/registry.ts';

@@ -1,6 +1,6 @@
 import type { Command, JournalEntry } from '../../engine/cluster/commands/commands.ts';
 import type { DigestMark } from '../../engine/cluster/events/digest.ts';
-import type { Frame, Transport } from '../../engine/cluster/events/frames.ts';
+import type { Frame, Playback } from '../../engine/cluster/events/frames.ts';
 import type { RunFile } from '../../engine/cluster/run-file/run-file.ts';
 import type { NodeInspection, RunPlace, Run } from '../../engine/cluster/run.ts';
 import type { World } from '../../engine/cluster/world/world.ts';
@@ -26,13 +26,13 @@ export interface ComparisonStatus {
    * whether a status reflects a given seek.
    */
   readonly seeks: number;
-  readonly transport: Transport;
+  readonly playback: Playback;
   /** One measurement per cluster, in cluster order. */
   readonly measured: readonly Measured[];
   /** Each cluster's leaderless periods up to `end`; empty for a protocol without leaders. */
   readonly gaps: readonly (readonly LeaderlessGap[])[];
   /** The most recent faults up to `end`, oldest first. */
-  readonly deeds: readonly ComparedFault[];
+  readonly faults: readonly ComparedFault[];
   readonly undo: Command | null;
   readonly redo: Command | null;
 }
@@ -64,7 +64,7 @@ export interface LiveRequests {
     readonly argument: { readonly cluster: number; readonly all: boolean; readonly command: Command };
     readonly answer: ComparedCommandResult;
   };
-  readonly transport: { readonly argument: Partial<Transport>; readonly answer: null };
+  readonly playback: { readonly argument: Partial<Playback>; readonly answer: null };
   /**
    * Steps to the next event in any cluster. `due` runs only events due now; `back` rewinds to before the last event.
    */

@@ -4,16 +4,16 @@ import type { PaperDifference } from '../../kit/proofs/exact.ts';
 import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
 import { exactKitOf } from '../../protocols/proofs.ts';
 import type { RunMoment } from '../moment.ts';
-import { scenesOf, type AnyScene } from './scenes.ts';
+import { clusterStatesOf, type AnyClusterState } from './cluster-states.ts';
 
-/** A way to a slot of a log must fill the empty slots before it, one request at a time. */
+/** A schedule to a slot of a log must fill the empty slots before it, one request at a time. */
 const AHEAD_MAX = 100;
 
-export type ExactOutcome = Omit<PossibleOutcome, 'ways'>;
+export type ExactOutcome = Omit<PossibleOutcome, 'schedules'>;
 
 export interface ExactOutcomes {
   /**
-   * Every outcome that the slot has or can get; nothing else is possible. `exactWay` (way.ts) confirms that one really
+   * Every outcome that the slot has or can get; nothing else is possible. `exactWitness` (witnesses.ts) confirms that one really
    * is. A single outcome that is not `free` is final.
    */
   readonly outcomes: readonly ExactOutcome[];
@@ -29,13 +29,13 @@ export function exactOutcomes(moment: RunMoment, slot: number): ExactOutcomes | 
     const argument = 'A quorum has voted for it, and every later quorum intersects that one.';
     return { outcomes: [{ ...decided[0]!, free: false }], argument, paper: null };
   }
-  if (slot <= moment.world.chosenLetGo) return { outside: 'its votes are no longer kept' };
+  if (slot <= moment.world.forgottenUpTo) return { outside: 'its votes are no longer kept' };
   if (isFarAhead(moment, slot)) return { outside: `it is more than ${AHEAD_MAX} places past the end of every log` };
   const subject = subjectOf(moment);
   if ('outside' in subject) return subject;
   const analyses = [];
-  for (const scene of subject.scenes) {
-    const analysis = subject.kit.analyse(scene, slot);
+  for (const clusterState of subject.clusterStates) {
+    const analysis = subject.kit.analyse(clusterState, slot);
     if ('outside' in analysis) return analysis;
     analyses.push(analysis);
   }
@@ -44,7 +44,7 @@ export function exactOutcomes(moment: RunMoment, slot: number): ExactOutcomes | 
     if (!outcomes.some((known) => isSameOutcome(known, { value, entry, free }))) outcomes.push({ value, entry, free });
   return {
     outcomes: outcomes.sort((a, b) => Number(a.free) - Number(b.free)),
-    // The last scene describes the disks, which is what the window shows.
+    // The last cluster state describes the disks, which is what the window shows.
     argument: analyses.at(-1)!.argument,
     paper: beyond(outcomes, analyses.flatMap(({ paper }) => paper ?? []).reverse()),
   };
@@ -67,8 +67,8 @@ function isFarAhead({ world: { votes }, cluster }: RunMoment, slot: number): boo
 export function electable(moment: RunMoment): readonly NodeId[] | Outside {
   const subject = subjectOf(moment);
   if ('outside' in subject) return subject;
-  const scene = subject.scenes.at(-1)!;
-  return subject.kit.electable?.(scene) ?? { outside: 'its elections do not depend on the logs' };
+  const clusterState = subject.clusterStates.at(-1)!;
+  return subject.kit.electable?.(clusterState) ?? { outside: 'its elections do not depend on the logs' };
 }
 
 export function isSameOutcome(one: ExactOutcome, other: ExactOutcome): boolean {
@@ -78,7 +78,7 @@ export function isSameOutcome(one: ExactOutcome, other: ExactOutcome): boolean {
 /** Returns the protocol's analysis and its input, if the run meets their assumptions. */
 export function subjectOf(
   moment: RunMoment,
-): { readonly kit: AnyExactKit; readonly scenes: readonly AnyScene[] } | Outside {
+): { readonly kit: AnyExactKit; readonly clusterStates: readonly AnyClusterState[] } | Outside {
   const { header, protocol, servers, journal } = moment.cluster.scheduler;
   const kit = exactKitOf(header.protocol);
   if (kit === null) return { outside: `${protocol.title} has no exact analysis` };
@@ -90,6 +90,6 @@ export function subjectOf(
     if (command.type === 'restart' && command.disk !== 'kept' && !isClient(command.node))
       return { outside: `the disk of ${nameOf(command.node)} has lost data` };
   }
-  const scenes = scenesOf(moment.cluster);
-  return 'outside' in scenes ? scenes : { kit, scenes };
+  const clusterStates = clusterStatesOf(moment.cluster);
+  return 'outside' in clusterStates ? clusterStates : { kit, clusterStates };
 }

@@ -12,7 +12,13 @@ import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random
 import { drawCore } from './core.ts';
 import type { LivenessPhase } from './liveness-phase.ts';
 import type { MembershipMode } from './kinds.ts';
-import { isolatedCore, outsidersReaching, joinedTo, partialConnectivity, type HealedConnectivity } from './reach.ts';
+import {
+  isolatedCore,
+  outsidersReaching,
+  joinedTo,
+  partialConnectivity,
+  type HealedConnectivity,
+} from './healed-links.ts';
 
 /** A network without packet loss, whose round trips are much shorter than any timer. */
 export const HEALTHY_NETWORK = completeNetwork({ latency: { distribution: 'uniform', min: 5_000, max: 20_000 } });

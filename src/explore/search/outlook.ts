@@ -170,9 +170,13 @@ function asksOfClient(protocol: AnyProtocol, runners: Runners, server: NodeId): 
   if (found === undefined) return [];
   const [client, runner] = found;
   const state = protocol.fork(runner.state);
-  const wish = { type: 'operate', operation: { type: 'put', key: 'x', value: VALUES[0]! } };
+  const userRequest = { type: 'operate', operation: { type: 'put', key: 'x', value: VALUES[0]! } };
   return Array.from({ length: ASKS }, (_, i) => i + 1).flatMap((id): SearchRequest[] => {
-    const effects = protocol.step(state, { type: 'request', id, request: protocol.request({ ...wish, server }) });
+    const effects = protocol.step(state, {
+      type: 'request',
+      id,
+      request: protocol.request({ ...userRequest, server }),
+    });
     const sent = effects.find((effect) => effect.type === 'send');
     const timer = effects.find((effect) => effect.type === 'setTimer');
     if (sent?.type !== 'send' || timer?.type !== 'setTimer') return [];
@@ -181,7 +185,7 @@ function asksOfClient(protocol: AnyProtocol, runners: Runners, server: NodeId): 
       {
         value: textOf({ type: 'operation', client, session, sequence, operation }),
         request: sent.message,
-        by: { client, wish, timer: timer.name },
+        by: { client, userRequest, timer: timer.name },
       },
     ];
   });

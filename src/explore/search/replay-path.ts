@@ -114,7 +114,7 @@ export class PathReplay {
     const { protocol } = this.#model;
     const { request, by } = ask;
     if (by === undefined) return this.#do({ type: 'request', node, request: { ...(request as object) } });
-    const { client, wish, timer } = by;
+    const { client, userRequest, timer } = by;
     const message: PathMessage = {
       type: 'message',
       from: client,
@@ -130,7 +130,7 @@ export class PathReplay {
       asked < FIRINGS_MAX && !this.#held().some((packet) => packet.from === client && hasSamePayload(packet, message));
       asked++
     ) {
-      this.#do({ type: 'request', node: client, request: { ...wish, server: node } });
+      this.#do({ type: 'request', node: client, request: { ...userRequest, server: node } });
       this.#advance(1);
     }
     this.#deliver(message, true, timer);

@@ -21,7 +21,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
     case 'chosen': {
       const known = world.chosen.get(event.slot);
       if (known === undefined) {
-        if (event.slot <= world.chosenLetGo || !isMarked(protocol, world, event.sort, event.slot)) return null;
+        if (event.slot <= world.forgottenUpTo || !isMarked(protocol, world, event.sort, event.slot)) return null;
         return mark(
           'learned',
           event.node,
@@ -40,7 +40,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
     case 'decided': {
       const known = world.chosen.get(event.slot);
       if (known === undefined)
-        return event.slot <= world.chosenLetGo
+        return event.slot <= world.forgottenUpTo
           ? null
           : mark('chosen', event.node, chosenText(protocol, event), event.value);
       return known.value !== event.value && known.conflict === null

@@ -3,7 +3,7 @@ import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
 import type { Command, JournalEntry } from '../../engine/cluster/commands/commands.ts';
 import type { DigestMark } from '../../engine/cluster/events/digest.ts';
 import type { DiskAtStart } from '../../engine/cluster/events/events.ts';
-import type { Frame, Transport } from '../../engine/cluster/events/frames.ts';
+import type { Frame, Playback } from '../../engine/cluster/events/frames.ts';
 import type { RunPlace, Run, RunHeader } from '../../engine/cluster/run.ts';
 import type { RefusedCommand } from '../../engine/cluster/script/script.ts';
 import type { World } from '../../engine/cluster/world/world.ts';
@@ -50,7 +50,7 @@ export interface AllowedLaunch {
 export interface RouterWorkerData {
   readonly header: RunHeader;
   readonly run: number;
-  readonly transport: Transport;
+  readonly playback: Playback;
   readonly observe: boolean;
   /** The number of slots to choose at full speed before pacing starts. */
   readonly headStart: number;
@@ -69,7 +69,7 @@ export interface RouterWorkerData {
 export type RouterRequest =
   | { readonly type: 'command'; readonly command: Command }
   /** Changes play, pause or speed. Playback pauses at the next of `stops` (virtual times, µs). */
-  | { readonly type: 'transport'; readonly change: Partial<Transport>; readonly stops?: readonly number[] }
+  | { readonly type: 'playback'; readonly change: Partial<Playback>; readonly stops?: readonly number[] }
   /** With `due`, runs everything due now instead of one step, without advancing virtual time. */
   | { readonly type: 'step'; readonly due?: boolean }
   | { readonly type: 'advance'; readonly by: number }

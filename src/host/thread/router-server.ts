@@ -5,7 +5,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import { CommandBug, CommandError } from '../../engine/cluster/commands/command-error.ts';
 import type { JournalEntry } from '../../engine/cluster/commands/commands.ts';
-import { FRAME_EVENTS_MAX, type Transport } from '../../engine/cluster/events/frames.ts';
+import { FRAME_EVENTS_MAX, type Playback } from '../../engine/cluster/events/frames.ts';
 import { replayWindows, stepsTo } from '../../engine/cluster/replay.ts';
 import type { RunPlace } from '../../engine/cluster/run.ts';
 import { IDLE_WINDOWS_MAX, type Scheduler, type Window } from '../../engine/cluster/scheduler/scheduler.ts';
@@ -35,7 +35,7 @@ export class RouterServer {
   private readonly clock: () => number;
   private readonly post: (message: FromRouter) => void;
   private readonly headStart: number;
-  private transport: Transport;
+  private playback: Playback;
   private readonly requests: { readonly id: number; readonly request: RouterRequest }[] = [];
   private wake: () => void = () => {};
   private frameAt = 0;
@@ -43,7 +43,7 @@ export class RouterServer {
   private pauseAt = 0;
   private refusedReported = 0;
   private readonly pauses: ViolationPauses;
-  /** The next virtual time in the transport request's `stops` at which playback pauses, µs. */
+  /** The next virtual time in the playback request's `stops` at which playback pauses, µs. */
   private nextStop = Infinity;
   private yieldedAt = 0;
   private feed: HistoryFeed | null;
@@ -61,11 +61,11 @@ export class RouterServer {
     this.feed = history === undefined ? null : new HistoryFeed(history, this.scheduler, clock, false);
     this.journal = new JournalReporter(this.scheduler, tell, clock);
     this.pauses = new ViolationPauses(this.scheduler);
-    this.transport = data.transport;
+    this.playback = data.playback;
     this.headStart = data.headStart;
     this.post = tell;
     this.clock = clock;
-    this.pacer = new Pacer(clock, data.transport.speed, 0, this.nodes.isRealTime);
+    this.pacer = new Pacer(clock, data.playback.speed, 0, this.nodes.isRealTime);
   }
 
   onMessage(message: ToRouter): void {
@@ -91,7 +91,7 @@ export class RouterServer {
       await this.runWindow(window);
       if (this.scheduler.violations.length > 0) break;
     }
-    this.pacer.restart(this.transport.speed, this.scheduler.now);
+    this.pacer.restart(this.playback.speed, this.scheduler.now);
     let idle = 0;
     for (;;) {
       const asked = await this.handleRequests();
@@ -110,7 +110,7 @@ export class RouterServer {
 
   /** Advances to the next time slice, or as far as the speed allows. @returns whether a slice was run */
   private async keepPace(): Promise<boolean> {
-    if (!this.transport.playing) return false;
+    if (!this.playback.playing) return false;
     const { scheduler } = this;
     const stop = Math.min(this.nextStop, this.pauseAt > scheduler.now ? this.pauseAt : Infinity);
     const window = scheduler.plan(Math.min(stop, this.pacer.limit(scheduler.now)), false);
@@ -140,7 +140,7 @@ export class RouterServer {
     await this.nodes.collect();
     if (log.seq === before) return;
     this.dirty = true;
-    if (!this.transport.playing) this.publishProgress(true);
+    if (!this.playback.playing) this.publishProgress(true);
   }
 
   private async answer(request: RouterRequest): Promise<unknown> {
@@ -154,10 +154,10 @@ export class RouterServer {
         this.journal.report();
         return place;
       }
-      case 'transport':
+      case 'playback':
         // Stop one microsecond later, so that the events at the stop's time have happened.
         this.nextStop = Math.min(...(request.stops ?? []).filter((at) => at > this.scheduler.now)) + 1;
-        this.setTransport({ ...this.transport, ...request.change });
+        this.setPlayback({ ...this.playback, ...request.change });
         return null;
       case 'stop':
         await this.nodes.stop?.();
@@ -168,7 +168,7 @@ export class RouterServer {
         this.pauseAt = request.at ?? 0;
         return null;
       case 'step':
-        if (this.transport.playing) this.pause();
+        if (this.playback.playing) this.pause();
         await this.step(request.due === true);
         return null;
       case 'inspect':
@@ -241,12 +241,12 @@ export class RouterServer {
   }
 
   private pause(): void {
-    if (!this.nodes.isRealTime) this.setTransport({ ...this.transport, playing: false });
+    if (!this.nodes.isRealTime) this.setPlayback({ ...this.playback, playing: false });
   }
 
-  private setTransport(transport: Transport): void {
-    this.transport = transport;
-    this.pacer.restart(transport.speed, this.scheduler.now);
+  private setPlayback(playback: Playback): void {
+    this.playback = playback;
+    this.pacer.restart(playback.speed, this.scheduler.now);
     this.dirty = true;
   }
 
@@ -254,7 +254,7 @@ export class RouterServer {
     await this.nodes.execute(window);
     this.dirty = true;
     this.reportRefused();
-    if (this.pauses.isDue() && this.transport.playing) this.pause();
+    if (this.pauses.isDue() && this.playback.playing) this.pause();
     this.publishProgress(false);
     await this.yieldIfDue();
   }
@@ -292,9 +292,9 @@ export class RouterServer {
   private async sendFrame(): Promise<void> {
     if (this.frames === null) return;
     const at = this.clock();
-    if (at - this.frameAt < frameIntervalMs(this.transport, this.dirty)) return;
-    if (this.frames.wanted) await this.nodes.fetchViews(this.frames.viewsDue(at, this.transport));
-    const frame = this.frames.next(this.scheduler.now, this.transport);
+    if (at - this.frameAt < frameIntervalMs(this.playback, this.dirty)) return;
+    if (this.frames.wanted) await this.nodes.fetchViews(this.frames.viewsDue(at, this.playback));
+    const frame = this.frames.next(this.scheduler.now, this.playback);
     this.frameAt = at;
     if (frame === null) return;
     this.dirty = false;
@@ -304,7 +304,7 @@ export class RouterServer {
   private sleep(): Promise<void> {
     // A request or a thread's death may have arrived while views were being fetched.
     if (this.requests.length > 0 || this.nodes.needsCollect) return this.yieldIfDue();
-    const idle = !this.transport.playing && !this.dirty;
+    const idle = !this.playback.playing && !this.dirty;
     return new Promise((resume) => {
       const timer = setTimeout(resume, idle ? 1000 : this.pacer.sleepMs(this.scheduler.nextTime()));
       this.wake = () => {

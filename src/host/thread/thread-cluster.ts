@@ -9,7 +9,7 @@ import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threa
 import { CommandError } from '../../engine/cluster/commands/command-error.ts';
 import type { Command, JournalEntry } from '../../engine/cluster/commands/commands.ts';
 import { INCARNATION_FIRST, nodeSetup } from '../../engine/cluster/scheduler/node-state.ts';
-import type { Frame, Transport } from '../../engine/cluster/events/frames.ts';
+import type { Frame, Playback } from '../../engine/cluster/events/frames.ts';
 import { actorsOf, type NodeInspection, type RunPlace, type Run, type RunHeader } from '../../engine/cluster/run.ts';
 import { protocolOf } from '../../protocols/kits.ts';
 import { nameOf, type NodeId } from '../../kit/protocol.ts';
@@ -43,7 +43,7 @@ export interface ThreadClusterOptions {
   readonly workers: { readonly router: string; readonly node: string; readonly program?: string };
   /** The allowed program command. Without it, no process starts until `allow` is called. */
   readonly launch?: AllowedLaunch | null;
-  readonly transport: Transport;
+  readonly playback: Playback;
   readonly observe: boolean;
   /**
    * The number of slots to choose at full speed before pacing starts, so that a new window has something to show.
@@ -100,11 +100,11 @@ export class ThreadCluster {
   private begin(): void {
     if (this.requests.closed) return;
     const { options } = this;
-    const { header, run, transport, observe, headStart = 0, resume, history, launch = null } = options;
+    const { header, run, playback, observe, headStart = 0, resume, history, launch = null } = options;
     const program = programOf(header);
     const worker = options.workers.program;
     const workerData: RouterWorkerData = {
-      ...{ header, run, transport, observe, headStart },
+      ...{ header, run, playback, observe, headStart },
       ...(resume && {
         resume: {
           // Node threads get their own states.
@@ -146,8 +146,8 @@ export class ThreadCluster {
     return this.ask({ type: 'command', command });
   }
 
-  setTransport(change: Partial<Transport>, stops: readonly number[] = []): Promise<void> {
-    return this.ask({ type: 'transport', change, stops });
+  setPlayback(change: Partial<Playback>, stops: readonly number[] = []): Promise<void> {
+    return this.ask({ type: 'playback', change, stops });
   }
 
   /** Pauses, then runs one node step or network event or, with `due`, everything due now. */

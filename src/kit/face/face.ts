@@ -26,7 +26,7 @@ export interface ShownRank {
 export interface RoleWords {
   readonly letter: string;
   /** The role's job, as a verb phrase: `votes`. */
-  readonly deed: string;
+  readonly duty: string;
   readonly meaning: string;
 }
 

@@ -1,7 +1,7 @@
 /**
  * How a protocol decides which outcomes an undecided slot can still have, without a search (explore/exact). The
  * analysis may assume sound disks and safe quorums. It must never omit a possible outcome, because a single outcome is
- * reported as a proof. An outcome is reported as possible only after one of its ways has been played.
+ * reported as a proof. An outcome is reported as possible only after one of its schedules has been played.
  */
 import type { NodeId } from '../protocol.ts';
 import type { Rank } from '../votes/rank.ts';
@@ -14,27 +14,27 @@ export interface Outside {
   readonly outside: string;
 }
 
-export interface ScenePacket<Message> {
+export interface PacketInFlight<Message> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
 }
 
 /** Everything that can influence a cluster's future. */
-export interface Scene<State, Message> {
+export interface ClusterState<State, Message> {
   /** Each server's memory, running servers first. One that is down has the state that it will restart with. */
   readonly servers: readonly State[];
   /** The messages that can still reach a server. */
-  readonly packets: readonly ScenePacket<Message>[];
+  readonly packets: readonly PacketInFlight<Message>[];
 }
 
-export type PacketFilter<Message> = (packet: ScenePacket<Message> & { readonly id: number }) => boolean;
+export type PacketFilter<Message> = (packet: PacketInFlight<Message> & { readonly id: number }) => boolean;
 
 /**
  * Controls a copy of the cluster in which every packet is held. A node that is down is restarted when it is needed.
- * Every method that acts ends the way, by throwing, once the slot is decided or the way has become too long.
+ * Every method that acts ends the schedule, by throwing, once the slot is decided or the schedule has become too long.
  */
-export interface Director<State, Message> {
+export interface Driver<State, Message> {
   /** The ID of the latest packet. Later packets have higher IDs. */
   readonly lastPacket: number;
   /** The server's current memory. Do not change or keep it. */
@@ -58,11 +58,11 @@ export interface PossibleOutcome<State = never, Message = never> {
   /** Whether this stands for the many values that do not exist yet: later requests, and later leaders' no-ops. */
   readonly free: boolean;
   /** Schedules that should lead to the outcome, shortest first. */
-  readonly ways: readonly ((director: Director<State, Message>) => void)[];
+  readonly schedules: readonly ((driver: Driver<State, Message>) => void)[];
 }
 
 /** An outcome that the protocol's paper allows, although this implementation cannot reach it. */
-export interface PaperOutcome extends Omit<PossibleOutcome, 'ways'> {
+export interface PaperOutcome extends Omit<PossibleOutcome, 'schedules'> {
   /** Sentences that lead to it by the paper's rules; null if it is only not ruled out. */
   readonly example: string | null;
 }
@@ -83,16 +83,16 @@ export interface SlotAnalysis<State = never, Message = never> {
 }
 
 export interface ExactKit<State, Message> {
-  analyse(scene: Scene<State, Message>, slot: number): SlotAnalysis<State, Message> | Outside;
+  analyse(clusterState: ClusterState<State, Message>, slot: number): SlotAnalysis<State, Message> | Outside;
   /** The servers that can win a new election with the logs as they are. @default any server can */
-  electable?(scene: Scene<State, Message>): readonly NodeId[] | Outside;
+  electable?(clusterState: ClusterState<State, Message>): readonly NodeId[] | Outside;
 }
 
 export type AnyExactKit = ExactKit<any, any>;
 
 /** Delivers matching packets, including the replies that they cause, until none is left. */
-export function deliverAll<Message>(director: Director<unknown, Message>, filter: PacketFilter<Message>): void {
-  while (director.deliver(filter));
+export function deliverAll<Message>(driver: Driver<unknown, Message>, filter: PacketFilter<Message>): void {
+  while (driver.deliver(filter));
 }
 
 export const MEMBERS_CHANGE: Outside = { outside: 'the members have changed, or are changing' };

@@ -57,7 +57,7 @@ interface AskedBy {
    * The request that the operator gives the client to make it send this message. It omits the target server, which is
    * added when the search path is replayed.
    */
-  readonly wish: object;
+  readonly userRequest: object;
   /** Name of the timer that makes the client retry with another server. */
   readonly timer: string;
 }

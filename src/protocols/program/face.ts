@@ -96,9 +96,9 @@ export const programFace: Face = {
     crown: 'This server reports that it leads.',
   },
   roles: {
-    leader: { letter: 'L', deed: 'leads', meaning: 'Leader, as the program reports.' },
-    candidate: { letter: 'C', deed: 'wants to lead', meaning: 'Candidate, as the program reports.' },
-    follower: { letter: 'F', deed: 'follows', meaning: 'Follower, as the program reports.' },
+    leader: { letter: 'L', duty: 'leads', meaning: 'Leader, as the program reports.' },
+    candidate: { letter: 'C', duty: 'wants to lead', meaning: 'Candidate, as the program reports.' },
+    follower: { letter: 'F', duty: 'follows', meaning: 'Follower, as the program reports.' },
   },
   rolesAt: () => [],
   costs: {

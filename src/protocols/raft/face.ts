@@ -204,22 +204,22 @@ export const raftFace: Face = {
   roles: {
     leader: {
       letter: 'L',
-      deed: 'leads',
+      duty: 'leads',
       meaning: 'Leader: handles client requests, and copies its log to all others.',
     },
     candidate: {
       letter: 'C',
-      deed: 'wants to lead',
+      duty: 'wants to lead',
       meaning: 'Candidate: asks the others for their votes in a new term.',
     },
     follower: {
       letter: 'F',
-      deed: 'follows',
+      duty: 'follows',
       meaning: 'Follower: appends the leader’s entries, and votes in elections.',
     },
     learner: {
       letter: 'N',
-      deed: 'has no vote',
+      duty: 'has no vote',
       meaning: 'No vote: receives the log, but does not count towards a majority.',
     },
   },

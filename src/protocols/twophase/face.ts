@@ -90,7 +90,7 @@ function now(cluster: FaceCluster, slot: number): FaceHeadline | null {
 }
 
 /** Returns the coordinator's proposal and its count of yes votes. */
-function wish({ servers }: FaceCluster, slot: SlotView): PendingProposal | null {
+function pendingProposal({ servers }: FaceCluster, slot: SlotView): PendingProposal | null {
   const { stage, value, missing } = at(slot)!;
   const [have, goal] = [servers.length - 1 - missing.length, servers.length - 1];
   const text = `${have} of ${goal} votes`;
@@ -157,12 +157,12 @@ export const twophaseFace: Face = {
   roles: {
     coordinator: {
       letter: 'C',
-      deed: 'asks the others, and decides',
+      duty: 'asks the others, and decides',
       meaning: 'Coordinator: asks every participant, and tells them the outcome.',
     },
     participant: {
       letter: 'P',
-      deed: 'says yes or no',
+      duty: 'says yes or no',
       meaning: 'Participant: says whether it can commit, and then does what the coordinator says.',
     },
   },
@@ -200,7 +200,7 @@ export const twophaseFace: Face = {
     ],
   },
   owner: (_, from, to) => Math.min(from, to),
-  pendingProposal: wish,
+  pendingProposal,
   outcome,
   whyDecided,
   whyFinal: (decided) =>

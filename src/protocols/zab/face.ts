@@ -151,22 +151,22 @@ export const zabFace: Face = {
   roles: {
     leading: {
       letter: 'L',
-      deed: 'leads',
+      duty: 'leads',
       meaning: 'Leading: handles client requests, and proposes them in its epoch.',
     },
     following: {
       letter: 'F',
-      deed: 'follows',
+      duty: 'follows',
       meaning: 'Following: adopts its leader’s history, and logs the leader’s proposals.',
     },
     observing: {
       letter: 'O',
-      deed: 'observes',
+      duty: 'observes',
       meaning: 'Observing: receives the leader’s history, but has no vote.',
     },
     looking: {
       letter: '?',
-      deed: 'looks for a leader',
+      duty: 'looks for a leader',
       meaning: 'Looking: votes for the server with the latest history that it has heard of.',
     },
   },

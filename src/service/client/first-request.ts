@@ -7,7 +7,7 @@ import { USER_SESSION_FIRST, SESSIONS_PER_INCARNATION } from '../operation.ts';
 
 export function requestOf(client: NodeId, value: string): SearchRequest {
   const operation = { type: 'put', key: 'x', value } as const;
-  const by = { client, wish: { type: 'operate', operation }, timer: `ask again ${USER_SESSION_FIRST}` };
+  const by = { client, userRequest: { type: 'operate', operation }, timer: `ask again ${USER_SESSION_FIRST}` };
   const session = SESSIONS_PER_INCARNATION + USER_SESSION_FIRST;
   const request: ClientRequest = { type: 'request', client, session, sequence: 1, operation, reads: null, hops: 0 };
   return { value: textOf({ type: 'operation', client, session, sequence: 1, operation }), request, by };

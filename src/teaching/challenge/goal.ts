@@ -12,7 +12,7 @@ import { timeText } from '../../scenario/quantity.ts';
 import { latencyText } from '../../util/format.ts';
 import { ENGINE_OUT_OF_REACH } from './engines.ts';
 import { OverwriteDetector } from './overwrites.ts';
-import { Reach } from './reach.ts';
+import { Reach } from './dead-ends.ts';
 import type { ChallengeHeader } from './setup.ts';
 import { meantGoals } from './values.ts';
 

@@ -14,7 +14,7 @@ import { scenarioRun } from '../../scenario/start.ts';
 import { sameJson } from '../../util/json.ts';
 import { playIdle, type IdleRun } from './idle-run.ts';
 import { challengePlayed } from './library.ts';
-import { isRuledOutByGiven, keepsAgreement } from './reach.ts';
+import { isRuledOutByGiven, keepsAgreement } from './dead-ends.ts';
 import { isChallenge, type ChallengeHeader } from './setup.ts';
 import { valueSlip } from './value-slips.ts';
 import { knownValues, meantGoals, meantValue, patternOf, possibleMoves, valueIn, writtenGoals } from './values.ts';

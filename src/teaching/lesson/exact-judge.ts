@@ -2,7 +2,7 @@
 import type { ExpectationState } from '../../engine/cluster/timeline.ts';
 import { looksSame } from '../../engine/cluster/world/same-text.ts';
 import { electable, exactOutcomes, type ExactOutcome } from '../../explore/exact/analysis.ts';
-import { exactWay, whyUnplayed } from '../../explore/exact/way.ts';
+import { exactWitness, whyUnplayed } from '../../explore/exact/witnesses.ts';
 import { RunMoment } from '../../explore/moment.ts';
 import { listText, nodeList } from '../../kit/face/listing.ts';
 import type { PaperDifference } from '../../kit/proofs/exact.ts';
@@ -119,7 +119,10 @@ export class ExactJudge {
   #plays(slot: number, outcome: ExactOutcome): boolean {
     const key = JSON.stringify([slot, outcome]);
     if (!this.#played.has(key))
-      this.#played.set(key, this.#moment.decided(slot).length > 0 || exactWay(this.#moment, slot, outcome) !== null);
+      this.#played.set(
+        key,
+        this.#moment.decided(slot).length > 0 || exactWitness(this.#moment, slot, outcome) !== null,
+      );
     return this.#played.get(key)!;
   }
 

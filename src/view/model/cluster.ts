@@ -1,6 +1,6 @@
 /** Converts the world state to the cluster view that a protocol's presentation code expects (src/kit/face/face.ts). */
 import { chosenValues } from '../../engine/cluster/world/credits.ts';
-import { isLinkOpen } from '../../engine/cluster/world/reach.ts';
+import { isLinkOpen } from '../../engine/cluster/world/open-links.ts';
 import type { NodeWorld, World } from '../../engine/cluster/world/world.ts';
 import { defaultNetwork } from '../../engine/network/settings.ts';
 import type { FaceCluster, Face, ShownRank, FaceServer } from '../../kit/face/face.ts';

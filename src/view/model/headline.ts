@@ -113,12 +113,12 @@ function ownLine(world: World, face: Face, slot: number): ReturnType<Face['now']
   const cluster = clusterOf(world);
   const own = face.now(cluster, slot);
   if (own === null || face.pendingProposal === undefined) return own;
-  const wishes = cluster.servers.flatMap(
+  const proposals = cluster.servers.flatMap(
     ({ view }) =>
       view?.slots.filter((one) => one.slot === slot).flatMap((one) => face.pendingProposal!(cluster, one) ?? []) ?? [],
   );
   // Longest first, since one value may be a prefix of another.
-  const long = [...new Set(wishes.flatMap(({ value, instead }) => [value, instead ?? '']))]
+  const long = [...new Set(proposals.flatMap(({ value, instead }) => [value, instead ?? '']))]
     .filter(({ length }) => length > VALUE_MAX)
     .sort((a, b) => b.length - a.length);
   const brief = ({ text, claims }: Statement): Statement => ({
@@ -202,10 +202,11 @@ const stays = phrase('final', (_, { words }: Face) => ` So what is ${words.chose
 function forcedLine(world: World, face: Face, { slot, value, rank }: ChosenWorld): HeadlineDraft | null {
   for (const { node, up, view } of world.nodes.values()) {
     const own = up && node !== rank?.node ? view?.slots.find((one) => one.slot === slot) : undefined;
-    const wish = own === undefined || face.trying(own) === null ? null : face.pendingProposal?.(clusterOf(world), own);
-    if (wish?.instead !== value || wish.bound === null) continue;
-    const wanted = wantedValue({ node, value: wish.value }, (one) => abridgedDistinctly(one, value));
-    const vote = voteOf({ slot, nodes: [wish.bound.node], value, rank: null });
+    const proposal =
+      own === undefined || face.trying(own) === null ? null : face.pendingProposal?.(clusterOf(world), own);
+    if (proposal?.instead !== value || proposal.bound === null) continue;
+    const wanted = wantedValue({ node, value: proposal.value }, (one) => abridgedDistinctly(one, value));
+    const vote = voteOf({ slot, nodes: [proposal.bound.node], value, rank: null });
     return {
       what: say`${nameOf(node)} must ask for it too.`,
       why: say`It wanted ${wanted}, but is bound by ${vote}.${world.breach === null ? stays({ slot }, face) : ''}`,

@@ -1,4 +1,4 @@
-import { isLinkOpen } from '../../engine/cluster/world/reach.ts';
+import { isLinkOpen } from '../../engine/cluster/world/open-links.ts';
 import type { PacketWorld, World } from '../../engine/cluster/world/world.ts';
 import type { FaultSettings } from '../../engine/network/faults/fault.ts';
 import { drawLatency } from '../../engine/network/faults/latency.ts';

@@ -47,14 +47,14 @@ function activeSlot(world: World, highest: number): number {
   let last = world.chosen.get(highest)!;
   for (const chosen of world.chosen.values()) if (chosen.seq > last.seq) last = chosen;
   const open = latestAttempt(world)?.slot ?? 0;
-  return open > world.chosenLetGo ? open : last.slot;
+  return open > world.forgottenUpTo ? open : last.slot;
 }
 
 /** Whether a log slot is worth reporting: it is open, was just decided, or no node knows its decision. */
 export function isSlotRecent(world: World, slot: number): boolean {
   const chosen = world.chosen.get(slot);
   return chosen === undefined
-    ? slot > world.chosenLetGo
+    ? slot > world.forgottenUpTo
     : world.at - chosen.at < RECENT_US || knownTo(world, chosen).length === 0;
 }
 

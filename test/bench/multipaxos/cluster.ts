@@ -159,7 +159,7 @@ export async function measure(
     run: 1,
     directory,
     workers: { router: entry, node: entry },
-    transport: { playing: false, speed: 'max' },
+    playback: { playing: false, speed: 'max' },
     observe: false,
   });
   const of = async (node: number): Promise<NodeCounters> =>

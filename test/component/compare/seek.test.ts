@@ -15,9 +15,9 @@ test('a seek ignores older updates and follows newer ones', async () => {
       at,
       end: 9000,
       seeks,
-      transport: { playing: false },
+      playback: { playing: false },
       measured: [],
-      deeds: [],
+      faults: [],
     } as never);
     await settled();
     return comparison.at;

@@ -129,7 +129,7 @@ test('a violation in any cluster is reported with the title of that cluster', ()
   ]).toEqual([null, { title: 'B', check: 'Agreement', text: 'two values are chosen' }]);
 });
 
-test.each<[string, ComparisonStatus['deeds'], string]>([
+test.each<[string, ComparisonStatus['faults'], string]>([
   ['nothing yet', [], 'Drag a node off its island: it is cut off in every cluster.'],
   [
     'a partition',
@@ -146,12 +146,12 @@ test.each<[string, ComparisonStatus['deeds'], string]>([
     [{ at: 400_000, command: { type: 'crash', node: 2, point: 'now' } }],
     'Crash of n2 6 s ago, in all three at once.',
   ],
-])('the latest action is described: %s', (_, deeds, text) =>
-  expect(latestFaultText({ at: 6_400_000, deeds }, 3)).toBe(text),
+])('the latest action is described: %s', (_, faults, text) =>
+  expect(latestFaultText({ at: 6_400_000, faults }, 3)).toBe(text),
 );
 
 test('the hint does not say "every cluster" when actions apply to only one cluster', () => {
-  expect(latestFaultText({ at: 0, deeds: [] }, 3, false)).toBe('Drag a node off its island to cut it off.');
+  expect(latestFaultText({ at: 0, faults: [] }, 3, false)).toBe('Drag a node off its island to cut it off.');
 });
 
 test("the timeline interrupts a leader's span while it is cut off", () => {

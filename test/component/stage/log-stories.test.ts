@@ -76,7 +76,7 @@ it('a server without a vote in the selected slot still shows its promise for all
 
 it('a restart while paused shows at once, and no time passes', async () => {
   const { run } = await at('two-leaders', 1);
-  await run.setTransport({ playing: false });
+  await run.setPlayback({ playing: false });
   const before = run.frameNow;
   await run.command({ type: 'crash', node: 2 });
   await run.command({ type: 'restart', node: 2 });

@@ -30,7 +30,13 @@ it('no word or number on a node is cut, at any size', async () => {
   const plain = cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS);
   const cards = [
     { promise: '888', promiseName: 'epoch 888', campaign: 'pre-candidate', campaignTally: '12 of 15 pre-votes' },
-    { promise: '888.15', promiseName: '888.15', wish: 'walnut', wishText: '12 of 15 promises', showsRoles: true },
+    {
+      promise: '888.15',
+      promiseName: '888.15',
+      proposal: 'walnut',
+      proposalText: '12 of 15 promises',
+      showsRoles: true,
+    },
   ].map((fields) => ({ ...plain, have: 12, goal: 15, ...fields }));
   for (const look of looks) {
     for (const card of cards) {
@@ -68,7 +74,9 @@ it('a proposer that is cut off keeps its proposal in sight while the others go o
   await on.run.command({ type: 'propose', node: 1, value: 'kiwi', slot: 2 });
   await play(on, 2_000_000);
   expect(words(4)).toBe('proposes maple 2 of 3 promises');
-  expect(cardOf(on.run.world!, on.run.world!.nodes.get(4)!, { ...FOCUS, withholds: true }).wishText).toBe('2 promises');
+  expect(cardOf(on.run.world!, on.run.world!.nodes.get(4)!, { ...FOCUS, withholds: true }).proposalText).toBe(
+    '2 promises',
+  );
   expect(node(5).querySelector('.promise')!.textContent.trim()).toBe('1.4');
   expect(texts('.caption')).toEqual(['Can choose 3 of 5', 'Cannot choose 2 of 5, needs 3']);
   one('.heal button').click();
@@ -158,7 +166,7 @@ it('a pre-candidate shows its own tally instead of its last vote', async () => {
 it('roles give way to the value that a proposer gave up', async () => {
   const { run } = await scene({ us: 1000 });
   const plain = cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS);
-  const card = { ...plain, showsRoles: true, roles: 'proposer, learner', wish: 'blue', instead: 'red' };
+  const card = { ...plain, showsRoles: true, roles: 'proposer, learner', proposal: 'blue', instead: 'red' };
   expect(figureOf(card, looks[0]!).lines.map(({ text }) => text)).toContain('instead of blue');
 });
 

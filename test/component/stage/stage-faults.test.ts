@@ -164,7 +164,7 @@ describe('packets', () => {
     timer.click();
     await play(made, 0);
     expect(made.bridge.commands).toMatchObject([{ type: 'packet', action: 'deliver' }, { type: 'fire' }]);
-    expect([made.bridge.cluster.now, made.bridge.transport.playing]).toEqual([now, false]);
+    expect([made.bridge.cluster.now, made.bridge.playback.playing]).toEqual([now, false]);
     useActions().perform('hold-mode');
     await settled();
     expect([document.querySelector('[aria-label="Pending events"]'), made.run.playing]).toEqual([null, true]);

@@ -72,7 +72,7 @@ export class Driver {
 
   /** Plays so slowly that the machine's load hardly changes the run, or pauses. */
   async setPlaying(playing: boolean): Promise<void> {
-    const channel = this.view.comparing ? 'compare:transport' : 'transport:set';
+    const channel = this.view.comparing ? 'compare:playback' : 'playback:set';
     await this.step(playing ? 'play slowly' : 'pause', () => this.app.request(channel, { playing, speed: SPEED_MIN }), {
       // A violation or a question may pause the run again at once.
       until: (view) => view.speed === SPEED_MIN && (playing || !view.playing),
@@ -81,7 +81,7 @@ export class Driver {
 
   /** Goes live, pauses, and advances to the virtual time (µs) that `target` computes from the current one. */
   async advance(target: (now: number) => number): Promise<void> {
-    const channel = this.view.comparing ? 'compare:advance' : 'transport:advance';
+    const channel = this.view.comparing ? 'compare:advance' : 'playback:advance';
     if (this.view.past && !this.view.comparing)
       await this.step('go live', () => this.press('End'), { until: ({ past }) => !past });
     let now = await this.app.request(channel, { by: 0 });

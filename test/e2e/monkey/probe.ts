@@ -113,7 +113,7 @@ export function installProbe(seed: number): void {
     async look() {
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
       const { shown, status, info } = comparison;
-      const { playing, speed } = shown && status !== null ? status.transport : run;
+      const { playing, speed } = shown && status !== null ? status.playback : run;
       const sessions: { session: { header: { protocol: string } } }[] = shown ? info.clusters : [run];
       const dialog = all('.dialog').at(-1);
       return {

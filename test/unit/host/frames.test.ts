@@ -16,7 +16,7 @@ import { LOG_START, eventsOf } from '../../support/events.ts';
 import { puppet, puppetHeader, puppetScript } from '../../support/puppet.ts';
 import { randomRun } from '../../support/random-run.ts';
 
-const transport = { playing: true, speed: 1 } as const;
+const playback = { playing: true, speed: 1 } as const;
 
 function source(nodes = 1) {
   const cluster = new InlineCluster(puppetHeader(nodes), { protocol: puppet });
@@ -24,7 +24,7 @@ function source(nodes = 1) {
   return {
     cluster,
     frames,
-    next: () => frames.next(cluster.now, transport),
+    next: () => frames.next(cluster.now, playback),
     /** Logs `count` events: one request and its notes. */
     happen(count: number) {
       cluster.command({
@@ -86,7 +86,7 @@ describe('a frame', () => {
     expect(next()).toBeNull();
     frames.attach();
     const frame = next()!;
-    expect(frame).toMatchObject({ run: 7, frame: 1, now: cluster.now, transport });
+    expect(frame).toMatchObject({ run: 7, frame: 1, now: cluster.now, playback });
     expect(frame.world).toEqual(createWorld(cluster.scheduler.header));
     expect([...readEvents(frame.events)]).toEqual(eventsOf(cluster.scheduler.log));
     expect(packedEventsSchema.safeParse(frame.events).success).toBe(true);
@@ -181,11 +181,11 @@ describe('a frame source', () => {
       const word = puppetScript(...Array.from({ length: 500 }, () => ['note', ''] as const));
       small.command({ type: 'propose', node: 1, value: word });
       small.runUntil(small.now + 1);
-      frames.next(small.now, transport);
+      frames.next(small.now, playback);
     }
     expect(small.scheduler.log.since(LOG_START)).toBeNull();
     frames.attach();
-    const frame = frames.next(small.now, transport)!;
+    const frame = frames.next(small.now, playback)!;
     expect(frame.world!.seq + frame.events.count).toBe(small.scheduler.log.seq);
     expect(frame.events.count).toBeLessThanOrEqual(SNAPSHOT_TAIL_EVENTS);
   });
@@ -198,7 +198,7 @@ describe('a frame source', () => {
       small.command({ type: 'propose', node: 1, value: puppetScript(['note', 'x'.repeat(20_000)]) });
       small.runUntil(small.now + 1);
     }
-    expect(() => frames.next(small.now, transport)).toThrow(
+    expect(() => frames.next(small.now, playback)).toThrow(
       'the event log discarded events before they were sent in a frame',
     );
   });
@@ -215,7 +215,7 @@ describe('applying frames', () => {
       let world = createWorld(header);
       const unacknowledged: number[] = [];
       const take = () => {
-        const frame = frames.next(cluster.now, transport);
+        const frame = frames.next(cluster.now, playback);
         if (frame === null) return false;
         kinds.add(frame.world === null ? 'frame' : 'snapshot');
         world = fold(world, structuredClone(frame));

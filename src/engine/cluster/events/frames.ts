@@ -23,16 +23,16 @@ export const SPEED_MIN = 1 / 64;
 export const SPEED_MAX = 64;
 export const speeds: readonly Speed[] = [1 / 64, 1 / 32, 1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16, 32, 64, 'max'];
 
-export interface Transport {
+export interface Playback {
   readonly playing: boolean;
   readonly speed: Speed;
 }
 
-export function isSlow({ playing, speed }: Transport): boolean {
+export function isSlow({ playing, speed }: Playback): boolean {
   return playing && speed !== 'max' && speed <= 1;
 }
 
-export function isFast({ playing, speed }: Transport): boolean {
+export function isFast({ playing, speed }: Playback): boolean {
   return playing && (speed === 'max' || speed > 2);
 }
 
@@ -49,7 +49,7 @@ export interface Frame {
   readonly viewsPending?: true;
   /** Virtual time now, µs; at or after the last event. */
   readonly now: number;
-  readonly transport: Transport;
+  readonly playback: Playback;
   /** If the viewer had fallen behind, a snapshot of the cluster's state before `events`. */
   readonly world: World | null;
   /**
@@ -72,7 +72,7 @@ export interface SessionInfo {
   readonly proven: ProofSummary;
   readonly title: string;
   readonly about?: string | undefined;
-  readonly transport: Transport;
+  readonly playback: Playback;
   readonly branch: number;
   /** The file that the run was opened from or saved to, or empty. */
   readonly file: string;

@@ -18,7 +18,7 @@ export function trackSlotPackets(world: World, packets: Map<number, SlotPacket>,
     // Polls are left out: a blocked node repeats them for ever.
     if (family === 'other') return;
     const { slot } = protocol.decode(event.kind, new Reader(event.body)) as { readonly slot: number };
-    if (slot > world.chosenLetGo && !world.chosen.has(slot))
+    if (slot > world.forgottenUpTo && !world.chosen.has(slot))
       packets.set(event.packet, { slot, from: event.node, to: event.to, kind, fate: 'flying' });
   } else if (event.type === 'duplicate') {
     if (packets.has(event.of)) packets.set(event.packet, packets.get(event.of)!);

@@ -176,7 +176,7 @@ export function learn(world: World, event: Learned): void {
 
 /** Records a newly chosen slot; returns `null` if the slot was already evicted. */
 function add(world: World, chosen: ChosenWorld): ChosenWorld | null {
-  if (chosen.slot <= world.chosenLetGo) return null;
+  if (chosen.slot <= world.forgottenUpTo) return null;
   world.chosenCount++;
   if (world.termBase?.first === null) world.termBase = { ...world.termBase, first: chosen.slot };
   evictChosen(world);
@@ -203,7 +203,7 @@ function evictChosen(world: World): void {
     const own = world.userRequest;
     if (own?.evicted === null && concerns(own, chosen)) world.userRequest = { ...own, evicted: chosen };
     world.chosen.delete(chosen.slot);
-    world.chosenLetGo = Math.max(world.chosenLetGo, chosen.slot);
+    world.forgottenUpTo = Math.max(world.forgottenUpTo, chosen.slot);
     return;
   }
 }

@@ -200,7 +200,7 @@ export interface World {
   /** The number of chosen slots, including evicted ones. */
   chosenCount: number;
   /** The highest evicted slot. Slots up to it are never added again. */
-  chosenLetGo: number;
+  forgottenUpTo: number;
   /** The latest terms, in order of their start. */
   terms: readonly Term[];
   /** The packet and chosen counts at the start of the latest term, and the first slot chosen since. */

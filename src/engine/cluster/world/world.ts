@@ -66,7 +66,7 @@ export function createWorld(header: RunHeader, counts: 'votes' | 'learners' = 'v
     saves: createSaves(),
     chosen: new Map(),
     chosenCount: 0,
-    chosenLetGo: 0,
+    forgottenUpTo: 0,
     terms: [],
     termBase: null,
     founders: foundersOf(header),

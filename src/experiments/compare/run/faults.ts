@@ -34,7 +34,7 @@ export function comparedFaultsOf(clusters: readonly { readonly title: string; re
   return [...found.values()]
     .sort((a, b) => a.at - b.at || a.turn - b.turn)
     .slice(-TIMELINE_FAULTS_MAX)
-    .map(({ titles, turn: _, ...deed }) => (titles.length === clusters.length ? deed : { ...deed, only: titles }));
+    .map(({ titles, turn: _, ...fault }) => (titles.length === clusters.length ? fault : { ...fault, only: titles }));
 }
 
 /** A key that identifies a command across clusters, ignoring their differing leaders and clients. */

@@ -3,7 +3,7 @@
  * snapshot after a seek or when the window has fallen behind.
  */
 import type { LogMark } from '../../../engine/cluster/events/event-log.ts';
-import { FRAME_EVENTS_MAX, FRAMES_UNACKNOWLEDGED_MAX, type Transport } from '../../../engine/cluster/events/frames.ts';
+import { FRAME_EVENTS_MAX, FRAMES_UNACKNOWLEDGED_MAX, type Playback } from '../../../engine/cluster/events/frames.ts';
 import { forkWorld } from '../../../engine/cluster/world/world.ts';
 import type { NodeId, NodeView } from '../../../kit/protocol.ts';
 import type { ClusterFrame } from '../live.ts';
@@ -50,7 +50,7 @@ export class ComparedFrameSource {
   }
 
   /** Returns null if no window is attached or too many frames are unacknowledged. */
-  next(shown: ClusterGroup, index: number, transport: Transport): ClusterFrame['frame'] | null {
+  next(shown: ClusterGroup, index: number, playback: Playback): ClusterFrame['frame'] | null {
     if (!this.attached || this.frames - this.acknowledged >= FRAMES_UNACKNOWLEDGED_MAX) return null;
     const [one, { now }] = [shown.clusters[index]!, shown];
     one.refreshViews();
@@ -60,7 +60,7 @@ export class ComparedFrameSource {
     const isBehind = since === null || since.count > FRAME_EVENTS_MAX;
     // Omit the events that precede a snapshot while the window lags behind playback, because re-executing them for
     // every frame would halve the speed.
-    const looksBack = this.explains && !(isBehind && transport.playing);
+    const looksBack = this.explains && !(isBehind && playback.playing);
     const whole = isBehind || (looksBack && this.lacksEvents);
     if (whole) this.lacksEvents = !looksBack && end.seq > 0;
     const events = whole ? log.between(end, end)! : since;
@@ -73,7 +73,7 @@ export class ComparedFrameSource {
       events,
       views: `[${views.join()}]`,
       now,
-      transport,
+      playback,
       world: whole ? forkWorld(one.measures.world) : null,
       ...(whole && { earlier: looksBack ? shown.latestEvents(index, EARLIER_EVENTS) : null }),
     };

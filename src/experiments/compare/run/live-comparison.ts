@@ -4,7 +4,7 @@
  */
 import { CommandError } from '../../../engine/cluster/commands/command-error.ts';
 import type { Command } from '../../../engine/cluster/commands/commands.ts';
-import type { Transport } from '../../../engine/cluster/events/frames.ts';
+import type { Playback } from '../../../engine/cluster/events/frames.ts';
 import { Pacer } from '../../../host/thread/pacer.ts';
 import { Refusal } from '../../../util/refusal.ts';
 import type {
@@ -50,7 +50,7 @@ export class LiveComparison {
   private readonly post: (message: FromLive) => void;
   private readonly clock: () => number;
   private readonly pacer: Pacer;
-  private transport: Transport;
+  private playback: Playback;
   private live: ClusterGroup;
   private past: ClusterGroup | null = null;
   /** Whether playback resumes on returning from the past. */
@@ -71,15 +71,15 @@ export class LiveComparison {
   constructor(
     comparison: number,
     starts: readonly ComparedStart[],
-    transport: Transport,
+    playback: Playback,
     post: (message: FromLive) => void,
     clock: () => number,
   ) {
     this.comparison = comparison;
-    this.transport = transport;
+    this.playback = playback;
     this.post = post;
     this.clock = clock;
-    this.pacer = new Pacer(clock, transport.speed, 0);
+    this.pacer = new Pacer(clock, playback.speed, 0);
     this.live = ClusterGroup.begin(starts);
     this.frames = starts.map((_, index) => new ComparedFrameSource(index + 1));
   }
@@ -91,14 +91,14 @@ export class LiveComparison {
 
   /** Advances playback and sends frames and status. Returns the wall time until the next frame is due, ms. */
   turn(): number {
-    const behind = this.transport.playing && this.play();
+    const behind = this.playback.playing && this.play();
     this.sendFrames();
     this.sendStatus();
     return behind ? 0 : Math.max(1, Math.ceil(this.frameAt + FRAME_MS - this.clock()));
   }
 
   get idle(): boolean {
-    return !this.transport.playing && !this.dirty && !this.statusDirty;
+    return !this.playback.playing && !this.dirty && !this.statusDirty;
   }
 
   onMessage(message: ToLive): void {
@@ -127,13 +127,13 @@ export class LiveComparison {
         return null;
       case 'command':
         return this.command(argument.cluster, argument.all, argument.command);
-      case 'transport':
+      case 'playback':
         // Starting playback returns to the live moment.
         if (argument.playing === true) this.past = null;
-        this.setTransport({ ...this.transport, ...argument });
+        this.setPlayback({ ...this.playback, ...argument });
         return null;
       case 'step':
-        this.setTransport({ ...this.transport, playing: false });
+        this.setPlayback({ ...this.playback, playing: false });
         this.step(argument.which);
         return null;
       case 'advance':
@@ -221,7 +221,7 @@ export class LiveComparison {
     if (done === undefined) return null;
     const { command, at, commands, left } = done;
     this.undone.push({ done, left: this.live });
-    this.setTransport({ ...this.transport, playing: false });
+    this.setPlayback({ ...this.playback, playing: false });
     this.continueWith(left ?? this.live.at(at, commands));
     if (left !== null) this.past = left.at(at, commands);
     return command;
@@ -231,7 +231,7 @@ export class LiveComparison {
     const undone = this.undone.pop();
     if (undone === undefined) return null;
     this.remember(undone.done);
-    this.setTransport({ ...this.transport, playing: false });
+    this.setPlayback({ ...this.playback, playing: false });
     this.continueWith(undone.left);
     return undone.done.command;
   }
@@ -256,7 +256,7 @@ export class LiveComparison {
   /** Pauses playback and advances the live clusters by `by` µs, or until a check fails. Returns the time reached. */
   private advance(by: number): number {
     this.past = null;
-    this.setTransport({ ...this.transport, playing: false });
+    this.setPlayback({ ...this.playback, playing: false });
     const until = this.now + by;
     const { violations } = this;
     while (this.now < until && this.violations === violations) this.runUntil(Math.min(until, this.now + STRIDE_US));
@@ -268,8 +268,8 @@ export class LiveComparison {
    * was playing before.
    */
   private seek(at: number | null): void {
-    const resumes = this.resumes || this.transport.playing;
-    this.setTransport({ ...this.transport, playing: at === null && resumes });
+    const resumes = this.resumes || this.playback.playing;
+    this.setPlayback({ ...this.playback, playing: at === null && resumes });
     this.past = at === null || at >= this.live.now ? null : this.live.at(at);
     this.resumes = at !== null && resumes;
   }
@@ -279,9 +279,9 @@ export class LiveComparison {
     const stop = this.stops.find((at) => at > this.now) ?? Infinity;
     const limit = this.pacer.limit(this.now);
     const end = this.clock() + SLICE_MS;
-    while (this.now < limit && this.transport.playing) {
+    while (this.now < limit && this.playback.playing) {
       this.runUntil(Math.min(limit, stop, this.now + STRIDE_US));
-      if (this.now === stop) this.setTransport({ ...this.transport, playing: false });
+      if (this.now === stop) this.setPlayback({ ...this.playback, playing: false });
       if (this.clock() >= end) return true;
     }
     return false;
@@ -292,7 +292,7 @@ export class LiveComparison {
     this.live.runUntil(at);
     this.markChanged();
     // Pause at a new violation so that the user sees it.
-    if (this.violations > before && this.transport.playing) this.setTransport({ ...this.transport, playing: false });
+    if (this.violations > before && this.playback.playing) this.setPlayback({ ...this.playback, playing: false });
   }
 
   private markChanged(): void {
@@ -300,10 +300,10 @@ export class LiveComparison {
     this.dirty = this.statusDirty = true;
   }
 
-  private setTransport(transport: Transport): void {
-    this.transport = transport;
+  private setPlayback(playback: Playback): void {
+    this.playback = playback;
     this.resumes = false;
-    this.pacer.restart(transport.speed, this.now);
+    this.pacer.restart(playback.speed, this.now);
     this.dirty = this.statusDirty = true;
   }
 
@@ -313,7 +313,7 @@ export class LiveComparison {
     this.frameAt = at;
     this.dirty = false;
     const frames = this.frames.flatMap((one, cluster): ClusterFrame[] => {
-      const frame = one.next(this.shown, cluster, this.transport);
+      const frame = one.next(this.shown, cluster, this.playback);
       return frame === null ? [] : [{ cluster, frame }];
     });
     if (frames.length > 0) this.post({ type: 'frames', frames });
@@ -326,7 +326,7 @@ export class LiveComparison {
     if (!this.statusDirty || at - this.statusAt < STATUS_MS) return;
     this.statusAt = at;
     this.statusDirty = false;
-    const { comparison, seeks, transport, shown } = this;
+    const { comparison, seeks, playback, shown } = this;
     const measured = shown.clusters.map((one) => one.measured());
     const gaps = this.live.clusters.map(({ cluster, measures }) =>
       cluster.scheduler.protocol.leaders ? [...measures.gaps] : [],
@@ -339,10 +339,10 @@ export class LiveComparison {
         at: shown.now,
         end: this.now,
         seeks,
-        transport,
+        playback,
         measured,
         gaps,
-        deeds: this.faults(),
+        faults: this.faults(),
         undo,
         redo,
       },

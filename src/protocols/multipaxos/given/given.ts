@@ -8,7 +8,7 @@ import type { MultiPaxosConfig } from '../machine/config.ts';
 import { describeDisk, diskOf, serversOnDisks } from './disks.ts';
 import { draw } from './draw.ts';
 import { form } from './form.ts';
-import { logReachOf } from './reach.ts';
+import { logReachOf } from './reachability.ts';
 import { checkWindow, rules, slotsOf, type GivenPaxosServer } from './rules.ts';
 import { readVotes, SLOTS_MAX, voteText } from './votes.ts';
 

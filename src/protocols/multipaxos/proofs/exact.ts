@@ -1,5 +1,5 @@
-/** Reads one slot of Multi-Paxos from a scene (paxos-family/exact). */
-import { MEMBERS_CHANGE, type ExactKit, type Scene } from '../../../kit/proofs/exact.ts';
+/** Reads one slot of Multi-Paxos from a cluster state (paxos-family/exact). */
+import { MEMBERS_CHANGE, type ExactKit, type ClusterState } from '../../../kit/proofs/exact.ts';
 import { textOf } from '../../../service/command.ts';
 import { getPaged, pagedEntries } from '../../../util/paged.ts';
 import { compareBallots, sameBallot } from '../../paxos-family/ballot.ts';
@@ -9,13 +9,13 @@ import type { MultiPaxosMessage } from '../machine/messages.ts';
 import type { ServerState, Term, Vote } from '../machine/state.ts';
 import { ballotSteps } from './ballot-steps.ts';
 
-type LogScene = Scene<ServerState, MultiPaxosMessage>;
+type LogScene = ClusterState<ServerState, MultiPaxosMessage>;
 
 export const multipaxosExact: ExactKit<ServerState, MultiPaxosMessage> = {
-  analyse(scene, slot) {
-    if (scene.servers.some(changesMembers)) return MEMBERS_CHANGE;
-    const state = slotStateOf(scene, slot);
-    return analyseSlot(state, (director) => ballotSteps(director, state, slot));
+  analyse(clusterState, slot) {
+    if (clusterState.servers.some(changesMembers)) return MEMBERS_CHANGE;
+    const state = slotStateOf(clusterState, slot);
+    return analyseSlot(state, (driver) => ballotSteps(driver, state, slot));
   },
 };
 

@@ -6,7 +6,7 @@
  */
 import { nodeList } from '../../../kit/face/listing.ts';
 import type {
-  Director,
+  Driver,
   PaperDifference,
   PaperOutcome,
   PossibleOutcome,
@@ -38,16 +38,19 @@ export interface BallotSteps {
   accept(ballot: Ballot, acceptor: NodeId): void;
 }
 
-type Way = (steps: BallotSteps) => void;
+type Schedule = (steps: BallotSteps) => void;
 
 export function analyseSlot<State, Message>(
   state: SlotState,
-  stepsFor: (director: Director<State, Message>) => BallotSteps,
+  stepsFor: (driver: Driver<State, Message>) => BallotSteps,
 ): SlotAnalysis<State, Message> {
   const outcomes: PossibleOutcome<State, Message>[] = [];
-  const add = (value: string | null, ...ways: readonly (Way | null)[]): void => {
-    const directed = ways.flatMap((way) => (way === null ? [] : (one: Director<State, Message>) => way(stepsFor(one))));
-    if (directed.length > 0) outcomes.push({ value: value ?? '', entry: null, free: value === null, ways: directed });
+  const add = (value: string | null, ...schedules: readonly (Schedule | null)[]): void => {
+    const directed = schedules.flatMap((schedule) =>
+      schedule === null ? [] : (one: Driver<State, Message>) => schedule(stepsFor(one)),
+    );
+    if (directed.length > 0)
+      outcomes.push({ value: value ?? '', entry: null, free: value === null, schedules: directed });
   };
   const proposals = slotProposals(state);
   for (const proposal of proposals) add(proposal.value, inOwnBallot(state, proposal), byAdoption(state, proposal));
@@ -86,7 +89,7 @@ function byPaper(state: SlotState, proposals: readonly SlotProposal[]): PaperDif
   return { reason, outcomes };
 }
 
-function inOwnBallot(state: SlotState, proposal: SlotProposal): Way | null {
+function inOwnBallot(state: SlotState, proposal: SlotProposal): Schedule | null {
   const voters = quorumPrefix(state, 2, [], proposal.takers, proposal.holders);
   if (voters === null) return null;
   return (steps) => {
@@ -95,7 +98,7 @@ function inOwnBallot(state: SlotState, proposal: SlotProposal): Way | null {
   };
 }
 
-function byAdoption(state: SlotState, proposal: SlotProposal): Way | null {
+function byAdoption(state: SlotState, proposal: SlotProposal): Schedule | null {
   const { ballot, holders, takers } = proposal;
   const witness = holders[0] ?? takers[0];
   const adopt = witness === undefined ? null : anyProposer(state, witness, isAtMost(ballot), false);
@@ -120,11 +123,11 @@ function make({ ballot, origin }: SlotProposal, steps: BallotSteps): void {
 type Fits = (report: PromiseReport) => boolean;
 
 /** Prefers the witness as the proposer, because a proposer's own promise always arrives first. */
-function anyProposer(state: SlotState, witness: NodeId | null, fits: Fits, isFresh: boolean): Way | null {
+function anyProposer(state: SlotState, witness: NodeId | null, fits: Fits, isFresh: boolean): Schedule | null {
   const proposers = state.proposers.map(({ node }) => node);
   for (const node of witness !== null && proposers.includes(witness) ? [witness] : proposers) {
-    const way = newBallot(state, node, witness, fits, isFresh);
-    if (way !== null) return way;
+    const schedule = newBallot(state, node, witness, fits, isFresh);
+    if (schedule !== null) return schedule;
   }
   return null;
 }
@@ -136,7 +139,7 @@ function newBallot(
   witness: NodeId | null,
   fits: Fits,
   isFresh: boolean,
-): Way | null {
+): Schedule | null {
   const all = state.acceptors.map(({ node }) => node);
   const fitting = state.acceptors.filter(fits).map(({ node }) => node);
   const own = all.includes(proposer) ? [proposer] : [];

@@ -42,7 +42,7 @@ export interface OpenBallot {
 
 export interface SlotState {
   readonly quorums: QuorumSystem;
-  /** Running acceptors come first, so that ways need few restarts. */
+  /** Running acceptors come first, so that schedules need few restarts. */
   readonly acceptors: readonly SlotAcceptor[];
   /** Each proposer, with the value that it is trying to have chosen. */
   readonly proposers: readonly { readonly node: NodeId; readonly wanted: string | null }[];

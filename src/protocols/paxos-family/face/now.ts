@@ -28,7 +28,7 @@ export function pendingProposalOf(cluster: FaceCluster, slot: SlotView): Pending
   const { have, goal, text: tally } = tallyOf(cluster, slot.slot, proposing);
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
-  const wish = {
+  const proposal = {
     value: wanted,
     instead,
     bound: binding && { node: binding.node, of: binding.accepted.ballot.node },
@@ -37,15 +37,15 @@ export function pendingProposalOf(cluster: FaceCluster, slot: SlotView): Pending
   };
   if (phase !== 'waiting' && instead !== null) {
     const brief = reasonFor(instead, binding, proposing.reported);
-    return { ...wish, text: `because ${brief}`, brief };
+    return { ...proposal, text: `because ${brief}`, brief };
   }
   const text = phase === 'waiting' ? 'waits to retry' : tally;
   const isBehind =
     phase === 'accept' &&
     (cluster.isChosen(slot.slot) || votesCast(cluster, slot.slot, proposing).length > proposing.accepts.length);
   return isBehind
-    ? { ...wish, text: `heard ${text}`, brief: `heard ${have} of ${goal}` }
-    : { ...wish, text, brief: text };
+    ? { ...proposal, text: `heard ${text}`, brief: `heard ${have} of ${goal}` }
+    : { ...proposal, text, brief: text };
 }
 
 /** Returns the acceptors that have voted at the ballot, including votes that the proposer has not received. */

@@ -20,13 +20,13 @@ export const words: Words = {
 };
 
 export const roles: Readonly<Record<PaxosRole, RoleWords>> = {
-  proposer: { letter: 'P', deed: 'proposes values', meaning: 'Proposer: asks the acceptors to choose a value.' },
+  proposer: { letter: 'P', duty: 'proposes values', meaning: 'Proposer: asks the acceptors to choose a value.' },
   acceptor: {
     letter: 'A',
-    deed: 'votes',
+    duty: 'votes',
     meaning: 'Acceptor: promises ballots and votes for values. A quorum of votes chooses a value.',
   },
-  learner: { letter: 'L', deed: 'learns what is chosen', meaning: 'Learner: finds out which value is chosen.' },
+  learner: { letter: 'L', duty: 'learns what is chosen', meaning: 'Learner: finds out which value is chosen.' },
 };
 
 export const ALL_ROLES = Object.keys(roles) as readonly PaxosRole[];

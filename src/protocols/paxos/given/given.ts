@@ -6,7 +6,7 @@ import type { Reachability } from '../../../kit/reachability.ts';
 import { formatBallot, isBallot, NO_BALLOT, type Ballot } from '../../paxos-family/ballot.ts';
 import { lastRoundOf, promiseSchema, promiseText, readBallot, readPromise } from '../../paxos-family/given/ballots.ts';
 import { lowestPromises } from '../../paxos-family/given/promises.ts';
-import { instancesOf, reachOf } from '../../paxos-family/given/reach.ts';
+import { instancesOf, reachOf } from '../../paxos-family/given/reachability.ts';
 import { rules, type Acceptor } from '../../paxos-family/given/rules.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 import { quote } from '../machine/messages.ts';

@@ -1,5 +1,5 @@
-/** Reads one Paxos instance from a scene, and takes the steps of its ballots (paxos-family/exact). */
-import type { Director, ExactKit, Scene } from '../../../kit/proofs/exact.ts';
+/** Reads one Paxos instance from a cluster state, and takes the steps of its ballots (paxos-family/exact). */
+import type { Driver, ExactKit, ClusterState } from '../../../kit/proofs/exact.ts';
 import type { NodeId } from '../../../kit/protocol.ts';
 import { getPaged } from '../../../util/paged.ts';
 import { compareBallots, isBallot, NO_BALLOT, sameBallot, type Ballot } from '../../paxos-family/ballot.ts';
@@ -9,11 +9,11 @@ import type { PaxosMessage } from '../machine/messages.ts';
 import { RETRY } from '../machine/proposer.ts';
 import type { Attempt, PaxosState } from '../machine/state.ts';
 
-type PaxosScene = Scene<PaxosState, PaxosMessage>;
+type PaxosScene = ClusterState<PaxosState, PaxosMessage>;
 
 export const paxosExact: ExactKit<PaxosState, PaxosMessage> = {
-  analyse: (scene, instance) =>
-    analyseSlot(slotStateOf(scene, instance), (director) => stepsOf(director, scene, instance)),
+  analyse: (clusterState, instance) =>
+    analyseSlot(slotStateOf(clusterState, instance), (driver) => stepsOf(driver, clusterState, instance)),
 };
 
 function slotStateOf({ servers, packets }: PaxosScene, instance: number): SlotState {
@@ -64,9 +64,9 @@ function reportOf(ballot: Ballot, value: string): PromiseReport {
   return { vote: isBallot(ballot) ? { ballot, value } : null, hasLaterVote: false };
 }
 
-function stepsOf(director: Director<PaxosState, PaxosMessage>, scene: PaxosScene, instance: number): BallotSteps {
+function stepsOf(driver: Driver<PaxosState, PaxosMessage>, clusterState: PaxosScene, instance: number): BallotSteps {
   const deliver = (type: PaxosMessage['type'], ballot: Ballot, from: NodeId, to: NodeId): boolean =>
-    director.deliver(
+    driver.deliver(
       ({ message, ...packet }) =>
         packet.from === from &&
         packet.to === to &&
@@ -75,9 +75,9 @@ function stepsOf(director: Director<PaxosState, PaxosMessage>, scene: PaxosScene
         message.instance === instance &&
         sameBallot(message.ballot, ballot),
     );
-  const attemptOf = (node: NodeId): Attempt | undefined => director.state(node).proposer.attempts.get(instance);
-  const { acceptors, openBallots } = slotStateOf(scene, instance);
-  // The open ballots count too, because a way may have had them promised.
+  const attemptOf = (node: NodeId): Attempt | undefined => driver.state(node).proposer.attempts.get(instance);
+  const { acceptors, openBallots } = slotStateOf(clusterState, instance);
+  // The open ballots count too, because a schedule may have had them promised.
   const highest = [...acceptors.map(({ promised }) => promised), ...openBallots.map(({ ballot }) => ballot)].reduce(
     (a, b) => (compareBallots(a, b) < 0 ? b : a),
     NO_BALLOT,
@@ -85,10 +85,10 @@ function stepsOf(director: Director<PaxosState, PaxosMessage>, scene: PaxosScene
   const objector = acceptors.find(({ promised }) => sameBallot(promised, highest))?.node;
   return {
     begin(proposer, isFresh) {
-      if (isFresh && attemptOf(proposer) !== undefined) director.reboot(proposer);
+      if (isFresh && attemptOf(proposer) !== undefined) driver.reboot(proposer);
       for (;;) {
-        if (attemptOf(proposer) === undefined) director.submit(proposer);
-        else director.fire(proposer, RETRY + instance);
+        if (attemptOf(proposer) === undefined) driver.submit(proposer);
+        else driver.fire(proposer, RETRY + instance);
         const ballot = attemptOf(proposer)?.ballot ?? NO_BALLOT;
         if (compareBallots(ballot, highest) > 0) return ballot;
         // A refusal names the round to beat, which saves trying every round below it.

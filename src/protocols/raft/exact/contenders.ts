@@ -3,7 +3,7 @@
  * sender's term, so its log only becomes more up to date; repairs.ts covers partial ones. The only new logs are those
  * that an append in flight, or an election in progress, is about to make.
  */
-import type { Director, Scene, ScenePacket } from '../../../kit/proofs/exact.ts';
+import type { Driver, ClusterState, PacketInFlight } from '../../../kit/proofs/exact.ts';
 import type { NodeId } from '../../../kit/protocol.ts';
 import { NO_OP } from '../../../service/command.ts';
 import { sameJson } from '../../../util/json.ts';
@@ -12,19 +12,19 @@ import type { RaftMessage } from '../machine/messages.ts';
 import { stepServer } from '../machine/server.ts';
 import { forkServer, type ServerState } from '../machine/state.ts';
 import { endOf, isAtLeastAsUpToDate, majorityWith } from './logs.ts';
-import { silenceLeaders } from './ways.ts';
+import { silenceLeaders } from './schedules.ts';
 
-export type RaftScene = Scene<ServerState, RaftMessage>;
-export type RaftDirector = Director<ServerState, RaftMessage>;
+export type RaftClusterState = ClusterState<ServerState, RaftMessage>;
+export type RaftDriver = Driver<ServerState, RaftMessage>;
 
 /** A state that a server has now, or can reach without a new election. */
 export interface Contender {
   readonly server: ServerState;
-  readonly reach: (director: RaftDirector) => void;
+  readonly reach: (driver: RaftDriver) => void;
 }
 
-/** @param voters the voting members of the scene */
-export function contendersOf(voters: readonly ServerState[], { packets }: RaftScene): readonly Contender[] {
+/** @param voters the voting members of the cluster state */
+export function contendersOf(voters: readonly ServerState[], { packets }: RaftClusterState): readonly Contender[] {
   return [
     ...voters.map((server): Contender => ({ server, reach: () => {} })),
     ...voters.flatMap((server) => asWinner(server, voters, packets) ?? []),
@@ -36,13 +36,13 @@ export function contendersOf(voters: readonly ServerState[], { packets }: RaftSc
 function asWinner(
   candidate: ServerState,
   voters: readonly ServerState[],
-  packets: RaftScene['packets'],
+  packets: RaftClusterState['packets'],
 ): Contender | null {
   const { node, term, election } = candidate;
   if (candidate.mode !== 'candidate' || election === null) return null;
-  const isVote = ({ from, to, message }: ScenePacket<RaftMessage>, voter: NodeId): boolean =>
+  const isVote = ({ from, to, message }: PacketInFlight<RaftMessage>, voter: NodeId): boolean =>
     message.type === 'vote' && message.term === term && from === voter && to === node;
-  const isRequest = ({ from, to, message }: ScenePacket<RaftMessage>, voter: NodeId): boolean =>
+  const isRequest = ({ from, to, message }: PacketInFlight<RaftMessage>, voter: NodeId): boolean =>
     message.type === 'request-vote' && message.term === term && from === node && to === voter;
   const hasVoted = (voter: NodeId): boolean =>
     election.votes.has(voter) || packets.some((packet) => isVote(packet, voter));
@@ -56,16 +56,16 @@ function asWinner(
   server.mode = 'leader';
   appendCommand(server, NO_OP);
   const asked = electors.filter((voter) => !hasVoted(voter));
-  const reach = (director: RaftDirector): void => {
-    silenceLeaders(director, asked);
-    director.deliver((packet) => asked.some((voter) => isRequest(packet, voter)));
-    director.deliver((packet) => electors.some((voter) => isVote(packet, voter)));
+  const reach = (driver: RaftDriver): void => {
+    silenceLeaders(driver, asked);
+    driver.deliver((packet) => asked.some((voter) => isRequest(packet, voter)));
+    driver.deliver((packet) => electors.some((voter) => isVote(packet, voter)));
   };
   return { server, reach };
 }
 
 /** The other logs that a server can get from the packets in flight, in any order. */
-function afterAppends(start: ServerState, packets: RaftScene['packets']): Contender[] {
+function afterAppends(start: ServerState, packets: RaftClusterState['packets']): Contender[] {
   const { node } = start;
   const arriving = packets.filter(
     ({ to, message }) => to === node && (message.type === 'append-entries' || message.type === 'install-snapshot'),
@@ -79,9 +79,9 @@ function afterAppends(start: ServerState, packets: RaftScene['packets']): Conten
       stepServer(server, { type: 'message', from, message }, []);
       if (seen.has(keyOf(server)) || sameJson(endOf(server), endOf(before.server))) continue;
       seen.add(keyOf(server));
-      const reach = (director: RaftDirector): void => {
-        before.reach(director);
-        director.deliver((packet) => packet.to === node && sameJson(packet.message, message));
+      const reach = (driver: RaftDriver): void => {
+        before.reach(driver);
+        driver.deliver((packet) => packet.to === node && sameJson(packet.message, message));
       };
       found.push({ server, reach });
     }

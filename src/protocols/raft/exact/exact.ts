@@ -10,10 +10,10 @@ import { entryAt } from '../../log-family/machine/log.ts';
 import { termAt } from '../machine/log.ts';
 import { ENTRIES_MAX, type RaftMessage } from '../machine/messages.ts';
 import type { ServerState } from '../machine/state.ts';
-import { contendersOf, type Contender, type RaftDirector, type RaftScene } from './contenders.ts';
+import { contendersOf, type Contender, type RaftDriver, type RaftClusterState } from './contenders.ts';
 import { electorsOf, endOf, majorityWith } from './logs.ts';
 import { repairsFor, winnersEver, winnersNow, type HeldLog } from './repairs.ts';
-import { commitUpTo, elect, electLater } from './ways.ts';
+import { commitUpTo, elect, electLater } from './schedules.ts';
 
 type RaftOutcome = PossibleOutcome<ServerState, RaftMessage>;
 
@@ -21,11 +21,12 @@ const NEW_ENTRY = { value: '', entry: null, free: true };
 const WHOLE_REPAIRS = `In Synod a leader repairs a log with up to ${ENTRIES_MAX} entries at once, but in the paper it may stop after any entry.`;
 
 export const raftExact: ExactKit<ServerState, RaftMessage> = {
-  electable: (scene) => (scene.servers.some(changesMembers) ? MEMBERS_CHANGE : electable(votersIn(scene))),
-  analyse(scene, index) {
-    if (scene.servers.some(changesMembers)) return MEMBERS_CHANGE;
-    const voters = votersIn(scene);
-    const contenders = contendersOf(voters, scene);
+  electable: (clusterState) =>
+    clusterState.servers.some(changesMembers) ? MEMBERS_CHANGE : electable(votersIn(clusterState)),
+  analyse(clusterState, index) {
+    if (clusterState.servers.some(changesMembers)) return MEMBERS_CHANGE;
+    const voters = votersIn(clusterState);
+    const contenders = contendersOf(voters, clusterState);
     const canWin = ({ server }: Contender): boolean => electorsOf(server.node, endOf(server), voters) !== null;
     const winners = contenders.filter(canWin);
     const outcomes = winners.map((winner) => outcomeOf(winner, voters, index));
@@ -52,7 +53,7 @@ export const raftExact: ExactKit<ServerState, RaftMessage> = {
   },
 };
 
-function votersIn({ servers }: RaftScene): readonly ServerState[] {
+function votersIn({ servers }: RaftClusterState): readonly ServerState[] {
   return servers.filter(({ node, founders }) => founders.includes(node));
 }
 
@@ -68,18 +69,21 @@ function electable(voters: readonly ServerState[]): NodeId[] {
 function outcomeOf({ server, reach }: Contender, voters: readonly ServerState[], index: number): RaftOutcome {
   const electors = electorsOf(server.node, endOf(server), voters)!;
   const followers = majorityWith(server.node, voters, ({ term }) => term <= server.term);
-  const way = (majority: readonly NodeId[], lead?: typeof elect) => (director: RaftDirector) => {
-    reach(director);
-    lead?.(director, majority);
-    commitUpTo(director, majority, index);
+  const schedule = (majority: readonly NodeId[], lead?: typeof elect) => (driver: RaftDriver) => {
+    reach(driver);
+    lead?.(driver, majority);
+    commitUpTo(driver, majority, index);
   };
-  const ways = [...(server.mode === 'leader' && followers !== null ? [way(followers)] : []), way(electors, elect)];
+  const schedules = [
+    ...(server.mode === 'leader' && followers !== null ? [schedule(followers)] : []),
+    schedule(electors, elect),
+  ];
   const held = heldAt(server, index);
   // If only a new leader's no-op can go here, it takes two different terms to show that the entry is open.
-  return { ...held, ways: held.free ? [...ways, way(electors, electLater)] : ways };
+  return { ...held, schedules: held.free ? [...schedules, schedule(electors, electLater)] : schedules };
 }
 
-function heldAt(server: ServerState, index: number): Omit<RaftOutcome, 'ways'> {
+function heldAt(server: ServerState, index: number): Omit<RaftOutcome, 'schedules'> {
   const entry = entryAt(server, index);
   if (entry === undefined) return NEW_ENTRY;
   return { value: textOf(entry.command), entry: { round: entry.term, node: entry.leader }, free: false };

@@ -14,7 +14,7 @@ import type { Reachability } from '../../../kit/reachability.ts';
 import { describeDisk, diskOf, serverOnDisk } from './disks.ts';
 import { draw } from './draw.ts';
 import { form } from './form.ts';
-import { isReachable, reachOf } from './reach.ts';
+import { isReachable, reachOf } from './reachability.ts';
 import { checkRules, rules, type TermLog, type GivenRaftServer } from './rules.ts';
 
 const ENTRIES_MAX = 100;

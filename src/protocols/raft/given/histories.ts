@@ -45,20 +45,20 @@ export interface FoundTerm {
 }
 
 export interface FoundHistory {
-  /** Includes the prefixes of the traceless leaders' logs. */
+  /** Includes the prefixes of the logs of leaders without entries. */
   readonly tree: LogTree;
   readonly terms: readonly FoundTerm[];
 }
 
-/** A traceless leader has left no entry. Most states need few of them, and a search with few is far smaller. */
-const TRACELESS_LEADERS = [0, 1, 2, Infinity];
+/** Most states need few leaders that left no entry, and a search with few is far smaller. */
+const EMPTY_TERMS = [0, 1, 2, Infinity];
 
 export function findHistory(servers: GivenRaftCluster, rules: HistoryRules, spend: Spend): FoundHistory | false {
   const tree = logTree(servers);
   const search = new HistorySearch(servers, tree, rules, spend);
   const most = tree.terms.filter(({ base }, term) => term > 0 && base === null).length;
   const empty = servers.map(() => only(0));
-  const counts = rules.mode === 'loose' ? [Infinity] : new Set(TRACELESS_LEADERS.map((count) => Math.min(count, most)));
+  const counts = rules.mode === 'loose' ? [Infinity] : new Set(EMPTY_TERMS.map((count) => Math.min(count, most)));
   return [...counts].some((count) => search.continues(1, empty, count, '')) && search.found;
 }
 
@@ -67,11 +67,11 @@ class HistorySearch {
   readonly #tree: LogTree;
   readonly #rules: HistoryRules;
   readonly #spend: Spend;
-  /** Like the tree's, with the bases of the traceless leaders that the search currently assumes. */
+  /** Like the tree's, with the bases of the leaders without entries that the search currently assumes. */
   readonly #prefixes: Logs[];
   /** By server and term, the logs after that term that leaders with entries can still turn into the given log. */
   readonly #viable: readonly (readonly Logs[])[];
-  /** The dead ends, each with the most traceless leaders that it was tried with. */
+  /** The dead ends, each with the most leaders without entries that it was tried with. */
   readonly #failed = new Map<string, number>();
   readonly #path: FoundTerm[] = [];
 
@@ -111,28 +111,28 @@ class HistorySearch {
 
   /**
    * Whether the terms from `term` on can turn these logs into the given ones.
-   * @param traceless how many more terms without entries may have a leader
-   * @param bases names the bases of the traceless leaders so far
+   * @param emptyTerms how many more terms without entries may have a leader
+   * @param bases names the bases of the leaders without entries so far
    */
-  continues(term: number, logs: readonly Logs[], traceless: number, bases: string): boolean {
+  continues(term: number, logs: readonly Logs[], emptyTerms: number, bases: string): boolean {
     const entries = this.#tree.terms[term];
     if (entries === undefined) return true;
     this.#spend(logs.length);
     const key = `${term} ${logs.map((set) => set.toString(32)).join()} ${bases}`;
-    if ((this.#failed.get(key) ?? -1) >= traceless) return false;
-    for (const election of this.#elections(term, logs, traceless > 0)) {
-      const isTraceless = election !== null && entries.base === null;
-      const left = traceless - Number(isTraceless);
+    if ((this.#failed.get(key) ?? -1) >= emptyTerms) return false;
+    for (const election of this.#elections(term, logs, emptyTerms > 0)) {
+      const isEmptyTerm = election !== null && entries.base === null;
+      const left = emptyTerms - Number(isEmptyTerm);
       if (election !== null) this.#prefixes[entries.lost] = election.sent;
       for (const outcome of this.#outcomes(term, logs, election, left > 0)) {
         const next = outcome.after;
         this.#path[term - 1] = outcome;
         if (!this.#keepsBranches(term, next)) continue;
-        const isHeld = isTraceless && next.some((set) => (set & only(entries.lost)) !== 0n);
+        const isHeld = isEmptyTerm && next.some((set) => (set & only(entries.lost)) !== 0n);
         if (this.continues(term + 1, next, left, isHeld ? `${bases} ${term}:${election.base}` : bases)) return true;
       }
     }
-    this.#failed.set(key, traceless);
+    this.#failed.set(key, emptyTerms);
     return false;
   }
 
@@ -154,14 +154,14 @@ class HistorySearch {
   }
 
   /** Yields the possible winners of a term; `null` for none. */
-  *#elections(term: number, logs: readonly Logs[], mayBeTraceless: boolean): Generator<Election | null> {
+  *#elections(term: number, logs: readonly Logs[], mayBeEmpty: boolean): Generator<Election | null> {
     const { base: known, lost } = this.#tree.terms[term]!;
     if (known === null && this.#rules.mode === 'loose') {
       yield { leader: -1, base: 0, sent: upTo(lost) };
       return;
     }
     if (known === null) yield null;
-    if (known === null && !mayBeTraceless) return;
+    if (known === null && !mayBeEmpty) return;
     if (known !== null && term > (this.#rules.leaderUpTo ?? Infinity)) {
       yield { leader: -1, base: known, sent: this.#prefixes[lost]! };
       return;

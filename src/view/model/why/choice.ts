@@ -120,7 +120,7 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
   const atOnce = quorum.find(({ node, step }) => node === rank.node && step?.took?.from !== node)?.step;
   const call = atOnce ?? asked.find(({ sentBy }) => sentBy !== null)?.sentBy ?? null;
   if (call === null) return reasons;
-  const wish = latest(
+  const proposal = latest(
     trace.signs.filter(
       (sign) =>
         sign.type === 'asked' &&
@@ -130,11 +130,11 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
         sign.text !== '',
     ),
   );
-  const gaveUp = wish !== null && wish.text !== chosen.value;
+  const gaveUp = proposal !== null && proposal.text !== chosen.value;
   const wanted =
-    wish === null
+    proposal === null
       ? ''
-      : say`${gaveUp ? ', though' : ':'} it wanted ${wantedValue({ node: rank.node, value: wish.text })}`;
+      : say`${gaveUp ? ', though' : ':'} it wanted ${wantedValue({ node: rank.node, value: proposal.text })}`;
   const earlier = votes.filter((sign) => compareRanks(sign.rank!, rank) < 0 && sign.seq < call.seq);
   const promises = causesOf(call);
   // Check what the promise reported, not how its sender voted: the sender may have lost its disk between the vote and
@@ -149,7 +149,7 @@ function voteReasons(context: ChoiceContext, last: Sign, rank: Rank): Reason[] {
   const bound =
     told.length === 0 ? null : told.reduce((best, sign) => (compareRanks(sign.rank!, best.rank!) > 0 ? sign : best));
   reasons.push(
-    reasonOf(call, say`${proposerOf(grounds)} had asked for these votes${wanted}.`, [call, wish?.step], promises),
+    reasonOf(call, say`${proposerOf(grounds)} had asked for these votes${wanted}.`, [call, proposal?.step], promises),
   );
 
   if (bound !== null) {
@@ -241,13 +241,13 @@ function messageReasons({ protocol, trace, chosen }: ChoiceContext, decided: Sig
       ),
     );
   }
-  const wish = latest(
+  const proposal = latest(
     trace.signs.filter((sign) => sign.type === 'asked' && sign.seq < decided.seq && sign.slot === chosen.slot),
   );
   const restart = trace.signs.findLast(
     ({ type, node, seq }) => type === 'restarted' && node === decided.node && seq < decided.seq,
   );
-  if (restart !== undefined && wish !== null && wish.seq < restart.seq) {
+  if (restart !== undefined && proposal !== null && proposal.seq < restart.seq) {
     const text = hadCrashed({ node: restart.node, before: restart.seq, hasCrashed: true });
     reasons.splice(
       reasons.findLastIndex(({ seq }) => seq! > restart.seq) + 1,
@@ -255,14 +255,14 @@ function messageReasons({ protocol, trace, chosen }: ChoiceContext, decided: Sig
       reasonOf(restart, text, [restart.step]),
     );
   }
-  return wish === null
+  return proposal === null
     ? reasons
     : [
         ...reasons,
         reasonOf(
-          wish,
-          say`${nameOf(wish.node)} was asked to propose ${wantedValue({ node: wish.node, value: wish.text })}.`,
-          [wish.step],
+          proposal,
+          say`${nameOf(proposal.node)} was asked to propose ${wantedValue({ node: proposal.node, value: proposal.text })}.`,
+          [proposal.step],
         ),
       ];
 }

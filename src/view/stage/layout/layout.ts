@@ -130,13 +130,18 @@ export function layOut(request: LayoutRequest): StageLayout {
   const all = groups.flat().sort((a, b) => a - b);
   const regions = request.regions?.length === 1 ? [] : (request.regions ?? []);
   const home = homes(all, regions);
-  const wishes = preferredPositions(request, room, home);
-  const ringIn = (nodes: readonly NodeId[], style: RingStyle, most: number, wish?: PreferredPosition): Ring | null => {
+  const preferences = preferredPositions(request, room, home);
+  const ringIn = (
+    nodes: readonly NodeId[],
+    style: RingStyle,
+    most: number,
+    preference?: PreferredPosition,
+  ): Ring | null => {
     const { radius, plateGap, plateHeight, pad } = style.look;
     const floor = room.bottom - captionHeight(style.look);
     // A server that is dropped low has its plate above it, so that it need not move up.
     const lowest = Math.max((room.top + floor) / 2, floor - pad - plateHeight - plateGap - radius);
-    const loneSide = wish?.byRing && wish.wanted.y > lowest + 1 ? 'above' : 'below';
+    const loneSide = preference?.byRing && preference.wanted.y > lowest + 1 ? 'above' : 'below';
     return ringOf(nodes, style, { regions, width: most, height: floor - room.top, loneSide });
   };
 
@@ -155,7 +160,7 @@ export function layOut(request: LayoutRequest): StageLayout {
   // The largest island makes way for the others, and draws its ring tighter if that lets them stay.
   const largest = groups.reduce((most, nodes) => (nodes.length > most.length ? nodes : most));
   const displacement = ({ islands }: StageLayout): number =>
-    wishes.reduce((sum, { wanted, weight, byRing }, i) => {
+    preferences.reduce((sum, { wanted, weight, byRing }, i) => {
       // An island that gains a node is rearranged anyway, so its old place is not worth tighter rings.
       const isKept = groups[i] !== largest && request.memory?.islands[islandKey(groups[i]!)] !== undefined;
       const stays = byRing && !request.isAutomatic && (isKept || weight === DROP_WEIGHT);
@@ -166,11 +171,11 @@ export function layOut(request: LayoutRequest): StageLayout {
     if (best !== null && (style.look !== best.look || style.spread < 1 || displacement(best) < 1)) continue;
     const rings: Ring[] = [];
     for (const [i, nodes] of orders.entries()) {
-      const ring = ringIn(nodes, style, room.right - room.left, wishes[i]);
+      const ring = ringIn(nodes, style, room.right - room.left, preferences[i]);
       if (ring === null) break;
       rings.push(ring);
     }
-    const placement = rings.length < groups.length ? null : place(rings, wishes, style.look, room);
+    const placement = rings.length < groups.length ? null : place(rings, preferences, style.look, room);
     if (placement === null) continue;
     const found = finish(request, room, style.look, rings, placement);
     if (best === null || displacement(found) < displacement(best) - 1) best = found;
@@ -181,7 +186,10 @@ export function layOut(request: LayoutRequest): StageLayout {
   const site = { regions, width: Infinity, height: Infinity, loneSide: 'below' } as const;
   // In the tightest ring of four, two discs stand too near above each other, however wide it is.
   const rings = orders.map((nodes) => ringOf(nodes, least, site) ?? ringOf(nodes, { ...least, spread: 1.2 }, site)!);
-  const placement = { centres: wishes.map(({ wanted }) => wanted), heal: groups.length > 1 ? middleOf(room) : null };
+  const placement = {
+    centres: preferences.map(({ wanted }) => wanted),
+    heal: groups.length > 1 ? middleOf(room) : null,
+  };
   return { ...finish(request, room, least.look, rings, placement), overflows: true };
 }
 
@@ -222,12 +230,12 @@ interface Placement {
 /** Places the islands, with room for *Heal* between two of them; `null` if they do not fit. */
 function place(
   rings: readonly Ring[],
-  wishes: readonly PreferredPosition[],
+  preferences: readonly PreferredPosition[],
   look: NodeLook,
   room: Rect,
 ): Placement | null {
   const parcels = rings.map(({ box }, i) => {
-    const { wanted, weight, byRing } = wishes[i]!;
+    const { wanted, weight, byRing } = preferences[i]!;
     const plot = { ...box, bottom: box.bottom + captionHeight(look) };
     const offset = middleOf(plot);
     const middle = byRing ? { x: wanted.x + offset.x, y: wanted.y + offset.y } : wanted;

@@ -44,7 +44,7 @@ export function setInRows(parcels: readonly Parcel[], area: Rect, gap: number, r
   });
 }
 
-/** Neighbours that would overlap move as one block, to the weighted mean of their wishes (pool adjacent violators). */
+/** Neighbours that would overlap move as one block, to the weighted mean of their preferences (pool adjacent violators). */
 function setInRow(row: readonly Parcel[], area: Rect, gap: number): Point[] {
   // `shift` is the distance from where a block would stand if the row were packed against the left edge.
   const blocks: { shift: number; weight: number; count: number }[] = [];

@@ -56,13 +56,13 @@ export interface NodeCard {
   /** The rank below which the node rejects requests, bare and with its noun; empty before the first promise. */
   readonly promise: string;
   readonly promiseName: string;
-  /** The slot of `promise` and `wish`. */
+  /** The slot of `promise` and `proposal`. */
   readonly promiseSlot: number;
   /** The value that the node wants, and the value it must propose instead; empty if none. */
-  readonly wish: string;
+  readonly proposal: string;
   readonly instead: string;
-  readonly wishText: string;
-  readonly wishBrief: string;
+  readonly proposalText: string;
+  readonly proposalBrief: string;
   /**
    * `boundBy` is the node whose earlier vote dictates the value that this node proposes. `boundOf` is the node that
    * requested that vote. Both are 0 if there is none.
@@ -191,7 +191,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
     ),
     ...election,
     ...campaignOf(world, node, election, rows[1]),
-    ...(tally !== null && { have: tally.have, goal: tally.goal, wishText: `has ${tally.text}` }),
+    ...(tally !== null && { have: tally.have, goal: tally.goal, proposalText: `has ${tally.text}` }),
     decider: showsSlot && !withholds && world.chosen.get(slot)?.quorum.includes(node.node) === true,
     calm:
       !wants && !isClient(node.node) && [...world.nodes.keys()].filter((one) => !isClient(one)).length > COLOURED_MAX,
@@ -216,7 +216,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
       .join('\n'),
   };
   if (withholds)
-    for (const key of ['wishText', 'wishBrief', 'campaignTally'] as const) card[key] = withoutGoal(card[key]);
+    for (const key of ['proposalText', 'proposalBrief', 'campaignTally'] as const) card[key] = withoutGoal(card[key]);
   return { ...card, name: accessibleName(world, card, hasRoles(node) ? roles : []) };
 }
 
@@ -225,7 +225,12 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
  * @param earlier the slot's previous `values`
  */
 export function withValues(cards: readonly NodeCard[], earlier = ''): readonly NodeCard[] {
-  const shownValues = cards.flatMap(({ wish, instead, vote, chosenBrief }) => [wish, instead, vote, chosenBrief]);
+  const shownValues = cards.flatMap(({ proposal, instead, vote, chosenBrief }) => [
+    proposal,
+    instead,
+    vote,
+    chosenBrief,
+  ]);
   const long = new Set([...earlier.split('\n'), ...shownValues].filter(({ length }) => length > BADGE_LETTERS));
   const values = [...long].slice(-RIVALS_MAX).join('\n');
   return long.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
@@ -277,23 +282,23 @@ function rowOf({ what = '', rank, text = '' }: Partial<LabelledValue> = {}): Car
 
 type ProposalFields = Pick<
   NodeCard,
-  'wish' | 'instead' | 'wishText' | 'wishBrief' | 'boundBy' | 'boundOf' | 'have' | 'goal'
+  'proposal' | 'instead' | 'proposalText' | 'proposalBrief' | 'boundBy' | 'boundOf' | 'have' | 'goal'
 >;
 
 function proposalFieldsOf(world: World, face: Face, view: SlotView | undefined, up: boolean): ProposalFields {
-  const wish =
+  const proposal =
     !up || view === undefined || face.pendingProposal === undefined || face.trying(view) === null
       ? null
       : face.pendingProposal(clusterOf(world), view);
   return {
-    wish: wish?.value ?? '',
-    instead: wish?.instead ?? '',
-    wishText: wish?.text ?? '',
-    wishBrief: wish?.brief ?? '',
-    boundBy: wish?.bound?.node ?? 0,
-    boundOf: wish?.bound?.of ?? 0,
-    have: wish?.have ?? 0,
-    goal: wish?.goal ?? 0,
+    proposal: proposal?.value ?? '',
+    instead: proposal?.instead ?? '',
+    proposalText: proposal?.text ?? '',
+    proposalBrief: proposal?.brief ?? '',
+    boundBy: proposal?.bound?.node ?? 0,
+    boundOf: proposal?.bound?.of ?? 0,
+    have: proposal?.have ?? 0,
+    goal: proposal?.goal ?? 0,
   };
 }
 
@@ -361,10 +366,10 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, roles: reado
       ? card.waits.split('\n').map((text) => (text === '' ? card.exchange.split('\n')[0]! : `waits for ${text}`))
       : rowTexts(card)),
     ...(card.counts && card.vote !== '' && card.chosen === '' ? [`${faceIn(world).words.held} ${card.vote}`] : []),
-    ...(card.wish === ''
+    ...(card.proposal === ''
       ? []
-      : [`wants ${card.wish}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
-    card.wishText,
+      : [`wants ${card.proposal}${card.instead === '' ? '' : ` but must ask for ${card.instead}`}`]),
+    card.proposalText,
     ...(card.chosen === ''
       ? []
       : [card.mistaken ? `wrongly believes ${known.value} is ${known.fate}` : `knows ${known.value} is ${known.fate}`]),

@@ -84,7 +84,7 @@ export function hasRoomForRoles({ form }: NodeLook): boolean {
 
 /** Returns what there is to say about a node, most important first. */
 function remarksOf(card: NodeCard, short: (value: string) => string, standalone: boolean): Remark[] {
-  const { wish, instead, chosenBrief, rival, vote, voteRank } = card;
+  const { proposal, instead, chosenBrief, rival, vote, voteRank } = card;
   const state: Remark = ['strong', !card.up && !card.starting ? 'down' : card.frozen ? 'frozen' : ''];
   if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
   const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
@@ -100,9 +100,14 @@ function remarksOf(card: NodeCard, short: (value: string) => string, standalone:
     ['danger', rival && `learned ${short(chosenBrief)}`, short(chosenBrief)],
     about('danger', 'not', rival),
     ['strong', card.standing],
-    about('strong', 'proposes', instead || wish),
-    ['quiet', instead && `instead of ${short(wish)}`, `not ${short(wish)}`],
-    ['quiet', wish && card.wishText, card.wishBrief, ...(card.wishBrief.includes(count) ? [count] : [])],
+    about('strong', 'proposes', instead || proposal),
+    ['quiet', instead && `instead of ${short(proposal)}`, `not ${short(proposal)}`],
+    [
+      'quiet',
+      proposal && card.proposalText,
+      card.proposalBrief,
+      ...(card.proposalBrief.includes(count) ? [count] : []),
+    ],
     ['strong', card.campaign, 'candidate'],
     card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
     ...(standalone && !card.counts && rival === '' ? [holding] : []),
@@ -113,7 +118,7 @@ function tagOf(card: NodeCard, radius: number, standalone: boolean): Line | null
   const short = (value: string): string =>
     fittedValue(value, card.values ?? '', (text) => widthOf(text, TAG_SIZE, true) <= 2 * radius + 12);
   if (card.rival !== '') return { text: short(card.chosenBrief), tone: 'danger' };
-  if (card.wish !== '') return { text: short(card.instead || card.wish), tone: 'strong' };
+  if (card.proposal !== '') return { text: short(card.instead || card.proposal), tone: 'strong' };
   if (card.campaignTally !== '') return { text: `${card.have} of ${card.goal}`, tone: 'quiet' };
   if (!card.up && !card.starting) return { text: 'down', tone: 'quiet' };
   return standalone && !card.counts && card.chosen !== '' ? { text: '✓', tone: 'chosen' } : null;

@@ -78,10 +78,10 @@ export function foldContents(source: CellSource, from: number, to: number): Colu
     if (!hasLog(world)) {
       const has = (slot: number): boolean =>
         slot >= from && slot <= to && (row.slots.has(slot) || learnedBy(world, row, slot) !== undefined);
-      if (from > world.chosenLetGo && ![...row.slots.keys(), ...world.chosen.keys()].some(has)) return null;
-      let slot = Math.max(from, world.chosenLetGo + 1);
+      if (from > world.forgottenUpTo && ![...row.slots.keys(), ...world.chosen.keys()].some(has)) return null;
+      let slot = Math.max(from, world.forgottenUpTo + 1);
       while (slot <= last && learnedBy(world, row, slot) !== undefined) slot++;
-      return { ...fold, ...(slot > last && last > world.chosenLetGo ? { hue } : NEUTRAL), isDashed: false };
+      return { ...fold, ...(slot > last && last > world.forgottenUpTo ? { hue } : NEUTRAL), isDashed: false };
     }
     const [a, b] = [from, last].map((slot) => logCell(world, row, slot)?.rank);
     const isOneRank = a && b && a.round === b.round && a.node === b.node;
@@ -94,7 +94,7 @@ export function foldContents(source: CellSource, from: number, to: number): Colu
 function verdictOn({ world, rows, withholds }: CellSource, from: number, to: number): ColumnContents['verdict'] {
   if (withholds) return 'withheld';
   // Slots without a record are chosen if they were evicted, or reached the servers in a snapshot.
-  const settled = Math.max(world.chosenLetGo, logExtent(rows).applied);
+  const settled = Math.max(world.forgottenUpTo, logExtent(rows).applied);
   let open = Math.max(0, to - Math.max(from - 1, settled));
   for (const chosen of from === to ? [world.chosen.get(from)] : world.chosen.values()) {
     if (chosen === undefined || chosen.slot < from || chosen.slot > to) continue;

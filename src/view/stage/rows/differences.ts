@@ -39,7 +39,7 @@ export function firstMissing(world: World, row: ServerRow): number {
   const views = [...row.slots.values()];
   if (hasLog(world)) {
     // Without the world's records, an entry that the server has not applied may or may not be the chosen one.
-    if (row.applied < world.chosenLetGo && row.up) return row.applied + 1;
+    if (row.applied < world.forgottenUpTo && row.up) return row.applied + 1;
     return views.find((view) => view.chosen === null && face.held(view) === null)?.slot ?? row.highest + 1;
   }
   if (!row.up || !learns(face, rolesOf(world, row.node))) return row.highest + 1;

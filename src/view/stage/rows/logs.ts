@@ -37,7 +37,7 @@ export function marksOf(world: World, row: ServerRow): LogMarks {
 /** Returns `null` if the server has nothing in the slot, has it only in a snapshot, or the world has no record left. */
 export function logCell(world: World, row: ServerRow, slot: number): LogCell | null {
   if (slot <= row.snapshot || slot > Math.max(row.highest, row.shown)) return null;
-  if (slot <= world.chosenLetGo && !row.slots.has(slot)) return null;
+  if (slot <= world.forgottenUpTo && !row.slots.has(slot)) return null;
   const { entries, isOpaque } = faceIn(world);
   return (isOpaque ? reportedCell : entries === undefined ? voteCell : entryCell)(world, row, slot);
 }

@@ -89,7 +89,7 @@ export function rowsTable(world: World, request: RowsRequest): RowsTable {
       ...row,
       ...(showsMarks && marksOf(world, row)),
       isUnreported: isOpaque && (row.standing === null || highest === 0),
-      forgotten: Math.min(row.highest, Math.max(unviewed, world.chosenLetGo)),
+      forgotten: Math.min(row.highest, Math.max(unviewed, world.forgottenUpTo)),
     };
   });
   const notes = notesOf(world, rows, request);

@@ -2,7 +2,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import { sentence } from '../../../../src/contract/log.ts';
 import type { ProgressMark, JournalSession as SavedSession } from '../../../../src/engine/cluster/run-file/journal.ts';
-import type { Frame, Transport } from '../../../../src/engine/cluster/events/frames.ts';
+import type { Frame, Playback } from '../../../../src/engine/cluster/events/frames.ts';
 import type { RunHeader } from '../../../../src/engine/cluster/run.ts';
 import type { TimelineUpdate } from '../../../../src/engine/cluster/timeline.ts';
 import { HistoryRequestError } from '../../../../src/host/history/history-client.ts';
@@ -34,7 +34,7 @@ export class TestCluster implements ClusterHandle {
   readonly run: number;
   readonly directory: string;
   readonly acknowledged: number[] = [];
-  transport: Transport;
+  playback: Playback;
   attached = 0;
   closed = false;
   onFrame: (frame: Frame) => void = () => undefined;
@@ -44,17 +44,14 @@ export class TestCluster implements ClusterHandle {
   #port: MessagePort;
   #published: { mark: ReturnType<InlineCluster['scheduler']['log']['mark']>; commands: number };
 
-  constructor(
-    { header, run, directory, transport, resume, history }: ClusterStartOptions,
-    options: InlineOptions = {},
-  ) {
+  constructor({ header, run, directory, playback, resume, history }: ClusterStartOptions, options: InlineOptions = {}) {
     this.engine =
       resume === null
         ? new InlineCluster(header, options)
         : InlineCluster.resume(resume.run, resume.checkpoint, options);
     this.run = run;
     this.directory = directory;
-    this.transport = transport;
+    this.playback = playback;
     this.#port = history;
     this.#published = this.#now();
   }
@@ -71,15 +68,15 @@ export class TestCluster implements ClusterHandle {
   };
   inspect: ClusterHandle['inspect'] = async (node) => this.engine.inspect(node);
 
-  async setTransport(change: Partial<Transport>): Promise<void> {
-    this.transport = { ...this.transport, ...change };
+  async setPlayback(change: Partial<Playback>): Promise<void> {
+    this.playback = { ...this.playback, ...change };
     this.changed();
   }
 
   async step(due: boolean): Promise<void> {
     if (due) while (this.engine.step(this.engine.now + 1));
     else this.engine.step();
-    this.transport = { ...this.transport, playing: false };
+    this.playback = { ...this.playback, playing: false };
     this.changed();
     this.publish();
   }
@@ -134,7 +131,7 @@ export class TestCluster implements ClusterHandle {
   frame(number: number): void {
     const { now } = this.engine;
     const events = { firstSeq: 0, count: 0, baseAt: 0, bytes: new Uint8Array() };
-    this.onFrame({ run: this.run, frame: number, events, views: [], now, transport: this.transport, world: null });
+    this.onFrame({ run: this.run, frame: number, events, views: [], now, playback: this.playback, world: null });
   }
 
   #now() {

@@ -97,7 +97,7 @@ test('there is one listener per channel of the contract', () => {
 
 test('valid requests are carried out', async () => {
   expect(await ask('session:command', { type: 'crash', node: 1 })).toEqual({ ok: true, value: { at: 0, seq: 0 } });
-  expect(await ask('transport:set', { speed: 'max' })).toEqual({ ok: true, value: null });
+  expect(await ask('playback:set', { speed: 'max' })).toEqual({ ok: true, value: null });
   expect(await ask('session:new', { nodes: 2, seed: 5 })).toMatchObject({ ok: true, value: { run: 2 } });
 });
 
@@ -165,10 +165,10 @@ describe('an invalid request is refused with the field and its rule, and changes
     ['session:new', { nodes: 2, seed: 1, client: { proposers: [3] } }, 'client.proposers: there is no n3'],
     ['session:new', { nodes: 2, seed: 1, config: { quorum: 'all' } }, 'config.quorum'],
     ['session:new', { nodes: 2, seed: 1, network: { loss: { probability: -1 } } }, 'network.loss.probability: must be'],
-    ['transport:set', { speed: 1000 }, 'speed: must be a number from 0.015625 to 64, or "max", not 1000'],
-    ['transport:set', { speed: Number.NaN }, 'speed: must be'],
-    ['transport:set', { playing: 'yes' }, 'playing: must be true or false, not "yes"'],
-    ['transport:step', { often: 3 }, 'argument: there is no field "often" here'],
+    ['playback:set', { speed: 1000 }, 'speed: must be a number from 0.015625 to 64, or "max", not 1000'],
+    ['playback:set', { speed: Number.NaN }, 'speed: must be'],
+    ['playback:set', { playing: 'yes' }, 'playing: must be true or false, not "yes"'],
+    ['playback:step', { often: 3 }, 'argument: there is no field "often" here'],
     ['node:inspect', { node: 0 }, 'node: must be a whole number from 1 to 23, not 0'],
     ['node:inspect', { node: 4 }, 'there is no n4'],
     ['history:seek', { run: 1, seq: -1, before: 0, after: 0 }, 'seq: must be a whole number'],
@@ -203,7 +203,7 @@ describe('an invalid request is refused with the field and its rule, and changes
       if (!answer.ok) expect(answer.error).toContain(message);
       expect(world.clusters).toHaveLength(1);
       expect(world.clusters[0]!.journal).toEqual([]);
-      expect(world.clusters[0]!.transport).toEqual({ playing: true, speed: 1 });
+      expect(world.clusters[0]!.playback).toEqual({ playing: true, speed: 1 });
       expect(world.reported).toEqual([]);
     },
   );
@@ -222,7 +222,7 @@ describe('the sender and argument count are checked', () => {
   });
 
   test('a request with more than one argument is refused', async () => {
-    expect(await listeners.get('transport:step')!(page, undefined, 1)).toMatchObject({ ok: false });
+    expect(await listeners.get('playback:step')!(page, undefined, 1)).toMatchObject({ ok: false });
   });
 });
 

@@ -57,7 +57,7 @@ test('clusters advance at the same pace and report their progress', () => {
   expect(live.now / 1_000_000).toBeCloseTo(4, 1);
   const news = messages.flatMap((message) => (message.type === 'news' ? [message.news] : []));
   expect(news.length).toBeGreaterThan(3);
-  expect(news.at(-1)).toMatchObject({ comparison: 7, transport: { playing: true, speed: 4 } });
+  expect(news.at(-1)).toMatchObject({ comparison: 7, playback: { playing: true, speed: 4 } });
   expect(news.at(-1)!.measured).toHaveLength(3);
 });
 
@@ -115,7 +115,7 @@ test('a command for one cluster affects only that one, and a refused command aff
 
 test('while paused, time advances only by single steps', () => {
   pass(100);
-  ask('transport', { playing: false });
+  ask('playback', { playing: false });
   const { now } = live;
   pass(500);
   expect(live.now).toBe(now);

@@ -112,7 +112,7 @@ test('seeking shows all clusters at the same past time, and playback resumes fro
   for (const moment of [5_000_000, at - 1, at, at + 2_345_678, 0]) {
     ask('seek', { at: moment });
     const { news, worlds } = shown();
-    expect([news.at, news.end, news.transport.playing]).toEqual([moment, end, false]);
+    expect([news.at, news.end, news.playback.playing]).toEqual([moment, end, false]);
     const same = referenceClusters(moment, moment < at ? [] : [{ at, command: cutOff }]);
     expect(worlds.map(({ seq, groups }) => [seq, groups.length])).toEqual(
       same.map(({ measures: { world } }) => [world.seq, world.groups.length]),
@@ -128,11 +128,11 @@ test('seeking shows all clusters at the same past time, and playback resumes fro
 
 test('a command in the past forks all clusters, and undo restores the previous future', () => {
   pass(2000);
-  const before = (ask('transport', { playing: false }), runs());
+  const before = (ask('playback', { playing: false }), runs());
   ask('seek', { at: 6_000_000 });
   const { at, fromPast } = ask('command', { cluster: 1, all: true, command: cutOff });
   expect([at, live.now, fromPast]).toEqual([6_000_000, 6_000_000, true]);
-  ask('transport', { playing: true });
+  ask('playback', { playing: true });
   pass(500);
   expect(live.now).toBeGreaterThan(9_000_000);
   const other = runs();
@@ -151,7 +151,7 @@ test('a command in the past forks all clusters, and undo restores the previous f
 
 test('undo reverts only the last command, in every cluster that it affected', () => {
   pass(500);
-  ask('transport', { playing: false });
+  ask('playback', { playing: false });
   ask('command', { cluster: 1, all: true, command: cutOff });
   ask('command', { cluster: 2, all: false, command: { type: 'crash', node: 1, point: 'now' } });
   const { at } = ask('command', { cluster: 2, all: true, command: { type: 'crash', node: 2, point: 'now' } });
@@ -181,9 +181,9 @@ test('stepping back and then forward returns to the same event', () => {
 });
 
 test('seeking in a long comparison restores the exact state', () => {
-  ask('transport', { speed: 64 });
+  ask('playback', { speed: 64 });
   pass(2500);
-  ask('transport', { playing: false });
+  ask('playback', { playing: false });
   const moment = 123_456_789;
   expect(live.now).toBeGreaterThan(moment);
   ask('seek', { at: moment });

@@ -46,7 +46,7 @@ describe('router requests', () => {
   });
 
   it('router requests to step pause the run, and do nothing once no event is left', async () => {
-    const cluster = new FakeCluster(header, { transport: { playing: true, speed: 1 } });
+    const cluster = new FakeCluster(header, { playback: { playing: true, speed: 1 } });
     await cluster.ask({ type: 'step' });
     await cluster.ask({ type: 'step' });
     await cluster.ask({ type: 'step' });
@@ -162,12 +162,12 @@ describe('a node', () => {
 
 describe('virtual time', () => {
   it('virtual time follows the wall clock at the set speed, and stops when paused', async () => {
-    const cluster = new FakeCluster(header, { transport: { playing: true, speed: 2 } });
-    await cluster.ask({ type: 'transport', change: { speed: 2 } });
+    const cluster = new FakeCluster(header, { playback: { playing: true, speed: 2 } });
+    await cluster.ask({ type: 'playback', change: { speed: 2 } });
     const { now } = await cluster.status();
     cluster.clock.ms += 50;
     await eventually(async () => expect((await cluster.status()).now).toBe(now + 100 * MS));
-    await cluster.ask({ type: 'transport', change: { playing: false } });
+    await cluster.ask({ type: 'playback', change: { playing: false } });
     cluster.clock.ms += 50;
     await new Promise((resume) => setTimeout(resume, 20));
     expect((await cluster.status()).now).toBe(now + 100 * MS);
@@ -175,7 +175,7 @@ describe('virtual time', () => {
 
   it('virtual time keeps its pace when all nodes are down and only the built-in client is active', async () => {
     const busy = puppetHeader(1, { client: { enabled: true, interval: 1000 } });
-    const cluster = new FakeCluster(busy, { transport: { playing: true } });
+    const cluster = new FakeCluster(busy, { playback: { playing: true } });
     const naps = vi.spyOn(globalThis, 'setTimeout');
     await cluster.ask({ type: 'command', command: { type: 'crash', node: 1, point: 'now' } });
     const { now } = await cluster.status();
@@ -183,7 +183,7 @@ describe('virtual time', () => {
     await eventually(async () => expect((await cluster.status()).now).toBeGreaterThan(now + 300 * MS));
     expect(naps.mock.calls.length).toBeGreaterThan(50);
     naps.mockRestore();
-    await cluster.ask({ type: 'transport', change: { playing: false } });
+    await cluster.ask({ type: 'playback', change: { playing: false } });
   });
 
   it('virtual time skips ahead to the first chosen value at start, by at most 10 s', async () => {
@@ -275,13 +275,13 @@ describe('a violation', () => {
     const cluster = new FakeCluster(unsafe, {
       protocol: paxos,
       observe: true,
-      transport: { playing: true, speed: 'max' },
+      playback: { playing: true, speed: 'max' },
     });
     const inline = new InlineCluster(unsafe);
     inline.runUntil(10_000 * MS);
     const [first] = inline.scheduler.violations;
     await cluster.ask({ type: 'attach' });
-    const paused = (): boolean => frames(cluster).at(-1)?.frame.transport.playing === false;
+    const paused = (): boolean => frames(cluster).at(-1)?.frame.playback.playing === false;
     while (!paused()) {
       cluster.clock.ms += 20;
       for (const { frame } of frames(cluster)) cluster.acknowledge(frame.frame);

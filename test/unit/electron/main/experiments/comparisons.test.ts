@@ -40,16 +40,16 @@ function setUp() {
           work({ progress: () => undefined, signal: new AbortController().signal }),
       },
       showProblem: (problem: MainProblem) => problems.push(problem),
-      setTransport: async () => null,
+      setPlayback: async () => null,
       dialogHold: { released: async () => {} },
     } as ComparisonDeps['service'],
-    start: ({ comparison, starts, transport }, listener) => {
+    start: ({ comparison, starts, playback }, listener) => {
       let answer: FromLive | null = null;
       lost = listener.onLost;
       const own = new LiveComparison(
         comparison,
         starts,
-        transport,
+        playback,
         (message) => {
           if (message.type === 'frames') listener.frames(message);
           else if (message.type === 'news') listener.news(message);
@@ -273,7 +273,7 @@ test('playback pauses exactly at a question, and a fault on one cluster names th
   await comparisons.command({ cluster: 0, all: true, command: crash(1) });
   await comparisons.command({ cluster: 1, all: false, command: crash(2) });
   pass(1000);
-  expect(sent.at(-1)!.message).toHaveProperty('deeds', [
+  expect(sent.at(-1)!.message).toHaveProperty('faults', [
     { at: 123_456, command: crash(1) },
     { at: 123_456, command: crash(2), only: ['Single-decree Paxos'] },
   ]);

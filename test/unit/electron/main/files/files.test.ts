@@ -126,7 +126,7 @@ test('a saved run keeps its events and expectations', async () => {
   answers = [path('lesson.synod'), path('lesson.synod')];
   await files.save(false);
   const info = await files.open();
-  expect(info).toMatchObject({ title: 'Lesson', file: 'lesson.synod', readOnly: '', transport: { playing: false } });
+  expect(info).toMatchObject({ title: 'Lesson', file: 'lesson.synod', readOnly: '', playback: { playing: false } });
   expect(await live().snapshot()).toMatchObject({ digest: before.digest, run: before.run, end: before.end });
   expect(service.document.state).toEqual({ title: 'Lesson', path: path('lesson.synod'), edited: false });
   answers = [path('lesson.synod')];
@@ -197,23 +197,23 @@ test('a run whose replay differs from its file is read-only', async () => {
   writeFileSync(path('mine.synod'), text.replace(/"digest": "[0-9a-f]{16}"/, '"digest": "0123456789abcdef"'));
   const info = (await files.openPath(path('mine.synod'), null))!;
   expect(info.readOnly).toContain('differs from the events in the file');
-  await expect(service.setTransport({ playing: true })).rejects.toThrow(info.readOnly);
+  await expect(service.setPlayback({ playing: true })).rejects.toThrow(info.readOnly);
   await expect(service.step()).rejects.toThrow(info.readOnly);
   await expect(service.command(crash(1))).rejects.toThrow(info.readOnly);
   await expect(service.fork({ run: info.run, seq: 3 })).rejects.toThrow(info.readOnly);
   await expect(files.save(true)).rejects.toThrow('this run is read-only');
-  expect(await service.setTransport({ speed: 2 })).toBeNull();
+  expect(await service.setPlayback({ speed: 2 })).toBeNull();
   expect((await service.seek({ run: info.run, seq: 3, before: 3, after: 3 })).seq).toBe(3);
   expect(world.journals).toHaveLength(1);
 });
 
 test('seeking pauses the run unless pause is false', async () => {
   const { run } = await service.attach();
-  await service.setTransport({ playing: true });
+  await service.setPlayback({ playing: true });
   await service.seek({ run, seq: 0, before: 0, after: 0, pause: false });
-  expect((await service.attach()).transport.playing).toBe(true);
+  expect((await service.attach()).playback.playing).toBe(true);
   await service.seek({ run, seq: 0, before: 0, after: 0 });
-  expect((await service.attach()).transport.playing).toBe(false);
+  expect((await service.attach()).playback.playing).toBe(false);
 });
 
 test('opening a comparison keeps the current run', async () => {
@@ -253,7 +253,7 @@ test('a fork within the exact prefix of a read-only run is editable and autosave
   expect(world.journals).toHaveLength(2);
   expect(world.journals[1]!.left).toBe('');
   expect((await service.switchTo(1)).readOnly).toBe(info.readOnly);
-  await expect(service.setTransport({ playing: true })).rejects.toThrow(info.readOnly);
+  await expect(service.setPlayback({ playing: true })).rejects.toThrow(info.readOnly);
 });
 
 describe('the verdict on a replayed run', () => {

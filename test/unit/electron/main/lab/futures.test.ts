@@ -48,7 +48,7 @@ test('before any vote, either value can be chosen, and the run that chooses it o
   for (const { steps } of answer.outcomes.filter(({ free }) => !free)) expect(steps).toBe(3);
   expect(await futures.open('blue')).toMatchObject({
     title: 'A future in which blue is chosen',
-    transport: { playing: false },
+    playback: { playing: false },
   });
   await expect(futures.open('gold')).rejects.toThrow('this future is no longer available');
 });

@@ -287,7 +287,7 @@ describe('a finding', () => {
     const session = await lab.open(1);
     expect(session).toMatchObject({
       run: 2,
-      transport: { playing: false },
+      playback: { playing: false },
       title: 'Agreement violated: Single-decree Paxos, seed 7',
       file: '',
       readOnly: '',

@@ -10,7 +10,7 @@ test('a new run is playing, and the window attaches to it', async () => {
   const { options, clusters } = testService();
   const service = new ClusterService(options);
   const info = await service.begin(start(5));
-  expect(info).toMatchObject({ run: 1, title: '', transport: { playing: true, speed: 1 } });
+  expect(info).toMatchObject({ run: 1, title: '', playback: { playing: true, speed: 1 } });
   expect(await service.attach()).toEqual(info);
   expect(clusters[0]).toMatchObject({ attached: 1, directory: '/runs/test-1' });
 });
@@ -98,13 +98,13 @@ test('speed and playing state change independently, a step pauses, and a frame f
   const { options, clusters } = testService();
   const service = new ClusterService(options);
   await service.begin(start());
-  await service.setTransport({ speed: 4 });
-  expect(clusters[0]!.transport).toEqual({ playing: true, speed: 4 });
+  await service.setPlayback({ speed: 4 });
+  expect(clusters[0]!.playback).toEqual({ playing: true, speed: 4 });
   await service.step();
-  expect((await service.attach()).transport).toEqual({ playing: false, speed: 4 });
-  clusters[0]!.transport = { playing: true, speed: 2 };
+  expect((await service.attach()).playback).toEqual({ playing: false, speed: 4 });
+  clusters[0]!.playback = { playing: true, speed: 2 };
   clusters[0]!.frame(1);
-  expect((await service.attach()).transport).toEqual({ playing: true, speed: 2 });
+  expect((await service.attach()).playback).toEqual({ playing: true, speed: 2 });
 });
 
 test('frame acknowledgements for an earlier run are ignored', async () => {

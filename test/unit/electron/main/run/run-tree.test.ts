@@ -37,7 +37,7 @@ describe('a fork', () => {
     const seq = live().journal[1]!.seq;
     const left = await live().snapshot();
     const info = await service.fork({ run: 1, seq });
-    expect(info).toMatchObject({ run: 2, branch: 2, transport: { playing: false, speed: 1 } });
+    expect(info).toMatchObject({ run: 2, branch: 2, playback: { playing: false, speed: 1 } });
     const forked = live();
     expect([forked.run, forked.journal]).toEqual([2, left.run.journal.slice(0, 1)]);
     expect((await forked.snapshot()).end.seq).toBeGreaterThanOrEqual(seq);
@@ -79,12 +79,12 @@ describe('a fork', () => {
 
   test('a failed fork changes nothing', async () => {
     await play(1);
-    await service.setTransport({ playing: true });
+    await service.setPlayback({ playing: true });
     world.sent.length = 0;
     world.failures.push(new Error('no room on the disk'));
     await expect(service.fork({ run: 1, seq: 10 })).rejects.toThrow('no room on the disk');
     expect(world.clusters).toHaveLength(1);
-    expect(live()).toMatchObject({ closed: false, transport: { playing: true, speed: 1 } });
+    expect(live()).toMatchObject({ closed: false, playback: { playing: true, speed: 1 } });
     expect(messages('session')).toEqual([]);
     expect(world.discarded).toEqual(['/runs/test-2']);
     await play(2);
@@ -98,7 +98,7 @@ describe('a fork', () => {
   test('forking at a future event or in another run is refused', async () => {
     await expect(service.fork({ run: 1, seq: 1e6 })).rejects.toThrow('event');
     await expect(service.fork({ run: 2, seq: 0 })).rejects.toThrow('run 2 has ended');
-    expect(live().transport.playing).toBe(true);
+    expect(live().playback.playing).toBe(true);
   });
 });
 
@@ -109,7 +109,7 @@ describe('a branch', () => {
     await service.fork({ run: 1, seq: 20 });
     await play(3);
     const forked = await live().snapshot();
-    expect(await service.switchTo(1)).toMatchObject({ run: 3, branch: 1, transport: { playing: false } });
+    expect(await service.switchTo(1)).toMatchObject({ run: 3, branch: 1, playback: { playing: false } });
     expect(await live().snapshot()).toMatchObject({ digest: left.digest, end: left.end, run: left.run });
     await service.switchTo(2);
     expect(await live().snapshot()).toMatchObject({ digest: forked.digest, end: forked.end, run: forked.run });
@@ -211,7 +211,7 @@ describe('undo', () => {
 
   test('of two commands at the same position, only the later is undone', async () => {
     live().pass(SECOND);
-    await service.setTransport({ playing: false });
+    await service.setPlayback({ playing: false });
     await service.command({ type: 'crash', node: 1, point: 'before-step' });
     await service.command({ type: 'crash', node: 2, point: 'before-step' });
     expect(live().journal.map(({ seq }) => seq)).toEqual([live().journal[0]!.seq, live().journal[0]!.seq]);
@@ -341,7 +341,7 @@ describe('the autosave', () => {
       digest: known,
     };
     const info = await service.open('Restoring the run', recentRun(structuredClone(session)));
-    expect(info).toMatchObject({ branch: 2, readOnly: '', file: '', transport: { playing: false } });
+    expect(info).toMatchObject({ branch: 2, readOnly: '', file: '', playback: { playing: false } });
     expect(branches().map(({ id, parent }) => [id, parent])).toEqual(before.map(({ id, parent }) => [id, parent]));
     expect(await digest()).toBe(forked);
     await service.switchTo(1);
@@ -350,7 +350,7 @@ describe('the autosave', () => {
 });
 
 describe('redo', () => {
-  const deeds = () => messages('deeds').at(-1);
+  const labels = () => messages('undoLabels').at(-1);
 
   test('each redo returns to exactly the state before the matching undo', async () => {
     await play(1, 2);
@@ -358,10 +358,10 @@ describe('redo', () => {
     await service.undo();
     const between = await digest();
     await service.undo();
-    expect(deeds()).toEqual({ undo: '', redo: 'crash of n1' });
+    expect(labels()).toEqual({ undo: '', redo: 'crash of n1' });
     expect(await service.redo()).toBe('crash of n1');
     expect(await digest()).toBe(between);
-    expect(deeds()).toEqual({ undo: 'crash of n1', redo: 'crash of n2' });
+    expect(labels()).toEqual({ undo: 'crash of n1', redo: 'crash of n2' });
     expect(await service.redo()).toBe('crash of n2');
     expect(await live().snapshot()).toMatchObject({ digest: left.digest, end: left.end, run: left.run });
     expect(await service.redo()).toBe('');
@@ -374,7 +374,7 @@ describe('redo', () => {
     await play(1);
     await service.undo();
     await service.command(crash(3));
-    expect(deeds()).toEqual({ undo: 'crash of n3', redo: '' });
+    expect(labels()).toEqual({ undo: 'crash of n3', redo: '' });
     expect(await service.redo()).toBe('');
   });
 

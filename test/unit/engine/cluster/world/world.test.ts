@@ -235,7 +235,7 @@ describe('a chosen value', () => {
     expect(world.chosen.size).toBe(CHOSEN_KEPT_MAX);
     expect(world.chosenCount).toBe(CHOSEN_KEPT_MAX + 10);
     expect([world.chosen.has(1), world.chosen.has(2), world.chosen.has(12)]).toEqual([true, false, true]);
-    expect(world.chosenLetGo).toBe(11);
+    expect(world.forgottenUpTo).toBe(11);
     learn(3, 5);
     expect([world.chosen.has(5), world.chosenCount]).toEqual([false, CHOSEN_KEPT_MAX + 10]);
     learn(3, 20);

@@ -4,14 +4,14 @@ import { isBreakNotice } from '../../engine/network/connection.ts';
 import type { Packet } from '../../engine/network/packet.ts';
 import type { InlineCluster } from '../../host/inline.ts';
 import type { RunnerData } from '../../host/runner.ts';
-import type { Outside, Scene, ScenePacket } from '../../kit/proofs/exact.ts';
+import type { Outside, ClusterState, PacketInFlight } from '../../kit/proofs/exact.ts';
 import { nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
 import { Reader } from '../../util/codec.ts';
 import { deliverablePackets, isIntact } from '../search/replay-path.ts';
 
-export type AnyScene = Scene<unknown, unknown>;
+export type AnyClusterState = ClusterState<unknown, unknown>;
 
-/** Each server that waits for its disk doubles the number of scenes. */
+/** Each server that waits for its disk doubles the number of cluster states. */
 const SAVING_MAX = 9;
 
 interface ServerVariant {
@@ -19,14 +19,14 @@ interface ServerVariant {
   readonly state: unknown;
   readonly isUp: boolean;
   /** The messages that wait in the server's memory, to be handled or sent. */
-  readonly packets: readonly ScenePacket<unknown>[];
+  readonly packets: readonly PacketInFlight<unknown>[];
 }
 
 /**
- * Returns scenes that together cover every future. There are several only while a server waits for a slow disk, because
- * its save may complete or be lost in a crash. In the first scene, every save completes.
+ * Returns cluster states that together cover every future. There are several only while a server waits for a slow disk, because
+ * its save may complete or be lost in a crash. In the first cluster state, every save completes.
  */
-export function scenesOf(cluster: InlineCluster): readonly AnyScene[] | Outside {
+export function clusterStatesOf(cluster: InlineCluster): readonly AnyClusterState[] | Outside {
   const { router, protocol, servers } = cluster.scheduler;
   const queued = router.save().tcp?.streams.flatMap(({ waiting }) => waiting.map(({ packet }) => packet)) ?? [];
   const inFlight = messagesOf([...deliverablePackets(cluster), ...queued], protocol);
@@ -61,7 +61,7 @@ function variantsOf(cluster: InlineCluster, node: NodeId): readonly ServerVarian
   return held.effects.slice(held.next).some(({ type }) => type === 'save') ? null : [running, restarted()];
 }
 
-function unsent({ setup: { node }, self, held }: RunnerData): ScenePacket<unknown>[] {
+function unsent({ setup: { node }, self, held }: RunnerData): PacketInFlight<unknown>[] {
   const sends = held?.effects.slice(held.next).filter((effect) => effect.type === 'send') ?? [];
   return [
     ...self.map((message) => ({ from: node, to: node, message })),
@@ -80,7 +80,7 @@ function recovered(cluster: InlineCluster, node: NodeId): unknown {
 export function messagesOf(
   packets: readonly Packet[],
   protocol: AnyProtocol,
-): (ScenePacket<unknown> & { readonly id: number })[] {
+): (PacketInFlight<unknown> & { readonly id: number })[] {
   return packets
     .filter((packet) => !isBreakNotice(packet) && isIntact(packet))
     .map(({ packet, from, to, kind, bytes, start, end }) => ({

@@ -16,7 +16,7 @@ const history = useHistory();
 
 const speed = computed({
   get: () => String(run.speed),
-  set: (text) => void run.setTransport({ speed: text === 'max' ? 'max' : (Number(text) as Speed) }),
+  set: (text) => void run.setPlayback({ speed: text === 'max' ? 'max' : (Number(text) as Speed) }),
 });
 const choices = computed(() => {
   const all = speeds.includes(run.speed) ? speeds : [run.speed, ...speeds];
@@ -25,7 +25,7 @@ const choices = computed(() => {
 </script>
 
 <template>
-  <div class="transport" role="group" aria-label="Transport">
+  <div class="playback" role="group" aria-label="Playback">
     <ActionButton name="step-back" look="ghost" square />
     <ActionButton v-if="run.isRecording && !history.isPast" name="stop-program" look="primary" square>
       <template #icon><Square class="solid" aria-hidden="true" /></template
@@ -61,14 +61,14 @@ const choices = computed(() => {
 </template>
 
 <style scoped>
-.transport {
+.playback {
   display: flex;
   flex: none;
   align-items: center;
   gap: 2px;
 }
 
-.transport :deep(.button.primary) {
+.playback :deep(.button.primary) {
   width: 36px;
   height: 36px;
   margin: 0 4px;
@@ -79,7 +79,7 @@ const choices = computed(() => {
   fill: currentColor;
 }
 
-.transport :deep(.speed) {
+.playback :deep(.speed) {
   min-width: 56px;
   padding: 0 var(--space-1);
 }

@@ -2,7 +2,7 @@
 import type { Reachability } from '../../../kit/reachability.ts';
 import { isQuorum } from '../../../kit/votes/quorum.ts';
 import { compareBallots, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
-import { instancesOf, isPlainlyReachable, reachOf } from '../../paxos-family/given/reach.ts';
+import { instancesOf, isPlainlyReachable, reachOf } from '../../paxos-family/given/reachability.ts';
 import type { Instance } from '../../paxos-family/given/rules.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import { slotsOf, type GivenPaxosServer } from './rules.ts';

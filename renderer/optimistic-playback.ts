@@ -2,10 +2,10 @@
  * Optimistic playback state: the main process's last report, overlaid with unconfirmed requests. Frames in flight may
  * still carry the old state, and frames and replies arrive in either order.
  */
-import type { Transport } from '../src/engine/cluster/events/frames.ts';
+import type { Playback } from '../src/engine/cluster/events/frames.ts';
 
-export class OptimisticTransport {
-  #asked: { -readonly [K in keyof Transport]?: Transport[K] } = {};
+export class OptimisticPlayback {
+  #asked: { -readonly [K in keyof Playback]?: Playback[K] } = {};
   /**
    * The number of requests without a reply. While there are any, a frame that shows the requested state is no
    * confirmation, because it may predate the requests.
@@ -15,7 +15,7 @@ export class OptimisticTransport {
   #violations = 0;
 
   /** Records a requested change. A call to `onReply` must follow. */
-  request(change: Partial<Transport>): void {
+  request(change: Partial<Playback>): void {
     this.#asked = { ...this.#asked, ...change };
     this.#unanswered++;
     this.#heard = false;
@@ -35,7 +35,7 @@ export class OptimisticTransport {
    * Records a frame. If a new violation has paused the run, a pending request to play is dropped, because no frame will
    * confirm it.
    */
-  onFrame({ playing }: Transport, violations: number): void {
+  onFrame({ playing }: Playback, violations: number): void {
     if (violations > this.#violations && !playing && this.#asked.playing === true) delete this.#asked.playing;
     this.#violations = violations;
     this.#heard = true;
@@ -50,7 +50,7 @@ export class OptimisticTransport {
   }
 
   /** Returns `reported` overlaid with the pending changes, and drops those that it confirms. */
-  overlay(reported: Transport): Transport {
+  overlay(reported: Playback): Playback {
     if (this.#unanswered === 0) {
       if (this.#asked.playing === reported.playing) delete this.#asked.playing;
       if (this.#asked.speed === reported.speed) delete this.#asked.speed;

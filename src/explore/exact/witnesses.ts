@@ -1,29 +1,29 @@
-/** Confirms an outcome of the exact analysis by playing a way to it on the engine. */
+/** Confirms an outcome of the exact analysis by playing a witness schedule to it on the engine. */
 import type { InlineCluster } from '../../host/inline.ts';
 import { isClient } from '../../kit/protocol.ts';
 import type { RunMoment } from '../moment.ts';
 import { clearNodeFaults, settleConnections } from '../search/replay-path.ts';
 import { STEP_GAP_US, type Witness } from '../trials.ts';
 import { isSameOutcome, subjectOf, type ExactOutcome } from './analysis.ts';
-import { playWay } from './director.ts';
+import { playSchedule } from './driver.ts';
 
-/** An analysis often lists the same outcome for several servers. Those ways fail or succeed together. */
-const WAYS_MAX = 12;
+/** An analysis often lists the same outcome for several servers. Those schedules fail or succeed together. */
+const SCHEDULES_MAX = 12;
 
-/** Returns a continuation of the run in which an undecided slot gets the outcome; null if none of its ways played. */
-export function exactWay(moment: RunMoment, slot: number, outcome: ExactOutcome): Witness | null {
-  return new Ways(moment, slot).to(outcome)[0] ?? null;
+/** Returns a continuation of the run in which an undecided slot gets the outcome; null if none of its schedules played. */
+export function exactWitness(moment: RunMoment, slot: number, outcome: ExactOutcome): Witness | null {
+  return new Witnesses(moment, slot).to(outcome)[0] ?? null;
 }
 
-/** A clause that says why no way to an outcome played. */
+/** A clause that says why no schedule to an outcome played. */
 export function whyUnplayed({ cluster }: RunMoment, outcome: ExactOutcome | undefined): string {
   const { protocol, actors } = cluster.scheduler;
   return outcome?.free === true && protocol.propose === null && !actors.some(isClient)
     ? 'a new command could win here, but the run has no client to request one; start it with "clients: 1"'
-    : 'the quorums allow an outcome to which no way could be played';
+    : 'the quorums allow an outcome to which no schedule could be played';
 }
 
-export class Ways {
+export class Witnesses {
   readonly #moment: RunMoment;
   readonly #slot: number;
   readonly #starts = new Map<boolean, RunMoment>();
@@ -62,17 +62,17 @@ export class Ways {
         yield { ...decided, future: start, free: false };
         continue;
       }
-      // Waiting or crashing has changed the state, so the ways come from a new analysis.
+      // Waiting or crashing has changed the state, so the schedules come from a new analysis.
       const subject = subjectOf(start);
-      const analysis = 'outside' in subject ? subject : subject.kit.analyse(subject.scenes[0]!, this.#slot);
+      const analysis = 'outside' in subject ? subject : subject.kit.analyse(subject.clusterStates[0]!, this.#slot);
       if ('outside' in analysis) continue;
       const alike = analysis.outcomes.filter((one) => isSameOutcome(one, outcome));
-      // Try every first way before any second one, as the first are shorter.
-      const ways = alike
-        .flatMap(({ ways: own }) => own.map((way, i) => ({ way, order: i - own.length })))
+      // Try each outcome's last schedule after all the others, as it is the longest.
+      const schedules = alike
+        .flatMap(({ schedules: own }) => own.map((schedule, i) => ({ schedule, order: i - own.length })))
         .sort((a, b) => a.order - b.order);
-      for (const { way } of ways.slice(0, WAYS_MAX)) {
-        const witness = playWay(start, this.#slot, way);
+      for (const { schedule } of schedules.slice(0, SCHEDULES_MAX)) {
+        const witness = playSchedule(start, this.#slot, schedule);
         if (witness !== null) yield witness;
       }
     }

@@ -1,36 +1,36 @@
-/** Plays a way on a copy of the run. Every step is an ordinary command, so the result replays and is checked. */
+/** Plays a schedule on a copy of the run. Every step is an ordinary command, so the result replays and is checked. */
 import { CommandError, type Command } from '../../engine/cluster/commands/commands.ts';
-import { FRESH_VALUE, type Director, type PacketFilter } from '../../kit/proofs/exact.ts';
+import { FRESH_VALUE, type Driver, type PacketFilter } from '../../kit/proofs/exact.ts';
 import { isClient, type NodeId } from '../../kit/protocol.ts';
 import type { RunMoment } from '../moment.ts';
 import { deliverablePackets, takeOverNetwork } from '../search/replay-path.ts';
 import { STEP_GAP_US, type Witness } from '../trials.ts';
-import { messagesOf } from './scenes.ts';
+import { messagesOf } from './cluster-states.ts';
 
 /** Enough to fill 100 empty slots before the one in question, or to pass the highest round of a given state. */
 const STEPS_MAX = 2000;
 
-/** Ends a way early. */
-class WayOver extends Error {}
+/** Ends a schedule early. */
+class ScheduleOver extends Error {}
 
-/** @returns null if the way decides nothing in the slot */
-export function playWay(
+/** @returns null if the schedule decides nothing in the slot */
+export function playSchedule(
   start: RunMoment,
   slot: number,
-  way: (director: Director<unknown, unknown>) => void,
+  schedule: (driver: Driver<unknown, unknown>) => void,
 ): Witness | null {
   const future = start.fork();
   try {
-    way(new ClusterDirector(future, slot));
+    schedule(new ClusterDriver(future, slot));
   } catch (error) {
     // A scenario's own commands still fire, and can make a step impossible.
-    if (!(error instanceof WayOver || error instanceof CommandError)) throw error;
+    if (!(error instanceof ScheduleOver || error instanceof CommandError)) throw error;
   }
   const [found] = future.decided(slot);
   return found === undefined ? null : { ...found, future, free: found.value.includes(FRESH_VALUE) };
 }
 
-class ClusterDirector implements Director<unknown, unknown> {
+class ClusterDriver implements Driver<unknown, unknown> {
   readonly #future: RunMoment;
   readonly #slot: number;
   #actions = 0;
@@ -101,7 +101,7 @@ class ClusterDirector implements Director<unknown, unknown> {
 
   #start(node: NodeId): void {
     if (!this.#isUp(node)) this.#step({ type: 'restart', node, disk: 'kept' });
-    if (!this.#isUp(node)) throw new WayOver();
+    if (!this.#isUp(node)) throw new ScheduleOver();
   }
 
   #step(command: Command): void {
@@ -109,13 +109,13 @@ class ClusterDirector implements Director<unknown, unknown> {
     const commands = cluster.scheduler.journal.length + 1;
     cluster.command(command);
     cluster.runUntil(cluster.now + STEP_GAP_US);
-    if (this.#future.decided(this.#slot).length > 0) throw new WayOver();
+    if (this.#future.decided(this.#slot).length > 0) throw new ScheduleOver();
     // Undo the partitions and cuts of a scenario's commands.
     if (cluster.scheduler.journal.length > commands) takeOverNetwork(cluster);
   }
 
-  /** Counts actions rather than commands, so that a way also ends if its actions have no effect. */
+  /** Counts actions rather than commands, so that a schedule also ends if its actions have no effect. */
   #count(): void {
-    if (++this.#actions > STEPS_MAX) throw new WayOver();
+    if (++this.#actions > STEPS_MAX) throw new ScheduleOver();
   }
 }

@@ -8,17 +8,17 @@ function changeSpeed({ run }: ActionContext, by: 1 | -1): unknown {
   const from =
     at >= 0 ? at : speeds.findIndex((speed) => speed === 'max' || speed > (run.speed as number)) - (by > 0 ? 1 : 0);
   const next = speeds[Math.min(speeds.length - 1, Math.max(0, from + by))]!;
-  return run.setTransport({ speed: next });
+  return run.setPlayback({ speed: next });
 }
 
 function readOnly({ run }: ActionContext): string | null {
   return (run.session?.readOnly ?? '') === '' ? null : run.locked;
 }
 
-export const transportActions: readonly Action[] = [
+export const playbackActions: readonly Action[] = [
   {
     id: 'play-pause',
-    group: 'Transport',
+    group: 'Playback',
     title: ({ run, history }) => (run.playing || history.replaying ? 'Pause' : 'Play'),
     meaning: 'Starts or pauses virtual time. In the past, replays the run from that moment.',
     icon: CirclePlay,
@@ -26,12 +26,12 @@ export const transportActions: readonly Action[] = [
     blocked: (context) => (context.history.isPast ? null : (readOnly(context) ?? context.run.whyNot('pause'))),
     perform: ({ run, history }) => {
       if (history.replaying) return history.halt();
-      return run.past === null ? run.setTransport({ playing: !run.playing }) : history.replay();
+      return run.past === null ? run.setPlayback({ playing: !run.playing }) : history.replay();
     },
   },
   {
     id: 'step',
-    group: 'Transport',
+    group: 'Playback',
     title: 'One event',
     meaning: 'Pauses and runs exactly one event. In the past, shows the next event.',
     icon: StepForward,
@@ -42,7 +42,7 @@ export const transportActions: readonly Action[] = [
   },
   {
     id: 'slower',
-    group: 'Transport',
+    group: 'Playback',
     title: 'Slower',
     meaning: 'Virtual time runs at half the speed.',
     icon: Rewind,
@@ -52,7 +52,7 @@ export const transportActions: readonly Action[] = [
   },
   {
     id: 'faster',
-    group: 'Transport',
+    group: 'Playback',
     title: 'Faster',
     meaning: 'Virtual time runs at twice the speed.',
     icon: FastForward,
