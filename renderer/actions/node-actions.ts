@@ -1,4 +1,4 @@
-import { Eraser, FileX, Link2, MessageSquarePlus, Power, Skull, Undo2, Unlink, Unplug } from '@lucide/vue';
+import { CircleStop, Eraser, FileX, Link2, MessageSquarePlus, Power, Skull, Undo2, Unlink, Unplug } from '@lucide/vue';
 import { isolate, type Groups } from '../../src/engine/network/topology.ts';
 import { isClient, nameOf, type NodeId } from '../../src/kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
@@ -69,7 +69,7 @@ function nodeOf({ run, node }: ActionContext) {
 function needsUp(context: ActionContext): string | null {
   const node = nodeOf(context);
   if (node === undefined) return needsNode;
-  return node.up ? null : `${nameOf(node.node)} has crashed.`;
+  return node.up ? null : `${nameOf(node.node)} has ${node.isStopped ? 'stopped' : 'crashed'}.`;
 }
 
 function needsDown(context: ActionContext): string | null {
@@ -122,6 +122,19 @@ export const nodeActions: readonly Action[] = [
         node ?? run.nodes.find((id) => run.world?.nodes.get(id)?.view?.roles.includes(run.face.words.proposer));
       if (asked !== undefined) ui.open({ name: 'propose', node: asked });
     },
+  },
+  {
+    id: 'stop-node',
+    group: 'Node',
+    title: 'Shut down',
+    meaning: 'An orderly stop, as for maintenance: a leader first hands over, if its protocol can.',
+    icon: CircleStop,
+    perNode: true,
+    offered: (run) => run.program === null,
+    blocked: (context) =>
+      needsUp(context) ?? (nodeOf(context)!.isStopped ? `${nameOf(context.node!)} is already stopping.` : null),
+    perform: ({ run, node }) =>
+      run.command({ type: 'crash', node: node!, point: 'now', orderly: true }, `Shut down ${nameOf(node!)}`),
   },
   ...crashes.map(({ id, point, title, meaning }): Action => ({
     id,

@@ -1,5 +1,5 @@
 import { commandText } from '../../src/contract/command-text.ts';
-import { namesLeader, type ComparisonStatus } from '../../src/contract/index.ts';
+import { namesRole, type ComparisonStatus } from '../../src/contract/index.ts';
 import type { Command } from '../../src/engine/cluster/commands/commands.ts';
 import type { World } from '../../src/engine/cluster/world/world.ts';
 import { listText, nodeList } from '../../src/kit/face/listing.ts';
@@ -81,7 +81,7 @@ export function latestFaultText(
 
 /** Describes a command. For a partition, names only the servers outside the largest island. */
 export function faultText(command: Command): string {
-  if (command.type !== 'partition' || namesLeader(command)) return commandText(command);
+  if (command.type !== 'partition' || namesRole(command)) return commandText(command);
   const islands = command.groups
     .map((group) => group.filter((node) => !isClient(node)))
     .filter((group) => group.length > 0);

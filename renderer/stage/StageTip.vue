@@ -99,6 +99,7 @@ function serverLines(card: NodeCard): string[] {
 }
 
 function crashText({ node, error }: NodeCard): string {
+  if (run.world?.nodes.get(node)?.isStopped) return 'Stopped. Restart it from its menu.';
   if (error === '' && isClient(node)) return 'Crashed. Its pending requests may still take effect.';
   return error === ''
     ? 'Crashed. Its disk is kept; restart it from its menu.'

@@ -88,8 +88,8 @@ export class Announcer {
       .filter((node) => !world.nodes.has(node))
       .map((node) => `${nameOf(node)} was removed.`);
     const crashes = changed.map(
-      ({ node, up, error }) =>
-        `${nameOf(node)} ${up ? 'restarted' : error === null ? 'crashed' : `crashed: ${error}`}.`,
+      ({ node, up, error, isStopped }) =>
+        `${nameOf(node)} ${up ? 'restarted' : isStopped ? 'stopped' : error === null ? 'crashed' : `crashed: ${error}`}.`,
     );
     return [...added, ...gone, ...crashes];
   }

@@ -88,6 +88,7 @@ function treatmentOf(type: EventType): number {
     case 'waiting':
     case 'resent':
     case 'powerCut':
+    case 'stopping':
     case 'tcpEnded':
     case 'added':
     case 'violation':

@@ -2,13 +2,13 @@ import { nodeFaultNamed } from '../engine/network/faults/conditions.ts';
 import type { Direction } from '../engine/network/topology.ts';
 import { nameOf as actorName, type NodeId } from '../kit/protocol.ts';
 import type { Command } from '../engine/cluster/commands/commands.ts';
-import { LEADER } from '../engine/cluster/script/leader.ts';
+import { FOLLOWER, LEADER } from '../engine/cluster/script/leader.ts';
 import { listText } from '../kit/face/listing.ts';
 import { LEADERS_REGION } from '../engine/network/regions.ts';
 
 /** A scripted command may target whichever node leads when it runs. */
 function nameOf(node: NodeId): string {
-  return node === LEADER ? 'the leader' : actorName(node);
+  return node === LEADER ? 'the leader' : node === FOLLOWER ? 'a follower' : actorName(node);
 }
 
 /** A command as part of a sentence: `crash of n3`. */
@@ -26,7 +26,7 @@ export function commandText(command: Command): string {
       if (command.cancel) return `cancelled removal of ${nameOf(command.node)}`;
       return `${command.replace ? 'replacement' : 'removal'} of ${nameOf(command.node)}`;
     case 'crash':
-      return `${command.power ? 'power cut' : 'crash'} of ${nameOf(command.leader === undefined ? command.node : LEADER)}`;
+      return `${command.power ? 'power cut' : command.orderly ? 'stop' : 'crash'} of ${nameOf(command.leader === undefined ? command.node : LEADER)}`;
     case 'died':
       return `failure of ${nameOf(command.node)}`;
     case 'output':
@@ -36,6 +36,8 @@ export function commandText(command: Command): string {
     case 'partition':
       if (command.leader !== undefined || command.groups.some((group) => group.length === 1 && group[0] === LEADER))
         return 'isolation of the leader';
+      if (command.groups.length === 2 && command.groups.some((group) => group.length === 1 && group[0] === FOLLOWER))
+        return 'isolation of a follower';
       return command.groups.length === 1
         ? 'healing of the partition'
         : `partition ${command.groups.map((group) => listText(group.map(nameOf))).join(' | ')}`;

@@ -77,6 +77,7 @@ export function rowWith(event: RunEvent, packet: PacketWorld | null): LogRow {
     case 'given':
     case 'start':
     case 'powerCut':
+    case 'stopping':
     case 'crash':
     case 'fault':
     case 'added':
@@ -196,7 +197,10 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return 'the network no longer uses TCP';
     case 'powerCut':
       return `${nameOf(event.node)} lost power`;
+    case 'stopping':
+      return `${nameOf(event.node)} began to hand over, in order to stop`;
     case 'crash':
+      if (event.point === 'orderly') return `${nameOf(event.node)} stopped`;
       return event.error === ''
         ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
         : `${nameOf(event.node)} crashed with an error: ${event.error.replace(/\s*\n\s*/g, ' | ')}`;

@@ -339,6 +339,11 @@ export interface Protocol<State, Message, Config, Request> {
   whyFixed?(before: Config, after: Config): string | null;
   /** The request by which the operator changes the configuration of a running node. */
   configure(config: Config): Request;
+  /**
+   * The request by which a leader hands over before an orderly stop. The leader then looks for its successor every
+   * `poll` µs, and stops after `timeout` µs at the latest. @default a leader stops at once
+   */
+  handOver?(config: Config, to: NodeId): { readonly request: Request; readonly poll: number; readonly timeout: number };
 
   /** Describes a message, without sender and receiver: `promised 3.1; it had accepted 2.3 = "red"`. */
   describe(message: Message): string;

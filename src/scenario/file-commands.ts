@@ -17,24 +17,32 @@ import { checkGroups, TopologyError } from '../engine/network/topology.ts';
 import { clientSchema } from '../engine/cluster/client/client-settings.ts';
 import { commandSchema, type Command } from '../engine/cluster/commands/commands.ts';
 import { POWER_CUT_IS_IMMEDIATE } from '../engine/cluster/commands/crash.ts';
-import { LEADER } from '../engine/cluster/script/leader.ts';
-import { withLeader } from '../engine/cluster/script/leader-placeholder.ts';
+import { FOLLOWER, isRole, LEADER } from '../engine/cluster/script/leader.ts';
+import { withRole } from '../engine/cluster/script/leader-placeholder.ts';
 import { canNodeExist, noNodeText } from '../engine/cluster/run-file/schema.ts';
 import { CONDITION_LENGTH_MAX } from './conditions.ts';
 import { TIME_MAX_US, timeSchema } from './quantity.ts';
 import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './units.ts';
 import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '../engine/network/regions.ts';
+import { STOP_STANDS_ALONE } from '../engine/cluster/commands/stop.ts';
 
 export const nodeSchema = z
   .union([z.int().min(1).max(ACTORS_MAX), z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8])$/)])
   .transform((given) => (typeof given === 'string' ? actorNamed(given)! : given))
   .describe(`a node from n1 to n${NODES_MAX}, such as "n1" or 1, or a client from c1 to c${CLIENTS_MAX}`);
 
-/** A node in a command, where `leader` is also allowed. */
+const ROLES: Record<string, NodeId> = { leader: LEADER, 'the leader': LEADER, follower: FOLLOWER };
+
+/** A node in a command, where a role is also allowed. */
 const actorSchema = z
-  .union([z.int().min(1).max(ACTORS_MAX), z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8]|leader|the leader)$/)])
-  .transform((given) => (typeof given !== 'string' ? given : given.endsWith('leader') ? LEADER : actorNamed(given)!))
-  .describe(`a node from n1 to n${NODES_MAX}, such as "n1" or 1, a client from c1 to c${CLIENTS_MAX}, or leader`);
+  .union([
+    z.int().min(1).max(ACTORS_MAX),
+    z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8]|leader|the leader|follower)$/),
+  ])
+  .transform((given) => (typeof given !== 'string' ? given : (ROLES[given] ?? actorNamed(given)!)))
+  .describe(
+    `a node from n1 to n${NODES_MAX}, such as "n1" or 1, a client from c1 to c${CLIENTS_MAX}, leader or follower`,
+  );
 
 const nodesSchema = z.array(nodeSchema).max(ACTORS_MAX);
 const actorsSchema = z.array(actorSchema).max(ACTORS_MAX);
@@ -152,17 +160,19 @@ export function checkCommand(
         '',
         () =>
           checkGroups(
-            command.groups.map((group) => group.filter((node) => node !== LEADER && !isClient(node))),
+            command.groups.map((group) => group.filter((node) => !isRole(node) && !isClient(node))),
             nodes,
           ),
         [...path, 'groups'],
       );
     case 'request':
       checkNodes(context, [...path, 'node'], command.node, scope);
-      return void withIssueOnError(context, 'request', () => protocol.request(withLeader(command.request, nodes[0]!)), [
-        ...path,
+      return void withIssueOnError(
+        context,
         'request',
-      ]);
+        () => protocol.request(withRole(withRole(command.request, LEADER, nodes[0]!), FOLLOWER, nodes.at(-1)!)),
+        [...path, 'request'],
+      );
     case 'configure':
       if (typeof config !== 'object') return;
       return void withIssueOnError(
@@ -185,6 +195,7 @@ export function checkCommand(
       return;
     }
     case 'crash':
+      if (command.orderly && (command.power || command.point !== 'now')) refuse('orderly', STOP_STANDS_ALONE);
       if (command.power && command.point !== 'now') refuse('point', POWER_CUT_IS_IMMEDIATE);
       return checkNodes(context, [...path, 'node'], command.node, scope);
     case 'link':
@@ -233,7 +244,7 @@ export function checkNodes(
   scope: CommandScope,
 ): void {
   const complain = (node: NodeId, where: PropertyKey[]): void => {
-    if (node === LEADER || canNodeExist(node, scope)) return;
+    if (isRole(node) || canNodeExist(node, scope)) return;
     context.addIssue({
       code: 'custom',
       path: where,

@@ -105,10 +105,10 @@ export function canonicalJsonSchema(): JsonSchema {
       actor: {
         anyOf: [
           { type: 'integer', minimum: 1 },
-          { type: 'string', pattern: '^([nc][1-9][0-9]?|leader|the leader)$' },
+          { type: 'string', pattern: '^([nc][1-9][0-9]?|leader|the leader|follower)$' },
         ],
         description:
-          'A server (`n3` or `3`), a client (`c1`), or `leader`: the server that leads when the command runs.',
+          'A server (`n3` or `3`), a client (`c1`), `leader` or `follower`: a server that has this role when the command runs.',
       },
       time: {
         anyOf: [
@@ -204,7 +204,7 @@ function quantity(units: string): string {
 function shared(schema: JsonSchema): JsonSchema {
   const { description, ...rest } = schema;
   if (typeof description === 'string') {
-    if (description.startsWith('a node from')) return reference(description.endsWith('or leader') ? 'actor' : 'node');
+    if (description.startsWith('a node from')) return reference(description.endsWith('or follower') ? 'actor' : 'node');
     if (description.startsWith('a time')) return reference('time');
     if (description.startsWith('the name of a preset')) return reference('network');
   }

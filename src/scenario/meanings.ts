@@ -92,6 +92,7 @@ export const commandMeanings: { readonly [type in Exclude<CommandType, 'died' | 
       point:
         '`now`, or in the next step of the node: `before-step`, `after-save` (before the sends that follow) or `after-step`.',
       power: POWER_CUT,
+      orderly: 'With `true`, a planned stop: a leader first hands over, if its protocol can.',
     },
   },
   restart: {

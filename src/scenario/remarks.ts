@@ -1,5 +1,5 @@
 import type { Command } from '../engine/cluster/commands/commands.ts';
-import { LEADER } from '../engine/cluster/script/leader.ts';
+import { isRole } from '../engine/cluster/script/leader.ts';
 import { nameOf } from '../kit/protocol.ts';
 import { isShown } from '../kit/settings.ts';
 import { protocolNamed } from '../protocols/kits.ts';
@@ -87,11 +87,11 @@ function timesOf(fields: Fault['fields']): string[] {
 /** An unknown timer is only a warning, because the fuzzer of Synod 0.1 wrote such commands into its findings. */
 function timerRemark({ protocol, nodes, program }: Scenario, command: Command): string | null {
   if (command.type !== 'fire' || program !== undefined) return null;
-  const node = command.node === LEADER ? nodesOf(nodes)[0]! : command.node;
+  const node = isRole(command.node) ? nodesOf(nodes)[0]! : command.node;
   const numbered = (name: string): string => name.replace(/\d+/g, 'N');
   const known = [...new Set(protocolNamed(protocol).timers(node, 1).map(numbered))];
   if (known.includes(numbered(command.timer))) return null;
-  return `names no timer that ${command.node === LEADER ? 'a leader' : nameOf(node)} can have, so that nothing happens: it has ${known.map((name) => JSON.stringify(name)).join(', ')}`;
+  return `names no timer that ${isRole(command.node) ? `a ${command.node}` : nameOf(node)} can have, so that nothing happens: it has ${known.map((name) => JSON.stringify(name)).join(', ')}`;
 }
 
 function networkRemarks(given: unknown, network: NetworkSettings, path: readonly PropertyKey[], found: Remark[]): void {

@@ -69,7 +69,7 @@ function canonical(value: unknown, field: string, shapes: readonly SchemaShape[]
   const switchWord = isOn === null ? undefined : words.find((word) => parseSwitch(word) === isOn);
   if (switchWord !== undefined || typeof value !== 'string') return switchWord ?? value;
   if (field === 'protocol' || field === 'compare') return matchProtocol(value) ?? value;
-  const word = matchName(value, [...words, 'leader', 'the leader']);
+  const word = matchName(value, [...words, 'leader', 'the leader', 'follower']);
   if (word !== undefined) return word;
   const actor = /^(?:n|node|server|(c|client))[\s_-]?(\d+)$/i.exec(value.trim());
   if (actor !== null) return `${actor[1] === undefined ? 'n' : 'c'}${actor[2]}`;

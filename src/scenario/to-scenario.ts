@@ -22,7 +22,7 @@ import { inUnits } from './units.ts';
 import { foundersOf } from '../engine/cluster/deployment.ts';
 import { REGION_NETWORK } from '../engine/network/region-presets.ts';
 import { writtenDeployment } from './regions.ts';
-import { LEADER } from '../engine/cluster/script/leader.ts';
+import { isRole } from '../engine/cluster/script/leader.ts';
 import { journalWithLeaderPlaceholders } from '../engine/cluster/script/leader-faults.ts';
 import { applyPresets, presetChoiceOf } from '../engine/cluster/presets.ts';
 import { longestRoundTrip } from '../engine/cluster/timer-presets.ts';
@@ -258,7 +258,7 @@ function networkInUnits(settings: { readonly [fault: string]: ScenarioFields }):
 }
 
 function named(node: NodeId): string {
-  return node === LEADER ? 'leader' : nameOf(node);
+  return isRole(node) ? String(node) : nameOf(node);
 }
 
 function directionOf({ from, to }: Direction): ScenarioFields {

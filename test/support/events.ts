@@ -101,6 +101,7 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 2 ** 40 + 2, type: 'resent', packet: 200, due: 2 ** 40 + 9 },
   { at: 2 ** 40 + 2, type: 'powerCut', node: 15 },
   { at: 2 ** 40 + 2, type: 'tcpEnded' },
+  { at: 2 ** 40 + 2, type: 'stopping', node: 15 },
   { at: 2 ** 40 + 2, type: 'violation', check: 'Agreement', slot: 3, text: 'two facts', events: [7, 2 ** 33] },
   { at: 2 ** 40 + 3, type: 'apply', node: 15, from: 1, to: 1, by: 'log' },
   { at: 2 ** 40 + 3, type: 'apply', node: 1, from: 2, to: 1_000_000_000, by: 'snapshot' },

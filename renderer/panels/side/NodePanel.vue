@@ -30,9 +30,18 @@ const { inspection, changed } = useInspection(() => selection.node);
 const node = stableObject(() => {
   const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
   if (world === undefined) return null;
-  const { node, up, error, incarnation, disk, view } = world;
+  const { node, up, isStopped, error, incarnation, disk, view } = world;
   const status = run.world!.saves.waiting.has(node) ? 'waits for its disk' : (view?.status ?? 'has not started');
-  return { node, up, error, incarnation, disk, status, roles: hasRoles(world) ? (view?.roles.join(', ') ?? '') : '' };
+  return {
+    node,
+    up,
+    isStopped,
+    error,
+    incarnation,
+    disk,
+    status,
+    roles: hasRoles(world) ? (view?.roles.join(', ') ?? '') : '',
+  };
 });
 const rolesMeaning = computed(() =>
   selection.node === null || run.world === null
@@ -95,7 +104,9 @@ const diskTexts = {
       <header>
         <NodeDot :node="node.node" :hollow="!node.up" />
         <h2>{{ nameOf(node.node) }}</h2>
-        <span class="state" :class="{ down: !node.up }">{{ node.up ? 'running' : 'crashed' }}</span>
+        <span class="state" :class="{ down: !node.up }">{{
+          node.up ? 'running' : node.isStopped ? 'stopped' : 'crashed'
+        }}</span>
         <span v-if="isClient(node.node)" class="roles truncate">client</span>
         <span v-else-if="node.roles !== ''" class="roles" tabindex="0" :data-explain="rolesMeaning">{{
           node.roles

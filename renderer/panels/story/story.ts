@@ -150,6 +150,7 @@ export class Story {
         return this.add(event, this.changes.partition(event.groups, isUsers), { tone: 'fault' });
       }
       case 'powerCut':
+      case 'stopping':
       case 'fault':
       case 'tcpEnded':
       case 'cut':

@@ -4,7 +4,7 @@ import type { Router } from '../network/router.ts';
 import type { Groups } from '../network/topology.ts';
 import type { AutoClient } from './client/client.ts';
 import type { EventLog } from './events/event-log.ts';
-import type { CrashPoint, DiskAtStart } from './events/events.ts';
+import type { DiskAtStart, EndPoint } from './events/events.ts';
 import type { LogRoles } from './members/log-roles.ts';
 import type { NodeState } from './scheduler/node-state.ts';
 import type { Retirements } from './members/retirements.ts';
@@ -35,7 +35,7 @@ export interface Cluster {
   /** Queues a request for a node, bypassing the network. @returns the request's ID */
   ask(state: NodeState, client: string, body: unknown): number;
   bringUp(state: NodeState, disk: DiskAtStart): void;
-  bringDown(state: NodeState, at: number, point: CrashPoint, error: string): void;
+  bringDown(state: NodeState, at: number, point: EndPoint, error: string): void;
   /** Registers an added or removed server. @returns the packets lost to the new partition */
   populate(state: NodeState, groups: Groups): readonly Packet[];
   lose(packet: Packet): void;

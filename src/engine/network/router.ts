@@ -124,6 +124,11 @@ export class Router {
     return this.reach.groups;
   }
 
+  /** Whether neither a partition nor a cut blocks this direction. */
+  isOpen(from: NodeId, to: NodeId): boolean {
+    return this.reach.open(from, to);
+  }
+
   get inFlight(): number {
     return this.traffic.size;
   }

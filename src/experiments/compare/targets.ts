@@ -1,6 +1,6 @@
 /** Determines whether a script's faults hit the leader. For a named server, this depends on the protocol and seed. */
 import type { ServiceRecord } from '../../check/service/service-log.ts';
-import { namesLeader } from '../../engine/cluster/script/leader-placeholder.ts';
+import { namesFollower, namesLeader } from '../../engine/cluster/script/leader-placeholder.ts';
 import type { Run, RunHeader } from '../../engine/cluster/run.ts';
 import { listText } from '../../kit/face/listing.ts';
 import { isClient, nameOf } from '../../kit/protocol.ts';
@@ -24,8 +24,14 @@ export function targetsOf({ header, journal }: Run, records: readonly ServiceRec
     const written = header.script![index]!;
     const when = 'at' in written ? `at ${latencyText(at)}` : `in command ${index + 1}`;
     const region = 'region' in command ? command.region : undefined;
-    const whose = namesLeader(written.command) || region === LEADERS_REGION ? ' of the leader' : '';
-    if (refused) return [{ index, text: `${command.type}${whose} ${when}`, outcome: 'skipped' }];
+    const whose =
+      namesLeader(written.command) || region === LEADERS_REGION
+        ? ' of the leader'
+        : namesFollower(written.command)
+          ? ' of a follower'
+          : '';
+    const verb = command.type === 'crash' && command.orderly ? 'stop' : command.type;
+    if (refused) return [{ index, text: `${verb}${whose} ${when}`, outcome: 'skipped' }];
     if (whose !== '' || command.type === 'restore-region' || !protocolNamed(header.protocol).leaders) return [];
     const end = journal[position + 1]?.seq ?? Infinity;
     // A crash or a retirement can strike later than its command.
@@ -38,7 +44,7 @@ export function targetsOf({ header, journal }: Run, records: readonly ServiceRec
     const servers = [...new Set(struck)].filter((node) => !isClient(node));
     if (servers.length === 0 || at === 0) return [];
     const leader = leaders.findLast((record) => record.seq < seq)?.leader ?? 0;
-    const text = `${command.type} of ${region ?? listText(servers.map(nameOf))} ${when}`;
+    const text = `${verb} of ${region ?? listText(servers.map(nameOf))} ${when}`;
     return [{ index, text, outcome: servers.includes(leader) ? 'leader' : 'other' }];
   });
 }

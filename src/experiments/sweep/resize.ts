@@ -1,7 +1,7 @@
 import type { Command } from '../../engine/cluster/commands/commands.ts';
 import { checkDeployment, type Deployment } from '../../engine/cluster/deployment.ts';
 import { actorsOf, type RunHeader } from '../../engine/cluster/run.ts';
-import { LEADER } from '../../engine/cluster/script/leader.ts';
+import { isRole } from '../../engine/cluster/script/leader.ts';
 import { nodesNamedIn } from '../../engine/cluster/script/leader-placeholder.ts';
 import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
 import { assignToRegions, regionPresets } from '../../engine/network/region-presets.ts';
@@ -68,7 +68,7 @@ function redeployed(header: RunHeader, actors: readonly NodeId[]): Deployment {
 
 function regrouped(command: Command, gone: readonly NodeId[], added: readonly NodeId[]): Command {
   if (command.type !== 'partition') return command;
-  const sizes = command.groups.map((group) => group.filter((node) => node !== LEADER && !isClient(node)).length);
+  const sizes = command.groups.map((group) => group.filter((node) => !isRole(node) && !isClient(node)).length);
   const largest = sizes.indexOf(Math.max(...sizes));
   const unlisted = added.filter((node) => !command.groups.flat().includes(node));
   const groups = command.groups.map((group, i) => [

@@ -81,7 +81,7 @@ export function withConfig(fuzzed: FuzzRun, change: object): FuzzRun | null {
 function simplerCommands(command: Command): Command[] {
   switch (command.type) {
     case 'crash':
-      if (command.power) return [{ type: 'crash', node: command.node, point: 'now' }];
+      if (command.power || command.orderly) return [{ type: 'crash', node: command.node, point: 'now' }];
       return command.point === 'now' ? [] : [{ ...command, point: 'now' }];
     case 'restart':
       return command.disk === 'kept' ? [] : [{ ...command, disk: 'kept' }];

@@ -71,7 +71,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
       return mark(
         'crash',
         event.node,
-        `${nameOf(event.node)} crashed${event.error === '' ? '' : `: ${event.error}`}`,
+        `${nameOf(event.node)} ${event.point === 'orderly' ? 'stopped' : 'crashed'}${event.error === '' ? '' : `: ${event.error}`}`,
         `${nameOf(event.node)} down`,
       );
     case 'start':

@@ -5,7 +5,7 @@
 import { CommandError, NEED_A_STEP, type Command } from '../../engine/cluster/commands/commands.ts';
 import { fileProblemText } from '../../engine/cluster/run-file/error.ts';
 import type { RunNote } from '../../engine/cluster/run-file/notes.ts';
-import { resolveLeader } from '../../engine/cluster/script/leader-placeholder.ts';
+import { resolveRoles } from '../../engine/cluster/script/leader-placeholder.ts';
 import { refusalText } from '../../engine/cluster/script/script.ts';
 import type { ExpectationState } from '../../engine/cluster/timeline.ts';
 import { withClients } from '../../engine/network/topology.ts';
@@ -21,6 +21,7 @@ import { ExactJudge } from './exact-judge.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 import type { RunPosition } from './position.ts';
 import { supposedReach } from './supposed-state.ts';
+import { runningVoters } from '../../engine/cluster/commands/stop.ts';
 
 /** A lesson must give the same run every time. */
 const SEED_DEFAULT = 1;
@@ -163,7 +164,7 @@ class StepRehearsal {
     const { cluster, observer } = this.#observed;
     return commands.map((given, i) => {
       try {
-        const command = resolveLeader(given, observer.leaderNow);
+        const command = resolveRoles(given, observer.leaderNow, runningVoters(cluster.scheduler));
         if (command.type !== 'partition') cluster.command(command);
         else {
           const groups = withClients(command.groups, cluster.scheduler.actors).map((group) => [...group]);

@@ -221,7 +221,7 @@ describe('an error names the line and the field', () => {
     [
       'an invalid node name',
       `${head}commands:\n  - { at: 0, type: crash, node: bob }\n`,
-      'line 5: commands[0].node must be a node from n1 to n15, such as "n1" or 1, a client from c1 to c8, or leader, not "bob"',
+      'line 5: commands[0].node must be a node from n1 to n15, such as "n1" or 1, a client from c1 to c8, leader or follower, not "bob"',
     ],
     [
       'a link from a node to itself',

@@ -8,7 +8,7 @@ import { ACTORS_MAX, NODES_MAX, TEXT_LENGTH_MAX, type NodeId } from '../../../ki
 import { completeNetwork, SettingsError } from '../../network/settings.ts';
 import { clientSchemaWith } from '../client/client-settings.ts';
 import { crashPoints, restartDisks } from '../events/events.ts';
-import { LEADER } from '../script/leader.ts';
+import { isRole } from '../script/leader.ts';
 import { regionNameSchema } from '../deployment.ts';
 
 export { CommandError } from './command-error.ts';
@@ -58,7 +58,14 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
       replace: z.boolean().default(false),
       cancel: z.boolean().default(false),
     }),
-    z.strictObject({ type: z.literal('crash'), node, point: z.enum(crashPoints).default('now'), power, leader }),
+    z.strictObject({
+      type: z.literal('crash'),
+      node,
+      point: z.enum(crashPoints).default('now'),
+      power,
+      orderly: z.boolean().optional(),
+      leader,
+    }),
     z.strictObject({ type: z.literal('restart'), node, disk: z.enum(restartDisks).default('kept') }),
     z.strictObject({
       type: z.literal('partition'),
@@ -118,7 +125,7 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
 
 export const commandSchema = commandsWith(nodeSchema, serverSchema);
 
-export const scriptCommandSchema = commandsWith(orLeader(nodeSchema), orLeader(serverSchema));
+export const scriptCommandSchema = commandsWith(orRole(nodeSchema), orRole(serverSchema));
 
 export type Command = z.output<typeof commandSchema>;
 export type CommandType = Command['type'];
@@ -155,8 +162,8 @@ export function subjectOf(command: Command): NodeId | null {
   return 'node' in command ? (command.node ?? null) : null;
 }
 
-function orLeader(node: z.ZodType<NodeId>): z.ZodType<NodeId> {
-  return z.union([node, z.custom<NodeId>((given) => given === LEADER)]);
+function orRole(node: z.ZodType<NodeId>): z.ZodType<NodeId> {
+  return z.union([node, z.custom<NodeId>(isRole)]);
 }
 
 function networkSchema() {

@@ -16,6 +16,7 @@ import type { Cluster } from '../cluster.ts';
 import { foundersOf } from '../deployment.ts';
 import { takeOutput, whyRefused } from './program-commands.ts';
 import { cutOffRegion, failRegion, restoreRegion } from './region-commands.ts';
+import { stop, STOP_STANDS_ALONE } from './stop.ts';
 
 /** Applies a command to the run. @throws CommandError, leaving the run unchanged */
 export function executeCommand(cluster: Cluster, command: Command): void {
@@ -52,7 +53,9 @@ export function executeCommand(cluster: Cluster, command: Command): void {
     case 'crash': {
       const state = cluster.stateOf(command.node);
       if (!state.up) throw new CommandError(`${nameOf(command.node)} is down already`);
-      if (command.point === 'now') crashNow(cluster, state, command.power);
+      if (command.orderly && (command.power || command.point !== 'now')) throw new CommandError(STOP_STANDS_ALONE);
+      if (command.orderly) stop(cluster, state);
+      else if (command.point === 'now') crashNow(cluster, state, command.power);
       else if (command.power) throw new CommandError(POWER_CUT_IS_IMMEDIATE);
       else state.armed = command.point;
       return;
@@ -64,6 +67,8 @@ export function executeCommand(cluster: Cluster, command: Command): void {
     }
     case 'restart': {
       const state = cluster.stateOf(command.node);
+      if (state.stopping !== null)
+        throw new CommandError(`${nameOf(command.node)} is still handing over; restart it later`);
       if (state.up) throw new CommandError(`${nameOf(command.node)} is up; crash it first`);
       cluster.bringUp(state, command.disk);
       return;

@@ -10,7 +10,7 @@ import { Digest, DIGEST_MARK_EVENTS, type DigestMark, type DigestState } from '.
 import { lossCauses, type LossCause } from '../../network/packet.ts';
 import { waitCauses } from '../../network/tcp/events.ts';
 import type { Direction, Groups } from '../../network/topology.ts';
-import { crashPoints, eventTypes, type DiskAtStart, type EventBody, type EventType } from './events.ts';
+import { endPoints, eventTypes, type DiskAtStart, type EventBody, type EventType } from './events.ts';
 import { diskStates, PROGRESS_SCALE, type PackedEvents } from './packed-events.ts';
 
 export { readEvents, splitEvents, type PackedEvents } from './packed-events.ts';
@@ -187,7 +187,7 @@ export class EventLog {
         break;
       case 'crash':
         w.byte(event.node);
-        w.byte(crashPoints.indexOf(event.point));
+        w.byte(endPoints.indexOf(event.point));
         w.text(event.error);
         break;
       case 'partition':
@@ -248,6 +248,7 @@ export class EventLog {
         w.uint(event.due - at);
         break;
       case 'powerCut':
+      case 'stopping':
       case 'synced':
         w.byte(event.node);
         break;
@@ -354,6 +355,7 @@ type RareEvent = Extract<
       | 'waiting'
       | 'resent'
       | 'powerCut'
+      | 'stopping'
       | 'tcpEnded'
       | 'synced'
       | 'broken'

@@ -18,6 +18,10 @@ import type { ClientSettings } from '../client/client-settings.ts';
 export const crashPoints = ['now', 'before-step', 'after-save', 'after-step'] as const;
 export type CrashPoint = (typeof crashPoints)[number];
 
+/** How a node's process can end, indexed by the encoded number. */
+export const endPoints = [...crashPoints, 'orderly'] as const;
+export type EndPoint = (typeof endPoints)[number];
+
 /**
  * The state of the disk at a restart: intact, without its last save, with that save torn (see disk.ts), or empty. All
  * but `kept` violate the protocols' assumption of stable storage and are marked unsafe.
@@ -77,8 +81,10 @@ export type EventBody =
   | { readonly type: 'tcpEnded' }
   /** The node's machine lost power. The node's `crash` follows. */
   | { readonly type: 'powerCut'; readonly node: NodeId }
+  /** A leader hands over before an orderly stop. Its `crash` follows later. */
+  | { readonly type: 'stopping'; readonly node: NodeId }
   /** `error` is the exception that ended the thread; empty for a commanded crash. */
-  | { readonly type: 'crash'; readonly node: NodeId; readonly point: CrashPoint; readonly error: string }
+  | { readonly type: 'crash'; readonly node: NodeId; readonly point: EndPoint; readonly error: string }
   /** `groups` is the partition after the server was added or removed. */
   | { readonly type: 'added'; readonly node: NodeId; readonly groups: Groups }
   | { readonly type: 'removed'; readonly node: NodeId; readonly groups: Groups }
@@ -160,6 +166,7 @@ export const eventTypes = [
   'resent',
   'powerCut',
   'tcpEnded',
+  'stopping',
 ] as const satisfies readonly EventType[];
 
 export function isStep(type: EventType): boolean {

@@ -4,7 +4,7 @@ import type { NodeId, Saved } from '../../../kit/protocol.ts';
 import { lossCauses } from '../../network/packet.ts';
 import { waitCauses } from '../../network/tcp/events.ts';
 import type { Direction, Groups } from '../../network/topology.ts';
-import { crashPoints, eventTypes, type DiskAtStart, type RunEvent } from './events.ts';
+import { endPoints, eventTypes, type DiskAtStart, type RunEvent } from './events.ts';
 
 /** A disk state's index is its number in the event log. */
 export const diskStates: readonly DiskAtStart[] = ['new', 'kept', 'erased', 'last-lost', 'last-torn'];
@@ -126,7 +126,7 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
         progress: r.uint() / PROGRESS_SCALE,
       };
     case 'crash':
-      return { seq, at, type, node: r.byte(), point: named(crashPoints, r.byte()), error: r.text() };
+      return { seq, at, type, node: r.byte(), point: named(endPoints, r.byte()), error: r.text() };
     case 'partition':
       return { seq, at, type, groups: readGroups(r) };
     case 'network':
@@ -135,6 +135,7 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
     case 'configure':
       return { seq, at, type, config: JSON.parse(r.text()) };
     case 'powerCut':
+    case 'stopping':
     case 'synced':
       return { seq, at, type, node: r.byte() };
     case 'broken':

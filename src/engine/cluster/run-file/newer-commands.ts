@@ -22,7 +22,7 @@ function isNewerCommand(command: Command, settings: SettingTable): boolean {
     case 'propose':
       return command.priority !== undefined;
     case 'crash':
-      return command.power !== undefined;
+      return command.power !== undefined || command.orderly !== undefined;
     case 'hold':
       return command.endTcp !== undefined;
     case 'configure':

@@ -5,8 +5,8 @@ import { CLIENT_FIRST, isClient, nameOf, NODES_MAX, type NodeId } from '../../..
 import { completeNetwork, defaultNetwork } from '../../network/settings.ts';
 import { clientSchema } from '../client/client-settings.ts';
 import { commandSchema, scriptCommandSchema, type Command, type JournalEntry } from '../commands/commands.ts';
-import { LEADER } from '../script/leader.ts';
-import { namesLeader } from '../script/leader-placeholder.ts';
+import { isRole } from '../script/leader.ts';
+import { namesRole } from '../script/leader-placeholder.ts';
 import {
   checkClients,
   clientCountSchema,
@@ -145,11 +145,11 @@ export function checkCommand(
   header: RunHeader,
   scripted = false,
 ): Command | null {
-  const command = checker.parse(scripted && namesLeader(given) ? scriptCommandSchema : commandSchema, given, path);
+  const command = checker.parse(scripted && namesRole(given) ? scriptCommandSchema : commandSchema, given, path);
   if (command === null) return null;
   if (command.type === 'output') return checker.addProblem([...path, 'type'], 'a program’s output is not a command');
   for (const { node, path: inner } of nodesOf(command)) {
-    if (node !== LEADER && !canNodeExist(node, header))
+    if (!isRole(node) && !canNodeExist(node, header))
       return checker.addProblem([...path, ...inner], noNodeText(node, header));
   }
   return command;

@@ -58,6 +58,10 @@ export interface NodeState {
   /** Inputs already sent to the node whose results are not yet in the event log. */
   given: NodeInput[];
   armed: CrashPoint;
+  /** The time of the last start, µs. */
+  startedAt: number;
+  /** Set while a leader hands over before an orderly stop. Times are µs. */
+  stopping: { readonly next: number; readonly poll: number; readonly deadline: number } | null;
   /** IDs of the node's unanswered propose requests, by slot. */
   readonly asked: Map<number, number>;
   /** The fault settings, by fault name, survive a crash. */
@@ -83,6 +87,8 @@ export function createNodeState(node: NodeId): NodeState {
     inputs: [],
     given: [],
     armed: 'now',
+    startedAt: 0,
+    stopping: null,
     asked: new Map(),
     faults: new Map(),
     conditions: healthyConditions(),
@@ -149,6 +155,7 @@ export function clearNode(state: NodeState): NodeInput[] {
   state.blockedUntil = 0;
   state.busy = false;
   state.armed = 'now';
+  state.stopping = null;
   state.asked.clear();
   state.selfPackets.length = 0;
   state.inputs = [];

@@ -22,7 +22,7 @@ import type { Cluster } from '../cluster.ts';
 import { executeCommand } from '../commands/execute-command.ts';
 import { CommandError } from '../commands/command-error.ts';
 import { isHostWritten, type Command, type JournalEntry } from '../commands/commands.ts';
-import type { CrashPoint, DiskAtStart } from '../events/events.ts';
+import type { DiskAtStart, EndPoint } from '../events/events.ts';
 import { EventLog } from '../events/event-log.ts';
 import { LogRoles } from '../members/log-roles.ts';
 import { mergeOutputs } from './merge.ts';
@@ -47,8 +47,8 @@ import { Retirements } from '../members/retirements.ts';
 import { Script, type RefusedCommand } from '../script/script.ts';
 import { foundersOf } from '../deployment.ts';
 import { givenRecords } from '../given.ts';
-import { lastCrashedLeader } from '../script/leader-faults.ts';
-import { namesLeader, withLeader } from '../script/leader-placeholder.ts';
+import { resolveRestart } from '../script/leader-faults.ts';
+import { stopTurn } from '../commands/stop.ts';
 
 export type { SchedulerStart, SchedulerState, Window } from './scheduler-state.ts';
 
@@ -147,9 +147,11 @@ export class Scheduler implements Cluster {
     };
   }
 
-  /** The time at which the automatic client or a pending server removal acts next, µs. */
+  /** The time at which the automatic client, a pending server removal or an orderly stop acts next, µs. */
   private get nextTurnAt(): number {
-    return Math.min(this.client.next, this.retirements.next);
+    let next = Math.min(this.client.next, this.retirements.next);
+    for (const { stopping } of this.nodeList) if (stopping !== null) next = Math.min(next, stopping.next);
+    return next;
   }
 
   /** Returns the time of the next scheduled activity, µs; Infinity if there is none. */
@@ -179,7 +181,7 @@ export class Scheduler implements Cluster {
         return { from: at, until: at, single: true, batches: [] };
       }
       if (this.nextTurnAt <= at) {
-        if (this.retirements.next <= at && retirementTurn(this, at))
+        if (stopTurn(this, at) || (this.retirements.next <= at && retirementTurn(this, at)))
           return { from: at, until: at, single: true, batches: [] };
         if (this.client.next <= at && runClientTurn(this, at)) continue;
         // The client found no server to ask, which leaves no event. Do not yield before the other work at this time:
@@ -231,6 +233,7 @@ export class Scheduler implements Cluster {
     if (!isHostWritten(command)) this.undoArrivals();
     // A thread can die in a batch that follows the client's and retirements' turns at the same time. The journal does
     // not record that order, so always run those turns first.
+    if (command.type === 'died') stopTurn(this, this.now);
     if (command.type === 'died' && this.retirements.next <= this.now) retirementTurn(this, this.now);
     if (command.type === 'died' && this.client.next <= this.now) runClientTurn(this, this.now);
     executeCommand(this, command);
@@ -262,7 +265,7 @@ export class Scheduler implements Cluster {
    * Crashes a node: drops its waiting inputs and asks the host to end its thread. Packets that arrive at or after the
    * time of the crash go back to the network, whether or not they were already in a batch.
    */
-  bringDown(state: NodeState, at: number, point: CrashPoint, error: string): void {
+  bringDown(state: NodeState, at: number, point: EndPoint, error: string): void {
     this.log.write(at, { type: 'crash', node: state.node, point, error });
     this.roles.forget(state.node);
     for (const packet of state.selfPackets) this.log.lost(at, packet, 'dead', 1);
@@ -326,9 +329,7 @@ export class Scheduler implements Cluster {
   private tryScripted(given: Command, scripted: number): void {
     let command = given;
     try {
-      // A crashed server is no longer the leader, so "restart the leader" means the server last crashed as leader.
-      const fallen = given.type === 'restart' && namesLeader(given) ? lastCrashedLeader(this) : null;
-      command = fallen === null ? this.script.resolveLeader(given, this.log) : withLeader(given, fallen);
+      command = resolveRestart(this, given) ?? this.script.resolveRoles(given, this);
       this.command(command, scripted);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
@@ -339,6 +340,7 @@ export class Scheduler implements Cluster {
 
   bringUp(state: NodeState, requested: DiskAtStart): void {
     state.up = true;
+    state.startedAt = this.now;
     this.router.up(state.node, this.now);
     state.incarnation++;
     const disk = this.diskAtStart(state, requested);

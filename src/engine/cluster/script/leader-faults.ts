@@ -7,8 +7,10 @@ import { isolate, type Groups } from '../../network/topology.ts';
 import { programOf } from '../../../protocols/program/config.ts';
 import type { Command, JournalEntry } from '../commands/commands.ts';
 import type { Run } from '../run.ts';
-import { namesLeader } from './leader-placeholder.ts';
-import { LEADER } from './leader.ts';
+import { namesFollower, namesLeader } from './leader-placeholder.ts';
+import { FOLLOWER, LEADER } from './leader.ts';
+import type { Cluster } from '../cluster.ts';
+import { CommandError } from '../commands/command-error.ts';
 
 /** The command that crashes or isolates a server because it is the leader. */
 export function leaderFault(type: 'crash' | 'partition', leader: NodeId, groups: Groups): Command {
@@ -16,18 +18,26 @@ export function leaderFault(type: 'crash' | 'partition', leader: NodeId, groups:
   return { type, groups: isolate(groups, [leader]).map((group) => [...group]), leader };
 }
 
-/** Returns the journal with the `leader` placeholder in faults aimed at the leader, and in the restarts that follow. */
+/** Returns the journal with placeholders in faults aimed at the leader or a follower, and in the restarts that follow. */
 export function journalWithLeaderPlaceholders({ header, journal }: Run): JournalEntry[] {
   let fallen: NodeId | null = null;
+  const followers = new Set<NodeId>();
   return journal.map((entry) => {
     const { command, scripted, refused } = entry;
     if (refused) return entry;
+    const written = scripted === undefined ? undefined : header.script?.[scripted];
+    if (command.type === 'restart') {
+      const isLast = [...followers].at(-1) === command.node;
+      if (followers.delete(command.node) && isLast) return { ...entry, command: { ...command, node: FOLLOWER } };
+    } else if (written !== undefined && 'at' in written && namesFollower(written.command)) {
+      if (command.type === 'crash') followers.add(command.node);
+      return { ...entry, command: written.command };
+    }
     if (command.type === 'restart' && command.node === fallen) {
       fallen = null;
       return { ...entry, command: { ...command, node: LEADER } };
     }
     if (command.type !== 'crash' && command.type !== 'partition') return entry;
-    const written = scripted === undefined ? undefined : header.script?.[scripted];
     // Keep a timed command as written, but not a conditional one: it can run in the microsecond of the election, and at
     // a fixed time it would precede the election.
     const spoken =
@@ -54,6 +64,24 @@ function faultWithPlaceholder(command: Extract<Command, { type: 'crash' | 'parti
     .filter((group) => group.length > 0 && !group.includes(leader))
     .sort((a, b) => b.length - a.length);
   return { type: 'partition', groups: [[LEADER], [...largest, leader].sort((a, b) => a - b), ...rest] };
+}
+
+/**
+ * A crashed server has no role, so a restart of `leader` or `follower` means the server last crashed under that name.
+ * @returns `null` for any other command, and if no leader was crashed
+ * @throws CommandError if no such follower is down
+ */
+export function resolveRestart(run: Run & Pick<Cluster, 'nodes'>, command: Command): Command | null {
+  if (command.type !== 'restart') return null;
+  if (command.node === FOLLOWER) {
+    for (const { command: done, scripted, refused } of run.journal.toReversed()) {
+      if (done.type !== 'crash' || refused || scripted === undefined || run.nodes.get(done.node)!.up) continue;
+      if (namesFollower(run.header.script![scripted]!.command)) return { ...command, node: done.node };
+    }
+    throw new CommandError('no server that was crashed as "follower" is down');
+  }
+  const node = command.node === LEADER ? lastCrashedLeader(run) : null;
+  return node === null ? null : { ...command, node };
 }
 
 /** Returns the server most recently crashed as leader, or `null`. */

@@ -1,7 +1,7 @@
 import { nameOf, type NodeId } from '../../../kit/protocol.ts';
 import { CommandError } from '../commands/command-error.ts';
 import type { Command } from '../commands/commands.ts';
-import { LEADER } from './leader.ts';
+import { FOLLOWER, LEADER } from './leader.ts';
 
 type CommandFields = { readonly [key: string]: unknown };
 
@@ -10,22 +10,23 @@ const NODE_FIELDS = ['node', 'beside', 'from', 'to', 'server'];
 const NODE_LIST_FIELDS = ['nodes', 'groups', 'links', 'add', 'remove', 'proposers'];
 const NESTED_FIELDS = ['request', 'settings'];
 
-export function withLeader<T>(command: T, leader: NodeId): T {
+/** Replaces the placeholder `role` with `node`. */
+export function withRole<T>(command: T, role: NodeId, node: NodeId): T {
+  const inList = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(inList);
+    if (typeof value === 'object' && value !== null) return withRole(value, role, node);
+    return value === role ? node : value;
+  };
+  const replaced = (key: string, value: unknown): unknown => {
+    if (NODE_FIELDS.includes(key)) return value === role ? node : value;
+    if (NODE_LIST_FIELDS.includes(key)) return inList(value);
+    return NESTED_FIELDS.includes(key) && typeof value === 'object' && value !== null
+      ? withRole(value, role, node)
+      : value;
+  };
   return Object.fromEntries(
-    Object.entries(command as CommandFields).map(([key, value]) => [key, replaced(key, value, leader)]),
+    Object.entries(command as CommandFields).map(([key, value]) => [key, replaced(key, value)]),
   ) as T;
-}
-
-function replaced(key: string, value: unknown, leader: NodeId): unknown {
-  if (NODE_FIELDS.includes(key)) return value === LEADER ? leader : value;
-  if (NODE_LIST_FIELDS.includes(key)) return inList(value, leader);
-  return NESTED_FIELDS.includes(key) && typeof value === 'object' && value !== null ? withLeader(value, leader) : value;
-}
-
-function inList(value: unknown, leader: NodeId): unknown {
-  if (Array.isArray(value)) return value.map((one) => inList(one, leader));
-  if (typeof value === 'object' && value !== null) return withLeader(value, leader);
-  return value === LEADER ? leader : value;
 }
 
 export function nodesNamedIn(command: unknown): NodeId[] {
@@ -37,30 +38,49 @@ export function nodesNamedIn(command: unknown): NodeId[] {
   );
 }
 
-export function namesLeader(command: unknown): boolean {
-  if (typeof command !== 'object' || command === null || !JSON.stringify(command).includes(JSON.stringify(LEADER)))
+export const namesLeader = (command: unknown): boolean => names(command, LEADER);
+export const namesFollower = (command: unknown): boolean => names(command, FOLLOWER);
+export const namesRole = (command: unknown): boolean => namesLeader(command) || namesFollower(command);
+
+function names(command: unknown, role: NodeId): boolean {
+  if (typeof command !== 'object' || command === null || !JSON.stringify(command).includes(JSON.stringify(role)))
     return false;
-  return JSON.stringify(command) !== JSON.stringify(withLeader(command, 0));
+  return JSON.stringify(command) !== JSON.stringify(withRole(command, role, 0));
 }
 
 /**
- * Replaces the placeholder with the current leader. In a partition, the leader leaves any group that lists it by ID.
- * @throws CommandError if there is no leader, or a link would join the leader to itself
+ * Replaces the placeholders with servers. In a partition, such a server leaves any group that lists it by ID.
+ * @param voters the running voters, ascending
+ * @throws CommandError if no server has the role, or a link would join a server to itself
  */
-export function resolveLeader(command: Command, leader: NodeId | null): Command {
-  if (!namesLeader(command)) return command;
+export function resolveRoles(
+  command: Command,
+  leader: NodeId | null,
+  voters: readonly { readonly node: NodeId }[] = [],
+): Command {
+  if (!namesRole(command)) return command;
   if (leader === null) throw new CommandError('no node leads now');
+  const led = namesLeader(command) ? resolve(command, LEADER, leader) : command;
+  if (!namesFollower(command)) return led;
+  const follower = voters.find(({ node }) => node !== leader);
+  if (follower === undefined) throw new CommandError('no follower is running now');
+  return resolve(led, FOLLOWER, follower.node);
+}
+
+function resolve(command: Command, role: NodeId, server: NodeId): Command {
   if (command.type === 'partition') {
     const groups = command.groups.map((group) => {
-      const others = group.filter((node) => node !== leader && node !== LEADER);
-      return group.includes(LEADER) ? [...others, leader] : others;
+      const others = group.filter((node) => node !== server && node !== role);
+      return group.includes(role) ? [...others, server] : others;
     });
     return { ...command, groups: groups.filter((group) => group.length > 0) };
   }
-  const found = withLeader(command, leader);
+  const found = withRole(command, role, server);
   const links =
     found.type === 'link' ? [found] : found.type === 'cut' || found.type === 'mend' ? (found.links ?? []) : [];
   if (links.some(({ from, to }) => from === to))
-    throw new CommandError(`${nameOf(leader)} leads now, and a link joins two nodes`);
+    throw new CommandError(
+      `${nameOf(server)} ${role === LEADER ? 'leads' : 'is the follower'} now, and a link joins two nodes`,
+    );
   return found;
 }

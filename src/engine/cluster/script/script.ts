@@ -8,9 +8,11 @@ import { CommandError } from '../commands/command-error.ts';
 import type { Command } from '../commands/commands.ts';
 import { Observer, type ObserverState } from './conditions.ts';
 import { readEvents, type EventLog, type LogMark } from '../events/event-log.ts';
-import { namesLeader, resolveLeader } from './leader-placeholder.ts';
+import { namesRole, resolveRoles } from './leader-placeholder.ts';
 import type { RunHeader } from '../run.ts';
 import type { ConditionalCommand, TimedCommand } from './scripted.ts';
+import type { Cluster } from '../cluster.ts';
+import { runningVoters } from '../commands/stop.ts';
 
 export interface RefusedCommand extends TimedCommand {
   readonly error: string;
@@ -31,7 +33,7 @@ export class Script {
   private readonly timed: readonly WithScriptIndex<TimedCommand>[];
   private readonly conditional: readonly WithScriptIndex<ConditionalCommand>[];
   private readonly observer: Observer;
-  private readonly namesLeader: boolean;
+  private readonly namesRole: boolean;
   /** The number of timed and conditional commands run or refused so far. */
   private timedDone: number;
   private conditionalDone: number;
@@ -49,7 +51,7 @@ export class Script {
     const placed = (header.script ?? []).map((one, index) => ({ index, ...one }));
     this.timed = placed.filter((one) => 'at' in one).sort((a, b) => a.at - b.at);
     this.conditional = placed.filter((one) => 'when' in one);
-    this.namesLeader = placed.some(({ command }) => namesLeader(command));
+    this.namesRole = placed.some(({ command }) => namesRole(command));
     this.timedDone = state?.timedDone ?? 0;
     this.conditionalDone = state?.conditionalDone ?? 0;
     this.occurred = state?.occurred ?? 0;
@@ -61,7 +63,7 @@ export class Script {
   save(log: EventLog): ScriptState {
     this.watch(log);
     const { timedDone, conditionalDone, occurred, dueAt } = this;
-    const observed = this.namesLeader || conditionalDone < this.conditional.length ? this.observer.save() : null;
+    const observed = this.namesRole || conditionalDone < this.conditional.length ? this.observer.save() : null;
     return { timedDone, conditionalDone, occurred, dueAt, observed };
   }
 
@@ -78,7 +80,7 @@ export class Script {
 
   watch(log: EventLog): void {
     const waiting = this.conditional[this.conditionalDone];
-    if ((waiting === undefined && !this.namesLeader) || log.seq === this.mark.seq) return;
+    if ((waiting === undefined && !this.namesRole) || log.seq === this.mark.seq) return;
     const events = log.since(this.mark);
     if (events === null) throw new Error('the event log discarded events before the script had read them');
     this.mark = log.mark();
@@ -91,11 +93,11 @@ export class Script {
     }
   }
 
-  /** Replaces the leader placeholder. @throws CommandError if there is no leader */
-  resolveLeader(command: Command, log: EventLog): Command {
-    if (!this.namesLeader) return command;
-    this.watch(log);
-    return resolveLeader(command, this.observer.leaderNow);
+  /** Replaces `leader` and `follower`. @throws CommandError if there is none */
+  resolveRoles(command: Command, cluster: Cluster): Command {
+    if (!this.namesRole) return command;
+    this.watch(cluster.log);
+    return resolveRoles(command, this.observer.leaderNow, runningVoters(cluster));
   }
 
   /** Runs the next command. On a tie, a timed command precedes a conditional one. */

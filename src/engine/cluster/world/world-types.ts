@@ -30,6 +30,8 @@ export interface NodeWorld {
   up: boolean;
   /** Set while the node is down after a power cut. */
   isUnpowered?: true;
+  /** Set from an orderly stop until the next start. A leader is still up while it hands over. */
+  isStopped?: true;
   /** The last slot applied to its state machine; 0 while down. */
   applied: number;
   incarnation: number;

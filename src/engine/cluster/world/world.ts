@@ -129,6 +129,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       if (world.disks && event.disk !== 'new') restartNodeDisk(node.storage, slotReaderOf(world.protocol), event.disk);
       node.up = true;
       if (node.isUnpowered) delete node.isUnpowered;
+      if (node.isStopped) delete node.isStopped;
       node.incarnation = event.incarnation;
       node.startedAt = event.at;
       node.disk = event.disk;
@@ -206,6 +207,8 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       if (world.disks)
         node.view = viewOfDisk(world, event.node, durableRecordsOf(node.storage, slotReaderOf(world.protocol)));
       node.up = false;
+      if (event.point === 'orderly') node.isStopped = true;
+      else if (node.isStopped) delete node.isStopped;
       node.applied = 0;
       node.error = event.error === '' ? null : event.error;
       node.timers.clear();
@@ -296,6 +299,9 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       break;
     case 'powerCut':
       nodeOf(world, event.node).isUnpowered = true;
+      break;
+    case 'stopping':
+      nodeOf(world, event.node).isStopped = true;
       break;
     case 'tcpEnded':
       world.transport = 'packets';

@@ -47,6 +47,12 @@ export const raft: Protocol<RaftState, RaftMessage, RaftConfig, RaftRequest> = {
   decode,
   request: checkRequest,
   configure: (config) => ({ type: 'configure', config }),
+  // The times are those of etcd's `MoveLeader` and `ReqTimeout`.
+  handOver: ({ heartbeat, electionMin }, to) => ({
+    request: { type: 'transfer', to },
+    poll: heartbeat,
+    timeout: 5_000_000 + 2 * electionMin,
+  }),
   describe,
   describeRequest,
   describeSaved,

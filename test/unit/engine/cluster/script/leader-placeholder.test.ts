@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { runFileText } from '../../../../../src/engine/cluster/run-file/run-file.ts';
 import { LEADER } from '../../../../../src/engine/cluster/script/leader.ts';
-import { namesLeader, resolveLeader } from '../../../../../src/engine/cluster/script/leader-placeholder.ts';
+import { namesLeader, resolveRoles } from '../../../../../src/engine/cluster/script/leader-placeholder.ts';
 import { InlineCluster } from '../../../../../src/host/inline.ts';
 import { finish, replayTo } from '../../../../../src/host/replay.ts';
 import { openRunFile } from '../../../../../src/scenario/run-file.ts';
@@ -11,7 +11,7 @@ import { runOf } from '../../../../support/scenarios.ts';
 
 describe('the leader placeholder', () => {
   it('the leader placeholder resolves to the leading node in every field', () => {
-    expect(resolveLeader({ type: 'crash', node: LEADER, point: 'now' }, 3)).toEqual({
+    expect(resolveRoles({ type: 'crash', node: LEADER, point: 'now' }, 3)).toEqual({
       type: 'crash',
       node: 3,
       point: 'now',
@@ -23,7 +23,7 @@ describe('the leader placeholder', () => {
         { from: 2, to: LEADER },
       ],
     } as const;
-    expect(resolveLeader({ ...cut, links: [...cut.links] }, 1)).toEqual({
+    expect(resolveRoles({ ...cut, links: [...cut.links] }, 1)).toEqual({
       type: 'cut',
       links: [
         { from: 1, to: 2 },
@@ -31,7 +31,7 @@ describe('the leader placeholder', () => {
       ],
     });
     const change = { type: 'request', node: LEADER, request: { type: 'change-members', remove: [LEADER] } } as const;
-    expect(resolveLeader(change, 2)).toEqual({
+    expect(resolveRoles(change, 2)).toEqual({
       type: 'request',
       node: 2,
       request: { type: 'change-members', remove: [2] },
@@ -40,7 +40,7 @@ describe('the leader placeholder', () => {
 
   it('the leader placeholder moves the leader out of its other partition group', () => {
     const apart = { type: 'partition', groups: [[LEADER], [1, 2, 3]] } as const;
-    expect(resolveLeader({ type: 'partition', groups: apart.groups.map((group) => [...group]) }, 2)).toEqual({
+    expect(resolveRoles({ type: 'partition', groups: apart.groups.map((group) => [...group]) }, 2)).toEqual({
       type: 'partition',
       groups: [[2], [1, 3]],
     });
@@ -51,9 +51,9 @@ describe('the leader placeholder', () => {
   });
 
   it('the leader placeholder is refused if no node leads or a link would join the leader to itself', () => {
-    expect(() => resolveLeader({ type: 'crash', node: LEADER, point: 'now' }, null)).toThrow('no node leads now');
+    expect(() => resolveRoles({ type: 'crash', node: LEADER, point: 'now' }, null)).toThrow('no node leads now');
     const link = { type: 'link', from: LEADER, to: 2, settings: null } as const;
-    expect(() => resolveLeader(link, 2)).toThrow('n2 leads now, and a link joins two nodes');
+    expect(() => resolveRoles(link, 2)).toThrow('n2 leads now, and a link joins two nodes');
   });
 });
 
