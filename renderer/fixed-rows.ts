@@ -1,5 +1,6 @@
 /** Virtual scrolling for long lists with rows of equal height. */
-import { computed, onMounted, onUnmounted, ref, type Ref } from 'vue';
+import { computed, ref, type Ref } from 'vue';
+import { onResize } from './use-size.ts';
 
 const OVERSCAN = 4;
 
@@ -11,7 +12,7 @@ const OVERSCAN = 4;
 export function useFixedRows(element: Readonly<Ref<HTMLElement | null>>, rowHeight: number, count: () => number) {
   const scrollTop = ref(0);
   const height = ref(0);
-  const observer = new ResizeObserver(measure);
+  onResize(element, measure);
 
   function measure(): void {
     if (element.value !== null) height.value = element.value.clientHeight;
@@ -31,13 +32,6 @@ export function useFixedRows(element: Readonly<Ref<HTMLElement | null>>, rowHeig
   function drawEnd(): void {
     drawAt(Infinity);
   }
-
-  onMounted(() => {
-    if (element.value === null) return;
-    measure();
-    observer.observe(element.value);
-  });
-  onUnmounted(() => observer.disconnect());
 
   const first = computed(() => Math.max(0, Math.min(Math.floor(scrollTop.value / rowHeight) - OVERSCAN, count())));
   const last = computed(() => Math.min(count(), Math.ceil((scrollTop.value + height.value) / rowHeight) + OVERSCAN));

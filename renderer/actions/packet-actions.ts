@@ -4,6 +4,7 @@ import type { CommandPlace } from '../../src/contract/index.ts';
 import type { PacketAction } from '../../src/engine/cluster/commands/commands.ts';
 import type { PacketWorld, World } from '../../src/engine/cluster/world/world.ts';
 import { isClient, type AnyProtocol } from '../../src/kit/protocol.ts';
+import { capital } from '../../src/util/format.ts';
 import { isBlocked } from '../../src/view/model/links.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action } from './action.ts';
@@ -15,7 +16,7 @@ export function actOnPacket(
   action: PacketAction,
   by?: number,
 ): Promise<CommandPlace | null> {
-  const what = `${action[0]!.toUpperCase()}${action.slice(1)} the packet`;
+  const what = `${capital(action)} the packet`;
   return run.command({ type: 'packet', packet, action, ...(by !== undefined && { by }) }, what);
 }
 

@@ -5,9 +5,8 @@ import type { World } from '../../src/engine/cluster/world/world.ts';
 import { listText, nodeList } from '../../src/kit/face/listing.ts';
 import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
 import { isClient } from '../../src/kit/protocol.ts';
-import { latencyText } from '../../src/util/format.ts';
+import { capital, latencyText } from '../../src/util/format.ts';
 import { islandStatus } from '../../src/view/model/islands.ts';
-import { capital } from '../../src/view/model/moment-text.ts';
 
 export interface ClusterAvailability {
   readonly title: string;

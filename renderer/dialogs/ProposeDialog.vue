@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue';
 import { nameOf, TEXT_LENGTH_MAX, type NodeId } from '../../src/kit/protocol.ts';
+import { capital } from '../../src/util/format.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
-import { capital } from '../../src/view/model/moment-text.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
 

@@ -1,6 +1,7 @@
 /** Command palette entries that jump to a moment: timeline marks, story sentences and typed times. */
 import type { TimelineMark } from '../../src/engine/cluster/timeline.ts';
-import { capital, preciseTime } from '../../src/view/model/moment-text.ts';
+import { capital } from '../../src/util/format.ts';
+import { preciseTime } from '../../src/view/model/moment-text.ts';
 import { slotWord, withoutClient } from '../../src/view/model/words.ts';
 import { withoutVerdicts } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';

@@ -6,12 +6,12 @@ import { sameGroups, type Groups } from '../../src/engine/network/topology.ts';
 import { nodeList } from '../../src/kit/face/listing.ts';
 import { withoutCheckName } from '../../src/kit/proofs/harm.ts';
 import { nameOf, type NodeId } from '../../src/kit/protocol.ts';
+import { capital } from '../../src/util/format.ts';
 import { chosenStatement, isDecided } from '../../src/view/model/chosen.ts';
 import { faceIn } from '../../src/view/model/cluster.ts';
 import { islandStatus } from '../../src/view/model/islands.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { fateOf, rankPhrase, slotWord } from '../../src/view/model/words.ts';
-import { capital } from '../../src/view/model/moment-text.ts';
 
 /** With more decisions than this at once, only their number is announced. */
 const DECISIONS_MAX = 3;

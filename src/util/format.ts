@@ -56,3 +56,8 @@ function trim(value: number): string {
 function pad(value: number, width: number): string {
   return String(value).padStart(width, '0');
 }
+
+/** Capitalises the first letter, unless the text starts with a node name. */
+export function capital(text: string): string {
+  return /^[nc]\d/.test(text) ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+}

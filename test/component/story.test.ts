@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { latestVotes } from '../../renderer/compare/latest-votes.ts';
+import { capital } from '../../src/util/format.ts';
 import { headlineOf } from '../../src/view/model/headline.ts';
 import { countTexts, islandStatus } from '../../src/view/model/islands.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { isStuck } from '../../src/view/model/why/stuck.ts';
-import { capital } from '../../src/view/model/moment-text.ts';
 import StoryPanel from '../../renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '../../src/view/stage/nodes/cards.ts';
 import StageHeadline from '../../renderer/stage/StageHeadline.vue';

@@ -8,6 +8,7 @@ import { atlasSections, classInks, outcomesText, rarerClasses } from '../../../s
 import { allRows } from '../../../src/experiments/atlas/rows.ts';
 import { useBridge } from '../../bridge.ts';
 import UiSelect from '../../components/UiSelect.vue';
+import { onResize } from '../../use-size.ts';
 import JobProgress from '../JobProgress.vue';
 import { useJob } from '../use-job.ts';
 import AtlasGraph from './AtlasGraph.vue';
@@ -68,16 +69,14 @@ const textAt = (graph: number, row: number): string =>
 const styleOf = (name?: keyof typeof classInks) =>
   name === undefined ? {} : { background: `var(${classInks[name].fill})`, color: `var(${classInks[name].text})` };
 
-const observer = new ResizeObserver(([entry]) => {
-  perBand.value = Math.max(4, Math.floor((entry!.contentRect.width - LABEL_WIDTH) / COLUMN_WIDTH));
+onResize(sheet, ({ width }) => {
+  perBand.value = Math.max(4, Math.floor((width - LABEL_WIDTH) / COLUMN_WIDTH));
 });
 onMounted(() => {
-  observer.observe(sheet.value!);
   buttonAt(atlas.focus.graph, atlas.focus.row)?.scrollIntoView({ block: 'nearest' });
   void play(!atlas.cancelled);
 });
 onUnmounted(() => {
-  observer.disconnect();
   // Cancelling loses nothing: the atlas job resumes when the view is shown again.
   void bridge.request('atlas:cancel', undefined);
 });

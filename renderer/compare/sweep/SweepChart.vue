@@ -1,12 +1,13 @@
 <script setup lang="ts">
 /** The chart of a sweep. A click on a mark opens its run; the table beside it does the same by keyboard. */
-import { onMounted, onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { SweepReport } from '../../../src/experiments/sweep/sweep.ts';
 import { caveatsOf, measureOf, positionText } from '../../../src/experiments/sweep/text.ts';
 import type { ChartKind } from '../../../src/scenario/sweep.ts';
 import { createChart } from '../../../src/experiments/sweep/chart/echarts.ts';
 import { chartHeight, chartOption, type ChartMark } from '../../../src/experiments/sweep/chart/option.ts';
 import { useTokens } from '../../tokens.ts';
+import { onResize } from '../../use-size.ts';
 
 const props = defineProps<{ report: SweepReport; kind: ChartKind }>();
 const emit = defineEmits<{ open: [point: number, seed: number] }>();
@@ -23,12 +24,8 @@ let selected: Record<string, boolean> = {};
 let stale = false;
 
 const ink = useTokens(element, draw);
-const observer = new ResizeObserver(() => requestAnimationFrame(draw));
-onMounted(() => observer.observe(element.value!));
-onUnmounted(() => {
-  observer.disconnect();
-  chart?.dispose();
-});
+onResize(element, () => requestAnimationFrame(draw));
+onUnmounted(() => chart?.dispose());
 watch(() => props.kind, draw);
 watch(
   () => props.report,

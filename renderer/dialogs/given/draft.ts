@@ -3,7 +3,7 @@ import { BrokenRule, type GivenStart, type GivenState } from '../../../src/kit/g
 import { nameOf, NODES_MAX, ProtocolError } from '../../../src/kit/protocol.ts';
 import type { Reachability } from '../../../src/kit/reachability.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
-import { capital } from '../../../src/view/model/moment-text.ts';
+import { capital } from '../../../src/util/format.ts';
 
 export interface GivenDraft {
   count: number;

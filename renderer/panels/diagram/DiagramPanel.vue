@@ -24,6 +24,7 @@ import { useTrace } from '../../stores/trace.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
 import { scaledContextOf, useTokens } from '../../tokens.ts';
+import { onResize } from '../../use-size.ts';
 import { rowOf } from '../checks/event-sentences.ts';
 import LowerTools from '../lower/LowerTools.vue';
 import ConeBar from './ConeBar.vue';
@@ -233,20 +234,9 @@ function measure(): void {
   viewport.height.value = field.value?.clientHeight ?? 0;
 }
 
-const observer = new ResizeObserver(measure);
-// The element does not exist before the first event.
-watch(
-  field,
-  (element, before) => {
-    if (before !== null && before !== undefined) observer.unobserve(before);
-    if (element !== null) observer.observe(element);
-    measure();
-  },
-  { flush: 'post', immediate: true },
-);
+onResize(field, measure);
 onMounted(paintSoon);
 onUnmounted(() => {
-  observer.disconnect();
   if (request !== null) cancelAnimationFrame(request);
   cone.select(null, null);
 });

@@ -21,6 +21,7 @@ import type { VerdictAtMoment } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import { scaledContextOf, useTokens } from '../../tokens.ts';
+import { onResize } from '../../use-size.ts';
 import LowerTools from '../lower/LowerTools.vue';
 import OperationTip from './OperationTip.vue';
 import { paintShapes } from '../../shape-painter.ts';
@@ -166,19 +167,8 @@ function measure(): void {
   viewport.height.value = field.value?.clientHeight ?? 0;
 }
 
-const observer = new ResizeObserver(measure);
-// The element does not exist before the first operation.
-watch(
-  field,
-  (element, before) => {
-    if (before !== null && before !== undefined) observer.unobserve(before);
-    if (element !== null) observer.observe(element);
-    measure();
-  },
-  { flush: 'post', immediate: true },
-);
+onResize(field, measure);
 onUnmounted(() => {
-  observer.disconnect();
   if (request !== null) cancelAnimationFrame(request);
 });
 watch([() => props.picture, view, order, concerned, () => props.moment, pointed], paintSoon);

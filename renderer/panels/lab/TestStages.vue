@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleHelp, CircleSlash, CircleX, Hourglass } from '@lucide/vue';
 import type { TestReport } from '../../../src/explore/test/report.ts';
-import { capital } from '../../../src/view/model/moment-text.ts';
+import { capital } from '../../../src/util/format.ts';
 
 defineProps<{ report: TestReport }>();
 

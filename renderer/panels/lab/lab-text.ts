@@ -3,7 +3,8 @@ import { uncheckedInJob } from '../../../src/explore/fuzz/program/target.ts';
 import type { RunSize } from '../../../src/explore/job.ts';
 import { coverageText as reachedText } from '../../../src/explore/test/coverage.ts';
 import { faceOf, protocolNamed } from '../../../src/protocols/kits.ts';
-import { capital, countText } from '../../../src/view/model/moment-text.ts';
+import { capital } from '../../../src/util/format.ts';
+import { countText } from '../../../src/view/model/moment-text.ts';
 import type { LabJobState } from '../../stores/lab.ts';
 
 export interface LabVerdict {

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { HeartPulse, Search, X } from '@lucide/vue';
-import { computed, onUnmounted, ref, watch } from 'vue';
+import { computed, ref } from 'vue';
 import { logGroups, type LogGroup } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
+import { onResize } from '../../use-size.ts';
 import { logGroupStyles } from './groups.ts';
 import { routineKinds, type LogFilter } from './log-filter.ts';
 import LogNodeFilter from './LogNodeFilter.vue';
@@ -29,18 +30,7 @@ const REST = 380;
 const bar = ref<HTMLElement | null>(null);
 const width = ref(Infinity);
 const isCrowded = computed(() => width.value < REST + CHIP * run.actors.length);
-const observer = new ResizeObserver(([entry]) => {
-  if (entry !== undefined) width.value = entry.contentRect.width;
-});
-watch(
-  bar,
-  (element) => {
-    observer.disconnect();
-    if (element !== null) observer.observe(element);
-  },
-  { immediate: true },
-);
-onUnmounted(() => observer.disconnect());
+onResize(bar, (size) => (width.value = size.width || Infinity));
 
 function toggleRoutine(): void {
   filter.value = { ...filter.value, silent: hasRoutine.value ? routine.value : new Set() };

@@ -1,5 +1,5 @@
 import type { AnyProtocol } from '../../../src/kit/protocol.ts';
-import { capital } from '../../../src/view/model/moment-text.ts';
+import { capital } from '../../../src/util/format.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
 import type { LowerTab, SideTab } from '../../stores/panes.ts';
 import { rowsTitle } from '../rows/title.ts';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** What each server holds. The drawing is shared with the exports; this adds pointer, keyboard and screen readers. */
 import { computed, ref } from 'vue';
+import { capital } from '../../../src/util/format.ts';
 import { faceIn } from '../../../src/view/model/cluster.ts';
-import { capital } from '../../../src/view/model/moment-text.ts';
 import { logExtent } from '../../../src/view/model/server-rows.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
 import { clamp } from '../../../src/view/stage/layout/geometry.ts';

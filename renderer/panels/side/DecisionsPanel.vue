@@ -2,6 +2,7 @@
 /** The selected column of the rows: its outcome, its voters, and what each server holds. */
 import { computed } from 'vue';
 import { nameOf } from '../../../src/kit/protocol.ts';
+import { capital } from '../../../src/util/format.ts';
 import { pluralOf } from '../../../src/util/plural.ts';
 import {
   chosenStatement,
@@ -14,7 +15,7 @@ import {
 import { clusterOf } from '../../../src/view/model/cluster.ts';
 import { chosenEntry } from '../../../src/view/model/entries.ts';
 import { leaderOf } from '../../../src/view/model/leader.ts';
-import { capital, countText, preciseTime } from '../../../src/view/model/moment-text.ts';
+import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
 import { latestSlot, slotOf } from '../../../src/view/model/slots.ts';
 import { rankPhrase, readable, slotWord } from '../../../src/view/model/words.ts';
 import NodeDot from '../../components/NodeDot.vue';

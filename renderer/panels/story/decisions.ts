@@ -4,11 +4,11 @@ import type { Face } from '../../../src/kit/face/face.ts';
 import { shortList } from '../../../src/kit/face/phrases.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { countUpTo } from '../../../src/util/bisect.ts';
+import { capital } from '../../../src/util/format.ts';
 import { isDecided, onlyBelieved } from '../../../src/view/model/chosen.ts';
 import { clusterOf, faceIn } from '../../../src/view/model/cluster.ts';
 import { carrierOf } from '../../../src/view/model/entries.ts';
 import { groundsOf, quorumVoted } from '../../../src/view/model/grounds.ts';
-import { capital } from '../../../src/view/model/moment-text.ts';
 import { fateOf, isAborted, isPlainWord, slotWord, withoutClient } from '../../../src/view/model/words.ts';
 import type { StoryEntry } from './entries.ts';
 

@@ -9,8 +9,8 @@ import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../../src/ki
 import { faceOf } from '../../../src/protocols/kits.ts';
 import { describeResult, isUserSession } from '../../../src/service/operation.ts';
 import { Reader } from '../../../src/util/codec.ts';
+import { capital } from '../../../src/util/format.ts';
 import { breachText, isHarm } from '../../../src/view/model/disaster.ts';
-import { capital } from '../../../src/view/model/moment-text.ts';
 import { isScripted, ownValueOf, wantedText } from '../../../src/view/model/own-value.ts';
 import { slotOf, tallyAt } from '../../../src/view/model/slots.ts';
 import { votersOf } from '../../../src/view/model/voters.ts';

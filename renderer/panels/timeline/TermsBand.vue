@@ -1,12 +1,13 @@
 <script setup lang="ts">
 /** A bar for each leader's term, above the timeline. Overlapping terms use a second lane. */
-import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
+import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '../../../src/kit/protocol.ts';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { ledRanks, rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useRun } from '../../stores/run.ts';
 import { scaledContextOf, useTokens } from '../../tokens.ts';
+import { onResize } from '../../use-size.ts';
 import { trackXOf } from './mark-clusters.ts';
 import { TermMemory, type TermSpan } from './terms.ts';
 
@@ -110,14 +111,8 @@ function move(event: PointerEvent): void {
   pointer.value = { x: event.clientX - (box?.left ?? 0), y: event.clientY - (box?.top ?? 0) };
 }
 
-const observer = new ResizeObserver(() => (width.value = band.value?.clientWidth ?? 0));
-onMounted(() => {
-  if (band.value === null) return;
-  width.value = band.value.clientWidth;
-  observer.observe(band.value);
-});
+onResize(band, (_, element) => (width.value = element.clientWidth));
 onUnmounted(() => {
-  observer.disconnect();
   if (request !== null) cancelAnimationFrame(request);
 });
 watch(

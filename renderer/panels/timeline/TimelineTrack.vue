@@ -7,6 +7,7 @@ import { useDecisions } from '../../stores/decisions.ts';
 import { useHistory } from '../../stores/history.ts';
 import { useNotes } from '../../stores/notes.ts';
 import { scaledContextOf, useTokens } from '../../tokens.ts';
+import { onResize } from '../../use-size.ts';
 import DecisionMarks from '../why/DecisionMarks.vue';
 import NoteMarks from './NoteMarks.vue';
 import { clusterMarks, clusterNear, momentAt, trackXOf, notePositionsOf, type MarkCluster } from './mark-clusters.ts';
@@ -144,15 +145,9 @@ function onKeydown(event: KeyboardEvent): void {
   event.stopPropagation();
 }
 
-const observer = new ResizeObserver(() => (width.value = track.value?.clientWidth ?? 0));
-onMounted(() => {
-  if (track.value === null) return;
-  width.value = track.value.clientWidth;
-  observer.observe(track.value);
-  paint();
-});
+onResize(track, (_, element) => (width.value = element.clientWidth));
+onMounted(paint);
 onUnmounted(() => {
-  observer.disconnect();
   if (request !== null) cancelAnimationFrame(request);
 });
 // Paint in the same frame in which the adjacent text changes.

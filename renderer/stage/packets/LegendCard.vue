@@ -3,7 +3,8 @@
 import { Crown } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
 import { isHollow, shapePath } from '../../../src/picture/signs.ts';
-import { capital, countText } from '../../../src/view/model/moment-text.ts';
+import { capital } from '../../../src/util/format.ts';
+import { countText } from '../../../src/view/model/moment-text.ts';
 import UiTip from '../../components/UiTip.vue';
 import { usePacketKinds } from '../../stores/packet-kinds.ts';
 import { useRun } from '../../stores/run.ts';

@@ -1,5 +1,6 @@
 import type { RunFile } from '../../engine/cluster/run-file/run-file.ts';
 import { nameOf } from '../../kit/protocol.ts';
+import { capital } from '../../util/format.ts';
 import { graphNamed, rowNamed, type AtlasExample } from './atlas.ts';
 import { outcomeClasses } from './classes.ts';
 import { playTrial, type StartCluster } from './trial.ts';
@@ -38,7 +39,7 @@ export function exampleRun(example: AtlasExample, app: string, start: StartClust
               text: `The network is cut as in graph ${example.graph} of the atlas. ${nameOf(leader)} leads.`,
             },
           ]),
-      { at, seq: 0, text: `${title[0]!.toUpperCase()}${title.slice(1)}. ${meaning}` },
+      { at, seq: 0, text: `${capital(title)}. ${meaning}` },
     ],
   };
 }

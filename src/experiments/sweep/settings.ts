@@ -9,6 +9,7 @@ import { linkFaults } from '../../engine/network/faults/registry.ts';
 import { completeNetwork, everyFault, latencyMin } from '../../engine/network/settings.ts';
 import { protocolNamed } from '../../protocols/kits.ts';
 import { isPlain, type Plain } from '../../scenario/units.ts';
+import { capital } from '../../util/format.ts';
 import { Refusal } from '../../util/refusal.ts';
 import { kebabCase } from '../../util/spelling.ts';
 import { resized } from './resize.ts';
@@ -234,7 +235,7 @@ function configFields(base: RunHeader): Variable[] {
 }
 
 function documented(path: string, meaning: string, current: unknown): Setting | null {
-  const label = path[0]!.toUpperCase() + kebabCase(path).slice(1).replaceAll('-', ' ').replace('.', ': ');
+  const label = capital(kebabCase(path)).replaceAll('-', ' ').replace('.', ': ');
   if (typeof current === 'boolean') return { type: 'flag', label, meaning };
   if (typeof current !== 'number') return null;
   const unit = meaning.includes('µs') ? 'µs' : meaning.startsWith('Per cent') ? 'percent' : 'count';

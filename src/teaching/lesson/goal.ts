@@ -11,6 +11,7 @@ import { latestVotersOf } from '../../kit/votes/log-votes.ts';
 import { isQuorum } from '../../kit/votes/quorum.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { Occurrence } from '../../scenario/conditions.ts';
+import { capital } from '../../util/format.ts';
 import { nearMissesOf, type NearMiss } from './near-misses.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 import { continues, movesSince, type RunPosition } from './position.ts';
@@ -141,7 +142,7 @@ export class GoalAttempt {
       const other = entries.find(({ decided }) => decided)?.rank.round ?? round;
       // Terms never fall along a log, so an earlier entry of a later term rules the wanted one out as well.
       if (slot === pattern.slot ? other === round : slot > pattern.slot || other <= round) continue;
-      const name = slotWord(face, this.#protocol).replace(/^./, (letter) => letter.toUpperCase());
+      const name = capital(slotWord(face, this.#protocol));
       return `${name} ${slot} of ${face.words.rank} ${other} is ${face.words.chosen}`;
     }
     return null;

@@ -5,7 +5,7 @@ import type { ChosenWorld, ViolationWorld, World } from '../../engine/cluster/wo
 import { clientHarms, isHarm } from '../../kit/proofs/harm.ts';
 import type { AnyProtocol } from '../../kit/protocol.ts';
 import { faceOf, protocolNamed } from '../../protocols/kits.ts';
-import { capital } from './moment-text.ts';
+import { capital } from '../../util/format.ts';
 import { chosenWord, isBrief, slotWord } from './words.ts';
 
 export { isHarm };

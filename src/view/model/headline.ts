@@ -4,7 +4,7 @@ import type { Face } from '../../kit/face/face.ts';
 import { haveStatus, leads, sharesText, shortList, wantedValue } from '../../kit/face/phrases.ts';
 import { nameOf, type AnyProtocol } from '../../kit/protocol.ts';
 import { faceOf, protocolNamed } from '../../protocols/kits.ts';
-import { capital } from './moment-text.ts';
+import { capital } from '../../util/format.ts';
 import { conflictOf, isDecided, knowersOf, knowIt, onlyBelieved } from './chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { carrierOf } from './entries.ts';

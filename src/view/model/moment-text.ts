@@ -1,3 +1,5 @@
+import { capital } from '../../util/format.ts';
+
 /** Virtual time (µs) to the millisecond: `12.402 s`, `3 min 5.120 s`. */
 export function preciseTime(us: number): string {
   const ms = Math.floor(us / 1000);
@@ -12,11 +14,6 @@ let counts: Intl.NumberFormat | undefined;
 /** Formats a count with thousands separators: `3,117`. */
 export function countText(count: number): string {
   return (counts ??= new Intl.NumberFormat('en')).format(count);
-}
-
-/** Capitalises the first letter, unless the text starts with a node name. */
-export function capital(text: string): string {
-  return /^[nc]\d/.test(text) ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }
 
 /** Turns each line of an error message into a sentence. Names of nodes, files and fields keep their case. */

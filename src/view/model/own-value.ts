@@ -8,8 +8,8 @@ import { shortList } from '../../kit/face/phrases.ts';
 import { nameOf } from '../../kit/protocol.ts';
 import { protocolNamed } from '../../protocols/kits.ts';
 import { describeOperation, type Operation } from '../../service/operation.ts';
+import { capital } from '../../util/format.ts';
 import { faceIn } from './cluster.ts';
-import { capital } from './moment-text.ts';
 import { abridged, fateOf, isPlainWord, slotWord } from './words.ts';
 
 export interface OwnValue {

@@ -2,10 +2,10 @@
 import type { World } from '../../engine/cluster/world/world.ts';
 import { joined, phrase, say, type Statement } from '../../kit/face/claim.ts';
 import { nameOf } from '../../kit/protocol.ts';
+import { capital } from '../../util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { islandStatus } from './islands.ts';
 import { leaderOf } from './leader.ts';
-import { capital } from './moment-text.ts';
 import { shortened } from './words.ts';
 
 const CAUSE_MAX = 120;

@@ -6,12 +6,12 @@ import type { Face, IslandStatus } from '../../kit/face/face.ts';
 import { nodeList } from '../../kit/face/listing.ts';
 import { haveStatus, leads, numberText, shortList } from '../../kit/face/phrases.ts';
 import { isClient, nameOf, type NodeId } from '../../kit/protocol.ts';
+import { capital } from '../../util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { briefDecision, type HeadlineText } from './headline.ts';
 import { islandStatus, leaderObstacle } from './islands.ts';
 import { leaderOf, successorOf, termOf } from './leader.ts';
-import { capital } from './moment-text.ts';
 import { programLine } from './program-line.ts';
 import { slotInFocus } from './slots.ts';
 

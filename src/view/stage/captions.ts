@@ -2,10 +2,10 @@
 import type { World } from '../../engine/cluster/world/world.ts';
 import type { IslandStatus } from '../../kit/face/face.ts';
 import { isClient, type NodeId } from '../../kit/protocol.ts';
+import { capital } from '../../util/format.ts';
 import { islandStatus } from '../model/islands.ts';
 import { leaderOf, successorOf } from '../model/leader.ts';
 import { membershipOf } from '../model/members.ts';
-import { capital } from '../model/moment-text.ts';
 import { withheldStatus } from '../model/withheld.ts';
 import { widthOf } from './nodes/fit-text.ts';
 

@@ -3,10 +3,11 @@ import { nodeList } from '../../../kit/face/listing.ts';
 import { rolledOrder, type PracticeOption, type PracticeQuestion, type QuestionKind } from '../../../kit/practice.ts';
 import { nameOf } from '../../../kit/protocol.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
+import { capital } from '../../../util/format.ts';
 import { compareBallots, formatBallot } from '../ballot.ts';
 import { QUESTION_ROW } from './draw.ts';
 import type { Beliefs } from './misconceptions.ts';
-import { capitalized, inQuestionState, reportText, valueName, type AskedSlot, type SlotSource } from './slot.ts';
+import { inQuestionState, reportText, valueName, type AskedSlot, type SlotSource } from './slot.ts';
 import { boundValueOf, chosenVote, commonestOf, GAP_FILLER, islandsOf, keyOf, nodesOf, proposerIn } from './votes.ts';
 import { holdersOf, valuesOf, votesOf, type SlotAcceptor } from './votes.ts';
 
@@ -70,7 +71,7 @@ function questionAbout(
     const sends = (sent: string) => `${nameOf(proposer)} accepts ${sent}${asked.place}`;
     const sent = value ?? own;
     return {
-      text: capitalized(sent === null ? `a new ${asked.noun}` : valueName(sent)),
+      text: capital(sent === null ? `a new ${asked.noun}` : valueName(sent)),
       size: 1,
       form: formOf(value),
       expect:

@@ -39,10 +39,6 @@ export function valueName(value: string): string {
   return value === GAP_FILLER ? 'a no-op' : value;
 }
 
-export function capitalized(text: string): string {
-  return text[0]!.toUpperCase() + text.slice(1);
-}
-
 /** Opens an explanation. It may be read beside a later state, so it names its own and is in the past tense. */
 export function inQuestionState(sentence: string): string {
   return `In the question’s state, ${sentence[0]!.toLowerCase()}${sentence.slice(1)}`;

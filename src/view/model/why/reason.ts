@@ -4,7 +4,7 @@ import type { Statement } from '../../../kit/face/claim.ts';
 import { nodeList } from '../../../kit/face/listing.ts';
 import type { AnyProtocol, NodeId } from '../../../kit/protocol.ts';
 import type { Flight, Trace, TraceStep } from '../../../picture/diagram/trace.ts';
-import { capital } from '../moment-text.ts';
+import { capital } from '../../../util/format.ts';
 
 export interface WhyContext {
   readonly trace: Trace;

@@ -2,8 +2,8 @@
 import type { NodeWorld, World } from '../../../engine/cluster/world/world.ts';
 import { nodeList } from '../../../kit/face/listing.ts';
 import { isClient } from '../../../kit/protocol.ts';
+import { capital } from '../../../util/format.ts';
 import { faceIn } from '../../model/cluster.ts';
-import { capital } from '../../model/moment-text.ts';
 import { rolesOf } from '../../model/voters.ts';
 
 /** Whether a server's one role changes with elections. The crown and the word beside a candidate show such a role. */

@@ -1,8 +1,8 @@
 /** The rows below the stage, for every protocol: a row per server, a column per slot. Lengths are in px. */
 import type { ViolationWorld, World } from '../../../engine/cluster/world/world.ts';
 import { shortList } from '../../../kit/face/phrases.ts';
+import { capital } from '../../../util/format.ts';
 import { faceIn } from '../../model/cluster.ts';
-import { capital } from '../../model/moment-text.ts';
 import { logExtent } from '../../model/server-rows.ts';
 import { clamp } from '../layout/geometry.ts';
 import { foldContents, hasLog, slotContents, type Cell, type CellSource, type ColumnContents } from './cells.ts';
