@@ -1,5 +1,5 @@
 # Builds every package on the official Electron, each on a machine of its own kind, and publishes them as a draft with
-# checksums and a list of what they were made from. Started by a tag such as v0.1.0; by hand it builds and publishes nothing.
+# checksums and a list of what they were made from. Started by a tag such as v1.0.0; by hand it builds and publishes nothing.
 #
 # It signs where these secrets exist, and builds unsigned packages without them:
 #   MAC_CSC_LINK, MAC_CSC_KEY_PASSWORD                            a Developer ID certificate, as base64 of a .p12

@@ -28,7 +28,7 @@ export const parProofs: { readonly [name: string]: string } = {
   'leave-in-doubt': 'The search tried every single drop or crash, after every step of the run.',
 };
 
-/** The pars of Synod 0.1 that have been beaten since. Saved runs contain them, and still belong to their challenge. */
+/** Released pars that have been beaten since. Saved runs contain them, and still belong to their challenge. */
 export const formerPars: { readonly [name: string]: number } = {
   'read-the-past': 2,
   'accepted-not-chosen': 7,

@@ -127,7 +127,7 @@ function requirement(field: string): string {
   const schema = scenarioSchema.in.shape[field as keyof typeof scenarioSchema.in.shape];
   if (required.includes(field)) return 'required';
   const value: unknown = schema.safeParse(undefined).data;
-  if (field === 'protocol') return 'required, or `compare`';
+  if (field === 'protocol') return 'required, or `like`, `program` or `compare`';
   if (field === 'clients') return 'as the protocol has';
   if (field === 'seed') return 'random';
   if (field === 'network') return code(presets[0]!.name);
