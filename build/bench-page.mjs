@@ -35,7 +35,7 @@ export function withFigures(page, rows, about) {
 /** @param {Row[]} rows */
 function table(rows) {
   const lines = [
-    ['Measured', 'Value', 'Reference', 'Ratio'],
+    ['Measured', 'Value', rows.some((row) => row.isBaseline) ? 'Baseline' : 'Reference', 'Ratio'],
     ['---', '---', '---', '---'],
     ...rows.map((row) => [row.metric, `${figure(row.value)} ${row.unit}`.trim(), figure(row.reference), figure(row.ratio)]),
   ];

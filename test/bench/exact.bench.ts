@@ -67,10 +67,11 @@ async function run(): Promise<BenchRow[]> {
     { bench, metric: `verdicts for ${verdicts.length} undecided slots`, value: share, unit: '%', aim: '>= 98' },
     {
       bench,
-      metric: 'median answer; reference: a search of 5,000 states',
+      metric: 'median answer',
       value: median(times.exact),
       unit: 'CPU ms',
       reference: median(times.search),
+      isBaseline: true,
     },
     { bench, metric: 'answer at the 98th percentile', value: slow, unit: 'CPU ms', aim: '<= 200' },
     { bench, metric: 'answers held against the search, 3 and 4 servers', value: audit.answers, unit: 'answers' },

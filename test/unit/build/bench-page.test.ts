@@ -22,3 +22,8 @@ test('a bench page lists its benches, and new figures replace only its measured 
 test('a table without new figures is an error', () => {
   expect(() => withFigures(page, rows.slice(2), 'new')).toThrow('nothing was measured for <!-- measured: search');
 });
+
+test('our own code is called a baseline, not a reference', () => {
+  const own = rows.map((row) => ({ ...row, isBaseline: true }));
+  expect(withFigures(page, own, 'new')).toContain('| Value | Baseline |');
+});
