@@ -47,6 +47,8 @@ export interface NodeSetup<Config> {
   readonly nonVoting?: readonly NodeId[];
   /** The current servers, up or down, ascending. Includes added servers and excludes removed ones. */
   readonly peers: readonly NodeId[];
+  /** For a client in a region: the delay to each server that the run began with, µs. */
+  readonly distances?: { readonly [server: NodeId]: number };
   /** The IDs of all clients, ascending. */
   readonly clients: readonly NodeId[];
   /**

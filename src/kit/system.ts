@@ -5,9 +5,29 @@ export interface SystemObjection {
   readonly field: string;
   /** A sentence without its full stop. */
   readonly text: string;
-  /** True if the system would not start; false if it has no way to run with this value. */
+  /** True if the system would not start with its `flags`; false if it has no way to run with this value. */
   readonly refuses: boolean;
 }
+
+/** A setting under the system's own name. */
+export interface NativeSetting {
+  /** Its counterpart in `config`. */
+  readonly field: string;
+  readonly default: number | boolean;
+  /** The unit of a number, in the plural. */
+  readonly unit?: string;
+}
+
+export type NativeValues = { readonly [name: string]: number | boolean };
+
+/** What can happen in a run that a real system is known to handle differently. */
+export type Circumstance =
+  | 'erased-disk'
+  | 'several-non-voters'
+  | 'non-voter-asked'
+  | 'members-changed'
+  | 'added-while-degraded'
+  | 'removal-loses-quorum';
 
 /** A real implementation of a protocol, which a run can imitate with `like`. It always talks over TCP. */
 export interface RealSystem<Config = unknown> {
@@ -21,6 +41,13 @@ export interface RealSystem<Config = unknown> {
   settings(overrides: { readonly [field: string]: unknown }): { readonly [field: string]: unknown };
   /** Returns how long the system waits on a stalled connection before it opens a new one, µs. Runs replay with it. */
   reconnectAfter(config: Config): number;
+  readonly native: { readonly [name: string]: NativeSetting };
+  /** Returns the native values that come closest to `config`. */
+  toNative(config: Config): NativeValues;
+  /** Returns the counterparts of a complete set of native values. */
+  fromNative(values: NativeValues): { readonly [field: string]: unknown };
+  /** What the real system does instead, each as a sentence without its full stop. */
+  readonly differences: { readonly [circumstance in Circumstance]?: string };
   /** Returns the flags or configuration lines that come closest to `config`. */
   flags(config: Config): string;
   objections(config: Config): SystemObjection[];

@@ -3,6 +3,7 @@ import { protocols } from '../protocols/kits.ts';
 import { timerNames } from '../engine/cluster/timer-presets.ts';
 import { systemNamed, systemNames } from '../protocols/systems.ts';
 import { transports } from '../engine/cluster/deployment.ts';
+import { nativeSchema } from './native.ts';
 
 export const COMPARED_MIN = 1;
 export const COMPARED_MAX = 4;
@@ -12,6 +13,7 @@ export const protocolSchema = z.enum(protocols.map((protocol) => protocol.name) 
 const comparedSchema = z.strictObject({
   protocol: protocolSchema.exactOptional(),
   like: z.enum(systemNames).exactOptional(),
+  native: nativeSchema.exactOptional(),
   /** @default the title of the system or protocol */
   title: z.string().trim().min(1).max(40).exactOptional(),
   mutant: z.string().exactOptional(),

@@ -31,7 +31,7 @@ export interface ReadComparison {
   readonly compared: readonly ComparedScenario[];
 }
 
-const OWN_FIELDS: readonly PropertyKey[] = ['protocol', 'like', 'mutant', 'config'];
+const OWN_FIELDS: readonly PropertyKey[] = ['protocol', 'like', 'native', 'mutant', 'config'];
 
 /**
  * @param name the file's name, for messages

@@ -8,10 +8,11 @@ export const fieldMeanings: { readonly [field: string]: string } = {
   about: 'What to watch for, up to 20,000 characters.',
   protocol: 'What the nodes run.',
   like: 'Instead of `protocol`: `etcd` or `zookeeper`. Sets the protocol, transport, timers and options of that [real system](../guide/like.md).',
+  native: 'With `like`: settings in the system’s own names and units.',
   program:
     'Instead of `protocol`: the command that starts [your own node](../guide/own-nodes.md), in the folder of the file. It runs only with your consent.',
   compare:
-    'Instead of `protocol`, `mutant` and `config`: 1 to 4 clusters to [compare](../guide/compare.md), as a list of `{ protocol, like, title, timers, transport, config, mutant, commands }`.',
+    'Instead of `protocol`, `mutant` and `config`: 1 to 4 clusters to [compare](../guide/compare.md), as a list of `{ protocol, like, native, title, timers, transport, config, mutant, commands }`.',
   mutant: 'Runs a deliberately broken variant of the protocol, by its name.',
   nodes: 'Number of servers, 1 to 15, called n1, n2, n3, …',
   clients: 'Number of clients, 0 to 8, called c1, c2, …; only for protocols that have clients.',

@@ -102,7 +102,7 @@ function withFields(given: object, fields: Plain): object {
 
 function withProgram(given: object, program: string | null): object {
   if (program === null || 'program' in given) return given;
-  const { like: _, ...rest } = given as Plain;
+  const { like: _, native: _native, ...rest } = given as Plain;
   return { ...rest, protocol: undefined, program };
 }
 

@@ -13,6 +13,8 @@ import { fromUnits, isPlain, expandFaultShorthands, type Plain } from './units.t
 import { foundersOf } from '../engine/cluster/deployment.ts';
 import { givenRemarks } from './given-remarks.ts';
 import { systemOf } from '../protocols/systems.ts';
+import { applyPresets } from '../engine/cluster/presets.ts';
+import { longestRoundTrip } from '../engine/cluster/timer-presets.ts';
 
 interface Remark {
   readonly path: readonly PropertyKey[];
@@ -21,6 +23,8 @@ interface Remark {
 
 /** Times without a unit get a warning only below this value; larger ones are probably meant as µs. */
 const BARE_TIME_US = 1000;
+/** No timer that is meant as milliseconds exceeds a minute. */
+const BARE_MS_MAX = 60_000;
 
 export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
   const file = given as Plain;
@@ -28,7 +32,7 @@ export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
   bareTimes(file, ['until', 'roundTrips'], [], found);
   listOf(file.roundTrips).forEach((pair, index) => bareTimes(pair, ['time'], ['roundTrips', index], found));
   bareTimes(fieldsOf(file.client), ['interval'], ['client'], found);
-  loadRemarks(file.config, ['config'], found);
+  configRemarks(scenario, file.config, ['config'], found);
   networkRemarks(file.network, scenario.network, ['network'], found);
   listOf(file.links).forEach((link, index) => {
     networkRemarks(link.settings, scenario.network, ['links', index, 'settings'], found);
@@ -39,7 +43,7 @@ export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
     if (command.type === 'network' || command.type === 'link') {
       networkRemarks(command.settings, scenario.network, [...path, 'settings'], found);
     }
-    if (command.type === 'configure') loadRemarks(command.config, [...path, 'config'], found);
+    if (command.type === 'configure') configRemarks(scenario, command.config, [...path, 'config'], found);
     const fault = command.type === 'fault' ? nodeFaultNamed(String(command.fault)) : undefined;
     if (fault !== undefined) bareTimes(fieldsOf(command.settings), timesOf(fault.fields), [...path, 'settings'], found);
     const message = timerRemark(scenario, scenario.commands[index]!.command);
@@ -61,10 +65,14 @@ function systemRemarks(scenario: Scenario, initial: Plain): Remark[] {
   if (system === undefined) return [];
   const found = new Map<string, Remark>();
   let config: Plain = {};
+  const placeOf = (path: readonly PropertyKey[], field: string): PropertyKey[] => {
+    const name = Object.keys(system.native).find((one) => system.native[one]!.field === field);
+    return path.length === 0 && scenario.native !== undefined && name ? ['native', name] : [...path, 'config', field];
+  };
   const change = (settings: Plain, path: readonly PropertyKey[]): void => {
     config = { ...config, ...settings };
     for (const { field, text } of system.objections(config))
-      if (!found.has(text)) found.set(text, { path: [...path, 'config', field], message: text });
+      if (!found.has(text)) found.set(text, { path: placeOf(path, field), message: text });
   };
   change(initial, []);
   for (const [index, { command }] of scenario.commands.entries())
@@ -72,12 +80,20 @@ function systemRemarks(scenario: Scenario, initial: Plain): Remark[] {
   return [...found.values()];
 }
 
-/**
- * Warns if the clients' `pause` is a small number without a unit. No other time in a protocol's settings needs this
- * warning, because values below 1 ms are rejected there.
- */
-function loadRemarks(config: unknown, path: readonly PropertyKey[], found: Remark[]): void {
-  bareTimes(fieldsOf(fieldsOf(config).load), ['pause'], [...path, 'load'], found);
+/** Warns about bare times that were probably meant as milliseconds: far below the system's own, or below a round trip. */
+function configRemarks(scenario: Scenario, given: unknown, path: readonly PropertyKey[], found: Remark[]): void {
+  const { protocol, like, network, regions } = scenario;
+  const config = fieldsOf(given);
+  bareTimes(fieldsOf(config.load), ['pause'], [...path, 'load'], found);
+  const roundTrip = longestRoundTrip(network, regions);
+  const usual = applyPresets({ protocol, like }, roundTrip).config;
+  for (const [field, declaration] of Object.entries(protocolNamed(protocol).settingTable.declarations)) {
+    const value = config[field];
+    if (!('unit' in declaration) || declaration.unit !== 'µs' || typeof value !== 'number') continue;
+    if (value === 0 || value > BARE_MS_MAX || 10 * value >= Number(usual[field] ?? roundTrip)) continue;
+    const message = `was read as ${timeText(value)}, as every time without a unit: write ${value} ms if you mean that`;
+    found.push({ path: [...path, field], message });
+  }
 }
 
 function timesOf(fields: Fault['fields']): string[] {

@@ -42,6 +42,7 @@ import { PROGRAM } from '../protocols/program/config.ts';
 import { assumedProgram, checkProgramFields, programSchema } from './program.ts';
 import { systemNamed, systemNames } from '../protocols/systems.ts';
 import { applyPresets, timingFor } from '../engine/cluster/presets.ts';
+import { configWithNative, nativeSchema } from './native.ts';
 
 export const SCENARIO_COMMANDS_MAX = 10_000;
 
@@ -56,6 +57,7 @@ const fieldsSchema = z.strictObject({
   about: z.string().trim().max(ABOUT_MAX).default(''),
   protocol: protocolSchema,
   like: z.enum(systemNames).exactOptional(),
+  native: nativeSchema.exactOptional(),
   program: programSchema.exactOptional(),
   compare: comparedListSchema.exactOptional(),
   mutant: z.string().exactOptional(),
@@ -125,7 +127,9 @@ function completeScenario(
   const network = completeNetwork(scenario.network, regions.length > 0 ? REGION_NETWORK : usualNetwork);
   const roundTrip = longestRoundTrip(network, regions);
   const timing = timingFor(scenario, roundTrip);
-  const own = { ...configFromUnits(scenario.config, protocol), ...program };
+  const written = withIssueOnError(context, '', () => configWithNative(scenario));
+  if (written === null) return z.NEVER;
+  const own = { ...configFromUnits(written, protocol), ...program };
   const applied = applyPresets({ ...scenario, config: own }, roundTrip);
   const config = withIssueOnError(context, '', () => protocol.config(applied.config, founders));
   const scope = { protocol: protocol.name, nodes, clients, founders, regions };

@@ -80,7 +80,8 @@ export function readSteps(scenario: Scenario, source: StepSource): { steps: Less
 function withDefaults(start: Plain, file: Plain): Plain {
   const inherited = ['synod', 'title', 'nodes', 'seed', 'network', 'transport'];
   const running = file.like ?? file.protocol;
-  if ((start.like ?? start.protocol ?? running) === running) inherited.push('protocol', 'like', 'config', 'clients');
+  if ((start.like ?? start.protocol ?? running) === running)
+    inherited.push('protocol', 'like', 'native', 'config', 'clients');
   return { ...Object.fromEntries(Object.entries(file).filter(([field]) => inherited.includes(field))), ...start };
 }
 

@@ -64,6 +64,13 @@ function set(patch: Partial<LoadConfig>): void {
         />
         <NumberSetting :field="keysField" :model-value="load.keys" @update:model-value="(keys) => set({ keys })" />
         <NumberSetting :field="hotField" :model-value="load.hot" @update:model-value="(hot) => set({ hot })" />
+        <UiSwitch
+          v-if="run.program === null"
+          label="Stay with the nearest server"
+          meaning="Each client asks the server nearest to its region, instead of moving to the leader."
+          :model-value="load.nearest === true"
+          @update:model-value="(nearest) => set({ nearest })"
+        />
       </template>
     </RunFieldset>
   </UiSection>

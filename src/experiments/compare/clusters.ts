@@ -20,6 +20,7 @@ import { timeText } from '../../scenario/quantity.ts';
 import { nodesOf, type Scenario } from '../../scenario/schema.ts';
 import type { Plain } from '../../scenario/units.ts';
 import { Refusal } from '../../util/refusal.ts';
+import { configWithNative } from '../../scenario/native.ts';
 
 export interface ClusterOverrides {
   readonly protocols?: readonly string[] | null;
@@ -58,20 +59,30 @@ export function chosenClusters(text: string, name: string, overrides: ClusterOve
   const first = read.compared[0]!.scenario;
   return readScenarioSource(text, name, (written) => {
     const isSingle = !isComparison(written.given);
-    const { compare: _, protocol: _protocol, like: system, config, mutant, expect, ...shared } = written.given as Plain;
+    const {
+      compare: _,
+      protocol: _protocol,
+      like: system,
+      native,
+      config,
+      mutant,
+      expect,
+      ...shared
+    } = written.given as Plain;
     // Validating the file again makes `readScenarioSource` retry with its names normalised.
     const entries = isSingle
       ? [
           withoutUndefined({
             protocol: scenarioIn(written).protocol,
             like: system,
+            native,
             config,
             mutant,
             timers: first.timers,
           }),
         ]
       : entriesIn(written);
-    const chosen = choose(entries, first, overrides);
+    const chosen = choose(entries.map(withoutNative), first, overrides);
     const source = { ...written, hasSystem: [...entries, ...chosen.map(({ entry }) => entry)].some((one) => one.like) };
     const titles = titlesOf(chosen.map(({ entry }) => entry));
     const compared = chosen.map(({ entry: { title: _title, ...entry }, index, remarks }, i) => {
@@ -84,6 +95,11 @@ export function chosenClusters(text: string, name: string, overrides: ClusterOve
     });
     return { ...read, compared };
   });
+}
+
+/** Moves `native` into `config`, which other protocols can inherit. */
+function withoutNative({ native, ...entry }: ComparedEntry): ComparedEntry {
+  return native === undefined ? entry : { ...entry, config: configWithNative({ ...entry, native }) };
 }
 
 function choose(entries: readonly ComparedEntry[], first: Scenario, overrides: ClusterOverrides): ChosenCluster[] {

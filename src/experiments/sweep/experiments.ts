@@ -5,12 +5,14 @@ import etcdElectionTimeout from './experiments/etcd-election-timeout.yaml?raw';
 import etcdFailover from './experiments/etcd-failover.yaml?raw';
 import figure16 from './experiments/figure-16.yaml?raw';
 import lossCost from './experiments/loss-cost.yaml?raw';
+import rollingRestart from './experiments/rolling-restart.yaml?raw';
 import tcpLossCost from './experiments/tcp-loss-cost.yaml?raw';
 
 export const experiments: { readonly [name: string]: string } = {
   'etcd-election-timeout': etcdElectionTimeout,
   'tcp-loss-cost': tcpLossCost,
   'distance-cost': distanceCost,
+  'rolling-restart': rollingRestart,
   'election-timeout': electionTimeout,
   'loss-cost': lossCost,
   'figure-16': figure16,

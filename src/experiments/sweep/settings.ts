@@ -23,6 +23,7 @@ import {
   type VariedValueParser,
   type VariedValue,
 } from './values.ts';
+import { systemOf } from '../../protocols/systems.ts';
 
 export interface Variable {
   readonly name: string;
@@ -59,6 +60,7 @@ export function variablesOf(header: RunHeader): Variable[] {
     ...sizes(header),
     ...quorumSizes(header),
     ...configFields(header),
+    ...nativeSettings(header),
     ...others,
     TRANSPORT,
     ...faults.flatMap((fault) => faultFields(header, fault)),
@@ -164,6 +166,22 @@ function electionTimeout({ config }: RunHeader): Variable[] {
         ),
     },
   ];
+}
+
+/** A real system's numbers in its own units. The other native values stay, so limits in ticks follow the tick. */
+function nativeSettings(base: RunHeader): Variable[] {
+  const system = systemOf(base);
+  if (system === undefined) return [];
+  return Object.entries(system.toNative(base.config))
+    .filter(([, current]) => typeof current === 'number')
+    .map(([name, current]) => ({
+      name: `native.${kebabCase(name)}`,
+      label: `${name} (${system.native[name]!.unit})`,
+      suggested: [0.5, 1, 2].map((factor) => String(Math.ceil(factor * Number(current)))),
+      read: countReader(1, 3_600_000),
+      apply: (header, { value }) =>
+        withConfig(header, system.fromNative({ ...system.toNative(header.config), [name]: Number(value) })),
+    }));
 }
 
 function sizes({ protocol }: RunHeader): Variable[] {

@@ -4,9 +4,11 @@ import type { RaftConfig } from './machine/config.ts';
 
 const MS = 1000;
 const HEARTBEATS_MIN = 5;
-const ELECTION_MAX_US = 50_000 * MS;
+const ELECTION_MAX_MS = 50_000;
 /** `maxInflightMsgs` in server/etcdserver/raft.go, a constant. */
 const MAX_INFLIGHT = 512;
+
+const wholeMs = (us: number): number => Math.round(us / MS);
 
 export const etcd: RealSystem<RaftConfig> = {
   name: 'etcd',
@@ -25,8 +27,33 @@ export const etcd: RealSystem<RaftConfig> = {
     maxInflight: MAX_INFLIGHT,
     ...(typeof electionMin === 'number' && { electionMax: 2 * electionMin }),
   }),
-  flags: ({ heartbeat, electionMin, preVote }) =>
-    `--heartbeat-interval=${Math.round(heartbeat / MS)} --election-timeout=${Math.round(electionMin / MS)} --pre-vote=${preVote}`,
+  native: {
+    'heartbeat-interval': { field: 'heartbeat', default: 100, unit: 'milliseconds' },
+    'election-timeout': { field: 'electionMin', default: 1000, unit: 'milliseconds' },
+    'pre-vote': { field: 'preVote', default: true },
+  },
+  toNative: ({ heartbeat, electionMin, preVote }) => ({
+    'heartbeat-interval': wholeMs(heartbeat),
+    'election-timeout': wholeMs(electionMin),
+    'pre-vote': preVote,
+  }),
+  fromNative: (values) => ({
+    heartbeat: Number(values['heartbeat-interval']) * MS,
+    electionMin: Number(values['election-timeout']) * MS,
+    preVote: values['pre-vote'],
+  }),
+  // The rules for members are `mayAddMember` and `mayRemoveMember` in server/etcdserver/server.go.
+  differences: {
+    'erased-disk': 'an etcd member with an erased disk exits, and stays down until it is removed and added again',
+    'several-non-voters': 'etcd refuses a second learner',
+    'non-voter-asked': 'an etcd learner refuses writes and linearizable reads',
+    'added-while-degraded': 'etcd refuses to add a member while a voter is unreachable',
+    'removal-loses-quorum': 'etcd refuses to remove a healthy member that its quorum needs',
+  },
+  flags: (config) =>
+    Object.entries(etcd.toNative(config))
+      .map(([name, value]) => `--${name}=${value}`)
+      .join(' '),
   objections({ heartbeat, electionMin, electionMax, checkQuorum, reads, followers, changes, maxInflight }) {
     const found: SystemObjection[] = [];
     const refuse = (why: string) =>
@@ -36,10 +63,12 @@ export const etcd: RealSystem<RaftConfig> = {
         refuses: true,
       });
     const lack = (field: keyof RaftConfig, text: string) => found.push({ field, text: `etcd ${text}`, refuses: false });
-    if (electionMin < HEARTBEATS_MIN * heartbeat)
-      refuse(`below five heartbeats (${(HEARTBEATS_MIN * heartbeat) / MS} ms)`);
-    else if (electionMin > ELECTION_MAX_US) refuse('above 50 s');
-    else if (electionMin % heartbeat !== 0) lack('electionMin', 'rounds its election timeout down to whole heartbeats');
+    // etcd sees only the rounded values of the flags.
+    const [interval, timeout] = [wholeMs(heartbeat), wholeMs(electionMin)];
+    if (timeout < HEARTBEATS_MIN * interval) refuse(`below five heartbeats (${HEARTBEATS_MIN * interval} ms)`);
+    else if (timeout > ELECTION_MAX_MS) refuse('above 50 s');
+    else if (timeout % interval !== 0) lack('electionMin', 'rounds its election timeout down to whole heartbeats');
+    else if (electionMin % MS !== 0) lack('electionMin', 'takes its election timeout in whole milliseconds');
     if (heartbeat % MS !== 0) lack('heartbeat', 'takes its heartbeat in whole milliseconds');
     if (electionMax !== 2 * electionMin) lack('electionMax', 'always waits between one and two election timeouts');
     if (!checkQuorum) lack('checkQuorum', 'cannot switch CheckQuorum off');

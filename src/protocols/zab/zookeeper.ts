@@ -15,22 +15,39 @@ export const zookeeper: RealSystem<ZabConfig> = {
   beyondTimers: 'talks over TCP, where loss is delay and a silent cut closes no connection',
   reconnectAfter: ({ syncLimit }) => syncLimit,
   settings: () => ({ reads: 'local', followers: 'forward', electionWait: FINALIZE_WAIT_US }),
-  flags(config) {
-    const tick = 2 * config.heartbeat;
-    const limits = LIMITS.map((limit) => `${limit}=${Math.max(1, Math.round(config[limit] / tick))}`);
-    return [`tickTime=${Math.round(tick / MS)}`, ...limits].join('\n');
+  native: {
+    tickTime: { field: 'heartbeat', default: 2000, unit: 'milliseconds' },
+    syncLimit: { field: 'syncLimit', default: 5, unit: 'ticks' },
+    initLimit: { field: 'initLimit', default: 10, unit: 'ticks' },
   },
+  toNative({ heartbeat, syncLimit, initLimit }) {
+    const tickTime = Math.round((2 * heartbeat) / MS);
+    const ticks = (limit: number): number => Math.max(1, Math.round(limit / (tickTime * MS)));
+    return { tickTime, syncLimit: ticks(syncLimit), initLimit: ticks(initLimit) };
+  },
+  fromNative({ tickTime, syncLimit, initLimit }) {
+    const tick = Number(tickTime) * MS;
+    return { heartbeat: tick / 2, syncLimit: Number(syncLimit) * tick, initLimit: Number(initLimit) * tick };
+  },
+  differences: {
+    'erased-disk': 'a ZooKeeper server with an erased disk votes at once, so acknowledged writes can be lost',
+    'members-changed': 'ZooKeeper refuses to change its members unless reconfigEnabled=true',
+  },
+  flags: (config) =>
+    Object.entries(zookeeper.toNative(config))
+      .map(([name, value]) => `${name}=${value}`)
+      .join('\n'),
   objections(config) {
     const found: SystemObjection[] = [];
-    const add = (field: keyof ZabConfig, text: string, refuses = false) =>
-      found.push({ field, text: `ZooKeeper ${text}`, refuses });
-    const tick = 2 * config.heartbeat;
-    const tickText = `(two pings, ${tick / MS} ms)`;
+    const add = (field: keyof ZabConfig, text: string) =>
+      found.push({ field, text: `ZooKeeper ${text}`, refuses: false });
+    const copied = zookeeper.toNative(config);
+    const real = zookeeper.fromNative(copied);
     for (const limit of LIMITS) {
-      if (config[limit] < tick) add(limit, `refuses to start with ${limit} below one tick ${tickText}`, true);
-      else if (config[limit] % tick !== 0) add(limit, `takes ${limit} in whole ticks ${tickText}`);
+      if (config[limit] !== real[limit])
+        add(limit, `takes ${limit} in whole ticks of ${copied.tickTime} ms: the closest is ${limit}=${copied[limit]}`);
     }
-    if (tick % MS !== 0) add('heartbeat', `takes its tick ${tickText} in whole milliseconds`);
+    if (config.heartbeat !== real.heartbeat) add('heartbeat', 'takes its tick (two pings) in whole milliseconds');
     if (config.electionWait !== FINALIZE_WAIT_US) add('electionWait', 'always waits 200 ms for a better vote');
     if (config.reads !== 'local') add('reads', 'always answers reads locally');
     if (config.followers !== 'forward') add('followers', 'always forwards writes to the leader');

@@ -15,6 +15,7 @@ import type { ClientConfig } from './config.ts';
 import { legacy } from './legacy.ts';
 import { drawOperation, drawPause, drawPlan, nextOfPlan } from './load.ts';
 import type { ClientMessage, Redirect, ClientResponse } from '../messages/client-messages.ts';
+import { homeOf, leaveHome } from './nearest.ts';
 
 export { forkClient, initClient } from './state.ts';
 export type { LogClientState } from './state.ts';
@@ -127,6 +128,7 @@ function begin(
   out: ClientEffects,
 ): void {
   const { sequence, plan } = sessionOf(state, n);
+  if (state.config.load.nearest) state.leader = homeOf(state);
   const server = named ?? state.leader;
   state.sessions.set(n, {
     sequence: sequence + 1,
@@ -167,6 +169,7 @@ function onRetry(state: LogClientState, n: number, out: ClientEffects): void {
   const { sequence, pending } = sessionOf(state, n);
   if (!pending) return;
   const { server } = pending;
+  if (state.config.load.nearest && pending.declined !== pending.attempts) leaveHome(state, server);
   if (!pending.pinned && state.leader === server) state.leader = nextServer(state, pending);
   const next = pending.pinned ? server : state.leader;
   const what = `operation ${sequence} of session ${numberOf(state, n)}`;
@@ -196,6 +199,8 @@ function onRedirect(state: LogClientState, message: Redirect, out: ClientEffects
   const { leader } = message;
   if (!pending || message.sequence !== sequence || pending.pinned || leader === pending.server) return;
   if (leader === 0 || pending.redirects === REDIRECTS_MAX) {
+    if (state.config.load.nearest)
+      state.sessions.set(n, { ...sessionOf(state, n), pending: { ...pending, declined: pending.attempts } });
     retrySoon(state, n, out);
     return;
   }

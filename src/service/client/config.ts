@@ -50,6 +50,14 @@ export const loadSettings = defineSettings(
       help: 'Keys are letters and values are numbers: x = 1 instead of x1 = c1-1.',
       draw: chance(0.2),
     },
+    nearest: {
+      type: 'flag',
+      default: false,
+      since: 7,
+      before: false,
+      help: 'Each client stays with its nearest server, instead of moving to the leader.',
+      draw: chance(0.2),
+    },
   },
   {
     validate({ reads, swaps }) {

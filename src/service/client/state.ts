@@ -7,6 +7,7 @@ import { createRandom, nextItem } from '../../util/random.ts';
 import type { ClientConfig } from './config.ts';
 import type { LoadState, TransactionPlan } from './load.ts';
 import type { ClientMessage } from '../messages/client-messages.ts';
+import { byDistance } from './nearest.ts';
 
 export interface PendingOperation {
   readonly operation: Operation;
@@ -21,6 +22,8 @@ export interface PendingOperation {
   readonly attempts: number;
   /** The number of redirects followed since the last timeout. */
   readonly redirects: number;
+  /** With `load.nearest`: the last attempt that a server turned down, which shows that the server is alive. */
+  readonly declined?: number;
 }
 
 /** A session runs one operation at a time. Immutable, so that forks can share it. */
@@ -40,6 +43,10 @@ export interface LogClientState extends LoadState {
   servers: readonly NodeId[];
   /** The presumed leader, or a server that forwards to the leader. */
   leader: NodeId;
+  /** The servers at the client's start, nearest first. */
+  readonly nearest: readonly NodeId[];
+  /** The server that replaces the nearest one until `done` reaches `until`. */
+  away?: { readonly server: NodeId; readonly until: number };
   /** Keyed by the session's number within this incarnation. */
   readonly sessions: Map<number, ClientSession>;
   /** The sessions that await a response, oldest first. */
@@ -62,6 +69,7 @@ export function initClient(setup: NodeSetup<ClientConfig>): LogClientState {
     config,
     servers: peers,
     leader: nextItem(random, peers),
+    nearest: byDistance(setup),
     random,
     prefix: `${name}-`,
     turn: [setup.clients.indexOf(node) + 1, setup.clients.length],

@@ -23,19 +23,42 @@ test.each([
     'like: etcd\nconfig: { electionMin: 5 s, preVote: false }',
     '--heartbeat-interval=100 --election-timeout=5000 --pre-vote=false',
   ],
+  ['like: etcd\nconfig: { heartbeat: 50000 }', '--heartbeat-interval=50 --election-timeout=1000 --pre-vote=true'],
+  [
+    'like: etcd\nnative: --election-timeout 2000 --pre-vote',
+    '--heartbeat-interval=100 --election-timeout=2000 --pre-vote=true',
+  ],
+  ['compare: [{ like: zookeeper, native: { tickTime: 500 } }]', 'tickTime=500\nsyncLimit=5\ninitLimit=10'],
   ['Like: ZooKeeper', 'tickTime=2000\nsyncLimit=5\ninitLimit=10'],
   ['like: zookeeper\nconfig: { heartbeat: 250 ms, syncLimit: 1 s }', 'tickTime=500\nsyncLimit=2\ninitLimit=40'],
 ])('%j runs over TCP with the flags %j, without a warning', (rest, flags) => {
   const header = headerOf(rest);
   expect([header.transport, systemOf(header).flags(header.config)]).toEqual(['tcp', flags]);
   expect(read(file(rest)).remarks).toEqual([]);
+  expect(headerOf(`like: ${header.presets.like}\nnative: ${JSON.stringify(flags)}`).config).toEqual(header.config);
+});
+
+test.each([
+  ['12.5 ms', '62.5 ms', true],
+  ['12.4 ms', '60 ms', false],
+])('with %s and %s, etcd refuses the rounded flags: %s', (heartbeat, timeout, isRefused) => {
+  const header = headerOf(`like: etcd\nconfig: { heartbeat: ${heartbeat}, electionMin: ${timeout} }`);
+  expect(
+    systemOf(header)
+      .objections(header.config)
+      .some(({ refuses }) => refuses),
+  ).toBe(isRefused);
 });
 
 test.each([
   ['like: etcd\nconfig: { electionMin: 400 ms }', /4.*etcd refuses.*five heartbeats/],
   ['like: etcd\nconfig: { electionMin: 51 s }', /refuses.*50 s/],
   ['like: etcd\ncommands: [{ at: 1 s, type: configure, config: { heartbeat: 1 s } }]', /commands.*refuses/],
-  ['compare: [{ like: zookeeper, config: { syncLimit: 1.5 s } }]', /ZooKeeper refuses/],
+  ['compare: [{ like: zookeeper, config: { syncLimit: 1.5 s } }]', /closest is syncLimit=1$/],
+  ['like: etcd\nconfig: { checkQuorum: false }', /config.checkQuorum: etcd cannot/],
+  ['like: etcd\nnative: { election-timeout: 400 }', /line 4: native.election-timeout: etcd refuses/],
+  ['like: etcd\nconfig: { heartbeat: 1000 }', /heartbeat was read as 1 ms.*write 1000 ms/],
+  ['protocol: raft\ncommands: [{ at: 1 s, type: configure, config: { clientTimeout: 5000 } }]', /write 5000 ms/],
   ['like: zookeeper\nconfig: { syncLimit: 3 s }', /whole ticks/],
   ['compare: [{ like: zookeeper }]\ntimers: etcd', /keeps its own timers/],
 ])('%j gets a warning', (rest, warning) => {
@@ -43,6 +66,11 @@ test.each([
 });
 
 test.each([
+  ['like: zookeeper\nconfig: { tickTime: 500 }', /write "native: { tickTime: 500 }"/],
+  ['like: zookeeper\nnative: { syncLimit: 4 s }', /whole number of ticks/],
+  ['like: etcd\nnative: { tickTime: 500 }', /not imitated.*heartbeat-interval/],
+  ['like: etcd\nnative: { pre-vote: false }\nconfig: { heartbeat: 50 ms }', /set heartbeat-interval there/],
+  ['protocol: raft\nnative: { pre-vote: false }', /needs "like"/],
   ['like: consul', /^[^\n]*like.*etcd.*zookeeper[^\n]*$/],
   ['compare: [{ like: consul }]', /etcd.*zookeeper/],
   ['like: etcd\nprotocol: zab', /cannot be combined/],
@@ -81,6 +109,8 @@ test.each([
   ['compare: [{ protocol: Raft, timers: etcd }]', { protocols: ['multipaxos'] }, 'protocol: multipaxos\ntimers: etcd'],
   ['compare: [{ protocol: raft, timers: etcd }]', { protocols: ['multipaxos'], engine: 5 }, 'protocol: multipaxos'],
   ['like: etcd\nnetwork: lan', { protocols: ['zab'] }, 'protocol: zab\ntimers: etcd\ntransport: tcp\nnetwork: lan'],
+  ['like: etcd\nnative: { pre-vote: false }', { like: ['zookeeper'] }, 'like: zookeeper'],
+  ['like: etcd\nnative: { pre-vote: false }', { like: ['etcd'] }, 'like: etcd\nnative: { pre-vote: false }'],
   ['protocol: raft\ntimers: auto', { like: ['etcd'] }, 'like: etcd'],
   ['like: etcd\ntimers: auto', { transport: 'packets' }, 'like: etcd\ntimers: auto\ntransport: packets'],
   [
@@ -118,6 +148,8 @@ const PINNED = 'config: { heartbeat: 15 ms }';
 test.each([
   [AUTO + NEAR, { latency: ['200ms'] }, AUTO + FAR],
   [AUTO + NEAR, { transport: ['tcp'] }, `${AUTO + NEAR}transport: tcp`],
+  ['like: zookeeper', { 'native.tickTime': ['500'] }, 'like: zookeeper\nnative: { tickTime: 500 }'],
+  ['like: etcd', { 'native.election-timeout': [5000] }, 'like: etcd\nnative: { election-timeout: 5000 }'],
   ['like: etcd', { transport: ['packets'] }, 'like: etcd\ntransport: packets'],
   [AUTO + NEAR, { jitter: ['50ms'] }, `${AUTO}network: { latency: 1 ms, jitter: 50 ms }`],
   [AUTO + NEAR + PINNED, { latency: ['200ms'] }, AUTO + FAR + PINNED],

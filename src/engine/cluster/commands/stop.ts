@@ -30,16 +30,18 @@ export function stopTurn(cluster: Cluster, at: number): boolean {
   return cluster.log.seq > before;
 }
 
-/** Returns the running voters, ascending, except those that are stopping. */
+/** Returns the voters that run and are not stopping: first the one that has run longest, on a tie the lowest. */
 export function runningVoters({ nodeList, roles }: Cluster): NodeState[] {
   const { members } = roles.membership;
-  return nodeList.filter(({ node, up, stopping }) => up && stopping === null && members.includes(node));
+  return nodeList
+    .filter(({ node, up, stopping }) => up && stopping === null && members.includes(node))
+    .sort((a, b) => a.startedAt - b.startedAt);
 }
 
 /** Returns the reachable voter that has run longest. One that has just restarted may still be catching up. */
 function successorOf(cluster: Cluster, leader: NodeId): NodeState | undefined {
   const { router } = cluster;
-  return runningVoters(cluster)
-    .filter(({ node }) => node !== leader && router.isOpen(leader, node) && router.isOpen(node, leader))
-    .sort((a, b) => a.startedAt - b.startedAt)[0];
+  return runningVoters(cluster).find(
+    ({ node }) => node !== leader && router.isOpen(leader, node) && router.isOpen(node, leader),
+  );
 }

@@ -1,4 +1,5 @@
 import { Refusal } from '../../../util/refusal.ts';
+import { systems } from '../../../protocols/systems.ts';
 
 export const PROBLEMS_MAX = 10;
 /** Limits on one message and on all together, so that they fit on screen. */
@@ -45,6 +46,7 @@ export function fileProblemText(
   lengthMax = MESSAGE_LENGTH_MAX,
 ): string {
   const text = message.length <= lengthMax ? message : `${message.slice(0, lengthMax)}…`;
+  const isSentence = SENTENCE.test(text) || systems.some(({ title }) => text.startsWith(`${title} `));
   const place = line === null ? name : `${name}, line ${line}`;
-  return field === '' ? `${place}: ${text}` : `${place}: ${field}${SENTENCE.test(text) ? ':' : ''} ${text}`;
+  return field === '' ? `${place}: ${text}` : `${place}: ${field}${isSentence ? ':' : ''} ${text}`;
 }

@@ -1,5 +1,5 @@
 import { mix } from '../../../util/random.ts';
-import type { NodeId, NodeSetup } from '../../../kit/protocol.ts';
+import { type NodeId, type NodeSetup, isClient } from '../../../kit/protocol.ts';
 import { healthyConditions } from '../../network/faults/conditions.ts';
 import type { NodeConditions, FaultSettings } from '../../network/faults/fault.ts';
 import { copyPacket, type Packet } from '../../network/packet.ts';
@@ -7,6 +7,7 @@ import type { Control } from './batch.ts';
 import type { CrashPoint, DiskAtStart } from '../events/events.ts';
 import { clientsOf, type RunHeader } from '../run.ts';
 import { foundersOf } from '../deployment.ts';
+import { regionDelay } from '../../network/regions.ts';
 
 /** An input that bypasses the network. `at` is its creation time, µs. */
 type DirectInput =
@@ -118,6 +119,7 @@ export function nodeSetup(
   incarnation: number,
   peers: readonly NodeId[] = header.nodes,
 ): NodeSetup<unknown> {
+  const { regions } = header;
   const seed = mix(header.seed, SEED_NODE, node, incarnation);
   return {
     engine: header.engine,
@@ -125,6 +127,10 @@ export function nodeSetup(
     nodes: foundersOf(header),
     ...(header.nonVoting !== undefined && { nonVoting: header.nonVoting }),
     peers,
+    ...(regions &&
+      isClient(node) && {
+        distances: Object.fromEntries(header.nodes.map((server) => [server, regionDelay(regions, node, server)])),
+      }),
     clients: clientsOf(header.clients),
     incarnation,
     config,

@@ -50,7 +50,7 @@ function names(command: unknown, role: NodeId): boolean {
 
 /**
  * Replaces the placeholders with servers. In a partition, such a server leaves any group that lists it by ID.
- * @param voters the running voters, ascending
+ * @param voters the running voters, in order of preference
  * @throws CommandError if no server has the role, or a link would join a server to itself
  */
 export function resolveRoles(

@@ -1,0 +1,26 @@
+/** With `load.nearest`, a client begins each operation at its home: the nearest server that has not failed it lately. */
+import type { NodeId, NodeSetup } from '../../kit/protocol.ts';
+import type { LogClientState } from './state.ts';
+
+/** A client has no clock, so it counts answered operations until it tries its nearest server again. */
+const RETURN_AFTER = 20;
+
+/** Returns the servers, nearest first. Clients spread over servers that are equally near. */
+export function byDistance({ node, peers, clients, distances }: NodeSetup<unknown>): NodeId[] {
+  const distance = (server: NodeId): number => distances?.[server] ?? Number.MAX_SAFE_INTEGER;
+  const sorted = peers.toSorted((a, b) => distance(a) - distance(b));
+  const nearest = sorted.filter((server) => distance(server) === distance(sorted[0]!));
+  const first = clients.indexOf(node) % nearest.length;
+  return [...nearest.slice(first), ...nearest.slice(0, first), ...sorted.slice(nearest.length)];
+}
+
+export function homeOf({ nearest, away, done }: LogClientState): NodeId {
+  return away !== undefined && done < away.until ? away.server : nearest[0]!;
+}
+
+/** Moves the home to the next nearest server, if `failed` is the home. */
+export function leaveHome(state: LogClientState, failed: NodeId): void {
+  if (failed !== homeOf(state)) return;
+  const { nearest, done } = state;
+  state.away = { server: nearest[(nearest.indexOf(failed) + 1) % nearest.length]!, until: done + RETURN_AFTER };
+}
