@@ -28,6 +28,8 @@ import { printableLine } from '../util/printable.ts';
 import { ServiceLog } from '../check/service/service-log.ts';
 import { ServiceTally } from '../check/service/summary.ts';
 import { serviceFacts } from '../check/service/text.ts';
+import { realityOf } from '../check/reality/verdict.ts';
+import { realityLines } from '../check/reality/text.ts';
 
 interface ReportOptions {
   readonly title: string;
@@ -173,6 +175,7 @@ export class RunReport {
   #objectSummary({ at, ...ending }: RunEnding): void {
     const { counters, violations, votes } = this.#world;
     const corrections = this.#corrections();
+    const reality = realityOf(this.#header, this.#world.exposure);
     this.#object({
       type: 'summary',
       at,
@@ -196,6 +199,7 @@ export class RunReport {
       packets: counters,
       service: this.#tally.service(at),
       ...(this.#history && { linearizability: this.#history.verdict().verdict }),
+      ...(reality && { reality }),
       proposed: this.#proposed,
       ...(this.#header.given && { given: givenVerdict(this.#header) }),
       expectations: this.#judge?.states() ?? [],
@@ -225,6 +229,8 @@ export class RunReport {
     if (this.#history) this.#line(`  history  ${this.#history.verdict().text}`);
     for (const fact of serviceFacts(this.#tally.service(ending.at)))
       if (!program || fact.label !== 'Operations') this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
+    const reality = realityOf(this.#header, this.#world.exposure);
+    for (const line of reality ? realityLines(reality) : []) this.#line(`  like     ${line}`);
     const lost = lossCauses
       .filter((cause) => counters.lost[cause] > 0 || cause === 'loss' || cause === 'cut' || cause === 'dead')
       .map((cause) => `${counters.lost[cause]} ${lossTexts[cause]}`);

@@ -55,6 +55,9 @@ export const ENGINE_REPORTED_SNAPSHOTS = 7;
 /** From this engine version on, a Go lab gets the engine in `init`, and then follows the course’s rules and delays. */
 export const ENGINE_LAB_RULES = 7;
 
+/** The oldest engine version whose `like` is the one that the table of measured cases describes. */
+export const ENGINE_MEASURED = 7;
+
 /** Whether a feature introduced in engine `since` exists in `engine`. A feature without `since` always exists. */
 export function isKnownTo(engine: number, { since }: { readonly since?: number }): boolean {
   return since === undefined || since <= engine;

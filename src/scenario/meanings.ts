@@ -38,7 +38,8 @@ export const fieldMeanings: { readonly [field: string]: string } = {
     'Makes the scenario a [challenge](../guide/challenges.md): `{ goal, moves, par, hint, explanation, hidden }`.',
   until: 'Virtual time at which the scenario ends, up to 24 h. Required with `expect` or `challenge`.',
   expect: 'What must be true of the run by `until`, up to 100 sentences.',
-  sweep: 'Makes the file an [experiment](../guide/sweeps.md#in-a-scenario), as `{ vary, seeds, measure, beside, chart }`.',
+  sweep:
+    'Makes the file an [experiment](../guide/sweeps.md#in-a-scenario), as `{ vary, seeds, measure, beside, chart }`.',
 };
 
 /**

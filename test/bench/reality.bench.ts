@@ -5,10 +5,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Refusal } from '../../src/util/refusal.ts';
 import { cases, SYSTEMS, TITLES, TOLERANCE, UNITS, variesWidely, type Case, type System } from './reality/cases.ts';
-import { figure, withTable, type Measurements, type Predictions } from './reality/page.ts';
+import { figure, type Measurements, type Predictions } from './reality/page.ts';
 import { predict } from './reality/predict.ts';
 import { checkMachine, describeMachine, measureReal } from './reality/real.ts';
 import { median, type BenchRow } from './row.ts';
+import { writeTables } from './reality/table.ts';
 
 const PAGE = 'docs/reference/reality.md';
 /** The figures behind the page, so that some cases can be measured without the others. */
@@ -42,7 +43,7 @@ async function run(): Promise<BenchRow[]> {
   const { real, predicted }: { real: Measurements; predicted: Predictions } = JSON.parse(readFileSync(RESULTS, 'utf8'));
   const save = (): void => {
     writeFileSync(RESULTS, `${JSON.stringify({ real, predicted }, null, 2)}\n`);
-    writeFileSync(PAGE, withTable(readFileSync(PAGE, 'utf8'), real, predicted));
+    writeTables(real, predicted);
   };
   if (names.length === 0) {
     for (const [name, one] of Object.entries(cases)) predicted[name] = predictBoth(one);

@@ -21,7 +21,9 @@ test('real systems are started, compared and swept, with their own flags', async
   await page.getByRole('switch', { name: 'Start paused' }).click();
   await button('Start').click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(app.runMenu).toContainText('like etcd');
+  await button('like etcd: known difference').click();
+  await expect(page.getByRole('dialog')).toContainText('Known difference: etcd refuses to start');
+  await page.keyboard.press('Escape');
   await person.openSettings();
   await expect(page.getByRole('group', { name: 'Configuration of etcd' })).toContainText('--election-timeout=300');
 
@@ -37,6 +39,7 @@ test('real systems are started, compared and swept, with their own flags', async
   await expectAccessible(app, 'a new comparison of real systems', '[role="dialog"]');
   await button('Start').click();
   await expect(page.getByRole('rowheader')).toHaveText(['Multi-Paxos', 'etcd', 'ZooKeeper']);
+  await expect(page.getByText('Not compared with a real ZooKeeper:')).toBeVisible();
   await button('All columns and notes').click();
   await expect(page.getByText('The model leaves out congestion')).not.toContainText('differ');
 

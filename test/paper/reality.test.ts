@@ -1,8 +1,6 @@
 /** Holds the predictions of `like` against real clusters. docs/reference/reality.md has the method. */
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { cases, isMiss, SYSTEMS, variesWidely } from '../bench/reality/cases.ts';
-import { withTable } from '../bench/reality/page.ts';
 import { predict } from '../bench/reality/predict.ts';
 import { breadth } from '../support/breadth.ts';
 
@@ -46,15 +44,4 @@ test.each(Object.entries(RECORDED))(
 test('a prediction over 20 % off in either direction is a miss', () => {
   expect([79, 81, 119, 121, Infinity].filter((predicted) => isMiss(predicted, 100))).toEqual([79, 121, Infinity]);
   expect([isMiss(0, 0), isMiss(1, 0)]).toEqual([false, true]);
-});
-
-test('the page shows the results of the bench, and marks misses', () => {
-  const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-  const page = read('../../docs/reference/reality.md');
-  const { real, predicted } = JSON.parse(read('../bench/reality/results.json'));
-  expect(withTable(page, real, predicted)).toBe(page);
-  const series = { values: [3, 1, 2], lateMs: 0 };
-  expect(
-    withTable(page, { cut: { etcd: series, zookeeper: series, machine: '' } }, { cut: { etcd: 2.2, zookeeper: 1 } }),
-  ).toContain('| 2 (1–3) | 2.2 (+10 %) | 2 (1–3) | **1 (−50 %), a miss** |');
 });

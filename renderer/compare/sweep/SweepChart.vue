@@ -2,7 +2,7 @@
 /** The chart of a sweep. A click on a mark opens its run; the table beside it does the same by keyboard. */
 import { onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { SweepReport } from '../../../src/experiments/sweep/sweep.ts';
-import { caveatsOf, measureOf, positionText } from '../../../src/experiments/sweep/text.ts';
+import { caveatsOf, measureOf, positionText, pointRealityText } from '../../../src/experiments/sweep/text.ts';
 import type { ChartKind } from '../../../src/scenario/sweep.ts';
 import { createChart } from '../../../src/experiments/sweep/chart/echarts.ts';
 import { chartHeight, chartOption, type ChartMark } from '../../../src/experiments/sweep/chart/option.ts';
@@ -59,6 +59,7 @@ function listenTo(created: ReturnType<typeof createChart>) {
     if (!mark || !point || !event) return;
     const lines = [
       mark.text,
+      ...pointRealityText(props.report, point),
       ...caveatsOf(point).map(({ text }) => text),
       `Click to open this run (seed ${mark.seed})`,
     ];

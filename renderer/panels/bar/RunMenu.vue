@@ -9,7 +9,6 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { systemOf } from '../../../src/protocols/systems.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import ActionItem from '../../components/ActionItem.vue';
 import { useFiles } from '../../stores/files.ts';
@@ -30,7 +29,6 @@ const groups = [
   ['test-program', 'lab', 'explore-here'],
   ['copy-seed', 'exactness'],
 ];
-const like = computed(() => (run.session ? systemOf(run.session.header)?.title : undefined));
 const title = computed(() => {
   const session = run.session;
   if (session === null) return '';
@@ -49,7 +47,6 @@ const title = computed(() => {
         :title="[title, files.name, files.edited && 'edited'].filter(Boolean).join(', ')"
       >
         <span v-if="!ui.narrow || files.name === ''" class="truncate">{{ title }}</span>
-        <span v-if="like !== undefined" class="bar-chip">like {{ like }}</span>
         <span v-if="files.name !== ''" class="file truncate">{{ files.name }}</span>
         <span v-if="files.edited" class="edited" role="img" aria-label="edited" />
         <ChevronDown aria-hidden="true" />

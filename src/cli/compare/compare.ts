@@ -25,8 +25,8 @@ import { EXIT_BROKEN, EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../la
 import { assertFileKind } from '../file-kind.ts';
 import { printable } from '../../util/printable.ts';
 import { runResult, saveResults, type ResultFile } from '../result-files.ts';
-import { inputName, readInput, reportWriterFor, saveOutput } from '../files.ts';
-import { singleRunNotes } from '../../experiments/compare/summary.ts';
+import { inputName, readInput, reportWriterFor, saveOutput, printWarnings } from '../files.ts';
+import { singleRunNotes, runRealityNotes } from '../../experiments/compare/summary.ts';
 import { chosenClusters } from '../../experiments/compare/clusters.ts';
 
 const SEED_COUNT = 2 ** 32;
@@ -94,6 +94,7 @@ async function once(
   const about = subjectText(comparison, until);
   if (svg !== null) await saveOutput(svg, tableSvg(sorted(runs, sort), about, singleRunNotes(comparison.starts, runs)));
   const print = reportWriterFor(svg);
+  if (format === 'csv') printWarnings(runRealityNotes(comparison.starts, runs));
   if (format === 'json') print(runsJson(comparison, until, runs, sort));
   else print(format === 'csv' ? runsCsv(runs, sort) : runsText(about, runs, sort));
   return codeOf(runs);

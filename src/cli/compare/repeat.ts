@@ -3,7 +3,7 @@ import type { ComparisonStart } from '../../experiments/compare/run/start.ts';
 import type { SeedResult } from '../../experiments/compare/spread.ts';
 import { mediansSvg } from '../../experiments/compare/table.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '../../launch/exit-codes.ts';
-import { reportWriterFor, saveOutput } from '../files.ts';
+import { reportWriterFor, saveOutput, printWarnings } from '../files.ts';
 import { loadResume, startForResume } from '../jobs/resume.ts';
 import { runBatch, showCount } from '../jobs/run.ts';
 import { runsShardFormat, runsShardJson } from '../jobs/runs-shard.ts';
@@ -11,6 +11,7 @@ import { rangeOf, readShards } from '../jobs/shards.ts';
 import type { CompareOptions } from './options.ts';
 import { seedJson, spreadsCsv, spreadsJson, spreadsText } from './report.ts';
 import { summariseRepeats } from '../../experiments/compare/summary.ts';
+import { realityNotes } from '../../check/reality/text.ts';
 
 type RepeatJob = ComparisonStart & { readonly until: number; readonly seeds: number };
 
@@ -62,6 +63,7 @@ async function conclude(
   const about = `${job.title}: ${results.length} seeds from ${results[0]?.seed ?? job.seed}`;
   if (svg !== null) await saveOutput(svg, mediansSvg(titles, summary, about));
   const print = reportWriterFor(svg);
+  if (format === 'csv') printWarnings(titles.flatMap((title, i) => realityNotes(title, summary.reality[i])));
   if (format === 'text') print(spreadsText(about, titles, results.length, summary, sort));
   else if (format === 'csv') print(spreadsCsv(titles, summary.spreads));
   else if (shard === null) print(spreadsJson(job, job.until, results, summary, titles, complete));

@@ -100,7 +100,7 @@ export function spreadsText(
   about: string,
   titles: readonly string[],
   seeds: number,
-  { spreads, wins, unfair, notes }: RepeatSummary,
+  { spreads, wins, isContested, notes }: RepeatSummary,
   sort: MeasureColumn | null,
 ): string {
   const rows = sortedBy([...paddedTitles(titles).entries()], sort, ([i]) => spreads[i]![sort!.id]?.median ?? null);
@@ -113,7 +113,7 @@ export function spreadsText(
     return [`\n${column.title}\n${lines.join('')}`];
   });
   const rule = `A star marks a winner: the middle half of its seeds overlaps no other's. That takes ${WINNER_SEEDS_MIN} seeds.`;
-  return `${about}\n${parts.join('')}\n${linesOf(unfair.length === 0 ? [...notes, rule] : notes)}`;
+  return `${about}\n${parts.join('')}\n${linesOf(isContested ? [...notes, rule] : notes)}`;
 }
 
 function spreadText(column: MeasureColumn, spread: Spread | null, seeds: number): string {
@@ -128,7 +128,7 @@ export function spreadsJson(
   { title, seed }: ComparisonStart,
   until: number,
   results: readonly SeedResult[],
-  { spreads, wins, unfair, notes }: RepeatSummary,
+  { spreads, wins, unfair, reality, notes }: RepeatSummary,
   titles: readonly string[],
   complete: boolean,
 ): string {
@@ -136,6 +136,7 @@ export function spreadsJson(
     title: titles[i],
     columns: columnsOf,
     wins: wins[i],
+    reality: reality[i],
     targets: targetCounts(results.map(({ measured }) => measured[i]!)),
   }));
   return `${JSON.stringify({ type: 'summary', title, seed, seeds: results.length, until, complete, runs, unfair, notes })}\n`;

@@ -12,6 +12,7 @@ import {
   unfinishedText,
   worstWord,
   besideText,
+  pointRealityText,
 } from '../../experiments/sweep/text.ts';
 
 export function sweepText(reports: readonly SweepReport[]): string {
@@ -51,9 +52,10 @@ function tableOf(report: SweepReport): string {
       unfinishedText(point),
       point.runs === 0
         ? 'not run'
-        : caveatsOf(point)
-            .map(({ text, seed }) => `${text} (seed ${seed})`)
-            .join(', '),
+        : [
+            ...pointRealityText(report, point),
+            ...caveatsOf(point).map(({ text, seed }) => `${text} (seed ${seed})`),
+          ].join(', '),
     ];
   });
   const all = [head, ...rows];
@@ -73,7 +75,7 @@ export function sweepJson(results: SweepResults, measures: readonly MeasureColum
   const { title, cells, clusters, axes, seed, seeds, until } = results.sweep;
   const reports = measures.map((column) => results.report(column));
   const lines = reports[0]!.points.map(
-    ({ cluster, at, runs, violated, skipped, named, hitLeader, unfinished }, index) => ({
+    ({ cluster, at, runs, violated, skipped, named, hitLeader, unfinished, reality }, index) => ({
       type: 'point',
       title: clusters[cluster],
       protocol: cells[index]!.start.header.protocol,
@@ -85,6 +87,7 @@ export function sweepJson(results: SweepResults, measures: readonly MeasureColum
       skipped,
       hitLeader: named.runs === 0 ? null : hitLeader,
       unfinished,
+      reality,
       columns: Object.fromEntries(
         reports.map(({ measure, points }) => {
           const { statistics, missing, open } = points[index]!;

@@ -1,5 +1,6 @@
 import type { Service } from '../../check/service/summary.ts';
 import type { FaultTarget, RegionHit } from './targets.ts';
+import type { Reality } from '../../check/reality/verdict.ts';
 
 export interface Latency {
   readonly us: number;
@@ -50,4 +51,6 @@ export interface Measured {
   /** Absent for leaderless protocols, and in runs of engine 5. */
   readonly needlessElections?: number;
   readonly biases: readonly Bias[];
+  /** Absent without `like`, and in runs of engine 6. */
+  readonly reality?: Reality;
 }

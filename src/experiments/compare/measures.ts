@@ -10,7 +10,8 @@ import type { Bias, LeaderlessGap, Measured } from './measured.ts';
 import { ReadWatch } from './reads.ts';
 import { targetsOf, regionsHitIn } from './targets.ts';
 import { NeedlessElections } from './needless-elections.ts';
-import { ENGINE_PRESETS } from '../../kit/engine.ts';
+import { ENGINE_PRESETS, ENGINE_MEASURED } from '../../kit/engine.ts';
+import { realityOf } from '../../check/reality/verdict.ts';
 
 export class Measures {
   readonly world: World;
@@ -62,6 +63,7 @@ export class Measures {
     const { header, protocol, world, counts } = this;
     const tally = this.catchUp();
     const service = tally.service(at);
+    const reality = header.engine >= ENGINE_MEASURED && realityOf(header, world.exposure);
     return {
       at,
       events: world.seq,
@@ -79,6 +81,7 @@ export class Measures {
       ...(header.regions && { regionsHit: regionsHitIn({ header, journal }, this.leadersAndFaults, world.regions) }),
       ...(protocol.leaders && header.engine >= ENGINE_PRESETS && { needlessElections: this.needless.count(at) }),
       biases: service.answered + service.unfinished === 0 ? [...this.biases, 'no-load'] : [...this.biases],
+      ...(reality && { reality }),
     };
   }
 

@@ -3,6 +3,8 @@ import { columns, type TitledMeasurement } from './columns.ts';
 import { unchosenSettings, unfairness, type TitledHeader } from './fairness.ts';
 import { modelLine, setupNotes } from './model-notes.ts';
 import { spreadsOf, winnerOf, type SeedResult, type Spreads } from './spread.ts';
+import { mergedReality, realityOf, vouchesFor, type Reality } from '../../check/reality/verdict.ts';
+import { realityNotes } from '../../check/reality/text.ts';
 
 /** The outcome of a comparison over many seeds, as every table, picture and file shows it. */
 export interface RepeatSummary {
@@ -11,6 +13,10 @@ export interface RepeatSummary {
   readonly wins: readonly (readonly string[])[];
   /** Why no winner is named; empty for a fair comparison. */
   readonly unfair: readonly string[];
+  /** For each cluster with `like`, the verdict on all its seeds. */
+  readonly reality: readonly (Reality | undefined)[];
+  /** Whether any column may have a winner. */
+  readonly isContested: boolean;
   /** Everything to read below the table, including `unfair`. */
   readonly notes: readonly string[];
 }
@@ -21,14 +27,28 @@ export function summariseRepeats(clusters: readonly TitledHeader[], results: rea
     clusters,
     clusters.map((_, i) => results.map(({ measured }) => measured[i]!)),
   );
-  const contested = unfair.length === 0 ? columns : [];
+  const verdicts = clusters.map(({ header }, i) =>
+    results.map(({ measured }) => measured[i]!.reality ?? realityOf(header)),
+  );
+  const reality = verdicts.map(mergedReality);
+  // Beating an unmeasured figure proves as little as winning with one.
+  const vouched = columns.filter(({ id }) => verdicts.every((seeds) => seeds.every((one) => vouchesFor(one, id))));
+  const contested = unfair.length === 0 ? vouched : [];
   return {
     spreads,
     wins: clusters.map((_, i) => contested.filter((column) => winnerOf(column, spreads) === i).map(({ id }) => id)),
     unfair,
+    reality,
+    isContested: contested.length > 0,
     notes: [
       ...(unfair.length === 0 ? [] : ['No winner is named: the clusters differ in something that you did not choose.']),
       ...unfair,
+      ...clusters.flatMap(({ title }, i) => realityNotes(title, reality[i])),
+      ...(unfair.length > 0 || vouched.length === columns.length
+        ? []
+        : [
+            `${vouched.length === 0 ? 'No winner is named: only' : 'Only'} figures that were compared with real servers can win.`,
+          ]),
       ...repeatNotes(
         results,
         clusters.map(({ title }) => title),
@@ -39,7 +59,23 @@ export function summariseRepeats(clusters: readonly TitledHeader[], results: rea
   };
 }
 
+/** Says for each cluster with `like` whether its run has been measured. */
+export function runRealityNotes(clusters: readonly TitledHeader[], runs: readonly TitledMeasurement[]): string[] {
+  return runs.flatMap((run) => realityNotes(run.title, runReality(clusters, run)));
+}
+
+function runReality(clusters: readonly TitledHeader[], { title, measured }: TitledMeasurement): Reality | undefined {
+  const header = clusters.find((one) => one.title === title)?.header;
+  return measured.reality ?? (header && realityOf(header));
+}
+
 /** Returns everything to read below the table of a single seed. */
 export function singleRunNotes(clusters: readonly TitledHeader[], runs: readonly TitledMeasurement[]): string[] {
-  return [...runNotes(runs), ...unchosenSettings(clusters), ...setupNotes(clusters), modelLine(clusters)];
+  return [
+    ...runRealityNotes(clusters, runs),
+    ...runNotes(runs),
+    ...unchosenSettings(clusters),
+    ...setupNotes(clusters),
+    modelLine(clusters),
+  ];
 }

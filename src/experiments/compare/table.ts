@@ -5,6 +5,7 @@ import { columnsOf } from '../../util/graphemes.ts';
 import { cellText, columnGroups, columns, fileColumns, type MeasureColumn, type TitledMeasurement } from './columns.ts';
 import { medianText } from './spread.ts';
 import type { RepeatSummary } from './summary.ts';
+import { noteLines } from '../../picture/note-lines.ts';
 
 export function paddedTitles(titles: readonly string[]): string[] {
   const lines = titles.map((title) => title.replace(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' '));
@@ -72,7 +73,7 @@ export function tableSvg(all: readonly TitledMeasurement[], about: string, notes
     title: one.title,
     cells: columns.map((column) => ({ text: cellText(column, one.measured) })),
   }));
-  return pictureOf(rows, about, notes);
+  return pictureOf(rows, about, noteLines(notes));
 }
 
 export function mediansSvg(titles: readonly string[], { spreads, wins, notes }: RepeatSummary, about: string): string {
@@ -83,7 +84,7 @@ export function mediansSvg(titles: readonly string[], { spreads, wins, notes }: 
       bold: wins[i]!.includes(column.id),
     })),
   }));
-  return pictureOf(rows, `${about}, medians`, notes);
+  return pictureOf(rows, `${about}, medians`, noteLines(notes));
 }
 
 function pictureOf(rows: readonly PictureRow[], about: string, notes: readonly string[]): string {

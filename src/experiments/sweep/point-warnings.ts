@@ -4,6 +4,10 @@ import { longestRoundTrip } from '../../engine/cluster/timer-presets.ts';
 import { kitNamed } from '../../protocols/kits.ts';
 import type { Plain } from '../../scenario/units.ts';
 import type { Sweep, SweepStart } from './sweep.ts';
+import { mergedReality, type Reality } from '../../check/reality/verdict.ts';
+import { realityNotes, STATUS_TEXTS } from '../../check/reality/text.ts';
+
+const POINTS_NAMED_MAX = 5;
 
 const configOf = ({ config }: RunHeader): Plain => config as Plain;
 
@@ -18,10 +22,34 @@ export function pointWarnings(
     const texts = own.map(({ start: { header } }) => [...objections(header, isVaried), ...outgrown(base, header)]);
     return [...new Set(texts.flat())].map((text) => {
       const affected = own.filter((_, i) => texts[i]!.includes(text));
-      const labels = affected.map(({ at }) => at.map((value, axis) => axes[axis]!.values[value]!.label).join(' with '));
-      return `${clusters[cluster]}${affected.length === own.length ? '' : ` at ${labels.join(', ')}`}: ${text}.`;
+      return `${clusters[cluster]}${affected.length === own.length ? '' : ` at ${labelsOf(axes, affected)}`}: ${text}.`;
     });
   });
+}
+
+/** Says for each cluster what holds at its measured points, and what at the others. */
+export function pointRealityNotes(
+  { cells, clusters, axes }: Sweep,
+  realities: readonly (Reality | undefined)[],
+): string[] {
+  return clusters.flatMap((title, index) => {
+    const own = cells.flatMap(({ cluster, at }, i) =>
+      cluster === index && realities[i] ? { at, reality: realities[i] } : [],
+    );
+    return Object.keys(STATUS_TEXTS).flatMap((status) => {
+      const points = own.filter(({ reality }) => reality.status === status);
+      const where =
+        points.length > POINTS_NAMED_MAX ? `${points.length} of ${own.length} points` : labelsOf(axes, points);
+      return realityNotes(
+        points.length === own.length ? title : `${title} at ${where}`,
+        mergedReality(points.map(({ reality }) => reality)),
+      );
+    });
+  });
+}
+
+function labelsOf(axes: Sweep['axes'], points: readonly { readonly at: readonly number[] }[]): string {
+  return points.map(({ at }) => at.map((value, axis) => axes[axis]!.values[value]!.label).join(' with ')).join(', ');
 }
 
 /** Without `like`, only a refusal of the varied timers counts: the user may be choosing them for the real system. */

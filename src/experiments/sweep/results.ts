@@ -10,13 +10,15 @@ import { unchosenSettings } from '../compare/fairness.ts';
 import { modelLine, setupNotes } from '../compare/model-notes.ts';
 import type { RegionHit } from '../compare/targets.ts';
 import type { Region } from '../../engine/network/regions.ts';
+import { mergedReality, realityOf, type Reality } from '../../check/reality/verdict.ts';
+import { pointRealityNotes } from './point-warnings.ts';
 
 /**
  * One run's results: a value per column, a bitmask of lower bounds, the violation count, the counts of commands that
  * were skipped, hit the leader or hit only other servers, and a bitmask of biases. Runs after engine 5 add their needless
- * elections, and a bitmask of the regions that faults aimed at the leader hit.
+ * elections, and a bitmask of the regions that faults aimed at the leader hit. Runs with `like` end with their verdict.
  */
-export type SweepRow = readonly (number | null)[];
+export type SweepRow = readonly (number | null | Reality)[];
 
 const OPEN = columns.length;
 const VIOLATIONS = OPEN + 1;
@@ -26,7 +28,8 @@ const MISSES = OPEN + 4;
 const BIASED = OPEN + 5;
 const NEEDLESS = OPEN + 6;
 const REGIONS = OPEN + 7;
-const WIDTH = OPEN + 8;
+const REALITY = OPEN + 8;
+const WIDTH = OPEN + 9;
 const UNFINISHED = columns.findIndex(({ id }) => id === 'unfinished');
 const STEPS_MAX = 100;
 
@@ -40,7 +43,7 @@ function rowOf(measured: Measured, regions: readonly Region[] = []): SweepRow {
   if (measured.needlessElections === undefined) return row;
   const names = (measured.regionsHit ?? []).map(({ region }) => region);
   const hit = regions.reduce((bits, { name }, i) => bits | (Number(names.includes(name)) << i), 0);
-  return [...row, measured.needlessElections, hit];
+  return [...row, measured.needlessElections, hit, ...(measured.reality ? [measured.reality] : [])];
 }
 
 export const runCount = ({ cells, seeds }: Sweep): number => cells.length * seeds;
@@ -66,6 +69,8 @@ export class SweepResults {
   runs = 0;
   /** NaN stands for no value, and fills the rows of runs that are not done. */
   readonly #rows: Float64Array;
+  /** The distinct verdicts, as JSON. A row holds the number of its own. */
+  #verdicts = new Map<string, number>();
   readonly #setupNotes: readonly string[];
   /** What the model leaves out, in one line. */
   readonly model: string;
@@ -81,10 +86,30 @@ export class SweepResults {
 
   add(run: number, row: SweepRow): void {
     this.#rows.set(
-      row.map((value) => value ?? NaN),
+      row.map((value) => (typeof value === 'number' ? value : value ? this.#numberOf(value) : NaN)),
       run * WIDTH,
     );
     this.runs++;
+  }
+
+  #numberOf(reality: Reality): number {
+    const key = JSON.stringify(reality);
+    if (!this.#verdicts.has(key)) this.#verdicts.set(key, this.#verdicts.size);
+    return this.#verdicts.get(key)!;
+  }
+
+  /** Returns each point's verdict on its finished runs; undefined without `like`. */
+  #realities(): (Reality | undefined)[] {
+    const { cells } = this.sweep;
+    const verdicts = [...this.#verdicts.keys()].map((text) => JSON.parse(text) as Reality);
+    return cells.map(({ start: { header } }, index) => {
+      const earlier = realityOf(header);
+      if (earlier === undefined) return undefined;
+      const found: Reality[] = [];
+      for (let at = index * WIDTH; at < this.#rows.length; at += cells.length * WIDTH)
+        if (!Number.isNaN(this.#rows[at + OPEN])) found.push(verdicts[this.#rows[at + REALITY]!] ?? earlier);
+      return mergedReality(found);
+    });
   }
 
   /** Adds a run's measurements, and returns them as a row. */
@@ -97,11 +122,19 @@ export class SweepResults {
 
   /** Serialises the finished runs, which must have been added in order. */
   bytes(): Uint8Array {
-    return new Uint8Array(this.#rows.slice(0, this.runs * WIDTH).buffer);
+    const head = new TextEncoder().encode(`${JSON.stringify([...this.#verdicts])}\n`);
+    const rows = new Uint8Array(this.#rows.buffer, 0, this.runs * WIDTH * Float64Array.BYTES_PER_ELEMENT);
+    const bytes = new Uint8Array(head.length + rows.length);
+    bytes.set(head);
+    bytes.set(rows, head.length);
+    return bytes;
   }
 
   /** Starts from the `bytes` of the same sweep, which may have had another number of seeds. */
-  restore(bytes: Uint8Array): void {
+  restore(saved: Uint8Array): void {
+    const end = saved.indexOf('\n'.charCodeAt(0));
+    this.#verdicts = new Map(JSON.parse(new TextDecoder().decode(saved.subarray(0, end))));
+    const bytes = saved.subarray(end + 1);
     const size = WIDTH * Float64Array.BYTES_PER_ELEMENT;
     this.runs = Math.min(runCount(this.sweep), Math.floor(bytes.length / size));
     new Uint8Array(this.#rows.buffer).set(bytes.subarray(0, this.runs * size));
@@ -120,11 +153,17 @@ export class SweepResults {
       });
     }
     const biases = masks.map((mask) => BIASES.filter((_, i) => (mask >> i) & 1));
-    return [...warnings, ...biasNotes(clusters, biases), ...regionNotes(clusters, hits), ...this.#setupNotes];
+    return [
+      ...pointRealityNotes(this.sweep, this.#realities()),
+      ...warnings,
+      ...biasNotes(clusters, biases),
+      ...regionNotes(clusters, hits),
+      ...this.#setupNotes,
+    ];
   }
 
   report(column: MeasureColumn, beside?: MeasureColumn): SweepReport {
-    const { cells, title, clusters, axes, seed, seeds, until } = this.sweep;
+    const { title, clusters, axes, seed, seeds, until } = this.sweep;
     return {
       title,
       clusters,
@@ -137,7 +176,7 @@ export class SweepResults {
       warnings: this.warnings,
       measure: column.id,
       runs: this.runs,
-      points: cells.map((_, i) => this.#point(i, column)),
+      points: this.#realities().map((reality, i) => ({ ...this.#point(i, column), ...(reality && { reality }) })),
     };
   }
 

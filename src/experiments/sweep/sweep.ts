@@ -1,5 +1,6 @@
 import type { RunHeader } from '../../engine/cluster/run.ts';
 import type { Spread } from '../compare/spread.ts';
+import type { Reality } from '../../check/reality/verdict.ts';
 
 export interface SweepStart {
   readonly title: string;
@@ -75,6 +76,8 @@ export interface SweepPoint extends GridPosition {
   readonly hitLeader: RunTally;
   /** Operations that never finished, over all runs. */
   readonly unfinished: number;
+  /** Only with `like`: the verdict on all runs of the point. */
+  readonly reality?: Reality;
 }
 
 export interface SweepReport extends SweepOutline {

@@ -2,6 +2,8 @@ import { columnNamed, type MeasureColumn } from '../compare/columns.ts';
 import { latencyText } from '../../util/format.ts';
 import { plural } from '../../util/plural.ts';
 import type { SweepOutline, SweepPoint, GridPosition, Sample, Statistics, SweepReport } from './sweep.ts';
+import { vouchesFor } from '../../check/reality/verdict.ts';
+import { STATUS_TEXTS } from '../../check/reality/text.ts';
 
 export const countText = (count: number): string => count.toLocaleString('en');
 export const singleLine = (text: string): string => text.replace(/[\s\p{Cc}\p{Bidi_Control}\uFFFE\uFFFF]+/gu, ' ');
@@ -62,6 +64,12 @@ export function caveatsOf(point: SweepPoint) {
     ...caveats,
     { kind: 'named', seed: hitLeader.seed ?? named.seed, text: `${hitLeader.runs} of ${runs} hit the leader` },
   ];
+}
+
+/** Says whether the report's figure was measured at a point; nothing without `like`. */
+export function pointRealityText({ measure }: SweepReport, { reality }: SweepPoint): string[] {
+  if (reality === undefined) return [];
+  return [STATUS_TEXTS[reality.status === 'measured' && !vouchesFor(reality, measure) ? 'unmeasured' : reality.status]];
 }
 
 export function notesOf(report: SweepReport, kinds = CAVEATS.map(({ kind }) => kind)): string[] {

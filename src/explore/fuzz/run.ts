@@ -34,5 +34,5 @@ export interface FuzzRun {
   readonly strict?: boolean;
 }
 
-export type FuzzTarget = Pick<FuzzRequest, 'protocol' | 'mutant' | 'nodes' | 'only' | 'plan'> &
+export type FuzzTarget = Pick<FuzzRequest, 'protocol' | 'mutant' | 'nodes' | 'only' | 'plan' | 'engine'> &
   Pick<Deployment, 'nonVoting'>;

@@ -6,6 +6,7 @@ import { nextFloat, nextInteger, nextItem, type Random } from '../../util/random
 import type { NodeId } from '../actors.ts';
 import type { DeclaredValues } from './declaration.ts';
 import type { SettingTable } from './table.ts';
+import { ENGINE_VERSION } from '../engine.ts';
 
 /** Draws an integer from `min` to `max`, both included. */
 export const between = (min: number, max: number) => (random: Random) => nextInteger(random, min, max);
@@ -38,13 +39,16 @@ export function drawNewSettings(
   random: Random,
   config: DeclaredValues,
   nodes: readonly NodeId[],
+  engine = ENGINE_VERSION,
 ): DeclaredValues {
   const { first, rest } = releasedOrder(table);
-  const names = table.names.filter((name) => !first.includes(name) && !rest.includes(name));
+  const names = table.names.filter(
+    (name) => !first.includes(name) && !rest.includes(name) && (table.declarations[name]!.since ?? 0) <= engine,
+  );
   const drawn = { ...drawNamed(table, names, random, config, nodes) };
   for (const [name, declaration] of Object.entries(table.declarations)) {
     if (declaration.type === 'nested' && typeof declaration.draw === 'function')
-      drawn[name] = drawNewSettings(declaration.table, random, drawn[name] ?? {}, nodes);
+      drawn[name] = drawNewSettings(declaration.table, random, drawn[name] ?? {}, nodes, engine);
   }
   return drawn;
 }

@@ -7,7 +7,7 @@ import { createRandom, nextItem } from '../../util/random.ts';
 import type { ClientConfig } from './config.ts';
 import type { LoadState, TransactionPlan } from './load.ts';
 import type { ClientMessage } from '../messages/client-messages.ts';
-import { byDistance } from './nearest.ts';
+import { byDistance, type HomeState } from './nearest.ts';
 
 export interface PendingOperation {
   readonly operation: Operation;
@@ -34,7 +34,7 @@ export interface ClientSession {
   readonly plan: TransactionPlan | null;
 }
 
-export interface LogClientState extends LoadState {
+export interface LogClientState extends LoadState, HomeState {
   readonly engine: number;
   readonly node: NodeId;
   readonly incarnation: number;
@@ -43,15 +43,10 @@ export interface LogClientState extends LoadState {
   servers: readonly NodeId[];
   /** The presumed leader, or a server that forwards to the leader. */
   leader: NodeId;
-  /** The servers at the client's start, nearest first. */
-  readonly nearest: readonly NodeId[];
-  /** The server that replaces the nearest one until `done` reaches `until`. */
-  away?: { readonly server: NodeId; readonly until: number };
   /** Keyed by the session's number within this incarnation. */
   readonly sessions: Map<number, ClientSession>;
   /** The sessions that await a response, oldest first. */
   waiting: readonly number[];
-  done: number;
   /** The highest applied index that a response has reported, in any session. */
   lastSeen: number;
 }

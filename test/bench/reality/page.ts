@@ -1,35 +1,44 @@
 /** Writes real and predicted figures into the manual's page. */
 import { table } from '../../manual/table.ts';
-import { median } from '../row.ts';
-import { cases, isMiss, SYSTEMS, TITLES, UNITS, type System } from './cases.ts';
+import { isMiss, SYSTEMS, TITLES, type System } from './cases.ts';
 import type { Series } from './real.ts';
+import { FIGURES, figureText, type MeasuredCase } from '../../../src/check/reality/table.ts';
+import { systems } from '../../../src/protocols/systems.ts';
 
 export type Measurements = Record<string, Record<System, Series> & { readonly machine: string }>;
 export type Predictions = Record<string, Record<System, number>>;
 
 const PART = /(?<=<!-- written by the reality bench -->\n)[\s\S]*?(?=<!-- end -->)/;
 
-export const figure = (value: number): string => value.toLocaleString('en-US', { maximumSignificantDigits: 3 });
+export const figure = figureText;
 
 /** @throws Error if the page has no place for the table. */
-export function withTable(page: string, real: Measurements, predicted: Predictions): string {
+export function withTable(page: string, measured: readonly MeasuredCase[], real: Measurements): string {
   if (!PART.test(page)) throw new Error('the page has no <!-- written by the reality bench --> … <!-- end -->');
-  const names = Object.keys(cases).filter((name) => name in real);
-  const head = ['Case', 'Unit', ...SYSTEMS.flatMap((system) => [TITLES[system], 'Predicted'])];
-  const rows = names.map((name) => [
-    `\`${name}\`: ${cases[name]!.title}`,
-    UNITS[cases[name]!.measure],
-    ...SYSTEMS.flatMap((system) => cells(real[name]![system], predicted[name]![system])),
-  ]);
+  const names = [...new Set(measured.map(({ name }) => name))];
+  const head = ['Case', 'Servers/clients/ms', 'Figure', ...SYSTEMS.flatMap((system) => [TITLES[system], 'Predicted'])];
+  const rows = names.map((name) => {
+    const own = measured.filter((one) => one.name === name);
+    const { title, values, figure: kind } = own[0]!;
+    const { unit } = FIGURES[kind];
+    return [
+      `\`${name}\`: ${title}`,
+      [values.servers, values.clients ?? 0, values.latency! / 1000].join('/'),
+      unit === '' ? kind : `${kind},${unit}`,
+      ...SYSTEMS.flatMap((system) => cells(own.find((one) => one.system === system))),
+    ];
+  });
   const machines = [...new Set(names.map((name) => real[name]!.machine))].join(', and with ');
-  const lateMs = Math.max(...names.flatMap((name) => SYSTEMS.map((system) => real[name]![system].lateMs)));
+  const lateMs = Math.max(...names.flatMap((name) => SYSTEMS.map((system) => real[name]![system]?.lateMs ?? 0)));
   const method = `Measured with ${machines}.\nIn the worst trial, packets were ${lateMs} ms late on average.`;
-  return page.replace(PART, () => `\n${table(head, rows)}\n\n${method}\n\n`);
+  const known = systems.flatMap(({ differences }) => Object.values(differences).map((text) => `- ${text}`)).join(';\n');
+  return page.replace(PART, () => `\n${table(head, rows)}\n\n${method}\n\nKnown differences:\n\n${known}.\n\n`);
 }
 
-function cells({ values }: Series, predicted: number): string[] {
-  const real = median(values);
-  const [low, high] = [Math.min(...values), Math.max(...values)].map(figure);
+function cells(one: MeasuredCase | undefined): string[] {
+  if (one === undefined) return ['', ''];
+  const { real, predicted } = one;
+  const [low, high] = one.range.map(figure);
   const error = Math.round(100 * (predicted / real - 1));
   const text =
     figure(predicted) +

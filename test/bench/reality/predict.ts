@@ -21,6 +21,13 @@ export function predict(one: Case, system: System, seeds: number): number {
   );
 }
 
+export function runOf(one: Case, system: System, seed: number): ComparedCluster {
+  const scenario = parseScenario(JSON.stringify(scenarioOf(one, system)), one.title);
+  const run = new ComparedCluster(scenarioRun(scenario, seed), { checks: false });
+  measure(one, run);
+  return run;
+}
+
 function scenarioOf(one: Case, system: System): object {
   const load = { sessions: 0, pause: one.pauseMs * MS, transactions: 0, reads: 0, swaps: 0 };
   const all = Array.from({ length: one.servers }, (_, i) => `n${i + 1}`);

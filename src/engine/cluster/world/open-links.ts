@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kit/protocol.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
 import type { NetworkSettings } from '../../network/settings.ts';
 import { directionKey } from '../../network/topology.ts';
-import type { World } from './world.ts';
+import type { World } from './world-types.ts';
 
 /**
  * Whether a direction is neither individually cut nor losing every packet. Ignores the partition.

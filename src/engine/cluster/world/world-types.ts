@@ -16,6 +16,7 @@ import type { PendingSaves } from '../scheduler/saves.ts';
 import type { Operation } from '../../../service/operation.ts';
 import type { VoteCounts } from './votes.ts';
 import type { Region } from '../../network/regions.ts';
+import type { Exposure } from './exposure-types.ts';
 
 /** The number of chosen slots kept. Older ones are evicted, so that snapshots stay small in long runs. */
 export const CHOSEN_KEPT_MAX = 500;
@@ -235,6 +236,8 @@ export interface World {
   violations: readonly ViolationWorld[];
   /** The first assumption of the protocol's safety argument that has failed, as a clause; `null`: none. */
   breach: string | null;
+  /** Only in a run that imitates a real system. */
+  exposure?: Exposure;
 }
 
 export function operationKey({

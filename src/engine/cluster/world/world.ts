@@ -36,6 +36,7 @@ import {
 } from './world-types.ts';
 import { foundersOf } from '../deployment.ts';
 import { withNodeIn } from '../../network/regions.ts';
+import { createExposure, exposedTo } from './exposure.ts';
 
 export * from './world-types.ts';
 
@@ -91,6 +92,7 @@ export function createWorld(header: RunHeader, counts: 'votes' | 'learners' = 'v
     },
     violations: [],
     breach: breachAtStart(header),
+    ...(header.presets?.like !== undefined && { exposure: createExposure(header) }),
   };
 }
 
@@ -121,6 +123,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
   world.seq = event.seq + 1;
   world.at = event.at;
   world.breach ??= breachBy(event, world);
+  world.exposure &&= exposedTo(world.exposure, event, world);
   if (world.slotPackets !== null) trackSlotPackets(world, world.slotPackets, event);
   switch (event.type) {
     case 'start': {

@@ -5,6 +5,7 @@ import type { SweepReport } from '../sweep.ts';
 import { measureOf, notesOf, scopeText } from '../text.ts';
 import { createChart } from './echarts.ts';
 import { chartHeight, chartOption, keyText } from './option.ts';
+import { noteLines } from '../../../picture/note-lines.ts';
 
 const MARGIN = 16;
 const HEAD = 68;
@@ -12,7 +13,7 @@ const LINE = 18;
 
 /** Draws the chart, and to its right that of the report's second measure. */
 export function sweepSvg(report: SweepReport, kind: ChartKind): string {
-  const notes = [keyText(report, kind), ...notesOf(report), report.model];
+  const notes = noteLines([keyText(report, kind), ...notesOf(report), report.model]);
   const widest = Math.max(textWidth(report.title, 18), ...notes.map((note) => textWidth(note, 12)));
   const width = Math.ceil(Math.max(900, widest + 3 * MARGIN));
   const height = HEAD + chartHeight(report, kind, width) + 180 + notes.length * LINE + 2 * MARGIN;

@@ -57,6 +57,16 @@ export const withRetirements: Extension = (random, run) => {
   return withCommands(random, run, several(random, 2, retirement).flat());
 };
 
+/** Adds a rolling restart. A hand-over can outlast the healing, so this applies only to runs without a liveness phase. */
+export const withOrderlyStops: Extension = (random, run) => {
+  if (run.liveness !== null) return run;
+  const commands = run.header.nodes.flatMap((node): Command[] => [
+    { type: 'crash', node, point: 'now', orderly: true },
+    { type: 'restart', node, disk: 'kept' },
+  ]);
+  return withCommands(random, run, commands);
+};
+
 /**
  * Enables the built-in client that proposes values, and varies its pace. The run is then not checked for liveness,
  * because the nodes' views show too few slots to judge it.

@@ -11,7 +11,13 @@ import { protocolNamed, protocolOf } from '../../../protocols/kits.ts';
 import { createRandom, mix, nextFloat, nextInteger, nextItem, shuffled, type Random } from '../../../util/random.ts';
 import { drawDeepRun, SIZES } from '../deep/draw.ts';
 import type { FuzzRun, FuzzTarget } from '../run.ts';
-import { withNetworkChanges, withPausedPackets, withProposingClient, withRetirements } from './commands.ts';
+import {
+  withNetworkChanges,
+  withPausedPackets,
+  withProposingClient,
+  withRetirements,
+  withOrderlyStops,
+} from './commands.ts';
 import { withHeader, type Extension } from './extension.ts';
 import { withNewerFaults } from './newer-faults.ts';
 import { withRegions } from './regions.ts';
@@ -26,7 +32,7 @@ const NON_VOTING_MAX = 2;
  * The extensions and their probabilities. The index seeds each generator, so append new ones. Settings come first,
  * because the others depend on them.
  */
-const extensions: readonly (readonly [Extension, share: number])[] = [
+const extensions: readonly (readonly [Extension, share: number, since?: number])[] = [
   [withNewSettings, 0.4],
   [withRegions, 0.2],
   [withGivenState, 0.2],
@@ -37,16 +43,23 @@ const extensions: readonly (readonly [Extension, share: number])[] = [
   [withReadSchedules, 0.15],
   [withPausedPackets, 0.1],
   [withTcp, 0.15],
+  [withOrderlyStops, 0.5, 7],
 ];
 
 export function drawFullRun(plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {
   const deep = drawDeepRun(plan, withNonVoting(createRandom(seed, SEED_FULL), target), seed);
   // Do not extend steady-load runs: their bounds hold only for the drawn network, settings and empty disks.
   if (deep.until === Infinity) return deep;
-  return extensions.reduce((run, [extend, share], index) => {
-    const random = createRandom(seed, mix(SEED_FULL, index));
-    return nextFloat(random) < share ? extend(random, run, plan) : run;
-  }, deep);
+  // A resumed job draws only what its engine had.
+  const { engine = deep.header.engine } = target;
+  return extensions.reduce(
+    (run, [extend, share, since = 0], index) => {
+      if (since > engine) return run;
+      const random = createRandom(seed, mix(SEED_FULL, index));
+      return nextFloat(random) < share ? extend(random, run, plan) : run;
+    },
+    withHeader(deep, { engine }),
+  );
 }
 
 /**
@@ -68,7 +81,10 @@ function withNewSettings(random: Random, run: FuzzRun): FuzzRun {
   const { settingTable, config } = protocolOf(header);
   const voters = foundersOf(header);
   return withHeader(run, {
-    config: config(drawNewSettings(settingTable, random, header.config as DeclaredValues, voters), voters),
+    config: config(
+      drawNewSettings(settingTable, random, header.config as DeclaredValues, voters, header.engine),
+      voters,
+    ),
   });
 }
 

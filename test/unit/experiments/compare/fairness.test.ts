@@ -34,10 +34,12 @@ test.each([
   expect(unchosenSettings(startsOf(`compare: ${list}`)).map((text) => text.split(' ')[1])).toEqual(differences);
 });
 
-test('etcd wins the failover after a pause of the leader', () => {
+test('etcd wins the failover after a pause of the leader, but only where that was measured', () => {
   const { wins, unfair } = summaryOf(`${SYSTEMS}\nregions: three-zones\n${at5('fault, node: leader, fault: freeze')}`);
   expect(unfair).toEqual([]);
-  expect(wins[0]).toContain('failover');
+  expect(wins).toEqual([[], []]);
+  const measured = summaryOf(`${SYSTEMS}\n${at5('fault, node: leader, fault: freeze, settings: { duration: 60 s }')}`);
+  expect(measured.wins[0]).toContain('failover');
 });
 
 test.each([
