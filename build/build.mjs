@@ -47,6 +47,14 @@ TARGETS.app = {
     copyFileSync(join(root, 'node_modules', 'electron', 'checksums.json'), join(folder, 'checksums.json'));
   },
 };
+TARGETS.library = {
+  inputs: [...COMMON_INPUTS, 'build/vite.node.mjs', 'build/declarations.mjs'],
+  output: join(outDir, 'library', 'index.cjs'),
+  make: async (folder) => {
+    await bundle(join(root, 'src', 'index.ts'), join(folder, 'index.cjs'));
+    (await import('./declarations.mjs')).writeDeclarations(folder);
+  },
+};
 
 // The last one: it gathers what the bundles say.
 TARGETS.licenses = {

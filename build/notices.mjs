@@ -47,7 +47,7 @@ export function fonts() {
 }
 
 function bundleNotices() {
-  return filesBelow(outDir).filter((file) => /[\\/](?:main|cli|preload|app|renderer)[\\/](?:.*\.)?licenses\.md$/.test(file));
+  return filesBelow(outDir).filter((file) => /[\\/](?:main|cli|library|preload|app|renderer)[\\/](?:.*\.)?licenses\.md$/.test(file));
 }
 
 function filesBelow(folder) {

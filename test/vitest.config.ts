@@ -33,7 +33,9 @@ const LONG_ONLY = breadth(['**/*.long.test.ts'], []);
  * mode, because Node cannot reload a changed module.
  */
 const native = process.argv.includes('run') && {
-  server: { deps: { external: [new RegExp(`${root.replaceAll('\\', '/').replace(/\W/g, '\\$&')}src/(?!cli/)`)] } },
+  server: {
+    deps: { external: [new RegExp(`${root.replaceAll('\\', '/').replace(/\W/g, '\\$&')}src/(?!cli/|api/|index)`)] },
+  },
 };
 
 /** Files share a process: the engine keeps nothing between runs, and loading it takes longer than most files do. */

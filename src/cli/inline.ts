@@ -12,7 +12,7 @@ import {
 } from './drive.ts';
 
 /** Virtual time per step at maximum speed, µs. */
-const TURN_US = 250_000;
+export const TURN_US = 250_000;
 
 export async function driveInline({ header, until, speed, signal, listener }: DriveRequest): Promise<DriveResult> {
   const cluster = new InlineCluster(header);

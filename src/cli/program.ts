@@ -78,19 +78,26 @@ async function nextLine(): Promise<string> {
   return line;
 }
 
+export interface ProgramNotices {
+  readonly warn: (warning: string) => void;
+  readonly onBuild?: (done: number, title: string) => void;
+}
+
 /**
  * Probes the program's mode and calls `use` with a temporary work folder.
+ * @param notices by default they go to standard error
  * @throws Refusal if the program does not answer `init`.
  */
 export async function withProgram<T>(
   launch: ProgramLaunch,
   cluster: { readonly nodes: number; readonly firstName: 0 | 1; readonly signal?: AbortSignal },
   use: (program: { readonly mode: ProgramMode; readonly start: ProgramOptions }) => Promise<T>,
+  notices: ProgramNotices = { warn, onBuild },
 ): Promise<T> {
   const folder = await makeWorkFolder();
   const start = { ...launch, folder, worker: join(__dirname, '..', 'main', 'program-worker.cjs') };
   try {
-    return await use({ mode: await probeProgram({ ...start, ...cluster, warn, onBuild }), start });
+    return await use({ mode: await probeProgram({ ...start, ...cluster, ...notices }), start });
   } finally {
     await removeFolder(folder);
   }

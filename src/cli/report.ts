@@ -168,15 +168,16 @@ export class RunReport {
 
   end(ending: RunEnding): void {
     this.#judge?.end(ending.at);
-    if (this.#options.json) this.#objectSummary(ending);
+    if (this.#options.json) this.#object(this.summary(ending));
     else this.#textSummary(ending);
   }
 
-  #objectSummary({ at, ...ending }: RunEnding): void {
+  /** The last line of `--json`. Call `end` first, which settles the expectations. */
+  summary({ at, ...ending }: RunEnding) {
     const { counters, violations, votes } = this.#world;
     const corrections = this.#corrections();
     const reality = realityOf(this.#header, this.#world.exposure);
-    this.#object({
+    return {
       type: 'summary',
       at,
       violation: violations[0] ?? null,
@@ -204,7 +205,7 @@ export class RunReport {
       ...(this.#header.given && { given: givenVerdict(this.#header) }),
       expectations: this.#judge?.states() ?? [],
       ...ending,
-    });
+    };
   }
 
   #textSummary(ending: RunEnding): void {

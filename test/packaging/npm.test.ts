@@ -1,20 +1,80 @@
 import { spawn } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { dirname, join, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { withVirtualDisplay } from '../../build/setup/display.mjs';
 import { root as checkout } from '../../build/setup/paths.mjs';
+import { blocksOf, pages, wordsOf } from '../manual/pages.ts';
 import { emptyFolder, expectCommands, run, shell } from './npm.ts';
 
-it('the npm package installs globally from a tarball, runs commands and opens the window', async () => {
-  const folder = emptyFolder('packed');
+const folder = mkdtempSync(join(tmpdir(), 'synod-npm-packed-'));
+let file: string;
+
+beforeAll(async () => {
   const packed = await run('npm', ['pack', '--pack-destination', folder], checkout);
-  expect(packed.code, packed.error).toBe(0);
-  const file = join(
+  if (packed.code !== 0) throw new Error(packed.error);
+  file = join(
     folder,
     readdirSync(folder).find((name) => name.endsWith('.tgz'))!,
   );
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+
+describe('the library, installed from the tarball into a project', () => {
+  const project = join(folder, 'project');
+  const installed = join(project, 'node_modules', 'synod');
+  const page = pages.find(({ name }) => name === 'docs/reference/library.md')!;
+  const examples = blocksOf(page, 'js');
+  const node = (...args: string[]) => run(process.execPath, args, project);
+
+  beforeAll(async () => {
+    mkdirSync(project);
+    writeFileSync(join(project, 'package.json'), '{}');
+    const { code, error } = await run('npm', ['install', '--no-audit', '--prefer-offline', file], project);
+    if (code !== 0) throw new Error(error);
+  });
+
+  it("the manual's examples compile strictly, and print only what their comments say", async () => {
+    expect(examples).toHaveLength(5);
+    const sources = {
+      ...Object.fromEntries(examples.map((text, i) => [`example${i}.mts`, text])),
+      'required.cts': `import synod = require('synod');
+        // @ts-expect-error A seed is a number.
+        void synod.runScenario('figure-8', { seed: 'x' });`,
+    };
+    for (const [name, text] of Object.entries(sources)) writeFileSync(join(project, name), text);
+    const tsc = join(checkout, 'node_modules', 'typescript', 'bin', 'tsc');
+    const options = ['--strict', '--module', 'node16', '--target', 'es2022', '--skipDefaultLibCheck'];
+    expect(await node(tsc, ...options, ...Object.keys(sources))).toEqual({ code: 0, out: '', error: '' });
+    for (const line of blocksOf(page, 'sh'))
+      expect(await node(join(installed, 'build', 'synod.mjs'), ...wordsOf(line).slice(1))).toMatchObject({ code: 0 });
+    for (const [i, text] of examples.entries()) {
+      const out = [...text.matchAll(/; \/\/ (.*\n)/g)].map((match) => match[1]).join('');
+      expect(await node(`example${i}.mjs`), text).toEqual({ code: 0, out, error: '' });
+    }
+  });
+
+  it('import and require give the same five values', async () => {
+    const script = `const required = require('synod');
+      import('synod').then((imported) => console.log(...Object.keys(required).filter((name) => imported[name] === required[name]).sort()));`;
+    const out = 'SynodError checkHistory runScenario startCluster testProgram\n';
+    expect(await node('-e', script)).toEqual({ code: 0, out, error: '' });
+  });
+
+  it('every file of the package resolves by its path', () => {
+    const { resolve } = createRequire(join(project, 'package.json'));
+    const paths = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((path) =>
+      statSync(join(installed, path)).isFile(),
+    );
+    for (const path of [...paths, 'package', 'out/app/checksums', 'build/setup/default-app'])
+      expect(resolve(`synod/${path.replaceAll(sep, '/')}`)).toBe(resolve(join(installed, path)));
+  });
+});
+
+it('the npm package installs globally from a tarball, runs commands and opens the window', async () => {
   const prefix = emptyFolder('machine');
   const installed = await run('npm', ['install', '--global', '--prefix', prefix, file], folder);
   expect(installed.code, installed.error).toBe(0);

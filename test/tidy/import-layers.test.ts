@@ -91,6 +91,7 @@ const allowedImports: Record<string, readonly string[]> = {
   'src/exports': [...ENGINE, 'src/scenario', 'src/host', 'src/picture', 'src/contract', 'src/view', 'node:timers'],
   'src/workers': [...ENGINE, 'src/check', 'src/host', 'src/explore', 'src/experiments', 'node:worker_threads'],
   'src/cli': [...BELOW_FRONT_ENDS, 'package.json', 'node', 'zod', 'yaml', 'commander', 'tinyglobby'],
+  'src/api': [...BELOW_FRONT_ENDS, 'src/cli', 'node'],
   'electron/main': [...BELOW_FRONT_ENDS, 'node', 'electron', 'zod', 'shell-path'],
   'electron/preload': ['src/contract', 'electron'],
   // The window's layers: model, then stores, then components.
@@ -141,6 +142,7 @@ function importsIn(from: string): Import[] {
 const layerOf = (path: string) => Object.keys(allowedImports).find((layer) => path.startsWith(`${layer}/`));
 
 function isAllowed({ from, to }: Import): boolean {
+  if (from === 'src/index.ts') return to.startsWith('src/api/');
   const layer = layerOf(from);
   if (layer === undefined) return false;
   return [layer, ...allowedImports[layer]!].some((one) => {

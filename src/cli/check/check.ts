@@ -23,7 +23,7 @@ import { UsageError } from '../argument-values.ts';
 import { selectBranch } from '../branch.ts';
 import { readRun } from '../clusters.ts';
 import type { CheckCommandOptions } from './options.ts';
-import { checkSummary, checkText } from './report.ts';
+import { checkSummary, checkText, type CheckedHistory } from './report.ts';
 import { historyInStore } from './store.ts';
 import { interruptSignal } from '../command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '../../launch/exit-codes.ts';
@@ -34,29 +34,33 @@ import { inputName, reportWriterFor, saveOutput } from '../files.ts';
 const MEGABYTE = 1_000_000;
 
 /** @throws Refusal if the file cannot be read or checked, or the picture cannot be written. */
-export async function check({
-  file: given,
-  branch,
-  cluster,
-  model,
-  initial,
-  seconds,
-  megabytes,
-  states,
-  json,
-  svg,
-  requireComplete,
-}: CheckCommandOptions): Promise<number> {
-  const file = historyInStore(given);
-  const [text, name] = [await readRun(file, cluster), inputName(file)];
-  const signal = interruptSignal();
+export async function check(options: CheckCommandOptions): Promise<number> {
+  const { cluster, json, svg } = options;
+  const file = historyInStore(options.file);
+  const checked = await judgeHistory(await readRun(file, cluster), { ...options, file }, interruptSignal());
+  if (checked === null) return EXIT_INTERRUPTED;
+  const { history, faults, verdict } = checked;
+  if (svg !== null && verdict !== null) await saveHistorySvg(svg, historySvg(history, faults, verdict, tickText));
+  reportWriterFor(svg)(json ? `${JSON.stringify(checkSummary(checked))}\n` : checkText(checked));
+  if (svg !== null && verdict === null)
+    process.stderr.write(`synod: ${svg} was not written: there is nothing to draw\n`);
+  return checked.exitCode;
+}
+
+/** Checks the text of a history or saved run. Returns null if interrupted. */
+export async function judgeHistory(
+  text: string,
+  { file, branch, model, initial, seconds, megabytes, states, requireComplete }: CheckCommandOptions,
+  signal: AbortSignal,
+): Promise<(CheckedHistory & { readonly faults: readonly FaultSpan[]; readonly exitCode: number }) | null> {
+  const name = inputName(file);
   assertFileKind(['run', 'history'], file, text);
   const isRun = isRunFile(text);
   if (!isRun && branch !== null) throw new UsageError(`--branch: ${file} is a history, and only runs have branches`);
   const seen = isRun
     ? await replayForHistory(selectBranch(openRunFile(text, name), branch), name, signal)
     : readHistory(text, name);
-  if (seen === null) return EXIT_INTERRUPTED;
+  if (seen === null) return null;
   const [history, faults] = [withInitial(seen, initial), seen.faults ?? []];
   const against = model ?? history.model;
   const begun = performance.now();
@@ -64,21 +68,17 @@ export async function check({
   const limits = { statesMax: states ?? Infinity, bytesMax: megabytes * MEGABYTE, late: () => elapsed() >= seconds };
   const empty = history.calls.length === 0;
   const verdict = empty ? null : await verdictOn({ ...history, model: against }, limits, signal);
-  if (verdict === null && !empty) return EXIT_INTERRUPTED;
+  if (verdict === null && !empty) return null;
   const isProgram = 'protocol' in seen && seen.protocol === PROGRAM;
   const answered = isProgram || requireComplete || (!isRun && isJepsenHistory(text)) ? countAnswers(seen.calls) : null;
   const program = isProgram && verdict !== null ? programVerdict(verdict.type, answered!) : null;
   // Initial values are operations without events, which a run's explanation cannot tell.
   const trail = isProgram && history.calls.length === seen.calls.length ? (seen as RunHistory).trail : null;
   const incident = trail && verdict?.type === 'violation' ? wrongReplyIn(seen.calls, verdict.failure, trail) : null;
-  const checked = { incident, history, model: against, verdict, seconds: elapsed(), answered, program };
-  if (svg !== null && verdict !== null) await saveHistorySvg(svg, historySvg(history, faults, verdict, tickText));
-  reportWriterFor(svg)(json ? `${JSON.stringify(checkSummary(checked))}\n` : checkText(checked));
-  if (svg !== null && verdict === null)
-    process.stderr.write(`synod: ${svg} was not written: there is nothing to draw\n`);
-  if (verdict?.type === 'violation') return EXIT_VIOLATION;
-  if (requireComplete && countAnswers(seen.calls).answered === 0) return EXIT_UNKNOWN;
-  return verdict?.type === 'linearizable' && program?.state !== 'unanswered' ? EXIT_OK : EXIT_UNKNOWN;
+  const isVacuous = program?.state === 'unanswered' || (requireComplete && answered!.answered === 0);
+  const hasPassed = verdict?.type === 'linearizable' && !isVacuous;
+  const exitCode = verdict?.type === 'violation' ? EXIT_VIOLATION : hasPassed ? EXIT_OK : EXIT_UNKNOWN;
+  return { incident, history, model: against, verdict, seconds: elapsed(), answered, program, faults, exitCode };
 }
 
 interface RunHistory extends ClientHistory {

@@ -33,8 +33,8 @@ export function checkSummary({
   answered,
   program,
   incident,
-}: CheckedHistory): object {
-  const type = program?.state === 'unanswered' ? program.state : (verdict?.type ?? 'none');
+}: CheckedHistory) {
+  const type = program?.state === 'unanswered' ? program.state : (verdict?.type ?? ('none' as const));
   return {
     type: 'summary',
     verdict: type,

@@ -27,11 +27,16 @@ export class FindingFiles {
   /** The smallest version so far of a finding that has not been passed to `save`. */
   latest: Finding | null = null;
   readonly #out: string | typeof TEMPORARY | null;
+  readonly #cwd: string;
   #temporary: Promise<string> | undefined;
   #draft: Promise<SavedFinding> | undefined;
 
-  /** @param out null saves only what can no longer be printed */
-  constructor(out: string | typeof TEMPORARY | null) {
+  /**
+   * @param out null saves only what can no longer be printed
+   * @param cwd the folder that the program's command refers to
+   */
+  constructor(out: string | typeof TEMPORARY | null, cwd = process.cwd()) {
+    this.#cwd = cwd;
     this.#out = out;
   }
 
@@ -53,7 +58,8 @@ export class FindingFiles {
     const saved = await this.#write(finding, '');
     if (saved.file !== null)
       for (const path of [draft?.file, draft?.scenario]) if (path) await rm(path, { force: true }).catch(() => {});
-    if (saved.file !== null) onOutputEnd(() => process.stderr.write(printable(`The finding is in ${saved.file}.\n`)));
+    const { file } = saved;
+    if (file !== null) onOutputEnd(() => process.stderr.write(printable(`The finding is in ${file}.\n`)));
     return saved;
   }
 
@@ -62,7 +68,13 @@ export class FindingFiles {
     for (const place of this.#out === null && !isOutputClosed() ? [] : new Set([this.#out ?? TEMPORARY, TEMPORARY])) {
       try {
         const folder = typeof place === 'string' ? place : await (this.#temporary ??= makeWorkFolder());
-        const { run: file, scenario } = await writeFinding(finding, folder, suffix, (text) => (problem ??= text));
+        const { run: file, scenario } = await writeFinding(
+          finding,
+          folder,
+          suffix,
+          this.#cwd,
+          (text) => (problem ??= text),
+        );
         return { finding, file, scenario, problem };
       } catch (error) {
         const reason = systemCode(error) === '' ? (error as Error).message : `${systemFault(error, 'write').reason}.`;
@@ -78,6 +90,7 @@ function writeFinding(
   finding: Finding,
   folder: string,
   suffix: string,
+  cwd: string,
   warn: (text: string) => void,
 ): ReturnType<typeof saveFinding> {
   const { run, end, violation, seed, scenario, about } = finding;
@@ -88,14 +101,14 @@ function writeFinding(
   const { digest, marks } = cluster.scheduler.log;
   const title = `${violation.check} violated, seed ${seed}`;
   const file = { title, about, app: manifest.version, run, end, digest, marks: [...marks], expect: null };
-  return saveFinding(folder, name + suffix, file, scenario === null ? null : withFullPaths(scenario), warn);
+  return saveFinding(folder, name + suffix, file, scenario === null ? null : withFullPaths(scenario, cwd), warn);
 }
 
 /** Makes the program's paths absolute: they resolve against the scenario's folder, and findings are saved elsewhere. */
-function withFullPaths(scenario: string): string {
+function withFullPaths(scenario: string, cwd: string): string {
   const document = parseDocument(scenario);
   const command = document.get('program');
   if (typeof command !== 'string') return scenario;
-  document.set('program', anchorPaths(command, process.cwd()));
+  document.set('program', anchorPaths(command, cwd));
   return document.toString({ lineWidth: 0 });
 }

@@ -58,5 +58,5 @@ export function showCount(done: number, total: number, unit: string): void {
 }
 
 export function clearProgress(): void {
-  if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
+  if (shownAt > 0) process.stderr.write('\r\u001b[K');
 }

@@ -18,7 +18,7 @@ import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '../../launch/exit-codes.ts';
 import { reportWriterFor, saveOutput } from '../files.ts';
 import { drained, isOutputClosed } from '../output.ts';
 import { saveStderr } from '../program-stderr.ts';
-import { RunReport } from '../report.ts';
+import { RunReport, type RunEnding } from '../report.ts';
 import type { RunOptions } from './options.ts';
 import { refitted } from '../../engine/cluster/presets.ts';
 
@@ -59,11 +59,8 @@ export async function play(
   });
   if (solvesItself(driven))
     report.problem('Goal reached', 'the commands in this file solve the challenge by themselves');
-  const waiting = waitingCommandsIn(driven.run, protocolNamed(header.protocol));
-  const judged = report.judgeProgram(driven.run, driven.warnings, driven.checked);
-  const served = judged && options.requireService ? report.requiringService(judged, driven.end.at) : judged;
-  const program = served && options.requireRecovery ? report.requiringRecovery(served) : served;
-  const ending = { at: driven.end.at, digest: driven.digest, waiting, program };
+  const ending = endingOf(report, driven, options);
+  const { program } = ending;
   // If the program runs on the wall clock, its failure cannot be reproduced from the seed, so save the run even without
   // --out.
   const hasFailed = report.violated || program?.verdict === 'violation' || Boolean(program?.failures.length);
@@ -71,7 +68,7 @@ export async function play(
   let file = options.out;
   try {
     if (isUnique) file ??= join(await makeWorkFolder(), 'failed.synod');
-    if (file !== null) await save(file, driven, scenario, watch);
+    if (file !== null) await saveOutput(file, savedRunText(driven, scenario, watch));
   } catch (error) {
     report.problem('The run could not be saved', error instanceof Error ? error.message : String(error));
     conclude(report, ending);
@@ -83,15 +80,31 @@ export async function play(
   return code === EXIT_UNKNOWN && until === Infinity && isOutputClosed() ? EXIT_OK : code;
 }
 
+export function endingOf(
+  report: RunReport,
+  driven: DriveResult,
+  required: Partial<Pick<RunOptions, 'requireService' | 'requireRecovery'>>,
+): RunEnding {
+  const waiting = waitingCommandsIn(driven.run, protocolNamed(driven.run.header.protocol));
+  const judged = report.judgeProgram(driven.run, driven.warnings, driven.checked);
+  const served = judged && required.requireService ? report.requiringService(judged, driven.end.at) : judged;
+  const program = served && required.requireRecovery ? report.requiringRecovery(served) : served;
+  return { at: driven.end.at, digest: driven.digest, waiting, program };
+}
+
 function withNetwork(scenario: ScenarioRun, { loss, latency }: RunOptions): ScenarioRun {
   const changes = expandFaultShorthands({ ...(loss !== null && { loss }), ...(latency !== null && { latency }) });
   const { header } = scenario;
   return { ...scenario, header: refitted(header, { ...header, network: completeNetwork(changes, header.network) }) };
 }
 
-async function save(path: string, { run: done, end, digest }: DriveResult, scenario: ScenarioRun, watch: DigestWatch) {
+export function savedRunText(
+  { run: done, end, digest }: DriveResult,
+  scenario: ScenarioRun,
+  watch: DigestWatch,
+): string {
   const { title, expected, notes } = scenario;
   const { marks } = watch;
   const expect = writtenExpectations(expected);
-  await saveOutput(path, runFileText({ title, app: manifest.version, run: done, end, digest, marks, expect, notes }));
+  return runFileText({ title, app: manifest.version, run: done, end, digest, marks, expect, notes });
 }

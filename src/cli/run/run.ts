@@ -18,7 +18,7 @@ import { plainRun, play } from './play.ts';
 import { runProgram } from './program.ts';
 import { defaultRun } from '../../scenario/default-run.ts';
 
-const SEED_COUNT = 2 ** 32;
+export const SEED_COUNT = 2 ** 32;
 
 /** @throws UsageError, ScenarioError or RunFileError if the input is invalid. */
 export async function run(options: RunOptions): Promise<number> {
@@ -56,7 +56,7 @@ async function readScenario(file: string, { program, seed, transport }: RunOptio
 }
 
 /** This check makes a long run fail before it starts if its output cannot be saved. */
-async function checkWritable(path: string): Promise<void> {
+export async function checkWritable(path: string): Promise<void> {
   try {
     await checkTarget(path);
   } catch (error) {

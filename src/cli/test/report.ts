@@ -70,17 +70,16 @@ export class TestPrinter {
 
   #summary(report: TestReport, saved: SavedFinding | null): object {
     const { program, seed } = this.#options;
-    const finding = saved && {
-      check: saved.finding.violation.check,
-      text: saved.finding.violation.text,
-      at: saved.finding.end.at,
-      file: saved.file,
-      scenario: saved.scenario,
-      ...followUpOf(saved),
-    };
+    const finding = saved && findingSummary(saved);
     const seconds = rounded((performance.now() - this.#begun) / 1000);
     return { type: 'summary', ...report, finding, program: { ...program, mode: this.#mode }, seed, seconds };
   }
+}
+
+export function findingSummary(saved: SavedFinding) {
+  const { finding, file, scenario } = saved;
+  const { check, text } = finding.violation;
+  return { check, text, at: finding.end.at, file, scenario, ...followUpOf(saved) };
 }
 
 function stageText({ state, name, text }: StageReport): string {

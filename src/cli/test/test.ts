@@ -1,7 +1,8 @@
 import { PROGRAM_NODES_DEFAULT } from '../../explore/fuzz/program/draw.ts';
+import type { JobProgress } from '../../explore/job.ts';
 import { TestPlan } from '../../explore/test/plan.ts';
 import { wallClockFaults } from '../../explore/test/stages.ts';
-import type { TestVerdict } from '../../explore/test/report.ts';
+import type { TestReport, TestVerdict } from '../../explore/test/report.ts';
 import type { TestRequest } from '../../explore/test/test.ts';
 import { realClock } from '../../host/jobs/real-clock.ts';
 import { StartFailure } from '../../host/program/probe.ts';
@@ -13,13 +14,13 @@ import {
   EXIT_UNKNOWN,
   EXIT_VIOLATION,
 } from '../../launch/exit-codes.ts';
-import { PROGRAM } from '../../protocols/program/config.ts';
+import { PROGRAM, type ProgramMode } from '../../protocols/program/config.ts';
 import { Refusal } from '../../util/refusal.ts';
 import { UsageError } from '../argument-values.ts';
 import { interruptSignal } from '../command.ts';
-import { FindingFiles, TEMPORARY } from '../fuzz/finding-files.ts';
+import { FindingFiles, TEMPORARY, type SavedFinding } from '../fuzz/finding-files.ts';
 import { runBatch } from '../jobs/run.ts';
-import { consentedLaunch, withProgram } from '../program.ts';
+import { withProgram, type ProgramNotices } from '../program.ts';
 import type { TestOptions } from './options.ts';
 import { TestPrinter } from './report.ts';
 
@@ -32,35 +33,57 @@ const exitCodes: Record<TestVerdict, number> = {
   'not-deterministic': EXIT_DIVERGED,
 };
 
-export async function test(options: TestOptions): Promise<number> {
+export interface TestListener {
+  begin?(mode: ProgramMode): void;
+  progress?(progress: JobProgress): void;
+  end(report: TestReport, saved: SavedFinding | null): void;
+  /** With these, nothing is printed, and a finding is saved only after shrinking. */
+  readonly notices?: ProgramNotices;
+}
+
+export function test(options: TestOptions): Promise<number> {
+  return runTest(options, process.cwd(), new TestPrinter(options), interruptSignal());
+}
+
+/** @returns the exit code */
+export async function runTest(
+  options: TestOptions,
+  cwd: string,
+  listener: TestListener,
+  signal: AbortSignal,
+): Promise<number> {
   const { program, nodes, seed, seconds } = options;
-  const signal = interruptSignal();
-  const printer = new TestPrinter(options);
-  const launch = await consentedLaunch(program.command, undefined, null);
+  const launch = { command: program.command, cwd };
+  const files = new FindingFiles(options.out ?? TEMPORARY, cwd);
   const cluster = { nodes: nodes ?? PROGRAM_NODES_DEFAULT, firstName: program.firstName, signal };
   try {
-    return await withProgram(launch!, cluster, ({ mode, start }) => {
-      const unfit = mode === 'wall-clock' && program.faults.find((fault) => !wallClockFaults.includes(fault));
-      if (unfit)
-        throw new UsageError(`--with ${unfit} needs a lock-step program; this one uses its own clock and files`);
-      printer.begin(mode);
-      const request = {
-        type: 'test',
-        protocol: PROGRAM,
-        mutant: null,
-        program,
-        mode,
-        seed,
-        seconds,
-        launch: start,
-      } as const;
-      return runStages({ ...request, ...(nodes !== null && { nodes }) }, options, printer, signal);
-    });
+    return await withProgram(
+      launch,
+      cluster,
+      ({ mode, start }) => {
+        const unfit = mode === 'wall-clock' && program.faults.find((fault) => !wallClockFaults.includes(fault));
+        if (unfit)
+          throw new UsageError(`--with ${unfit} needs a lock-step program; this one uses its own clock and files`);
+        listener.begin?.(mode);
+        const request = {
+          type: 'test',
+          protocol: PROGRAM,
+          mutant: null,
+          program,
+          mode,
+          seed,
+          seconds,
+          launch: start,
+        } as const;
+        return runStages({ ...request, ...(nodes !== null && { nodes }) }, options, files, listener, signal);
+      },
+      listener.notices,
+    );
   } catch (error) {
     if (signal.aborted && error instanceof Refusal) return EXIT_INTERRUPTED;
     if (!(error instanceof StartFailure)) throw error;
     const text = `Failed: the program did not start. ${error.message}`;
-    printer.end({ verdict: 'program-failed', text, stages: [], unchecked: [], warnings: [] }, null);
+    listener.end({ verdict: 'program-failed', text, stages: [], unchecked: [], warnings: [] }, null);
     return EXIT_PROGRAM;
   }
 }
@@ -68,18 +91,18 @@ export async function test(options: TestOptions): Promise<number> {
 async function runStages(
   request: TestRequest,
   options: TestOptions,
-  printer: TestPrinter,
+  files: FindingFiles,
+  listener: TestListener,
   signal: AbortSignal,
 ): Promise<number> {
-  const files = new FindingFiles(options.out ?? TEMPORARY);
   const { outcome } = await runBatch(new TestPlan(request, realClock.now), options, signal, (news) => {
-    if (news.type === 'progress') printer.progress(news.progress);
-    else if (news.type === 'draft') files.keepDraft(news.finding);
+    if (news.type === 'progress') listener.progress?.(news.progress);
+    else if (news.type === 'draft' && listener.notices === undefined) files.keepDraft(news.finding);
     else files.latest = news.finding;
   });
   const report = outcome.progress.test!;
   // A finding that new processes did not repeat shows only that the program is not deterministic.
   const finding = report.verdict === 'not-deterministic' ? null : files.latest;
-  printer.end(report, finding && (await files.save(finding)));
+  listener.end(report, finding && (await files.save(finding)));
   return signal.aborted && !outcome.complete ? EXIT_INTERRUPTED : exitCodes[report.verdict!];
 }

@@ -88,7 +88,8 @@ export async function runJob<Piece, News, Result, Outcome>(
         dispatch();
       };
       const addThread = (): JobThread<Piece> => {
-        const thread: JobThread<Piece> = { worker: new Worker(entry), piece: null, news: [] };
+        // The options of a script that imports Synod, such as --input-type, may not apply to a worker.
+        const thread: JobThread<Piece> = { worker: new Worker(entry, { execArgv: [] }), piece: null, news: [] };
         pool.push(thread);
         thread.worker.on('message', (answer: PieceAnswer) => {
           try {

@@ -1,0 +1,36 @@
+import { judgeHistory } from '../cli/check/check.ts';
+import { checkCommand } from '../cli/check/options.ts';
+import { checkSummary } from '../cli/check/report.ts';
+import { historyInStore } from '../cli/check/store.ts';
+import { readRun } from '../cli/clusters.ts';
+import { Refusal } from '../util/refusal.ts';
+import { argumentsOf, signalOf } from './options.ts';
+import { publicError, withoutLines } from './refusals.ts';
+import { pathOf, textOf } from './source.ts';
+import type { HistoryOptions, HistoryResult, Source } from './types.ts';
+
+const OPTIONS = ['model', 'initial', 'seconds', 'memory', 'states', 'requireComplete', 'cluster', 'signal'] as const;
+const NAME = 'history';
+
+/**
+ * Checks whether a history (Synod's, Jepsen's or a saved run's) is linearizable, as `synod check` does.
+ * @throws SynodError if the history or an option is wrong
+ */
+export async function checkHistory(history: Source, options: HistoryOptions = {}): Promise<HistoryResult> {
+  const path = pathOf(history);
+  try {
+    const request = checkCommand.read([...argumentsOf(options, OPTIONS), NAME]);
+    const signal = signalOf(options);
+    if (path === null && request.cluster !== null) throw new Refusal('cluster needs the path of a saved comparison');
+    const file = path === null ? NAME : historyInStore(path);
+    const text =
+      path === null
+        ? textOf(history, NAME, { format: 'synod-history', version: 1 })
+        : await readRun(file, request.cluster);
+    const checked = await judgeHistory(text, { ...request, file }, signal);
+    if (checked === null) throw signal.reason;
+    return { ...checkSummary(checked), exitCode: checked.exitCode };
+  } catch (error) {
+    throw publicError(path === null && typeof history !== 'string' ? withoutLines(error, NAME) : error, 'checkHistory');
+  }
+}

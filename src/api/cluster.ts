@@ -1,0 +1,184 @@
+import { randomInt } from 'node:crypto';
+import { driveResultOf, liveEventForwarder, TURN_US } from '../cli/inline.ts';
+import { runCommand } from '../cli/run/options.ts';
+import { SEED_COUNT } from '../cli/run/run.ts';
+import type { Command as EngineCommand } from '../engine/cluster/commands/commands.ts';
+import { runningVoters } from '../engine/cluster/commands/stop.ts';
+import { readEvents, type PackedEvents } from '../engine/cluster/events/packed-events.ts';
+import { Observer } from '../engine/cluster/script/conditions.ts';
+import { resolveRestart } from '../engine/cluster/script/leader-faults.ts';
+import { resolveRoles } from '../engine/cluster/script/leader-placeholder.ts';
+import { InlineCluster } from '../host/inline.ts';
+import { actorNamed, nameOf, type NodeId } from '../kit/protocol.ts';
+import { readCondition, type Occurrence } from '../scenario/conditions.ts';
+import { parseScenario, readScenarioSource, scenarioIn } from '../scenario/parse.ts';
+import { timeText } from '../scenario/quantity.ts';
+import { scenarioRun, type ScenarioRun } from '../scenario/start.ts';
+import { isPlain } from '../scenario/units.ts';
+import { Refusal } from '../util/refusal.ts';
+import { argumentsOf, refuseValue, timeOf } from './options.ts';
+import { publicError, withoutLines } from './refusals.ts';
+import { RunRecorder } from './run-recorder.ts';
+import { readScenario, textOf } from './source.ts';
+import type { Cluster, ClusterOptions, Command, RunResult, Source } from './types.ts';
+
+/**
+ * Starts the cluster of a scenario, paused at time 0. The scenario's own commands run when they are due.
+ * @throws SynodError if the scenario or an option is wrong
+ */
+export async function startCluster(scenario: Source, options: ClusterOptions = {}): Promise<Cluster> {
+  try {
+    const read = await readScenario(scenario, runCommand.read(argumentsOf(options, ['seed', 'onEvent'])));
+    if (read.program !== undefined)
+      throw new Refusal('only a built-in protocol can be stepped. Run a program with runScenario');
+    // Validating is what normalises the spelling of the fields.
+    const fields = readScenarioSource(read.text, 'scenario', (written) => scenarioIn(written) && written.given);
+    return new SteppedCluster(scenarioRun(read, randomInt(SEED_COUNT)), fields, options);
+  } catch (error) {
+    throw publicError(error, 'startCluster');
+  }
+}
+
+class SteppedCluster implements Cluster {
+  readonly #cluster: InlineCluster;
+  readonly #recorder: RunRecorder;
+  readonly #observer: Observer;
+  readonly #forward: () => void;
+  readonly #fields: object;
+  /** Each crash by `command`, with the name that it was aimed at. */
+  readonly #crashes: { readonly name: NodeId; readonly node: NodeId }[] = [];
+  #awaited: (Occurrence & { readonly id: string; occurred: number }) | null = null;
+  #isBusy = false;
+
+  /** @param fields those of the scenario, within which commands are validated */
+  constructor(scenario: ScenarioRun, fields: object, { onEvent }: ClusterOptions) {
+    this.#fields = { ...fields, given: undefined, challenge: undefined, sweep: undefined };
+    this.#cluster = new InlineCluster(scenario.header);
+    this.#recorder = new RunRecorder(scenario, onEvent);
+    this.#observer = new Observer(this.#cluster.scheduler.protocol, scenario.header);
+    this.#forward = liveEventForwarder(this.#cluster, {
+      events: (packed) => this.#take(packed),
+      problem: (title, detail) => this.#recorder.problem(title, detail),
+    });
+  }
+
+  get now(): number {
+    return this.#cluster.now;
+  }
+
+  get leader(): string | null {
+    const leader = this.#observer.leaderNow;
+    return leader === null ? null : nameOf(leader);
+  }
+
+  step(): boolean {
+    return this.#change('step', () => this.#cluster.step());
+  }
+
+  advance(time: string): void {
+    this.#change('advance', () => {
+      for (const end = this.now + timeOf('time', time); this.now < end; this.#forward())
+        this.#cluster.runUntil(Math.min(end, this.now + TURN_US));
+    });
+  }
+
+  advanceUntil(condition: string, within: string): boolean {
+    return this.#change('advanceUntil', () => {
+      if (typeof condition !== 'string') refuseValue('condition', 'a sentence, such as "a node leads"', condition);
+      const { protocol, header, log } = this.#cluster.scheduler;
+      const occurrence = readCondition(condition, { protocol, nodes: header.nodes, clients: header.clients });
+      const end = this.now + timeOf('within', within);
+      const awaited = (this.#awaited = { ...occurrence, id: String(log.seq), occurred: 0 });
+      // A step also gives up after a long time without events.
+      while (this.#cluster.step(end) || this.#cluster.window(end)) {
+        this.#forward();
+        if (awaited.occurred >= awaited.count) return true;
+      }
+      return false;
+    });
+  }
+
+  command(given: Command): void {
+    this.#change('command', () => {
+      const read = this.#parse(given);
+      const command = this.#resolve(read);
+      this.#cluster.command(command);
+      if (read.type === 'crash' && command.type === 'crash')
+        this.#crashes.push({ name: read.node, node: command.node });
+    });
+  }
+
+  inspect(node: string): ReturnType<Cluster['inspect']> {
+    try {
+      const actor = actorNamed(String(node)) ?? refuseValue('node', 'a name, such as "n1" or "c1"', node);
+      return structuredClone(this.#cluster.inspect(actor));
+    } catch (error) {
+      throw publicError(error, 'inspect');
+    }
+  }
+
+  result(): RunResult {
+    return this.#recorder.result(driveResultOf(this.#cluster));
+  }
+
+  async save(path: string): Promise<void> {
+    try {
+      if (typeof path !== 'string' || path === '') refuseValue('path', 'the name of a file', path);
+      await this.#recorder.save(path, driveResultOf(this.#cluster));
+    } catch (error) {
+      throw publicError(error, 'save');
+    }
+  }
+
+  #change<T>(method: string, work: () => T): T {
+    const where = `${method} at ${timeText(this.now)}`;
+    // Events arrive in batches, so the cluster is already past the one that the listener sees.
+    if (this.#isBusy)
+      throw publicError(new Refusal('onEvent cannot change the cluster. Use advanceUntil to stop at an event'), where);
+    this.#isBusy = true;
+    try {
+      const result = work();
+      this.#forward();
+      return result;
+    } catch (error) {
+      throw publicError(error, where);
+    } finally {
+      this.#isBusy = false;
+      this.#awaited = null;
+    }
+  }
+
+  #take(packed: PackedEvents): void {
+    const awaited = this.#awaited;
+    for (const event of readEvents(packed)) {
+      this.#observer.take(event);
+      if (awaited !== null) awaited.occurred += this.#observer.countIn(awaited.pattern, event, awaited.id);
+    }
+    this.#recorder.events(packed);
+  }
+
+  /** Replaces `leader` and `follower`. In a restart, they mean the server last crashed under that name. */
+  #resolve(command: EngineCommand): EngineCommand {
+    const { scheduler } = this.#cluster;
+    if (command.type === 'restart') {
+      const crash = this.#crashes.findLast(({ name, node }) => name === command.node && !scheduler.nodes.get(node)?.up);
+      if (crash !== undefined) return { ...command, node: crash.node };
+    }
+    return (
+      resolveRestart(scheduler, command) ?? resolveRoles(command, this.#observer.leaderNow, runningVoters(scheduler))
+    );
+  }
+
+  /** Reads the command as the scenario's only one, so that it has the same spellings, units and errors. */
+  #parse(given: Command): EngineCommand {
+    if (!isPlain(given)) refuseValue('a command', 'an object with a type', given);
+    const timing = ['at', 'when', 'after', 'plus'].find((key) => key in given);
+    if (timing !== undefined) throw new Refusal(`a command runs at once: leave out ${timing}, and advance first`);
+    const text = textOf({ ...this.#fields, commands: [{ ...given, at: 0 }] }, 'the command');
+    try {
+      return parseScenario(text, 'command').commands[0]!.command;
+    } catch (error) {
+      throw withoutLines(error, `command at ${timeText(this.now)}`, /^commands\[0\]\.?/);
+    }
+  }
+}

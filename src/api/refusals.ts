@@ -1,0 +1,44 @@
+import { HistoryFileError } from '../check/linearizability/read-file.ts';
+import { UsageError } from '../cli/argument-values.ts';
+import { problemsText, RunFileError } from '../engine/cluster/run-file/error.ts';
+import { WriteError } from '../host/write-file.ts';
+import { ScenarioError } from '../scenario/parse.ts';
+import { Refusal } from '../util/refusal.ts';
+import { SynodError } from './error.ts';
+
+/**
+ * Turns a refusal into a `SynodError`. Bugs and the caller's own errors stay as they are.
+ * @param where the call that failed, for errors that name no file
+ */
+export function publicError(error: unknown, where: string): unknown {
+  if (isFileError(error)) return new SynodError(error.message, error.problems);
+  if (!(error instanceof Refusal || error instanceof WriteError)) return error;
+  // A message that suggests a command line keeps its flags.
+  const namesOptions = error instanceof UsageError && !error.message.includes(': synod ');
+  return new SynodError(`${where}: ${namesOptions ? withOptionNames(error.message) : error.message}`);
+}
+
+/**
+ * For input that was given as an object, whose lines the caller has never seen.
+ * @param wrapper matches the part of a field's path that the caller did not write
+ */
+export function withoutLines(error: unknown, name: string, wrapper = /^/): unknown {
+  if (!isFileError(error)) return error;
+  const problems = error.problems.map(({ field, message }) => ({
+    line: null,
+    field: field.replace(wrapper, ''),
+    message,
+  }));
+  return new SynodError(problemsText(name, problems), problems);
+}
+
+function isFileError(error: unknown) {
+  return error instanceof ScenarioError || error instanceof RunFileError || error instanceof HistoryFileError;
+}
+
+/** Rewrites `--first-name` as `firstName`. */
+function withOptionNames(message: string): string {
+  return message.replace(/(?<=^| )--([a-z-]+)/g, (_, flag: string) =>
+    flag.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase()),
+  );
+}

@@ -1,0 +1,54 @@
+import { conclude } from '../cli/command.ts';
+import type { DriveListener, DriveResult } from '../cli/drive.ts';
+import { RunReport } from '../cli/report.ts';
+import { endingOf, savedRunText } from '../cli/run/play.ts';
+import { logGroups } from '../contract/log.ts';
+import type { PackedEvents } from '../engine/cluster/events/packed-events.ts';
+import { saveText } from '../host/write-file.ts';
+import { EXIT_OK, EXIT_UNKNOWN } from '../launch/exit-codes.ts';
+import { DigestWatch } from '../scenario/digest-watch.ts';
+import type { ScenarioRun } from '../scenario/start.ts';
+import type { RunEvent, RunResult } from './types.ts';
+
+/** Feeds a run to the report of `synod run --json`, and returns as values what that would print. */
+export class RunRecorder implements DriveListener {
+  readonly #scenario: ScenarioRun;
+  readonly #report: RunReport;
+  readonly #watch = new DigestWatch();
+  readonly #warnings: string[];
+  readonly #onEvent: ((event: RunEvent) => void) | undefined;
+  #printed = '';
+
+  constructor(scenario: ScenarioRun, onEvent?: (event: RunEvent) => void) {
+    const { header, title, expected, remarks } = scenario;
+    this.#scenario = scenario;
+    this.#warnings = [...remarks];
+    this.#onEvent = onEvent;
+    const write = (text: string) => (this.#printed = text);
+    this.#report = new RunReport(header, { title, expected, json: true, only: onEvent ? logGroups : [], write });
+  }
+
+  events(packed: PackedEvents): void {
+    this.#printed = '';
+    this.#watch.take(packed);
+    this.#report.events(packed);
+    for (const line of this.#printed.split('\n').slice(0, -1)) this.#onEvent?.(JSON.parse(line) as RunEvent);
+  }
+
+  problem(_title: string, detail: string): void {
+    this.#warnings.push(detail);
+  }
+
+  result(driven: DriveResult, required: Parameters<typeof endingOf>[2] = {}): RunResult {
+    const code = conclude(this.#report, endingOf(this.#report, driven, required));
+    // Parsing also copies the summary, which shares objects with a run that may continue.
+    const summary = JSON.parse(this.#printed) as ReturnType<RunReport['summary']>;
+    const isOpen = summary.expectations.some(({ state }) => state === 'open');
+    const exitCode = code === EXIT_OK && isOpen ? EXIT_UNKNOWN : code;
+    return { ...summary, digest: driven.digest, exitCode, seed: driven.run.header.seed, warnings: [...this.#warnings] };
+  }
+
+  async save(path: string, driven: DriveResult): Promise<void> {
+    await saveText(path, savedRunText(driven, this.#scenario, this.#watch));
+  }
+}

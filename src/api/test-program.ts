@@ -1,0 +1,47 @@
+import { resolve } from 'node:path';
+import { testCommand } from '../cli/test/options.ts';
+import { findingSummary } from '../cli/test/report.ts';
+import { runTest, type TestListener } from '../cli/test/test.ts';
+import { argumentsOf, refuseValue, signalOf } from './options.ts';
+import { publicError } from './refusals.ts';
+import type { TestOptions, TestResult } from './types.ts';
+
+const OPTIONS = [
+  'cwd',
+  'seconds',
+  'nodes',
+  'seed',
+  'with',
+  'without',
+  'firstName',
+  'threads',
+  'out',
+  'signal',
+] as const;
+
+/**
+ * Tests a program with partitions, loss and crashes, as `synod test` does.
+ * @param program the shell command that starts one server, with your permissions; or `go-lab FOLDER`
+ * @throws SynodError if an option is wrong. A program that does not start has the verdict `program-failed` instead.
+ */
+export async function testProgram(program: string, options: TestOptions = {}): Promise<TestResult> {
+  try {
+    if (typeof program !== 'string') refuseValue('program', 'a command, such as "python3 node.py"', program);
+    const request = testCommand.read([`--program=${program}`, ...argumentsOf(options, OPTIONS)]);
+    const signal = signalOf(options);
+    const warnings: string[] = [];
+    let result!: Omit<TestResult, 'exitCode'>;
+    const listener: TestListener = {
+      notices: { warn: (warning) => warnings.push(warning) },
+      end(report, saved) {
+        warnings.push(...report.warnings, ...(saved?.problem ? [saved.problem] : []));
+        result = { ...report, verdict: report.verdict!, finding: saved && findingSummary(saved), warnings };
+      },
+    };
+    const exitCode = await runTest(request, resolve(options.cwd ?? '.'), listener, signal);
+    signal.throwIfAborted();
+    return { ...result, exitCode };
+  } catch (error) {
+    throw publicError(error, 'testProgram');
+  }
+}

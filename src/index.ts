@@ -1,0 +1,7 @@
+/** Synod as a library (docs/reference/library.md). Every name here must keep working in later versions. */
+export { checkHistory } from './api/check-history.ts';
+export { startCluster } from './api/cluster.ts';
+export { SynodError } from './api/error.ts';
+export { runScenario } from './api/run-scenario.ts';
+export { testProgram } from './api/test-program.ts';
+export type { Cluster, Command, HistoryResult, RunEvent, RunResult, TestResult } from './api/types.ts';
