@@ -5,6 +5,7 @@
 import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
 import { checkFormat, lint } from './check/lint.mjs';
+import { QUICK_STAGES } from './check/stages.mjs';
 import { Tally } from './check/tally.mjs';
 import { checkTypes } from './check/types.mjs';
 import { runPlaywright } from './check/playwright.mjs';
@@ -20,7 +21,7 @@ import { ensureWine } from './setup/wine.mjs';
 const WINDOWS = 'windows';
 const GO = 'go';
 const PACKAGING = 'packaging';
-const STAGES = ['types', 'lint', 'format', ...VITEST_PROJECTS, WINDOWS, GO, PACKAGING, 'e2e'];
+const STAGES = [...QUICK_STAGES, WINDOWS, GO];
 
 await runCommand(async () => {
   const { values } = parseArgs({
@@ -33,7 +34,7 @@ await runCommand(async () => {
     },
   });
   process.env.SYNOD_LONG = values.long ? '1' : '0';
-  const suite = STAGES.filter((name) => values.long || ![WINDOWS, GO].includes(name));
+  const suite = values.long ? STAGES : QUICK_STAGES;
   const wanted = values.only?.split(',') ?? (values.changed ? ['types', 'lint', 'format', ...VITEST_PROJECTS] : suite);
   const unknown = wanted.filter((name) => !STAGES.includes(name));
   if (unknown.length > 0) {

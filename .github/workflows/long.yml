@@ -13,7 +13,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 240
     # The .deb is installed into a bare Debian, which takes a Debian host, root, and the right to mount.
     container:
       image: node:20-bookworm

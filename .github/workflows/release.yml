@@ -44,9 +44,11 @@ jobs:
         run: |
           test -n "$KEY" || exit 0
           printf '%s' "$KEY" > "$RUNNER_TEMP/notarization.p8"
-          echo "APPLE_API_KEY=$RUNNER_TEMP/notarization.p8" >> "$GITHUB_ENV"
-          echo "APPLE_API_KEY_ID=$KEY_ID" >> "$GITHUB_ENV"
-          echo "APPLE_API_ISSUER=$ISSUER" >> "$GITHUB_ENV"
+          {
+            echo "APPLE_API_KEY=$RUNNER_TEMP/notarization.p8"
+            echo "APPLE_API_KEY_ID=$KEY_ID"
+            echo "APPLE_API_ISSUER=$ISSUER"
+          } >> "$GITHUB_ENV"
         env:
           KEY: ${{ secrets.APPLE_API_KEY }}
           KEY_ID: ${{ secrets.APPLE_API_KEY_ID }}

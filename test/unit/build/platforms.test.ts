@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { QUICK_STAGES } from '../../../build/check/stages.mjs';
 import { programIn } from '../../../build/dist.mjs';
 import { builderConfig } from '../../../build/electron-builder.mjs';
 import { PACKAGES, reasonOf, tellPackages } from '../../../build/packages.mjs';
@@ -140,6 +141,13 @@ it('every push runs the smoke test on macOS and Windows', () => {
   expect(jobs.smoke.strategy.matrix.runner.join()).toMatch(/macos.*windows/);
   const [, name] = /--only e2e --grep "(.*)"/.exec(jobs.smoke.steps.map(({ run = '' }) => run).join('\n'))!;
   expect(readFileSync(new URL('../../e2e/smoke.e2e.ts', import.meta.url), 'utf8')).toContain(`test('${name}'`);
+});
+
+it('a pull request runs every stage of npm test once', () => {
+  const { on, jobs } = workflow('test');
+  expect(on.pull_request).toBeNull();
+  const stages = jobs.test.strategy.matrix.include.flatMap((job: { stages: string }) => job.stages.split(','));
+  expect(stages.toSorted()).toEqual(QUICK_STAGES.toSorted());
 });
 
 it('the long suite runs on a schedule, and a release waits for it', () => {
