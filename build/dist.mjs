@@ -52,7 +52,7 @@ async function pack(electron, wantsDeb, step) {
   });
   const release = releaseFolder();
   step.progress(0.5, 'packed');
-  const testProgram = process.platform === 'linux' ? await makeTestProgram(release) : programIn(release);
+  const testProgram = await makeTestProgram(release);
   const deb = withDeb ? await makeDeb(release, version) : null;
   const distribution = { version, release, testProgram, deb };
   writeFileSync(resultFile(), JSON.stringify({ key, distribution }, null, 2));
@@ -94,24 +94,34 @@ function versionFor(electron) {
   return electron.source === 'fallback' ? `${version}+fallback-electron-${electron.version}` : version;
 }
 
-// Links to the released files, but an executable of its own with the one fuse Playwright needs.
+// The released files, with the one fuse that Playwright needs.
 async function makeTestProgram(release) {
   const folder = join(distDir, 'test-program');
-  for (const entry of readdirSync(release, { recursive: true, withFileTypes: true })) {
-    const from = join(entry.parentPath, entry.name);
-    const to = join(folder, relative(release, from));
-    if (entry.isDirectory()) mkdirSync(to, { recursive: true });
-    else {
-      mkdirSync(join(to, '..'), { recursive: true });
-      linkSync(from, to);
-    }
+  const program = programIn(folder);
+  const isMac = process.platform === 'darwin';
+  // On macOS the fuses are in a framework, and signing again rewrites more files, so none can be shared.
+  if (isMac) cpSync(release, folder, { recursive: true, verbatimSymlinks: true });
+  else {
+    linkFiles(release, folder);
+    rmSync(program);
+    cpSync(programIn(release), program);
   }
-  const program = join(folder, 'synod');
-  rmSync(program);
-  cpSync(join(release, 'synod'), program);
   const { flipFuses, FuseVersion, FuseV1Options } = await import('@electron/fuses');
-  await flipFuses(program, { version: FuseVersion.V1, [FuseV1Options.EnableNodeCliInspectArguments]: true });
+  await flipFuses(program, {
+    version: FuseVersion.V1,
+    resetAdHocDarwinSignature: isMac,
+    [FuseV1Options.EnableNodeCliInspectArguments]: true,
+  });
   return program;
+}
+
+function linkFiles(source, target) {
+  for (const entry of readdirSync(source, { recursive: true, withFileTypes: true })) {
+    if (entry.isDirectory()) continue;
+    const folder = join(target, relative(source, entry.parentPath));
+    mkdirSync(folder, { recursive: true });
+    linkSync(join(entry.parentPath, entry.name), join(folder, entry.name));
+  }
 }
 
 function resultFile() {

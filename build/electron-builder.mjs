@@ -82,7 +82,7 @@ export function builderConfig(electron, version, { platform = process.platform, 
     win: { target: 'nsis' },
     nsis: { oneClick: false, perMachine: false, allowToChangeInstallationDirectory: true },
     publish: null,
-    afterPack: ({ appOutDir }) => tidy(appOutDir, platform),
+    afterPack: ({ appOutDir }) => tidy(appOutDir, platform, electron.folder),
   };
 }
 
@@ -110,13 +110,17 @@ export async function runBuilder(electron, version, target, prepackaged) {
 }
 
 // What a runtime folder has for itself and a program does not need; and this program's own licence.
-function tidy(folder, platform) {
+function tidy(folder, platform, runtime) {
   for (const name of ['resources/default_app.asar', 'synod-runtime.json', 'version']) {
     rmSync(join(folder, name), { force: true });
   }
   // On macOS the program is a folder of its own, and what lies beside it is left behind.
   const notices = platform === 'darwin' ? join(folder, 'Synod.app', 'Contents', 'Resources') : folder;
-  if (platform === 'darwin') rmSync(join(notices, 'default_app.asar'), { force: true });
+  if (platform === 'darwin') {
+    rmSync(join(notices, 'default_app.asar'), { force: true });
+    copyFileSync(join(runtime, 'LICENSE'), join(notices, 'LICENSE.electron.txt'));
+    copyFileSync(join(runtime, 'LICENSES.chromium.html'), join(notices, 'LICENSES.chromium.html'));
+  }
   copyFileSync(join(root, 'LICENSE'), join(notices, 'LICENSE.txt'));
   copyFileSync(join(outDir, NOTICES), join(notices, NOTICES));
 }

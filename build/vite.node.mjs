@@ -17,6 +17,15 @@ const nativePart = {
   },
 };
 
+/** Bundles undici. Electron's downloader loads it with a `require` of its own, and without it silently uses no proxy. */
+const proxySupport = {
+  name: 'proxy-support',
+  transform: {
+    filter: { id: /@electron[\\/]get[\\/]dist[\\/]proxy\.js$/ },
+    handler: (code) => ({ code: code.replace('const require = createRequire(import.meta.url);', ''), map: null }),
+  },
+};
+
 /**
  * With one character beyond ASCII, every thread has to decode its bundle, and keeps two bytes for each character of it. In
  * `String.raw` the escape stays as it is, which is the same only to a regular expression.
@@ -42,7 +51,7 @@ export function nodeBundle(entry, file, external = EXTERNAL, split = false) {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [nativePart, asciiOnly],
+    plugins: [nativePart, proxySupport, asciiOnly],
     ssr: { noExternal: true },
     build: {
       ssr: true,

@@ -47,10 +47,11 @@ export async function ensureElectron() {
  * @param {Electron} electron
  * @returns {string[]}
  */
-export function electronArguments({ folder }) {
+export function electronArguments({ folder, version }) {
   if (process.platform !== 'linux') return [];
   // Without the libraries of the graphics card Chromium would try it several times before it draws by itself.
-  const drawing = existsSync(join(folder, 'libGLESv2.so')) ? [] : ['--disable-gpu'];
+  // Since Electron 44 they are linked into the executable.
+  const drawing = Number.parseInt(version, 10) >= 44 || existsSync(join(folder, 'libGLESv2.so')) ? [] : ['--disable-gpu'];
   // Chromium's sandbox is not for root, and elsewhere it needs the kernel to let an ordinary user make a namespace,
   // which some containers and distributions forbid.
   const possible = process.getuid?.() !== 0 && spawnSync('unshare', ['--user', '--map-root-user', 'true']).status === 0;

@@ -2,7 +2,7 @@
 import { clipboard, ClipboardItem, nativeImage, type NativeImage } from 'electron';
 import type { WindowOutput } from '../../src/contract/contract.ts';
 
-/** The clipboard API before Electron 45. */
+/** The clipboard API before Electron 44. */
 interface LegacyClipboard {
   readonly writeImage?: (image: NativeImage) => void;
 }

@@ -1,10 +1,11 @@
 /** The files in each target's package, as electron-builder's own matchers choose them. */
-import { readdirSync, readFileSync } from 'node:fs';
+import fs, { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { builderConfig } from '../../../build/electron-builder.mjs';
 import { distDir, root } from '../../../build/setup/paths.mjs';
+import { replace } from '../../support/windows.ts';
 
 const require = createRequire(import.meta.url);
 const { FileMatcher, getMainFileMatchers, getNodeModuleFileMatcher } = require('app-builder-lib/out/fileMatcher.js');
@@ -27,7 +28,7 @@ function kept(matcher: typeof FileMatcher, files: readonly string[]): string[] {
 
 const level = readdirSync(join(root, LEVEL), { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile())
-  .map((entry) => relative(root, join(entry.parentPath, entry.name)));
+  .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
 
 describe.each([
   ['linux', 'x64', 'linux-x64', '7f454c46'],
@@ -71,4 +72,15 @@ it('no package is built for a machine without a LevelDB binary', () => {
   expect(() => builderConfig(electron, '1.0.0', { platform: 'win32', arch: 'arm64' })).toThrow(
     'no binary for win32-arm64',
   );
+});
+
+it('the macOS bundle gets the licences that lie beside Electron.app', async () => {
+  const copies: string[][] = [];
+  replace(fs, 'copyFileSync', (from: string, to: string) => copies.push([from, to]));
+  replace(fs, 'rmSync', () => {});
+  const { afterPack } = builderConfig({ ...electron, folder: 'runtime' }, '1.0.0', { platform: 'darwin', arch: 'x64' });
+  await (afterPack as (context: object) => unknown)({ appOutDir: 'mac' });
+  const resources = join('mac', 'Synod.app', 'Contents', 'Resources');
+  expect(copies).toContainEqual([join('runtime', 'LICENSE'), join(resources, 'LICENSE.electron.txt')]);
+  expect(copies).toContainEqual([join('runtime', 'LICENSES.chromium.html'), join(resources, 'LICENSES.chromium.html')]);
 });

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { QUICK_STAGES } from '../../../build/check/stages.mjs';
 import { programIn } from '../../../build/dist.mjs';
@@ -10,6 +11,9 @@ import { PACKAGES, reasonOf, tellPackages } from '../../../build/packages.mjs';
 import { nodeProblem, toleratedNode } from '../../../build/setup/node.mjs';
 import { rename } from '../../../build/setup/rename.mjs';
 import { forwardedSignals, npmCommand } from '../../../build/setup/run.mjs';
+import { electronArguments } from '../../../build/setup/electron.mjs';
+import { officialVersion } from '../../../build/setup/electron-official.mjs';
+import { LINUX, POSIX } from '../../support/system.ts';
 
 describe('the npm command', () => {
   it('the npm command runs the npm script that started this process', () => {
@@ -45,6 +49,16 @@ it('rename retries on Windows while another process holds the file', () => {
   expect(() => rename('a', 'b', { platform: 'win32', ...missing })).toThrow('ENOENT');
   expect(() => rename('a', 'b', { platform: 'linux', ...held(1, 'EPERM') })).toThrow('EPERM');
   expect(missing.calls()).toBe(1);
+});
+
+it.runIf(LINUX)('the GPU is disabled only for an Electron that lacks its graphics libraries', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-runtime-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const argumentsOf = (version: string) => electronArguments({ folder, version, path: '', source: 'override' });
+  expect(argumentsOf(officialVersion())).not.toContain('--disable-gpu');
+  expect(argumentsOf('41.1.0')).toContain('--disable-gpu');
+  writeFileSync(join(folder, 'libGLESv2.so'), '');
+  expect(argumentsOf('41.1.0')).not.toContain('--disable-gpu');
 });
 
 describe('the Node version check', () => {
@@ -117,7 +131,9 @@ function workflow(name: string) {
   return parse(readFileSync(new URL(`../../../.github/workflows/${name}.yml`, import.meta.url), 'utf8'));
 }
 
-it.each([{}, { CSC_LINK: 'mac', CSC_KEY_PASSWORD: '' }, { WIN_CSC_LINK: 'win', WIN_CSC_KEY_PASSWORD: 'word' }])(
+it
+  .runIf(POSIX)
+  .each([{}, { CSC_LINK: 'mac', CSC_KEY_PASSWORD: '' }, { WIN_CSC_LINK: 'win', WIN_CSC_KEY_PASSWORD: 'word' }])(
   'a release with the secrets %j sets no other signing variables',
   (secrets) => {
     const step = workflow('release').jobs.build.steps.find(({ run = '' }) => run.includes('npm run dist'));

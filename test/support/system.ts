@@ -1,0 +1,7 @@
+/** Conditions for `test.runIf`. Where one is false, `npm test` lists the test as not run. */
+
+/** For /proc, /dev/full and the options of util-linux. */
+export const LINUX = process.platform === 'linux';
+
+/** For `sh`, signals, file modes, devices and symbolic links. */
+export const POSIX = process.platform !== 'win32';
