@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { hostname, uptime } from 'node:os';
+import { uptime } from 'node:os';
 import type { ProcessIdentity } from '../engine/cluster/run-file/journal.ts';
+import { ownHost } from './machine.ts';
 
 /** The tolerance for comparing start times: `ps` counts whole seconds, and file times are coarse. */
 const TOLERANCE_MS = 2000;
@@ -19,7 +20,7 @@ export function startedBy(time: number): string {
 }
 
 export function ownIdentity(): ProcessIdentity {
-  return { pid: process.pid, start: startOf(process.pid) || startedBy(performance.timeOrigin), host: hostname() };
+  return { pid: process.pid, start: startOf(process.pid) || startedBy(performance.timeOrigin), host: ownHost() };
 }
 
 export function isRunning({ pid, start }: Omit<ProcessIdentity, 'host'>): boolean {

@@ -1,5 +1,4 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { SessionBranch } from '../engine/cluster/run-file/branches.ts';
 import { parseComparisonRecord, type ComparisonRecord } from '../engine/cluster/run-file/comparison-record.ts';
@@ -13,6 +12,7 @@ import { programOf } from '../protocols/program/config.ts';
 import { removeFile, renameFile } from './busy-files.ts';
 import { COMPARISON_SUFFIX, isComparisonId } from './comparison-journal.ts';
 import { InlineCluster } from './inline.ts';
+import { ranOnThisMachine } from './machine.ts';
 import { isRunning, ownIdentity, startedBy } from './process-identity.ts';
 import { replayTo } from './replay.ts';
 import { isOpenHere, JOURNAL_SUFFIX } from './session-journal.ts';
@@ -113,7 +113,8 @@ export async function supersede(
   const path = pathOf(folder, id);
   if (lost !== '') await renameFile(path, join(folder, id + DAMAGED_SUFFIX));
   // Keep an unclosed journal from another machine, which may still be writing it.
-  else if (!isRemoteHost(process.host) || (await readSession(folder, id))?.closed === true) await removeFile(path);
+  else if (ranOnThisMachine(process, await writtenAt(path)) || (await readSession(folder, id))?.closed === true)
+    await removeFile(path);
 }
 
 async function readListing(folder: string, id: string): Promise<ListedRun | null> {
@@ -202,15 +203,15 @@ async function textOf(folder: string, id: string): Promise<string> {
 
 async function isInUse(folder: string, id: string, { closed, process }: JournalOwner): Promise<boolean> {
   if (closed) return false;
-  const written = (await stat(pathOf(folder, id)).catch(() => null))?.mtimeMs ?? 0;
-  if (isRemoteHost(process.host)) return Date.now() - written < REMOTE_IDLE_MS;
+  const written = await writtenAt(pathOf(folder, id));
+  if (!ranOnThisMachine(process, written)) return Date.now() - written < REMOTE_IDLE_MS;
   if (process.pid === ownIdentity().pid) return isOpenHere(id);
   // Older journals from systems without /proc have no start time.
   return isRunning({ ...process, start: process.start || startedBy(written) });
 }
 
-function isRemoteHost(host: string): boolean {
-  return host !== '' && host !== hostname();
+async function writtenAt(path: string): Promise<number> {
+  return (await stat(path).catch(() => null))?.mtimeMs ?? 0;
 }
 
 function inUseError(id: string): RunFileError {

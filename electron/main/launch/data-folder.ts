@@ -1,10 +1,24 @@
-import { mkdirSync, mkdtempSync, readlinkSync, rmdirSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readlinkSync,
+  rmdirSync,
+  statSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import type { ProcessIdentity } from '../../../src/engine/cluster/run-file/journal.ts';
 import { removeFolder } from '../../../src/host/busy-files.ts';
-import { isRunning } from '../../../src/host/process-identity.ts';
+import { ranOnThisMachine } from '../../../src/host/machine.ts';
+import { isRunning, ownIdentity } from '../../../src/host/process-identity.ts';
 import { systemFault } from '../../../src/host/system-errors.ts';
+
+const LOCK = 'SingletonLock';
+const LOCK_OWNER = 'lock-owner.json';
 
 /** Creates the folder if needed. @returns why it is unusable, with advice; empty if it is usable */
 export function dataFolderProblem(folder: string): string {
@@ -43,19 +57,53 @@ export function lockProblem(folder: string, temporary: string): string {
  */
 export function chromiumFolder(folder: string): string {
   const own = join(folder, 'machines', machineName());
+  if (isLockedLocally(own)) return own;
   const host = lockOf(folder)?.host;
-  return isLockedLocally(own) || (host !== undefined && host !== hostname()) ? own : folder;
+  if (host === undefined || host === hostname()) return folder;
+  const owner = localOwnerOf(folder);
+  if (owner === null) return own;
+  try {
+    // This machine was renamed. Chromium would take its stale lock for another machine's.
+    if (!isRunning(owner)) unlinkSync(join(folder, LOCK));
+    return folder;
+  } catch {
+    return own;
+  }
+}
+
+/** Records which machine holds Chromium's lock, since the lock itself has only a host name. */
+export function recordLockOwner(folder: string): void {
+  try {
+    writeFileSync(join(folder, LOCK_OWNER), JSON.stringify(ownIdentity()));
+  } catch {
+    // A full or read-only disk: after a crash and a rename, Chromium gets a subfolder.
+  }
+}
+
+/** Returns the process that took Chromium's lock, if it is known to have run on this machine. */
+function localOwnerOf(folder: string): ProcessIdentity | null {
+  const lock = lockOf(folder);
+  if (lock === null) return null;
+  if (lock.host === hostname()) return { ...lock, start: '' };
+  try {
+    const file = join(folder, LOCK_OWNER);
+    const owner = JSON.parse(readFileSync(file, 'utf8')) as ProcessIdentity;
+    const isCurrent = owner.pid === lock.pid && owner.host.startsWith(`${lock.host}#`);
+    return isCurrent && ranOnThisMachine(owner, statSync(file).mtimeMs) ? owner : null;
+  } catch {
+    return null;
+  }
 }
 
 function isLockedLocally(folder: string): boolean {
-  const lock = lockOf(folder);
-  return lock !== null && lock.host === hostname() && isRunning({ pid: lock.pid, start: '' });
+  const owner = localOwnerOf(folder);
+  return owner !== null && isRunning(owner);
 }
 
 /** Reads Chromium's single-instance lock, which is a symbolic link to `HOST-PID`. */
 function lockOf(folder: string): { readonly host: string; readonly pid: number } | null {
   try {
-    const [, host, pid] = /^(.*)-(\d+)$/.exec(readlinkSync(join(folder, 'SingletonLock'))) ?? [];
+    const [, host, pid] = /^(.*)-(\d+)$/.exec(readlinkSync(join(folder, LOCK))) ?? [];
     return host === undefined ? null : { host, pid: Number(pid) };
   } catch {
     return null;

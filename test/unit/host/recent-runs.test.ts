@@ -155,6 +155,15 @@ describe('recent runs', () => {
     expect(readdirSync(folder)).toEqual(['there.journal']);
   });
 
+  test('recent runs offer a crashed run at once after the machine is renamed', async () => {
+    const folder = scratch();
+    const own = ownIdentity();
+    leaveJournal(folder, 'crashed', sessionText(sessionOf(whole), { ...own, pid: gone.pid, host: `old-${own.host}` }));
+    expect(await idsIn(folder)).toEqual(['crashed']);
+    await supersede(folder, 'crashed', await recover(folder, 'crashed'));
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
   test('recent runs delete temporary files of processes that have ended', async () => {
     const folder = scratch();
     const names = [
@@ -171,7 +180,7 @@ describe('recent runs', () => {
   test('recent runs do not mistake a reused pid for the original process', () => {
     const own = ownIdentity();
     expect(isRunning(own)).toBe(true);
-    expect(isRunning({ ...own, start: `${own.start}0` })).toBe(own.start === '');
+    expect(isRunning({ ...own, start: own.start.startsWith('@') ? '@0' : `${own.start}0` })).toBe(false);
     expect(isRunning(gone)).toBe(false);
   });
 

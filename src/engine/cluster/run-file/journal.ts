@@ -18,7 +18,7 @@ export interface ProcessIdentity {
   readonly pid: number;
   /** The start time, in the format of `src/host/process-identity.ts`; empty if unknown. */
   readonly start: string;
-  /** The host name, because machines can share a home folder. Empty in version 1. */
+  /** The host name and machine ID, because machines can share a home folder. Empty in version 1. */
   readonly host: string;
 }
 

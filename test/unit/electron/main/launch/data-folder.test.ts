@@ -8,7 +8,7 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { hostname, tmpdir } from 'node:os';
+import os, { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import {
@@ -16,8 +16,11 @@ import {
   dataFolderProblem,
   launchName,
   lockProblem,
+  recordLockOwner,
   removeLeftoverRuns,
 } from '../../../../../electron/main/launch/data-folder.ts';
+import { POSIX } from '../../../../support/system.ts';
+import { refuse, replace } from '../../../../support/windows.ts';
 
 /** Higher than any possible process ID. */
 const GONE = 2 ** 22 + 1;
@@ -43,7 +46,7 @@ test('a data folder with any name is created, and an unusable one is reported wi
     );
 });
 
-test('Chromium gets a subfolder while another machine locks the shared data folder', () => {
+test.runIf(POSIX)('Chromium gets a subfolder while another machine locks the shared data folder', () => {
   const folder = scratch();
   const lock = (where: string, holder: string): void => {
     mkdirSync(where, { recursive: true });
@@ -64,6 +67,20 @@ test('Chromium gets a subfolder while another machine locks the shared data fold
   lock(own, `${hostname()}-${GONE}`);
   expect(chromiumFolder(folder)).toBe(folder);
   expect(lockProblem(own, '/nowhere')).toContain('the folder for temporary files, /nowhere,');
+});
+
+test.runIf(POSIX)('a renamed machine keeps its Chromium folder, and removes its lock only after a crash', () => {
+  const folder = scratch();
+  symlinkSync(`${hostname()}-${process.pid}`, join(folder, 'SingletonLock'));
+  recordLockOwner(folder);
+  replace(os, 'hostname', () => 'renamed');
+  expect(chromiumFolder(folder)).toBe(folder);
+  expect(lockProblem(folder, '/tmp')).toBe('');
+  replace(process, 'kill', () => refuse('ESRCH', 'kill'));
+  expect(chromiumFolder(folder)).toBe(folder);
+  expect(readdirSync(folder)).not.toContain('SingletonLock');
+  symlinkSync(`elsewhere-${process.pid}`, join(folder, 'SingletonLock'));
+  expect(chromiumFolder(folder)).toBe(join(folder, 'machines', 'renamed'));
 });
 
 test('leftovers are removed unless their launch may still be running', async () => {
