@@ -15,6 +15,7 @@ import StageView from './stage/StageView.vue';
 import { useChecks } from './stores/checks.ts';
 import { useColumn } from './stores/column.ts';
 import { useFiles } from './stores/files.ts';
+import { useProgress } from './stores/progress.ts';
 import { useRun } from './stores/run.ts';
 import { mediaQuery } from './stores/persisted-ref.ts';
 import { useStage } from './stores/stage.ts';
@@ -39,6 +40,7 @@ const stage = useStage();
 const files = useFiles();
 const checks = useChecks();
 const column = useColumn();
+const progress = useProgress();
 const actions = useActions();
 
 /** Sizes, px. */
@@ -104,6 +106,7 @@ async function scrollPanelIntoView(part: string): Promise<void> {
 const deferred = shallowRef<typeof import('./deferred-components.ts') | null>(null);
 onMounted(async () => {
   await props.begun;
+  void progress.load();
   await painted();
   [deferred.value] = await Promise.all([import('./deferred-components.ts'), monoLoaded()]);
   await nextTick();

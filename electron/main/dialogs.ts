@@ -12,12 +12,17 @@ import type { DocumentKind } from './files/document.ts';
 import type { Dialogs } from './files/save-dialog.ts';
 import { consentText } from './own/consent-text.ts';
 import type { ProgramDialogs } from './own/user-programs.ts';
+import { LastFolder } from './files/last-folder.ts';
+
+let last: LastFolder | undefined;
+const lastFolder = (): LastFolder => (last ??= new LastFolder(join(app.getPath('userData'), 'last-folder.txt')));
+const startFolder = (): string => lastFolder().path ?? app.getPath('documents');
 
 export function systemDialogs(window: () => BrowserWindow | null): Dialogs {
   return {
     open: (title, filters) => pickPath(window(), { title, properties: ['openFile'], filters: filtersOf(filters) }),
     save: async (title, proposed, filters) => {
-      const defaultPath = isAbsolute(proposed) ? proposed : join(app.getPath('documents'), proposed);
+      const defaultPath = isAbsolute(proposed) ? proposed : join(startFolder(), proposed);
       // Linux confirms an overwrite only with this property.
       const properties = ['showOverwriteConfirmation' as const, 'createDirectory' as const];
       const options = { title, defaultPath, properties, filters: filtersOf(filters) };
@@ -25,7 +30,7 @@ export function systemDialogs(window: () => BrowserWindow | null): Dialogs {
       const { filePath } = await (parent === null
         ? dialog.showSaveDialog(options)
         : dialog.showSaveDialog(parent, options));
-      return filePath === '' ? null : filePath;
+      return lastFolder().remember(filePath);
     },
     replace: (path) =>
       confirm(
@@ -51,17 +56,22 @@ export function programDialogs(window: () => BrowserWindow | null): ProgramDialo
   };
 }
 
-async function pickPath(parent: BrowserWindow | null, options: OpenDialogOptions): Promise<string | null> {
+async function pickPath(parent: BrowserWindow | null, wanted: OpenDialogOptions): Promise<string | null> {
+  const options = { ...wanted, defaultPath: startFolder() };
   const { filePaths } = await (parent === null
     ? dialog.showOpenDialog(options)
     : dialog.showOpenDialog(parent, options));
-  return filePaths[0] ?? null;
+  return lastFolder().remember(filePaths[0]);
 }
 
 /** Asks whether a run or comparison whose autosave fails may be closed. */
 export async function confirmDiscard(parent: BrowserWindow | null, kind: DocumentKind): Promise<boolean> {
   const detail = 'It could not be saved automatically, so your latest changes would be lost.';
   return isUnattended() || confirm(parent, `Close the ${kind}?`, detail, 'Close without saving');
+}
+
+export async function confirmQuit(parent: BrowserWindow | null, losses: readonly string[]): Promise<boolean> {
+  return isUnattended() || confirm(parent, 'Close Synod?', losses.join('\n\n'), 'Close without saving');
 }
 
 async function confirm(parent: BrowserWindow | null, message: string, detail: string, yes: string): Promise<boolean> {

@@ -9,7 +9,7 @@ import { Refusal } from '../../src/util/refusal.ts';
 import { spareThreads } from '../../src/host/thread/spawn.ts';
 import { ClusterService } from './run/cluster-service.ts';
 import { Comparisons } from './experiments/comparisons.ts';
-import { launchName, removeLeftoverRuns } from './launch/data-folder.ts';
+import { launchName, recordLockOwner, removeLeftoverRuns } from './launch/data-folder.ts';
 import { confirmDiscard, programDialogs, systemDialogs } from './dialogs.ts';
 import { comparisonEngine, jobStarter, programProber, realEngine, workerPath } from './run/engine.ts';
 import { SweepCache } from './experiments/sweep-cache.ts';
@@ -33,9 +33,8 @@ import { parseSecondInstance, type LaunchRequest } from './launch/second-instanc
 import { TaskCancelledError } from './tasks.ts';
 import { showDocument } from './window.ts';
 import { fileOrStory } from '../../src/launch/file-or-story.ts';
-
-/** How long quitting waits for the threads. */
-const CLOSE_TIMEOUT_MS = 3000;
+import { setUpShutdown } from './shutdown.ts';
+import { ProgressFile } from './teaching/progress-file.ts';
 
 const CLEANUP_DELAY_MS = 2000;
 
@@ -93,8 +92,12 @@ export function begin(start: MainStartOptions): MainHandlers {
     runState = state;
     showTitle();
   });
+  let draft = '';
   // A reloaded or crashed page never reports that its dialog closed.
-  opened.webContents.on('did-start-loading', () => service.dialogHold.set(false));
+  opened.webContents.on('did-start-loading', () => {
+    service.dialogHold.set(false);
+    draft = '';
+  });
   const files = new Files(
     service,
     systemDialogs(() => window),
@@ -139,8 +142,25 @@ export function begin(start: MainStartOptions): MainHandlers {
     () => (opening = false),
     exitOnStartFailure,
   );
-  setUpShutdown(service, lab, comparisons);
+  const progress = new ProgressFile({
+    folder: dataFolder,
+    profile: app.getPath('userData'),
+    showProblem: (problem) => service.showProblem(problem),
+    report: logError,
+  });
+  setUpShutdown(opened, {
+    losses: () =>
+      [
+        draft !== '' && `You have not saved what you typed: “${draft}”`,
+        service.atRisk && 'Your latest changes to the run could not be saved automatically.',
+        comparisons.atRisk && 'Your latest changes to the comparison could not be saved automatically.',
+        progress.atRisk && 'Your latest progress could not be saved.',
+      ].filter((loss) => loss !== false),
+    close: () =>
+      Promise.all([progress.flush(), lab.end(CLOSING), comparisons.close(), service.close(), spareThreads.release()]),
+  });
   setTimeout(markPageDrawn, PAGE_DRAWN_TIMEOUT_MS);
+  void settled.then(() => recordLockOwner(app.getPath('userData')));
   void settled.then(() => recent.refresh());
   const drop = (dropped: readonly string[]): Promise<void> => openDropped(service, files, dropped);
   const handlers: RequestHandlers = {
@@ -153,9 +173,11 @@ export function begin(start: MainStartOptions): MainHandlers {
       comparisons,
       recent,
       programs,
+      progress,
       info: appInfo(),
       drop,
       present: createPresentationToggle(opened),
+      setDraft: (excerpt) => (draft = excerpt),
       zoom: (how) => zoom(opened.webContents, how),
       copy: copyToClipboard,
     }),
@@ -329,46 +351,4 @@ function handleSecondInstance(opener: OpenerDeps, asked: LaunchRequest | null): 
   }
   if (asked !== null)
     void showingErrors(opener.service, 'This file cannot be opened', () => openLaunchRequest(opener, asked));
-}
-
-/** Quits when the window closes, stopping the threads first. Asks the user if the autosave is failing. */
-function setUpShutdown(service: ClusterService, lab: Lab, comparisons: Comparisons): void {
-  let closing = false;
-  let closed = false;
-  let mayDiscard = false;
-  let asking = false;
-  // A dialog cannot be answered during a logout.
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.prependListener(signal, () => (mayDiscard = true));
-  const mustAsk = (): boolean => (comparisons.atRisk || service.atRisk) && !mayDiscard;
-  const ask = async (): Promise<void> => {
-    if (asking) return;
-    asking = true;
-    mayDiscard = await confirmDiscard(window, comparisons.atRisk ? 'comparison' : 'run');
-    asking = false;
-    // Electron ignores a quit from within the event that was just prevented.
-    if (mayDiscard) setImmediate(() => app.quit());
-  };
-  window?.on('close', (event) => {
-    if (!mustAsk()) return;
-    event.preventDefault();
-    void ask();
-  });
-  app.on('window-all-closed', () => app.quit());
-  app.on('before-quit', (event) => {
-    if (closed) return;
-    event.preventDefault();
-    if (closing) return;
-    if (mustAsk()) return void ask();
-    closing = true;
-    window?.hide();
-    const late = new Promise<void>((done) => setTimeout(done, CLOSE_TIMEOUT_MS));
-    void Promise.race([
-      Promise.all([lab.end(CLOSING), comparisons.close(), service.close(), spareThreads.release()]).catch(logError),
-      late,
-    ]).then(() => {
-      closed = true;
-      app.quit();
-    });
-  });
 }

@@ -4,6 +4,7 @@ import { library } from '../../src/scenario/library.ts';
 import { practiceKits } from '../../src/protocols/practice.ts';
 import { Challenges } from './teaching/challenges.ts';
 import { practiceLesson, practiceSheet, sheetName } from './teaching/practice.ts';
+import type { ProgressFile } from './teaching/progress-file.ts';
 import type { ClusterService } from './run/cluster-service.ts';
 import type { Comparisons } from './experiments/comparisons.ts';
 import type { Files } from './files/files.ts';
@@ -25,10 +26,12 @@ export interface RequestDeps {
   readonly comparisons: Comparisons;
   readonly recent: RecentRunList;
   readonly programs: UserPrograms;
+  readonly progress: ProgressFile;
   readonly info: AppInfo;
   /** Opens dropped paths or URLs, and shows its own errors. */
   drop(files: readonly string[]): Promise<void>;
   present(on: boolean): void;
+  setDraft(excerpt: string): void;
   zoom(how: Zoom): void;
   copy(what: WindowOutput<'copy'>): Promise<null>;
 }
@@ -42,9 +45,11 @@ export function requestHandlers({
   comparisons,
   recent,
   programs,
+  progress,
   info,
   drop,
   present,
+  setDraft,
   zoom,
   copy,
 }: RequestDeps): RequestHandlers {
@@ -61,6 +66,10 @@ export function requestHandlers({
       return null;
     },
     'window:dialog': ({ open }) => service.dialogHold.set(open),
+    'window:draft': ({ excerpt }) => {
+      setDraft(excerpt);
+      return null;
+    },
     'window:comparison': ({ shown }) => comparisons.setShown(shown),
     'session:attach': () => service.attach(),
     'session:new': (choices) => service.begin(runFromChoices(choices)),
@@ -102,6 +111,8 @@ export function requestHandlers({
     'report:save': () => files.saveReport(),
     'library:list': () => library(),
     'library:open': ({ name }) => service.begin(libraryRun(name)),
+    'progress:load': () => progress.load(),
+    'progress:save': (change) => progress.save(change).then(() => null),
     'learn:list': () => exercises(),
     'learn:open': ({ name }) => files.openPath(exerciseName(name), null),
     'lesson:act': (action) => files.lessons.act(action),

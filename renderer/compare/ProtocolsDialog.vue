@@ -15,6 +15,7 @@ import ClusterFields from './ClusterFields.vue';
 import { useComparisonForm } from './form.ts';
 import { useComparison } from './store.ts';
 import { planDeployment } from '../dialogs/deployment/deployment.ts';
+import { useDialogDraft } from '../dialogs/use-dialog-draft.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const comparison = useComparison();
@@ -37,12 +38,19 @@ const plan = computed(() =>
   planDeployment(deployment.value, nodes.value, hasClients.value ? clients.value : 0, chosen.value, 'comparison'),
 );
 
+const discardDraft = useDialogDraft(['protocols'], { seed });
+
+function finish(): void {
+  discardDraft();
+  emit('close');
+}
+
 async function start(request: () => Promise<boolean>): Promise<void> {
   if (busy.value) return;
   busy.value = true;
   const done = await request();
   busy.value = false;
-  if (done) emit('close');
+  if (done) finish();
 }
 
 async function begin(): Promise<void> {

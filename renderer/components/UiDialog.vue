@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
+import { commitTyping } from '../commit-typing.ts';
 
 defineProps<{ title: string; description?: string; width?: string }>();
 const emit = defineEmits<{ close: [] }>();
 
-/** A click on a toast must not close the dialog and lose the user's input. */
+/** A click on a toast must not close the dialog. */
 function ignoreToastClicks(event: Event): void {
   if (event.target instanceof Element && event.target.closest('.toasts') !== null) event.preventDefault();
 }
@@ -19,6 +20,7 @@ function ignoreToastClicks(event: Event): void {
         aria-modal="true"
         :style="{ '--dialog-width': width }"
         v-bind="description ? {} : { 'aria-describedby': undefined }"
+        @pointer-down-outside="commitTyping"
         @interact-outside="ignoreToastClicks"
       >
         <div class="head">

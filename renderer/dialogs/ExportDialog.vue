@@ -5,6 +5,7 @@ import UiDialog from '../components/UiDialog.vue';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
+import { useDialogDraft } from './use-dialog-draft.ts';
 
 const emit = defineEmits<{ close: [] }>();
 
@@ -65,12 +66,19 @@ const writing = ref(false);
 
 useDocumentDialog(() => emit('close'));
 
+const discardDraft = useDialogDraft(['export', run.session?.header], { from, until });
+
+function finish(): void {
+  discardDraft();
+  emit('close');
+}
+
 async function write(format: ExportFormat): Promise<void> {
   if (writing.value) return;
   writing.value = true;
   const written = await files.exportRun({ format, ...timeRange.value });
   writing.value = false;
-  if (written) emit('close');
+  if (written) finish();
 }
 
 async function copyCommand(): Promise<void> {

@@ -28,6 +28,7 @@ import ProgramFields from './ProgramFields.vue';
 import { randomSeedText, parseSeedText } from './seed.ts';
 import SeedField from './SeedField.vue';
 import { DEFAULT_DEPLOYMENT, planDeployment } from './deployment/deployment.ts';
+import { useDialogDraft } from './use-dialog-draft.ts';
 
 /** `protocol`: the preselected protocol. Defaults to that of the current run. */
 const props = defineProps<{ protocol?: string | undefined }>();
@@ -93,6 +94,26 @@ const canStart = computed(
   () => seedNumber.value !== null && !busy.value && (!isProgram.value || programId.value !== null),
 );
 
+const discardDraft = useDialogDraft(['new-run', props.protocol], {
+  cluster,
+  showsSettings,
+  programId,
+  countsFromZero,
+  nodes,
+  seed,
+  deployment,
+  wantedClients,
+  wantedQuorums,
+  wanted,
+  busyClient,
+  paused,
+});
+
+function finish(): void {
+  discardDraft();
+  emit('close');
+}
+
 function fixedValues(): Record<string, number> {
   return Object.fromEntries(
     fixed.value.flatMap(([field]) => (wanted.value[field] === undefined ? [] : [[field, wanted.value[field]]])),
@@ -104,7 +125,7 @@ async function startRun(): Promise<void> {
   busy.value = true;
   const done = await (isProgram.value ? startProgram() : startProtocol());
   busy.value = false;
-  if (done) emit('close');
+  if (done) finish();
 }
 
 function startProgram(): Promise<boolean> {
@@ -172,7 +193,7 @@ function startProtocol(): Promise<boolean> {
         </ToggleGroupItem>
       </ToggleGroupRoot>
       <p class="meaning">{{ offered.find((each) => each.name === (cluster.like ?? name))?.meaning }}</p>
-      <ProgramFields v-if="isProgram" v-model="programId" @opened="emit('close')" />
+      <ProgramFields v-if="isProgram" v-model="programId" @opened="finish" />
       <CountField v-model="nodes" :label="hasClients ? 'Servers' : 'Nodes'" :min="NODES_MIN" :max="NODES_MAX" />
       <CountField v-if="hasClients" v-model="clients" label="Clients" :min="1" :max="CLIENTS_MAX" />
       <DeploymentFields v-if="!isProgram" v-model="deployment" :plan="plan" />
@@ -244,7 +265,7 @@ function startProtocol(): Promise<boolean> {
       >
         Given state…
       </button>
-      <button type="button" class="button" @click="emit('close')">Cancel</button>
+      <button type="button" class="button" @click="finish">Cancel</button>
       <button
         type="submit"
         form="new-run"

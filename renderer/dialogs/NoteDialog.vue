@@ -4,6 +4,7 @@ import UiDialog from '../components/UiDialog.vue';
 import { preciseTime } from '../../src/view/model/moment-text.ts';
 import type { useNotes } from '../stores/notes.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
+import { useDialogDraft } from './use-dialog-draft.ts';
 
 const { notes } = defineProps<{ notes: Pick<ReturnType<typeof useNotes>, 'draft' | 'save' | 'remove'> }>();
 const emit = defineEmits<{ close: [] }>();
@@ -22,14 +23,21 @@ useDocumentDialog(
   () => [text.value, ...answers.value],
 );
 
+const discardDraft = useDialogDraft(['note', draft?.of], { text, answers }, { isProse: true });
+
+function finish(): void {
+  discardDraft();
+  emit('close');
+}
+
 async function save(): Promise<void> {
   if (text.value.trim() === '' || answersError.value !== '') return;
-  if (await notes.save(text.value.trim(), filledAnswers.value)) emit('close');
+  if (await notes.save(text.value.trim(), filledAnswers.value)) finish();
 }
 
 async function remove(): Promise<void> {
   if (draft?.of) await notes.remove(draft.of);
-  emit('close');
+  finish();
 }
 
 onMounted(() => field.value?.focus());
@@ -62,7 +70,7 @@ onMounted(() => field.value?.focus());
     </form>
     <template #buttons>
       <button v-if="draft?.of" type="button" class="button danger remove" @click="remove">Remove</button>
-      <button type="button" class="button" @click="emit('close')">Cancel</button>
+      <button type="button" class="button" @click="finish">Cancel</button>
       <button type="submit" form="note" class="button primary" :disabled="text.trim() === '' || answersError !== ''">
         Save
       </button>

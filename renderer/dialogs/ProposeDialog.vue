@@ -6,6 +6,7 @@ import UiDialog from '../components/UiDialog.vue';
 import UiSelect from '../components/UiSelect.vue';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
+import { useDialogDraft } from './use-dialog-draft.ts';
 
 const props = defineProps<{ node: NodeId }>();
 const emit = defineEmits<{ close: [] }>();
@@ -26,6 +27,13 @@ useDocumentDialog(
   () => [value.value],
 );
 
+const discardDraft = useDialogDraft(['propose'], { value });
+
+function finish(): void {
+  discardDraft();
+  emit('close');
+}
+
 async function propose(): Promise<void> {
   const text = value.value.trim();
   const node = Number(selectedProposer.value);
@@ -39,7 +47,7 @@ async function propose(): Promise<void> {
     `Propose at ${nameOf(node)}`,
   );
   if (done === null) return;
-  emit('close');
+  finish();
 }
 
 onMounted(() => field.value?.focus());
@@ -67,7 +75,7 @@ onMounted(() => field.value?.focus());
       </div>
     </form>
     <template #buttons>
-      <button type="button" class="button" @click="emit('close')">Cancel</button>
+      <button type="button" class="button" @click="finish">Cancel</button>
       <button type="submit" form="propose" class="button primary">Propose</button>
     </template>
   </UiDialog>

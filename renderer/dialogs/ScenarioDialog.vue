@@ -8,6 +8,7 @@ import { slotWord } from '../../src/view/model/words.ts';
 import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
+import { useDialogDraft } from './use-dialog-draft.ts';
 
 const emit = defineEmits<{ close: [] }>();
 
@@ -50,10 +51,25 @@ useDocumentDialog(
   () => [title.value, about.value],
 );
 
+const discardDraft = useDialogDraft(
+  ['scenario', run.session?.header],
+  { title, about, selectedExpectations },
+  { isProse: true },
+);
+// A draft may have expectations that are no longer offered, and so could not be unchecked.
+selectedExpectations.value = selectedExpectations.value.filter((text) =>
+  suggestions.value.some((one) => one.text === text),
+);
+
+function finish(): void {
+  discardDraft();
+  emit('close');
+}
+
 async function save(): Promise<void> {
   if (title.value.trim() === '') return;
   const written = { title: title.value.trim(), about: about.value.trim(), expect: [...selectedExpectations.value] };
-  if (await files.saveScenario(written)) emit('close');
+  if (await files.saveScenario(written)) finish();
 }
 </script>
 
@@ -79,7 +95,7 @@ async function save(): Promise<void> {
       </fieldset>
     </form>
     <template #buttons>
-      <button type="button" class="button" @click="emit('close')">Cancel</button>
+      <button type="button" class="button" @click="finish">Cancel</button>
       <button type="submit" form="scenario" class="button primary" :disabled="title.trim() === ''">Save…</button>
     </template>
   </UiDialog>

@@ -17,6 +17,7 @@ const bridge = useBridge();
 const files = useFiles();
 const lesson = useLesson();
 const progress = useProgress();
+void progress.load();
 const run = useRun();
 const ui = useUi();
 const entries = shallowRef<readonly LearnEntry[]>([]);

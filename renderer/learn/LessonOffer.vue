@@ -11,7 +11,7 @@ const progress = useProgress();
   <section v-if="progress.isNewcomer" class="offer" aria-label="First lesson">
     New here?
     <button type="button" class="button ghost word take" @click="lesson.open()">Take lesson 1</button>
-    <button type="button" class="button ghost square" aria-label="No thanks" @click="progress.declined = true">
+    <button type="button" class="button ghost square" aria-label="No thanks" @click="progress.decline()">
       <X aria-hidden="true" />
     </button>
   </section>

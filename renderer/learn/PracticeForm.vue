@@ -9,6 +9,7 @@ import { newPracticeSeed } from '../stores/lesson.ts';
 import { persistedRef } from '../stores/persisted-ref.ts';
 import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';
+import { useDialogDraft } from '../dialogs/use-dialog-draft.ts';
 
 defineProps<{ busy: boolean }>();
 const emit = defineEmits<{ start: [protocol: string, seed: number, focus?: string | undefined] }>();
@@ -22,10 +23,12 @@ const progress = useProgress();
 const last = computed(() => (protocols.value.includes(progress.lastSet?.protocol ?? '') ? progress.lastSet : null));
 const saved = ref('');
 const seedText = ref('');
+const discardDraft = useDialogDraft(['practice'], { seedText });
 const isWrong = computed(() => seedText.value.trim() !== '' && parseSeedText(seedText.value) === null);
 
 function start(): void {
   if (protocol.value === undefined || isWrong.value) return;
+  discardDraft();
   emit('start', protocol.value, parseSeedText(seedText.value) ?? newPracticeSeed());
 }
 

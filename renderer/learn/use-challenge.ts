@@ -38,7 +38,7 @@ export function useChallenge() {
     const { id, moves } = status.value;
     // The file's own commands did the work.
     if (moves === 0) return;
-    progress.keep(id, { step: 0, finished: true, moves: Math.min(moves, best.value ?? Infinity) });
+    progress.keep(id, { step: 0, finished: true, moves });
   }
 
   const fetchStatusThrottled = throttled<void>(STATUS_THROTTLE_MS, () => void fetchStatus(run.session?.run));

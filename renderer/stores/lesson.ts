@@ -86,7 +86,7 @@ export const useLesson = defineStore('lesson', () => {
   }
 
   async function startAgain(): Promise<void> {
-    progress.keep(view.value!.id, { step: 0, finished: false });
+    progress.clearAnswers(view.value!.id);
     await review(0);
   }
 
@@ -96,7 +96,7 @@ export const useLesson = defineStore('lesson', () => {
     const isOther = practice !== null && checksum !== practice.checksum;
     result.value = null;
     isRedrawn.value = isOther && (step > 0 || picks.length > 0);
-    if (isOther) progress.keep(id, { step: 0, finished: false });
+    if (isOther) progress.keep(id, { step: 0, finished: false, checksum: practice.checksum });
     else if (hasResult === true) void showResult(id);
     return progress.stepIn(id, outline);
   }
@@ -112,6 +112,8 @@ export const useLesson = defineStore('lesson', () => {
   }
 
   async function evaluate(): Promise<void> {
+    // A lesson may be about to open, and needs its saved place.
+    if (!shown.value) await progress.load();
     // A failure is harmless: the run was replaced, and the new run triggers another request.
     const answer = await bridge.request('lesson:act', { type: 'look' });
     // The reply describes the step that is being left. Showing it would also overwrite the saved place.

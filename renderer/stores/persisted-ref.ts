@@ -8,7 +8,7 @@ const PREFIX = 'synod.';
  * @param first the default, used if no valid value is stored
  * @param valid validates a stored value, which may come from an older version
  */
-export function persistedRef<T extends string | boolean | number | object[]>(
+export function persistedRef<T extends string | boolean | number>(
   key: string,
   first: T,
   valid: (given: unknown) => boolean,

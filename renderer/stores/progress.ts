@@ -1,38 +1,39 @@
-/** The user's progress in lessons and challenges, persisted across restarts. */
+/** The user's progress in lessons, challenges and practice sets. The main process keeps it in a file. */
 import { defineStore } from 'pinia';
-import { computed } from 'vue';
-import { persistedRef } from './persisted-ref.ts';
+import { computed, shallowRef } from 'vue';
+import {
+  legacyProgress,
+  mergeProgress,
+  NO_PROGRESS,
+  PRACTICE_ID,
+  type ProgressEntry,
+  type SavedProgress,
+} from '../../src/contract/progress.ts';
 
-/** There is no end to practice sets, so only the most recently used are remembered. */
-const PRACTICE_SETS_MAX = 50;
-const PRACTICE_ID = /^practice (\S+) (\d+)(?: (\S+))?$/;
-
-interface ExerciseProgress {
-  /** The step to continue at, from 0. */
-  readonly step: number;
-  /** The key of that step, by which it is found if the lesson has been edited. Absent in older progress. */
-  readonly key?: string;
-  readonly finished: boolean;
-  /** The fewest moves in which a challenge was solved. */
-  readonly moves?: number;
-  /** Identifies the questions of a practice set. Absent in the progress of older versions, which drew other ones. */
-  readonly checksum?: string;
-  /** The first answer to each of them so far; null if it was shown without one. */
-  readonly picks?: readonly (number | null)[];
-  /** Whether the set has a pick for every step. */
-  readonly hasResult?: boolean;
-}
-
-type ProgressEntry = ExerciseProgress & { readonly id: string };
+type ExerciseProgress = Omit<ProgressEntry, 'id' | 'changed'>;
 
 export const useProgress = defineStore('progress', () => {
-  const entries = persistedRef<ProgressEntry[]>(
-    'progress',
-    [],
-    (given) => Array.isArray(given) && given.every(isEntry),
-  );
-  const declined = persistedRef<boolean>('lesson-declined', false, (given) => typeof given === 'boolean');
-  const isNewcomer = computed(() => entries.value.length === 0 && !declined.value);
+  const bridge = window.synod;
+  const legacy = legacyProgress((key) => localStorage.getItem(key));
+  const known = shallowRef(legacy);
+  const entries = computed(() => known.value.entries);
+  const isLoaded = shallowRef(false);
+  const isNewcomer = computed(() => isLoaded.value && entries.value.length === 0 && !known.value.declined);
+  let lastKept = '';
+
+  /** Reads the file, which another instance may have changed. */
+  async function load(): Promise<void> {
+    const answer = await bridge.request('progress:load', undefined);
+    if (!answer.ok) return;
+    known.value = mergeProgress(answer.value, known.value);
+    if (!isLoaded.value && (legacy.entries.length > 0 || legacy.declined)) save(legacy);
+    isLoaded.value = true;
+  }
+
+  function save(change: SavedProgress): void {
+    known.value = mergeProgress(known.value, change);
+    void bridge.request('progress:save', change).then(load);
+  }
 
   /** The drawn set that was used last. */
   const lastSet = computed(() => {
@@ -53,19 +54,25 @@ export const useProgress = defineStore('progress', () => {
     return places.toSorted((a, b) => Math.abs(a - step) - Math.abs(b - step))[0] ?? step;
   }
 
-  /** Saves progress. `finished` is never cleared. */
-  function keep(id: string, { finished, ...rest }: ExerciseProgress): void {
-    const others = entries.value.filter((entry) => entry.id !== id);
-    const all = [...others, { id, ...rest, finished: finished || of(id).finished }];
-    const forgotten = all.filter((entry) => PRACTICE_ID.test(entry.id)).slice(0, -PRACTICE_SETS_MAX);
-    entries.value = all.filter((entry) => !forgotten.includes(entry));
+  /** Saves progress at once, by the rule of `mergeProgress`. */
+  function keep(id: string, progress: ExerciseProgress): void {
+    const { restarts } = of(id);
+    const entry = { id, ...(restarts !== undefined && { restarts }), ...progress };
+    // A playing lesson reports the same place several times a second.
+    if (JSON.stringify(entry) === lastKept) return;
+    lastKept = JSON.stringify(entry);
+    // Another machine's clock may be ahead.
+    const changed = Math.max(Date.now(), (entries.value.at(-1)?.changed ?? 0) + 1);
+    save({ ...NO_PROGRESS, entries: [{ ...entry, changed }] });
   }
 
-  return { declined, isNewcomer, lastSet, of, stepIn, keep };
-});
+  function clearAnswers(id: string): void {
+    keep(id, { step: 0, finished: false, restarts: (of(id).restarts ?? 0) + 1 });
+  }
 
-function isEntry(given: Partial<ProgressEntry> | null): boolean {
-  const { id, step = -1, finished, picks = [] } = given ?? {};
-  if (!Array.isArray(picks) || !picks.every((pick) => pick === null || Number.isSafeInteger(pick))) return false;
-  return typeof id === 'string' && Number.isSafeInteger(step) && step >= 0 && typeof finished === 'boolean';
-}
+  function decline(): void {
+    save({ ...NO_PROGRESS, declined: true });
+  }
+
+  return { isNewcomer, lastSet, load, of, stepIn, keep, clearAnswers, decline };
+});

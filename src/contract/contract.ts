@@ -66,6 +66,7 @@ const node = z.int().min(1).max(ACTORS_MAX);
 export const speedSchema = z.union([z.number().min(SPEED_MIN).max(SPEED_MAX), z.literal('max')]);
 
 export const BRANCH_NAME_MAX = 60;
+export const DRAFT_EXCERPT_MAX = 100;
 const SEARCH_STATES_MAX = 10_000_000;
 /** Limits for drag and drop: the length of a path or URL, and the number of files. */
 const FILE_NAME_MAX = 100_000;
@@ -218,6 +219,8 @@ export const windowRequests = {
   'window:zoom': z.strictObject({ how: z.enum(['in', 'out', 'reset']) }),
   /** Whether a dialog about the open run or comparison is shown. While one is, nothing else opens. */
   'window:dialog': z.strictObject({ open: z.boolean() }),
+  /** The start of text that the user typed in a dialog and has not saved; empty if there is none. */
+  'window:draft': z.strictObject({ excerpt: z.string().max(DRAFT_EXCERPT_MAX) }),
   /** Whether the comparison covers the run. If so, the window's title is that of the comparison. */
   'window:comparison': z.strictObject({ shown: z.boolean() }),
   /** The window has processed this frame and can take another. */
@@ -231,6 +234,7 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   'window:present': null;
   'window:zoom': null;
   'window:dialog': null;
+  'window:draft': null;
   'window:comparison': null;
   /** `null` while the run is still loading. */
   'session:info': SessionInfo | null;

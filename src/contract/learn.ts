@@ -2,6 +2,7 @@ import * as z from 'zod';
 import type { SessionInfo } from '../engine/cluster/events/frames.ts';
 import type { StepView } from '../teaching/lesson/view.ts';
 import type { Diagnosis } from '../teaching/practice/diagnosis.ts';
+import { progressSchema, type SavedProgress } from './progress.ts';
 
 export type { Diagnosis };
 
@@ -35,6 +36,9 @@ const practiceSet = z.strictObject({
 });
 
 export const learnRequests = {
+  'progress:load': z.undefined(),
+  /** Merges a change into the saved progress. */
+  'progress:save': progressSchema,
   'learn:list': z.undefined(),
   /** Opens a lesson or a challenge; without a name, the first lesson. */
   'learn:open': z.strictObject({ name: z.string().max(100).optional() }),
@@ -55,6 +59,8 @@ export const learnRequests = {
 } as const;
 
 export interface LearnResults {
+  'progress:load': SavedProgress;
+  'progress:save': null;
   'learn:list': readonly LearnEntry[];
   'learn:open': SessionInfo | null;
   'practice:list': readonly string[];

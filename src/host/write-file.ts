@@ -14,9 +14,12 @@ export const TEMP_FILE_NAME = /^\.synod-(\d{1,10})-[0-9a-f]{8}\.tmp$/;
 
 /** The message is ready to display: the file, the reason and the remedy. */
 export class WriteError extends Error {
+  readonly reason: string;
+
   constructor(path: string, reason: string, remedy: string) {
     super(`“${basename(path)}” could not be saved in ${dirname(resolve(path))}: ${reason}. ${remedy}`);
     this.name = 'WriteError';
+    this.reason = reason;
   }
 }
 

@@ -32,6 +32,7 @@ import { protocolNamed } from '../../src/protocols/kits.ts';
 import { appInfo, noPrograms, testService } from '../unit/electron/main/cluster.ts';
 import { InlineJobs } from './inline-jobs.ts';
 import { WatchedCluster } from './watched-cluster.ts';
+import { ProgressFile } from '../../electron/main/teaching/progress-file.ts';
 
 type Listener = (message: never) => void;
 
@@ -78,6 +79,8 @@ export class InlineBridge implements SynodBridge {
   /** The file name that the next dialog returns; `null` cancels it. */
   picked: string | null = 'counter.synod';
   copied: WindowArgument<'copy'> | null = null;
+  /** The unsaved text about which Synod would ask before it quits. */
+  draft = '';
   private live!: WatchedCluster;
   private readonly listeners = new Map<MainChannel, Set<Listener>>();
 
@@ -120,9 +123,11 @@ export class InlineBridge implements SynodBridge {
       comparisons,
       recent: new RecentRunList({ service, comparisons, folder, onList: (runs) => send('recent', runs), report }),
       programs: noPrograms(service, files),
+      progress: new ProgressFile({ folder, profile: folder, showProblem: report, report }),
       info: appInfo,
       drop: needsApp,
       present: () => {},
+      setDraft: (excerpt) => (this.draft = excerpt),
       zoom: () => {},
       copy: async (what) => {
         this.copied = what;

@@ -134,6 +134,9 @@ export class SynodApp {
     const { header } = await this.request(channel, argument);
     await this.page.mouse.move(0, 0);
     await this.page.evaluate(() => localStorage.clear());
+    // An empty change waits for the pending writes.
+    await this.request('progress:save', { entries: [], declined: false });
+    rmSync(join(this.userData, 'progress.json'), { force: true });
     await this.reload();
     await expect(this.page.locator('.stage.ready button[data-node]')).toHaveCount(header.nodes.length + header.clients);
     await expect(this.node(header.nodes.length)).toHaveAccessibleName(/\bup\b/);

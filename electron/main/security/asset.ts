@@ -3,7 +3,7 @@ import { extname, join, normalize, sep } from 'node:path';
 
 export const APP_SCHEME = 'app';
 const APP_HOST = 'synod';
-const APP_ORIGIN = `${APP_SCHEME}://${APP_HOST}`;
+export const APP_ORIGIN = `${APP_SCHEME}://${APP_HOST}`;
 export const APP_PAGE = `${APP_ORIGIN}/index.html`;
 
 const mimeTypes: { readonly [extension: string]: string } = {

@@ -17,6 +17,7 @@ import { draftOf, validateDraft } from './draft.ts';
 import GivenTable from './GivenTable.vue';
 import { useReachVerdict } from './reach-verdict.ts';
 import { useGivenDrafts } from './store.ts';
+import { useDialogDraft } from '../use-dialog-draft.ts';
 
 const props = defineProps<{ protocol?: string | undefined }>();
 const emit = defineEmits<{ close: [] }>();
@@ -48,6 +49,13 @@ const start = computed(() => ('state' in verdict.value ? verdict.value : null));
 const problem = computed(() => ('state' in verdict.value ? null : verdict.value));
 const reach = useReachVerdict(start);
 
+const discardDraft = useDialogDraft(['given'], { seed });
+
+function finish(): void {
+  discardDraft();
+  emit('close');
+}
+
 function fill(state: GivenState, count?: number): void {
   drafts[name.value] = draftOf(name.value, state, count);
 }
@@ -70,7 +78,7 @@ async function startRun(): Promise<void> {
     paused: true,
   });
   busy.value = false;
-  if (done) emit('close');
+  if (done) finish();
 }
 </script>
 

@@ -20,6 +20,7 @@ import { disasterTitle } from '../../../src/view/model/disaster.ts';
 import { persistedRef } from '../../stores/persisted-ref.ts';
 import { useLab } from '../../stores/lab.ts';
 import { useRun } from '../../stores/run.ts';
+import { useDialogDraft } from '../../dialogs/use-dialog-draft.ts';
 
 export interface IntegerRange {
   readonly min: number;
@@ -116,6 +117,7 @@ export function useFuzzForm() {
   const program = computed(() => run.session && programOf(run.session.header));
   const unavailable = computed(() => run.session && whyUnavailable(run.session.header, 'fuzz'));
   const faults = ref<ProgramFault[]>([...((last?.type === 'fuzz' && last.program?.faults) || usualFaults)]);
+  useDialogDraft(['lab', 'fuzz'], { faults });
   const runs = integerInput('runs', labRanges.runs, () => (program.value ? PROGRAM_RUNS : labRanges.runs.first));
   const seed = persistedRef<string>('lab.seed', '1', isText);
   const seedNumber = computed(() => parseSeedText(seed.value));
@@ -133,6 +135,7 @@ export function useTestForm() {
   const last = useLab().jobs.test?.request;
   const program = computed(() => run.session && programOf(run.session.header));
   const faults = ref<ProgramFault[]>([...(last?.type === 'test' ? last.program.faults : usualFaults)]);
+  useDialogDraft(['lab', 'test'], { faults });
   const seconds = integerInput('seconds', labRanges.seconds);
   const request = computed<WindowArgument<'lab:test'> | null>(() =>
     program.value && seconds.value.value !== null ? { seconds: seconds.value.value, faults: [...faults.value] } : null,

@@ -65,6 +65,8 @@ beforeEach(async () => {
     recent,
     programs: noPrograms(service, files),
     info: {} as never,
+    progress: {} as never,
+    setDraft: () => {},
     present: () => {},
     zoom: () => {},
     drop: async () => undefined,
