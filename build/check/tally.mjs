@@ -55,6 +55,6 @@ export class Tally {
 
   /** The closing line, after one for each test that was not done: nobody shall take it for passed. */
   line() {
-    return [...this.notRun.map((stage) => `not run: ${stage}`), ...this.untested.map((name) => `NOT TESTED: ${name}`), `${this.passed} passed, ${this.failed} failed`].join('\n');
+    return [...this.notRun.map((stage) => `not run: ${stage}`), ...this.untested.map((name) => `not run: ${name}`), `${this.passed} passed, ${this.failed} failed`].join('\n');
   }
 }

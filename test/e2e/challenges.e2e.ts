@@ -20,7 +20,7 @@ test('a challenge is solved by keyboard, saved, graded and reopened', async ({ p
   await expect(card).toContainText('Par 4 (best known)');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await move('2', 'c', 1);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(card).toContainText('Moves 0');
   await move('3', 'i', 1);
   await app.advance(20);

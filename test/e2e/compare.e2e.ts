@@ -99,7 +99,7 @@ test('dragging the timeline rewinds all clusters, and an action in the past fork
     await expect(cluster(app, title).locator('button[data-node="1"]')).toHaveAccessibleName(/crashed/);
   await expect(page.getByRole('button', { name: 'Go live' })).toBeHidden();
 
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   for (const title of compared)
     await expect(cluster(app, title).locator('button[data-node="1"]')).toHaveAccessibleName(/\bup\b/);
   await page.keyboard.press('End');

@@ -45,7 +45,7 @@ async function pick(person: Person, list: string, choice: RegExp): Promise<void>
 test('a database run can be started from "Find or do" and used from the keyboard', async ({ person }) => {
   await person.begin({ seed: 7 });
   const { page } = person;
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('new run with a database');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog', { name: 'New run' })).toContainText('Servers keep the same database');

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { expect, test as base, type TestInfo } from '@playwright/test';
 import { removeData, SynodApp, type LaunchOptions } from './app.ts';
 import { Person } from './person.ts';
+import { POSIX } from '../support/system.ts';
 
 interface Fixtures {
   /** An empty folder, removed at the end. */
@@ -64,6 +65,11 @@ export const test = base.extend<Fixtures, { shared: SynodApp }>({
 });
 
 export { expect };
+
+/** On Windows, ends the current test, which is then listed as not run. */
+export function needsPosix(): void {
+  base.info().skip(!POSIX, 'it needs sh, signals or symbolic links');
+}
 
 async function attachIfFailed(app: SynodApp, info: TestInfo): Promise<void> {
   if (info.status === info.expectedStatus) return;

@@ -31,7 +31,7 @@ test('a Jepsen history opens with its verdict, and a truncated one is refused @l
   const open = async (text: string): Promise<void> => {
     writeFileSync(join(folder, 'history.edn'), text);
     await app.chooseFile(join(folder, 'history.edn'));
-    await page.keyboard.press('Control+o');
+    await page.keyboard.press('ControlOrMeta+o');
   };
   const text = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 0}';
   await open(text);

@@ -129,7 +129,7 @@ test('every listed shortcut works after a click', async ({ person }) => {
 });
 
 function pressed(shown: string): string {
-  return { Ctrl: 'Control', Esc: 'Escape', '1 – 9': '3' }[shown] ?? shown;
+  return { Ctrl: 'Control', '⌘': 'Meta', '⇧': 'Shift', Esc: 'Escape', '1 – 9': '3' }[shown] ?? shown;
 }
 
 test('in a field, letters are text, and Find and Present still work @long', async ({ synod: { page } }) => {

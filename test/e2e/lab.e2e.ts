@@ -5,7 +5,7 @@ import type { Person } from './person.ts';
 test('the fuzzer catches a mutant, and its finding opens paused at the violation', async ({ person }) => {
   const { page } = person;
   await person.begin({ seed: 41 });
-  await page.keyboard.press('Control+e');
+  await page.keyboard.press('ControlOrMeta+e');
   const lab = page.getByRole('dialog', { name: 'Lab' });
   await lab.getByRole('combobox', { name: 'How it is broken' }).click();
   await page.getByRole('option', { name: 'promise-not-stored' }).click();
@@ -56,7 +56,7 @@ test('a search can start from the current state of the run @long', async ({ pers
 });
 
 async function search({ page }: Person) {
-  await page.keyboard.press('Control+e');
+  await page.keyboard.press('ControlOrMeta+e');
   const lab = page.getByRole('dialog', { name: 'Lab' });
   await lab.getByRole('tab', { name: 'Search' }).click();
   return lab;
@@ -66,7 +66,7 @@ test('the open program is fuzzed, and its finding opens @long', async ({ launch 
   const file = fileURLToPath(new URL('../../src/protocols/program/examples/javascript/node.mjs', import.meta.url));
   const app = await launch({ args: ['--program', `"${process.execPath}" "${file}" --bug`, '--nodes', '1'] });
   const { page } = app;
-  await page.keyboard.press('Control+e');
+  await page.keyboard.press('ControlOrMeta+e');
   const lab = page.getByRole('dialog', { name: 'Lab' });
   for (const name of ['Partition', 'Cut', 'Loss', 'Latency']) await lab.getByRole('checkbox', { name }).uncheck();
   await lab.getByRole('button', { name: 'Start fuzzing' }).click();

@@ -6,7 +6,7 @@ test('real systems are started, compared and swept, with their own flags', async
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const flags = (system: string) => page.getByRole('dialog').getByRole('group', { name: `Configuration of ${system}` });
   await person.begin({ seed: 1 });
-  await page.keyboard.press('Control+n');
+  await page.keyboard.press('ControlOrMeta+n');
   await button('Like etcd').click();
   await expect(flags('etcd')).toContainText('--election-timeout=1000');
   await button('Timers and options').click();

@@ -110,7 +110,7 @@ test('a scenario that cannot be saved keeps its text, and a new run closes the e
 test('an export that fails keeps its dialog, also when the error is closed @long', async ({ synod, folder }) => {
   const { page } = synod;
   await synod.advance(2);
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Find or do' }).fill('Export…');
   await page.keyboard.press('Enter');
   const until = page.getByRole('dialog').getByLabel('until');

@@ -4,7 +4,7 @@ import { Person } from './person.ts';
 test('the packaged app chooses values, and a node restarts from its disk', async ({ launch }) => {
   const app = await launch({ packaged: true, args: ['--seed', '51'] });
   const program = await app.inMain(({ app }) => ({ packed: app.isPackaged, path: app.getAppPath() }));
-  expect(program).toEqual({ packed: true, path: expect.stringMatching(/resources[\\/]app\.asar$/) });
+  expect(program).toEqual({ packed: true, path: expect.stringMatching(/[Rr]esources[\\/]app\.asar$/) });
   expect(app.page.url()).toBe('app://synod/index.html');
   await app.waitForChosen(1);
 

@@ -4,12 +4,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runningIn, shellNode, startedIn } from '../support/shell-node.ts';
 import { programArguments } from './app.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, needsPosix, test } from './fixtures.ts';
 
 test('a program started through a second instance dies with the app, and its run is recovered without it @long', async ({
   launch,
   folder,
 }) => {
+  needsPosix();
   // The program ignores the end of its input, so only the watchdog can stop it.
   writeFileSync(join(folder, 'node.sh'), `${shellNode('wall-clock')}exec sleep 600\n`);
   const userData = join(folder, 'data');

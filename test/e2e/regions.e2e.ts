@@ -7,7 +7,7 @@ test('a region fails, is cut off and returns in one gesture each', async ({ pers
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const region = (name: string) => page.getByRole('group', { name, exact: true });
   await person.begin({ protocol: 'raft', nodes: 6, seed: 1 });
-  await page.keyboard.press('Control+n');
+  await page.keyboard.press('ControlOrMeta+n');
   await page.getByRole('slider', { name: 'Non-voting' }).press('ArrowRight');
   await button('Three continents').click();
   await page.getByLabel('Seed', { exact: true }).fill('1');
@@ -30,7 +30,7 @@ test('a region fails, is cut off and returns in one gesture each', async ({ pers
 
   await button('Fail region America').click();
   for (const node of [1, 2, 16]) await person.expectUp(node, false);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   for (const node of [1, 2, 16]) await person.expectUp(node, true);
 
   await page.keyboard.press('3');

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from './fixtures.ts';
+import { expect, needsPosix, test } from './fixtures.ts';
 import type { SynodApp } from './app.ts';
 import { sample } from '../support/breadth.ts';
 
@@ -36,6 +36,7 @@ const allWays: readonly [name: string, nodes: number, closed: boolean, end: (app
 const ways = sample(allWays, 0, 3, 4);
 
 test('a run survives the end of the app, and opens from the menu @long', async ({ launch, folder: userData }) => {
+  needsPosix();
   for (const [name, nodes, closed, end] of ways) {
     const app = await launch({ userData, args: ['--nodes', String(nodes)] });
     await app.request('session:command', { type: 'crash', node: 2 });
@@ -65,6 +66,7 @@ test('the app starts when another machine holds the lock on its data folder @lon
   launch,
   folder: userData,
 }) => {
+  needsPosix();
   symlinkSync('elsewhere-77', join(userData, 'SingletonLock'));
   const app = await launch({ userData });
   await app.waitForChosen(1);
@@ -72,6 +74,7 @@ test('the app starts when another machine holds the lock on its data folder @lon
 });
 
 test('the run continues in the same window when the GPU process dies @long', async ({ launch }) => {
+  needsPosix();
   const synod = await launch({ args: ['--seed', '1'] });
   const { run } = await synod.request('session:attach', undefined);
   const pid = await synod.inMain(({ app }) => app.getAppMetrics().find(({ type }) => type === 'GPU')?.pid ?? 0);

@@ -73,7 +73,7 @@ for (const theme of sample(['light', 'dark'] as const, 1)) {
     await expect(page.getByRole('dialog', { name: 'Compare branches' })).toContainText('events in common');
     await expectAccessible(person, 'a comparison');
     await page.keyboard.press('Escape');
-    await page.keyboard.press('Control+l');
+    await page.keyboard.press('ControlOrMeta+l');
     await expect(page.getByRole('dialog', { name: 'Library' }).getByRole('listitem').first()).toBeVisible();
     await expectAccessible(person, 'the library');
     await page.keyboard.press('Escape');

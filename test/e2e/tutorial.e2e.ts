@@ -130,7 +130,7 @@ test("the tutorial's steps for two leaders, a stale entry, an unsafe story and t
     await expect(ownWrite.first()).not.toHaveAttribute('data-log-cell', stale!);
   });
   await tutorialStep('with `Ctrl+L`, choose *A node that forgets*, and press `Space`', async () => {
-    await page.keyboard.press('Control+l');
+    await page.keyboard.press('ControlOrMeta+l');
     await dialog.getByRole('button', { name: /^A node that forgets/ }).click();
     await expect(dialog).toHaveCount(0);
     await expect(page.getByRole('banner')).toContainText('A node that forgets');

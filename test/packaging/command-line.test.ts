@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { distribution } from './distribution.ts';
+import { releaseProgram } from './distribution.ts';
 import { emptyFolder } from './npm.ts';
+import { POSIX, PYTHON } from '../support/system.ts';
 
 const sandbox = JSON.parse(process.env.SYNOD_ELECTRON_ARGS ?? '[]') as string[];
 
@@ -18,7 +18,7 @@ interface PackagedCommandResult {
 /** @param interrupt sends SIGINT once standard output matches */
 function synod(words: readonly string[], interrupt?: RegExp): Promise<PackagedCommandResult> {
   const { DISPLAY: _display, WAYLAND_DISPLAY: _wayland, ...env } = process.env;
-  const program = spawn(join(distribution.release, 'synod'), [...sandbox, ...words], { env, detached: true });
+  const program = spawn(releaseProgram, [...sandbox, ...words], { env, detached: true });
   let [out, error] = ['', ''];
   program.stdout.on('data', (chunk: Buffer) => {
     const before = interrupt?.test(out) ?? true;
@@ -50,7 +50,7 @@ it('the packaged program generates a node and runs it as a process', async () =>
   const { code, out } = await synod([
     'run',
     '--program',
-    `python3 "${folder}/node.py"`,
+    `${PYTHON} "${folder}/node.py"`,
     '--nodes',
     '1',
     '--until',
@@ -86,7 +86,7 @@ it('the packaged program exits with 6 on a finding and 2 on a usage error', asyn
   expect([wrong.code, wrong.error]).toEqual([2, expect.stringContaining('--acceptors')]);
 });
 
-it('the packaged program prints its summary when interrupted', async () => {
+it.runIf(POSIX)('the packaged program prints its summary when interrupted', async () => {
   const { code, out } = await synod(['run', '--seed', '7', '--json'], /"type":"chosen"/);
   expect(JSON.parse(out.trim().split('\n').at(-1)!)).toHaveProperty('digest');
   expect(code).toBe(0);

@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { builderConfig, PACKED } from '../../build/electron-builder.mjs';
 import { fonts, NOTICES } from '../../build/notices.mjs';
 import { RUN_EXTENSION } from '../../electron/main/files/save-dialog.ts';
-import { archive, archiveFiles, distribution, unpacked } from './distribution.ts';
+import { archive, archiveFiles, distribution, licenceFolder, resources, unpacked } from './distribution.ts';
 
 const WORKERS = ['compare', 'router', 'node', 'history', 'job', 'program'].map((name) => `out/main/${name}-worker.cjs`);
 const CLI_CHUNKS = readdirSync(new URL('../../out/cli', import.meta.url)).filter((name) => name.endsWith('.cjs'));
@@ -57,7 +57,9 @@ describe('the packaged application', () => {
     expect(outside.filter((name) => files.get(name) !== true)).toEqual([]);
     for (const worker of LOADED) expect(existsSync(join(unpacked, worker))).toBe(true);
     const prebuilt = join(unpacked, 'node_modules', 'classic-level', 'prebuilds');
-    expect(readdirSync(prebuilt)).toEqual([`${process.platform}-${process.arch}`]);
+    expect(readdirSync(prebuilt)).toEqual([
+      `${process.platform}-${process.platform === 'darwin' ? 'x64+arm64' : process.arch}`,
+    ]);
   });
 
   it('the package unpacks only the files that threads load', () => {
@@ -89,7 +91,7 @@ describe('the packaged application', () => {
   });
 
   it('the package has a page that loads only packaged files, and no inline script', () => {
-    const page = extractFile(archive, 'out/renderer/index.html').toString();
+    const page = extractFile(archive, join('out', 'renderer', 'index.html')).toString();
     const links = [...page.matchAll(/(?:src|href)="([^"]+)"/g)].map((match) => match[1] ?? '');
     expect(links.length).toBeGreaterThan(0);
     for (const link of links) expect(names).toContain(`out/renderer/${link.replace(/^\.\//, '')}`);
@@ -98,11 +100,11 @@ describe('the packaged application', () => {
 
   it('the package carries the licences of the runtime, of itself and of what it bundles', () => {
     for (const name of ['LICENSE.txt', 'LICENSE.electron.txt', 'LICENSES.chromium.html']) {
-      expect(existsSync(join(distribution.release, name)), name).toBe(true);
+      expect(existsSync(join(licenceFolder, name)), name).toBe(true);
     }
     // Checks one dependency of each kind (bundled, native, loaded at run time, font), since no single bundler sees them
     // all.
-    const titles = readFileSync(join(distribution.release, NOTICES), 'utf8')
+    const titles = readFileSync(join(licenceFolder, NOTICES), 'utf8')
       .match(/^## .*\)$/gm)
       ?.join('\n');
     const some = ['@vue/runtime-core - ', 'zod - ', 'LevelDB (', 'Snappy (', 'node-gyp-build - ', ...fonts()];
@@ -111,8 +113,8 @@ describe('the packaged application', () => {
   });
 
   it('the package contains no leftovers of the stock Electron runtime', () => {
-    const left = ['resources/app', 'resources/default_app.asar', 'resources/app-update.yml', 'synod-runtime.json'];
-    expect(left.filter((name) => existsSync(join(distribution.release, name)))).toEqual([]);
+    const left = ['app', 'default_app.asar', 'app-update.yml', '../synod-runtime.json'];
+    expect(left.filter((name) => existsSync(join(resources, name)))).toEqual([]);
   });
 });
 

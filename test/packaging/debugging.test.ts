@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { withVirtualDisplay } from '../../build/setup/display.mjs';
-import { distribution } from './distribution.ts';
+import { distribution, releaseProgram } from './distribution.ts';
 
 const sandbox = JSON.parse(process.env.SYNOD_ELECTRON_ARGS ?? '[]') as string[];
 const LISTENING = /^DevTools listening on /m;
@@ -34,8 +34,7 @@ async function outputOfLaunch(program: string, ...switches: string[]): Promise<s
 }
 
 it('a release opens no port for a debugger', async () => {
-  const release = join(distribution.release, 'synod');
-  expect(await outputOfLaunch(release, '--remote-debugging-port=0')).not.toMatch(LISTENING);
+  expect(await outputOfLaunch(releaseProgram, '--remote-debugging-port=0')).not.toMatch(LISTENING);
   // Control: the test build does open a port.
   expect(await outputOfLaunch(distribution.testProgram, '--inspect=0', '--remote-debugging-port=0')).toMatch(LISTENING);
 });

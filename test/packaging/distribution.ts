@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { getRawHeader } from '@electron/asar';
+import { programIn } from '../../build/dist.mjs';
 
 interface Distribution {
   readonly version: string;
@@ -24,7 +25,11 @@ interface ArchiveFile {
 const result = fileURLToPath(new URL('../../dist/result.json', import.meta.url));
 
 export const distribution = (JSON.parse(readFileSync(result, 'utf8')) as { distribution: Distribution }).distribution;
-export const archive = join(distribution.release, 'resources', 'app.asar');
+const isMac = process.platform === 'darwin';
+export const releaseProgram = programIn(distribution.release);
+export const resources = join(distribution.release, isMac ? 'Synod.app/Contents/Resources' : 'resources');
+export const licenceFolder = isMac ? resources : distribution.release;
+export const archive = join(resources, 'app.asar');
 export const unpacked = `${archive}.unpacked`;
 
 /** Maps each path in the archive to whether the file is unpacked. */

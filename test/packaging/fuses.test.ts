@@ -1,7 +1,6 @@
-import { join } from 'node:path';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { describe, expect, it } from 'vitest';
-import { distribution } from './distribution.ts';
+import { distribution, releaseProgram } from './distribution.ts';
 
 // An enabled fuse is the character '1'.
 const ON = 0x31;
@@ -20,7 +19,7 @@ async function fusesOf(program: string) {
 
 describe('fuses', () => {
   it('are closed in the released program', async () => {
-    const isOn = await fusesOf(join(distribution.release, 'synod'));
+    const isOn = await fusesOf(releaseProgram);
     for (const fuse of CLOSED) expect(isOn(fuse), FuseV1Options[fuse]).toBe(false);
     expect(isOn(FuseV1Options.EnableNodeCliInspectArguments)).toBe(false);
     expect(isOn(FuseV1Options.OnlyLoadAppFromAsar)).toBe(true);

@@ -1,7 +1,9 @@
-import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import spawn from 'cross-spawn';
 import { expect, onTestFinished } from 'vitest';
 
 /** The environment without the variables that npm and the test runner set. */
@@ -15,17 +17,16 @@ interface CommandResult {
   readonly error: string;
 }
 
-export function run(
+/** Uses cross-spawn, because on Windows npm and its commands are .cmd files. */
+export async function run(
   command: string,
   args: readonly string[],
   cwd: string,
   env: NodeJS.ProcessEnv = {},
 ): Promise<CommandResult> {
-  return new Promise((resolve) => {
-    execFile(command, args, { cwd, env: { ...shell, ...env }, maxBuffer: 64 * 1024 * 1024 }, (failure, out, error) => {
-      resolve({ code: failure === null ? 0 : Number(failure.code ?? 1), out, error });
-    });
-  });
+  const child = spawn(command, args, { cwd, env: { ...shell, ...env } });
+  const [[code], out, error] = await Promise.all([once(child, 'close'), text(child.stdout!), text(child.stderr!)]);
+  return { code: code ?? 1, out, error };
 }
 
 /** Creates a temporary folder that is removed when the test ends. */

@@ -10,6 +10,7 @@ import { root } from '../../build/setup/paths.mjs';
 import { changedFields, fieldsOf, readFields, type Fields } from './fields.ts';
 import { inProcess } from './in-process.ts';
 import { filesEnding, FILES, interruptedSynod, jsonLines, LIBRARY, synod } from './released.ts';
+import { POSIX } from '../support/system.ts';
 
 const released = readFileSync(join(root, 'test', 'released', 'cli.txt'), 'utf8');
 const part = (from: string, to: string): string => released.slice(released.indexOf(from), released.indexOf(to));
@@ -49,7 +50,8 @@ describe('exit codes', () => {
     expect(ended.length).toBeGreaterThanOrEqual(30);
   });
 
-  it.each(ended)('the exit code is still $code for synod $line', async ({ code, line }) => {
+  it.for(ended)('the exit code is still $code for synod $line', async ({ code, line }, { skip }) => {
+    skip(!POSIX && line.endsWith('(Ctrl-C)'), 'it needs signals');
     const args = line
       .replace('(Ctrl-C)', '')
       .split(' ')

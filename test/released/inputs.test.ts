@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { jsonLines, synod } from './released.ts';
+import { POSIX } from '../support/system.ts';
 
 const call = (line: string, input = '') => synod(line.split(' '), { input });
 const last = async (line: string, input = '') => jsonLines((await call(`${line} --json`, input)).output).at(-1)!;
@@ -38,7 +39,7 @@ it.each([
   expect(await call(`${line} --json`)).toMatchObject({ code, output: expect.stringContaining('"complete":false') });
 });
 
-it('bash completes commands, options, values and stories', async () => {
+it.runIf(POSIX)('bash completes commands, options, values and stories', async () => {
   const tabs = ['libr', 'run --lat', 'fuzz --protocol r', 'app figure-8'].map(
     (line) => `COMP_WORDS=(synod ${line}); COMP_CWORD=${line.split(' ').length}; _synod; echo "\${COMPREPLY[@]}"`,
   );

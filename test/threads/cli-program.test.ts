@@ -5,10 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { outDir, root } from '../../build/setup/paths.mjs';
+import { LINUX, POSIX } from '../support/system.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');
 const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
-const options = { cwd: folder, env: { ...process.env, TMPDIR: folder } };
+const options = { cwd: folder, env: { ...process.env, TMPDIR: folder, TEMP: folder } };
 mkdirSync(join(folder, 'my'));
 copyFileSync(join(root, 'test/support/proxy-node.mjs'), join(folder, 'my/node.mjs'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -38,7 +39,7 @@ function scenario(name: string, program: string): string {
   return `my/${name}`;
 }
 
-test('a wall-clock run is recorded until Ctrl+C, and replays to the same verdict', async () => {
+test.runIf(POSIX)('a wall-clock run is recorded until Ctrl+C, and replays to the same verdict', async () => {
   const child = start('run --nodes 2 --first-name n0 --json --out a.synod', 'node my/node.mjs wall-clock');
   const live = await ended(child, { on: /"type":"return".*done/, act: () => child.kill('SIGINT') });
   const { program, digest } = summaryOf(live.out);
@@ -76,7 +77,9 @@ test.each([
 test('a program that exits ends the run, which is kept with its standard error', async () => {
   const { code, out } = await synod('run --nodes 1', 'node my/node.mjs wall-clock exit');
   expect(out).toMatch(/FAILED {3}n1 at .*exited with code 3[^]*n1 got init/);
-  const { code: again } = await synod(`replay ${/saved .*\/(synod-\w+\/failed.synod)/.exec(out)![1]} --stderr logs`);
+  const { code: again } = await synod(
+    `replay ${/saved .*[\\/](synod-\w+[\\/]failed.synod)/.exec(out)![1]} --stderr logs`,
+  );
   expect([code, again]).toEqual([8, 8]);
   expect(readFileSync(join(folder, 'logs/n1.log'), 'utf8')).toMatch(/^[\d:.]+ {2}n1 got init\n/);
 });
@@ -90,7 +93,7 @@ test('a missing program still gives a summary and a file', async () => {
   expect((await synod('replay missing.synod')).out).toMatch(/\(did not start\)[^]*program {2}did not start/);
 });
 
-test('a scenario file starts its program only after the user answers yes in a terminal', async () => {
+test.runIf(LINUX)('a scenario file starts its program only after the user answers yes in a terminal', async () => {
   const trace = join(folder, 'started');
   const file = scenario('touch.yaml', `touch "${trace}"`);
   function answering(answer: string) {

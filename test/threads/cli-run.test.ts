@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { LONG } from '../support/breadth.ts';
+import { POSIX } from '../support/system.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const scenario = join(root, 'src/protocols/paxos/stories/majority-and-minority.yaml');
@@ -66,7 +67,7 @@ it('a command that cannot be carried out is reported, and the run continues', as
   rmSync(folder, { recursive: true });
 });
 
-it('SIGINT ends the run with its summary', async () => {
+it.runIf(POSIX)('SIGINT ends the run with its summary', async () => {
   const child = start(['run', '--seed', '1']);
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
@@ -196,7 +197,7 @@ describe('a saved run', () => {
   });
 });
 
-it('an interrupted run is saved, and replays exactly', async () => {
+it.runIf(POSIX)('an interrupted run is saved, and replays exactly', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
   const file = join(folder, 'run.synod');
   const child = start(['run', '--seed', '1', '--out', file]);

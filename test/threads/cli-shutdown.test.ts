@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { outDir } from '../../build/setup/paths.mjs';
 import { parseRunFile } from '../../src/engine/cluster/run-file/run-file.ts';
+import { LINUX, POSIX } from '../support/system.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');
 const CTRL_C = '\u0003';
@@ -43,7 +44,7 @@ async function outputUntil(child: ChildProcess, wanted: RegExp): Promise<() => s
 const SUMMARY = /Ended at \d\d:\d\d\.\d{3} of virtual time, after \d+ events\r?\n[^]*digest {3}[0-9a-f]+\r?\n/;
 const saved = (path: string) => parseRunFile(readFileSync(path, 'utf8'), 'a.synod');
 
-describe('in a terminal', () => {
+describe.runIf(LINUX)('in a terminal', () => {
   test.each([
     ['Ctrl+C', []],
     ['Ctrl+C that a launcher hands on as well', ['-e', launcher, '--']],
@@ -78,15 +79,18 @@ function start(args: readonly string[], options: { readonly env?: NodeJS.Process
   return { child, ended: once(child, 'close').then(([code]) => ({ code: code as number | null, error })) };
 }
 
-test.each(['SIGTERM', 'SIGHUP'] as const)('%s ends a run with its summary, and saves it', async (signal) => {
-  const path = join(scratch(), 'a.synod');
-  const { child, ended } = start(['run', '--seed', '1', '--out', path]);
-  const output = await outputUntil(child, /n5 started/);
-  child.kill(signal);
-  expect(await ended).toEqual({ code: 0, error: '' });
-  expect(output()).toMatch(SUMMARY);
-  expect(saved(path).end.seq).toBeGreaterThan(0);
-});
+test.runIf(POSIX).each(['SIGTERM', 'SIGHUP'] as const)(
+  '%s ends a run with its summary, and saves it',
+  async (signal) => {
+    const path = join(scratch(), 'a.synod');
+    const { child, ended } = start(['run', '--seed', '1', '--out', path]);
+    const output = await outputUntil(child, /n5 started/);
+    child.kill(signal);
+    expect(await ended).toEqual({ code: 0, error: '' });
+    expect(output()).toMatch(SUMMARY);
+    expect(saved(path).end.seq).toBeGreaterThan(0);
+  },
+);
 
 describe('standard output', () => {
   test('a closed pipe ends the run and saves it', async () => {
@@ -98,7 +102,7 @@ describe('standard output', () => {
     expect(saved(path).end.seq).toBeGreaterThan(0);
   });
 
-  test.skipIf(!existsSync('/dev/full'))('a full disk is reported once, in one sentence', async () => {
+  test.runIf(LINUX)('a full disk is reported once, in one sentence', async () => {
     const full = openSync('/dev/full', 'w');
     const { ended } = start(['run', '--until', '5', '--host', 'inline'], { stdout: full });
     closeSync(full);

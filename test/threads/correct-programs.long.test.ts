@@ -2,8 +2,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../../build/setup/paths.mjs';
 import { jsonLines, synod } from '../released/released.ts';
+import { PYTHON } from '../support/system.ts';
 
-test.each(['node kvraft.mjs snap=3 batch=2', 'python3 multipaxos.py', 'python3 multipaxos.py holes'])(
+test.each(['node kvraft.mjs snap=3 batch=2', `${PYTHON} multipaxos.py`, `${PYTHON} multipaxos.py holes`])(
   'the fuzzer raises no alarm about %s',
   async (program) => {
     const args = ['fuzz', '--program', program, '--runs', '30', '--threads', '1', '--json'];

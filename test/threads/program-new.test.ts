@@ -6,11 +6,12 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { outDir, root } from '../../build/setup/paths.mjs';
 import { breadth } from '../support/breadth.ts';
 import { FAULTLESS, programsIn, runUnderFaults } from '../support/lock-step-run.ts';
+import { PYTHON } from '../support/system.ts';
 
 const examples = join(root, 'src', 'protocols', 'program', 'examples');
 const SEEDS = [1, 2, 3];
 const RAFT = 'node javascript/raft.mjs';
-const PAXOS = 'python3 -B python/paxos.py';
+const PAXOS = `${PYTHON} -B python/paxos.py`;
 
 function scratch(): string {
   const folder = mkdtempSync(join(tmpdir(), 'synod-new-'));
@@ -48,7 +49,7 @@ describe('synod new', () => {
   });
 });
 
-describe.each([RAFT, PAXOS, ...breadth([], ['node javascript/node.mjs', 'python3 -B python/node.py'])])(
+describe.each([RAFT, PAXOS, ...breadth([], ['node javascript/node.mjs', `${PYTHON} -B python/node.py`])])(
   'synod new: %s',
   (command) => {
     test('the example is exact and linearizable under faults', () => {

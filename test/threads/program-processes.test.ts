@@ -13,6 +13,7 @@ import { anchorPaths } from '../../src/host/program/shell-command.ts';
 import type { ProgramProcess } from '../../src/kit/programs.ts';
 import { STATE_MS } from '../support/timeouts.ts';
 import { programWorker, testEntry } from '../support/workers.ts';
+import { LINUX } from '../support/system.ts';
 
 const KEEP = { erase: false };
 const ERASE = { erase: true };
@@ -60,7 +61,7 @@ async function ready(process: ProgramProcess): Promise<ProgramProcess> {
   return process;
 }
 
-describe('a program', () => {
+describe.runIf(LINUX)('a program', () => {
   test('long lines of any text pass through in order', () => {
     const process = started('cat');
     const lines = ['[1]', JSON.stringify(['é😀'.repeat(200_000)]), '[2]'];
@@ -123,7 +124,7 @@ describe('a program', () => {
   });
 });
 
-describe('a bad program', () => {
+describe.runIf(LINUX)('a bad program', () => {
   test.each([
     ['exits', 'printf oops >&2; exit 3', /exited with code 3.\nLast lines of standard error:\n {2}oops$/],
     ['throws', `echo Boom >&2; yes '    at emit (node:events:1:1)' | head -n 20 >&2; exit 1`, /error:\n {2}Boom$/],
@@ -172,7 +173,7 @@ describe('a bad program', () => {
   });
 });
 
-describe('process cleanup', () => {
+describe.runIf(LINUX)('process cleanup', () => {
   async function allEnd(pids: number[]) {
     await expect.poll(() => pids.map(isRunning)).toEqual([false, false]);
   }
@@ -203,7 +204,7 @@ describe('process cleanup', () => {
   });
 });
 
-describe('the probe', () => {
+describe.runIf(LINUX)('the probe', () => {
   const cluster = { nodes: 3, firstName: 0 } as const;
 
   test.each([

@@ -70,9 +70,7 @@ describe('the test tally', () => {
       code: 0,
       untested: ['the .deb is installed (not here: it needs to run as root)'],
     });
-    expect(tally.line()).toBe(
-      'NOT TESTED: the .deb is installed (not here: it needs to run as root)\n3 passed, 0 failed',
-    );
+    expect(tally.line()).toBe('not run: the .deb is installed (not here: it needs to run as root)\n3 passed, 0 failed');
   });
 
   it('the test tally counts a runner that crashed or ran no tests as a failure', () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { makeFolder } from '../../../src/host/make-folder.ts';
 import { WriteError } from '../../../src/host/write-file.ts';
+import { LINUX } from '../../support/system.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-folder-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -15,8 +16,12 @@ test('makeFolder creates missing parents and accepts an existing folder', async 
   expect(statSync(path).isDirectory()).toBe(true);
 });
 
+test.runIf(LINUX)('makeFolder rejects a folder in /proc', async () => {
+  await expect(makeFolder('/proc/atlas/runs')).rejects.toThrow(WriteError);
+  await expect(makeFolder('/proc/atlas/runs')).rejects.toThrow('no folder can be made there. Use another folder.');
+});
+
 test.each([
-  ['/proc/atlas/runs', 'no folder can be made there. Use another folder.'],
   [join(folder, 'file'), 'is a file, not a folder. Use another name.'],
   [join(folder, 'file', 'runs'), 'part of the path is a file, not a folder. Check the path.'],
 ])('makeFolder rejects %s', async (path, message) => {

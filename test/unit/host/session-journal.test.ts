@@ -22,6 +22,7 @@ import { replaceFile } from '../../../src/host/write-file.ts';
 import { SessionJournal, type JournalFiles, type SessionJournalOptions } from '../../../src/host/session-journal.ts';
 import { parseRunFile } from '../../../src/engine/cluster/run-file/run-file.ts';
 import { shortRunFile } from '../../support/run-files.ts';
+import { POSIX } from '../../support/system.ts';
 
 const file = shortRunFile();
 const { header } = file.run;
@@ -278,7 +279,7 @@ describe('a journal on a failing disk', () => {
 });
 
 describe('run files on disk', () => {
-  test('run files on disk round-trip and keep their permissions when overwritten', async () => {
+  test.runIf(POSIX)('run files on disk round-trip and keep their permissions when overwritten', async () => {
     const folder = scratch();
     mkdirSync(folder);
     const path = join(folder, 'a.json');
@@ -292,7 +293,7 @@ describe('run files on disk', () => {
     await expect(saveRunFile(join(folder, 'no', 'a.json'), file)).rejects.toThrow('that folder does not exist');
   });
 
-  test('run files on disk are rejected if too large, missing or not regular files', async () => {
+  test.runIf(POSIX)('run files on disk are rejected if too large, missing or not regular files', async () => {
     const folder = scratch();
     mkdirSync(folder);
     const path = join(folder, 'huge.json');

@@ -7,6 +7,7 @@ import { readRunText } from '../../../src/host/run-file.ts';
 import { systemFault } from '../../../src/host/system-errors.ts';
 import { makeWorkFolder } from '../../../src/host/work-folder.ts';
 import { saveText } from '../../../src/host/write-file.ts';
+import { POSIX } from '../../support/system.ts';
 
 function scratch(): string {
   const folder = mkdtempSync(join(tmpdir(), 'synod-errors-'));
@@ -23,7 +24,7 @@ const messageOf = (work: Promise<unknown>): Promise<string> =>
     (error: Error) => error.message,
   );
 
-test.each([
+test.runIf(POSIX).each([
   [
     'file/a',
     'part of the path is a file, not a folder. Check the path.',
@@ -76,7 +77,7 @@ test.each(common)('%s has a reason and a remedy, the same in the window and on t
   expect(failureOf(error, []).message).toBe(`/a: ${reason}. ${remedy}`);
 });
 
-test("node disks fall back to the system's temporary folder if the chosen one is missing", async () => {
+test.runIf(POSIX)("node disks fall back to the system's temporary folder if the chosen one is missing", async () => {
   const folder = scratch();
   const chosen = await makeWorkFolder(join(folder, 'folder'), '/nowhere');
   expect(chosen.startsWith(join(folder, 'folder', 'synod-'))).toBe(true);

@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { systemFault } from '../../../src/host/system-errors.ts';
 import { checkTarget, saveText, WriteError } from '../../../src/host/write-file.ts';
+import { POSIX } from '../../support/system.ts';
 
 let folder: string;
 const path = (name: string): string => join(folder, name);
@@ -23,7 +24,7 @@ beforeEach(() => {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
 });
 
-describe('saving to a symbolic link', () => {
+describe.runIf(POSIX)('saving to a symbolic link', () => {
   test('saving to a symbolic link keeps the link and writes its target', async () => {
     writeFileSync(path('real'), 'old');
     symlinkSync('real', path('link'));
@@ -66,7 +67,7 @@ test('concurrent saves of one file are serialised, and the last one wins', async
   expect(readdirSync(folder)).toEqual(['a']);
 });
 
-test.skipIf(process.platform === 'win32')('saving to a pipe or device is refused and leaves it intact', async () => {
+test.runIf(POSIX)('saving to a pipe or device is refused and leaves it intact', async () => {
   execFileSync('mkfifo', [path('pipe')]);
   symlinkSync('/dev/null', path('link'));
   for (const name of ['pipe', 'link']) {

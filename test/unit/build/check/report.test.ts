@@ -24,7 +24,7 @@ it.each([
   [{ code: 0 }, '0 passed, 1 failed'],
   [{ code: 0, narrowed: true }, '0 passed, 0 failed'],
   [{ code: 1, narrowed: true }, '0 passed, 1 failed'],
-  [{ code: 0, passed: 2, untested: ['a test'] }, 'NOT TESTED: a test\n2 passed, 0 failed'],
+  [{ code: 0, passed: 2, untested: ['a test'] }, 'not run: a test\n2 passed, 0 failed'],
 ])('the tally counts a runner that ended with %j', (result, line) => {
   const tally = new Tally();
   tally.runner({ passed: 0, failed: 0, ...result });

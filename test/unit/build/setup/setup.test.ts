@@ -19,6 +19,7 @@ import { withLock } from '../../../../build/setup/lock.mjs';
 import { isComplete, newStagingFolder, publish, runtimesDir } from '../../../../build/setup/runtime-folder.mjs';
 import { unzip } from '../../../../build/setup/unzip.mjs';
 import { zipOf } from '../zip-writer.ts';
+import { POSIX } from '../../../support/system.ts';
 
 const setupModule = (name: string) => fileURLToPath(new URL(`../../../../build/setup/${name}.mjs`, import.meta.url));
 let folder = '';
@@ -77,7 +78,7 @@ describe('unzip', () => {
   ];
   const strip = (name: string) => (name.startsWith('Top/left') ? null : name.slice(4));
 
-  it('unzip keeps contents and modes, and skips filtered entries', async () => {
+  it.runIf(POSIX)('unzip keeps contents and modes, and skips filtered entries', async () => {
     const zip = join(folder, 'a.zip');
     writeFileSync(zip, zipOf(entries));
     const target = join(folder, 'unpacked');

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { posixLine } from '../../../../src/host/program/shell-command.ts';
 import { startAdvice } from '../../../../src/host/program/start-advice.ts';
+import { POSIX } from '../../../support/system.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), "synod it's "));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
@@ -13,7 +14,7 @@ writeFileSync(join(cwd, 'lib/a.jar'), '');
 writeFileSync(join(cwd, 'start.sh'), 'exec java -cp classes Main');
 writeFileSync(join(cwd, 'go'), '#!/bin/sh\npwd; eval "$3 pwd"', { mode: 0o755 });
 
-it.each([
+it.runIf(POSIX).each([
   ['echo -cp classes:missing:lib/*:$MORE', '-cp @/classes:missing:@/lib/*:more'],
   ['PYTHONPATH=lib:. printenv PYTHONPATH', '@/lib:@'],
   ['echo -Ilib lib/*.jar $PWD/lib lib:80 -p 80', '-I@/lib @/lib/a.jar @/lib lib:80 -p 80'],

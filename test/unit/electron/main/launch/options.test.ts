@@ -1,3 +1,5 @@
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { userArguments, needsNoValidation, userDataOf } from '../../../../../electron/main/launch/arguments.ts';
 import { OptionsError, readOptions } from '../../../../../electron/main/launch/options.ts';
@@ -50,7 +52,7 @@ describe('options', () => {
     [['--no-sandbox', 'app'], { file: null }],
     [['x.yaml', '--', '--seed', '7'], { file: 'x.yaml', seed: 7 }],
     [['./app'], { file: './app' }],
-    [['file:///tmp/a%20b.yaml'], { file: '/tmp/a b.yaml' }],
+    [[pathToFileURL('a b.yaml').href], { file: resolve('a b.yaml') }],
     [['--help'], { help: true }],
     [['--version'], { version: true }],
   ])('the command line %j is parsed', (args, options) => expect(readOptions(args)).toMatchObject(options));

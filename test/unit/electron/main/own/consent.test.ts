@@ -17,6 +17,7 @@ import { programHeader } from '../../../../../src/engine/cluster/program.ts';
 import { CANCELLED } from '../../../../../src/contract/contract.ts';
 import { Refusal } from '../../../../../src/util/refusal.ts';
 import { appInfo, testService } from '../cluster.ts';
+import { POSIX } from '../../../../support/system.ts';
 
 const COMMAND = 'python3 node.py';
 let folder: string;
@@ -160,7 +161,7 @@ test('a command cannot hide a part of itself in the dialog', () => {
   expect(text).toContain('Command:\na\\u{a}\\u{202e}b [500 spaces] c\n\nFolder:\n/data/ada');
 });
 
-test.each([
+test.runIf(POSIX).each([
   ['raft.py', '', 0o644, 'python3 raft.py'],
   ['raft.py', '#!/usr/bin/env python\r\n', 0o755, 'python3 raft.py'],
   ['node.clj', '#!/usr/bin/env bb\n', 0o644, 'bb node.clj'],
