@@ -9,6 +9,7 @@ import { withVirtualDisplay } from '../../build/setup/display.mjs';
 import { root as checkout } from '../../build/setup/paths.mjs';
 import { blocksOf, pages, wordsOf } from '../manual/pages.ts';
 import { emptyFolder, expectCommands, run, shell } from './npm.ts';
+import { POSIX } from '../support/system.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-npm-packed-'));
 let file: string;
@@ -74,7 +75,7 @@ describe('the library, installed from the tarball into a project', () => {
   });
 });
 
-it('the npm package installs globally from a tarball, runs commands and opens the window', async () => {
+it.runIf(POSIX)('the npm package installs globally from a tarball, runs commands and opens the window', async () => {
   const prefix = emptyFolder('machine');
   const installed = await run('npm', ['install', '--global', '--prefix', prefix, file], folder);
   expect(installed.code, installed.error).toBe(0);
@@ -83,7 +84,7 @@ it('the npm package installs globally from a tarball, runs commands and opens th
 
   const data = join(folder, 'data');
   await withVirtualDisplay(async (env: NodeJS.ProcessEnv) => {
-    const runtime = dirname(process.env.SYNOD_ELECTRON_PATH!);
+    const runtime = dirname(process.env.SYNOD_ELECTRON_PATH!).replace('/Electron.app/Contents/MacOS', '');
     const app = spawn(synod, ['app', 'figure-8', '--seed', '7'], {
       cwd: folder,
       env: { ...shell, DISPLAY: env.DISPLAY, SYNOD_USER_DATA: data, ELECTRON_OVERRIDE_DIST_PATH: runtime },
