@@ -14,7 +14,7 @@ export interface Cluster {
   readonly header: RunHeader;
   readonly protocol: AnyProtocol;
   readonly log: EventLog;
-  router: Router;
+  readonly router: Router;
   readonly nodes: ReadonlyMap<NodeId, NodeState>;
   /** The values of `nodes`, ascending by ID. */
   readonly nodeList: readonly NodeState[];

@@ -1,6 +1,6 @@
 /**
  * The state of a TCP-like connection between two servers, which delivers in order or breaks and notifies both ends.
- * ordered-router.ts implements the behaviour.
+ * ordered-transport.ts and tcp/ implement the behaviour.
  */
 import { isClient, type NodeId } from '../../kit/protocol.ts';
 import { directionKey } from './topology.ts';

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kit/protocol.ts';
+import { Refusal } from '../../util/refusal.ts';
 
 /**
  * Causes of packet loss: random loss, a cut link, a receiver that is down, a bad checksum, a full queue, a drop by the
@@ -78,4 +79,25 @@ export function flipBit(packet: Packet, bit: number): void {
   packet.start = 0;
   packet.end = length;
   packet.bytes[bit >> 3]! ^= 1 << (bit & 7);
+}
+
+/**
+ * Returns the earlier of a drawn loss and a link outage at `cutAt`. If the link is already down, the loss is half-way.
+ */
+export function earliestLoss(
+  drawnLoss: PacketLoss | null,
+  cutAt: number | null,
+  now: number,
+  due: number,
+): PacketLoss | null {
+  if (cutAt === null) return drawnLoss;
+  const at = cutAt > now ? cutAt : now + Math.floor((due - now) / 2);
+  return drawnLoss !== null && drawnLoss.at <= at ? drawnLoss : { cause: 'cut', at };
+}
+
+export class PacketError extends Refusal {
+  constructor(message: string) {
+    super(message);
+    this.name = 'PacketError';
+  }
 }

@@ -1,36 +1,21 @@
 /**
- * The simulated network: tracks packets in flight and decides their fate. It knows nothing of threads or events; the
- * scheduler calls it and logs the results.
- *
- * A packet is lost if its link is cut at any time during its flight. A packet sent across an existing cut is lost
- * half-way; one caught by a new cut is lost at its current position.
+ * The simulated network: its links, cuts and packets in flight. Its transport decides what becomes of each message.
+ * It knows nothing of threads or the event log; the scheduler calls it and logs the results.
  */
-import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import { Refusal } from '../../util/refusal.ts';
-import { isBreakNotice, type Connection } from './connection.ts';
-import { Link, type LinkState, type PacketVerdict } from './link.ts';
-import { flipBit, type PacketLoss, type Packet } from './packet.ts';
+import type { NodeId } from '../../kit/protocol.ts';
+import { isBreakNotice } from './connection.ts';
+import { DatagramTransport } from './datagram-transport.ts';
+import { Link, type LinkState } from './link.ts';
+import { PacketError, type PacketLoss, type Packet } from './packet.ts';
 import { Reachability, type ReachabilityState } from './reach.ts';
 import { completeNetwork, completeOverride, latencyMin, type LinkOverride, type NetworkSettings } from './settings.ts';
 import { directionKey, directionOf, joinsTwoOf, type Direction, type Groups } from './topology.ts';
-import { retime, timeLeft, Traffic, type TrafficState } from './traffic.ts';
+import { Traffic, type TrafficState } from './traffic.ts';
 import type { RouterEvent } from './tcp/events.ts';
-import type { Stream } from './tcp/stream.ts';
+import type { Network, Outgoing, Sent, Transport, TransportFactory, TransportState } from './transport.ts';
 import { regionDelay, type Region } from './regions.ts';
 
-/** The body is `bytes[start … end)`, and the sender computes the 32-bit checksum. */
-export interface Outgoing {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly kind: number;
-  readonly at: number;
-  readonly bytes: Uint8Array;
-  readonly start: number;
-  readonly end: number;
-  readonly checksum: number;
-}
-
-export interface RouterState {
+export interface RouterState extends TransportState {
   readonly packets: number;
   readonly settings: NetworkSettings;
   readonly overrides: readonly (readonly [direction: number, override: LinkOverride])[];
@@ -40,30 +25,22 @@ export interface RouterState {
   readonly traffic: TrafficState;
   readonly regions: readonly Region[];
   readonly cutOffRegions: readonly string[];
-  /** The connections and the running nodes. Only ordered-router.ts uses them. */
-  readonly connections?: readonly Connection[];
-  readonly running?: readonly NodeId[];
-  readonly tcp?: { readonly streams: readonly Stream[]; readonly unpowered: readonly NodeId[] };
+  readonly running: readonly NodeId[];
 }
 
-export class PacketError extends Refusal {
-  constructor(message: string) {
-    super(message);
-    this.name = 'PacketError';
-  }
-}
+const datagrams: TransportFactory = (network) => new DatagramTransport(network);
 
-const NONE: readonly Packet[] = [];
-
-export class Router {
+export class Router implements Network {
+  transport: Transport;
+  readonly running = new Set<NodeId>();
   private nodes: readonly NodeId[];
-  private readonly seed: number;
+  readonly seed: number;
   private readonly links: (Link | undefined)[] = [];
   private readonly overrides = new Map<number, LinkOverride>();
   private readonly overridden = new Map<number, NetworkSettings>();
-  protected traffic = new Traffic();
-  protected packets = 0;
-  protected reach: Reachability;
+  traffic = new Traffic();
+  packets = 0;
+  reach: Reachability;
   settings: NetworkSettings;
   /** In hold mode, every new packet is held at its sender until the user releases it. */
   holding = false;
@@ -77,20 +54,21 @@ export class Router {
   /** Events that the scheduler has yet to log. Only TCP causes any. */
   readonly events: RouterEvent[] = [];
 
-  constructor(nodes: readonly NodeId[], seed: number, settings: NetworkSettings) {
+  constructor(nodes: readonly NodeId[], seed: number, settings: NetworkSettings, createTransport = datagrams) {
     this.nodes = nodes;
     this.seed = seed;
     this.settings = settings;
     this.reach = new Reachability(nodes);
     this.applySettings();
+    this.transport = createTransport(this, {});
   }
 
   /** Restores a router from its saved state. The nodes and seed must match the original's. */
-  static restore(nodes: readonly NodeId[], seed: number, state: RouterState): Router {
-    return new this(nodes, seed, state.settings).load(state);
+  static restore(nodes: readonly NodeId[], seed: number, state: RouterState, createTransport = datagrams): Router {
+    return new Router(nodes, seed, state.settings, (network) => createTransport(network, state)).load(state);
   }
 
-  protected load(state: RouterState): this {
+  private load(state: RouterState): this {
     this.packets = state.packets;
     this.holding = state.holding;
     this.reach = new Reachability(this.nodes, state.reach);
@@ -103,6 +81,7 @@ export class Router {
     this.traffic = Traffic.restore(state.traffic);
     this.setRegions(state.regions);
     this.cutOffRegions = state.cutOffRegions;
+    for (const node of state.running) this.running.add(node);
     return this;
   }
 
@@ -117,6 +96,8 @@ export class Router {
       traffic: this.traffic.save(),
       regions: this.regions,
       cutOffRegions: this.cutOffRegions,
+      running: [...this.running],
+      ...this.transport.save?.(),
     };
   }
 
@@ -151,19 +132,9 @@ export class Router {
     return ++this.packets;
   }
 
-  /**
-   * Sends a message, and returns the packet and its duplicate, if any. A packet whose loss has the cause `queue` was
-   * dropped at once and is not in flight. The body is copied only if it gets corrupted.
-   */
-  send(outgoing: Outgoing): { readonly packet: Packet; readonly copy: Packet | null } {
-    const link = this.link(outgoing.from, outgoing.to);
-    const bytes = outgoing.end - outgoing.start;
-    const verdict = link.judge(outgoing.at, bytes, false);
-    const { duplicated } = verdict;
-    const packet = this.launch(outgoing, verdict);
-    if (!duplicated || this.isOnce?.(outgoing.bytes, outgoing.start)) return { packet, copy: null };
-    const second = link.judge(outgoing.at, bytes, true);
-    return { packet, copy: second.overflow ? null : this.launch(outgoing, second) };
+  /** Sends a message. The body is copied only if it gets corrupted. */
+  send(outgoing: Outgoing): Sent {
+    return this.transport.send(outgoing);
   }
 
   /** Applies a new partition. @returns the packets lost to new cuts, ascending by number */
@@ -233,53 +204,36 @@ export class Router {
    * @returns the affected packets, ascending by number
    */
   setHolding(on: boolean, now: number): readonly Packet[] {
+    const { controls } = this.transport;
+    if (on) controls.beforeHolding?.(now);
     this.holding = on;
-    const packets = this.traffic.takeAll({ moving: on, held: !on }, (packet) => this.canHold(packet));
-    for (const packet of packets) {
-      if (on) this.traffic.hold(packet, now);
-      else this.resume(packet, now, timeLeft(packet, now));
-    }
-    return packets;
+    return controls.setHolding(on, now);
   }
 
   /** Holds a packet at its current position. @throws PacketError */
   hold(number: number, now: number): Packet {
     const packet = this.find(number);
-    if (packet.held) throw new PacketError(`packet ${number} is held already`);
-    this.traffic.take(packet);
-    this.traffic.hold(packet, now);
+    this.transport.controls.hold(packet, now);
     return packet;
   }
 
   /** Releases a held packet. @throws PacketError */
   release(number: number, now: number): Packet {
     const packet = this.find(number);
-    if (!packet.held) throw new PacketError(`packet ${number} is not held`);
-    this.traffic.take(packet);
-    this.resume(packet, now, timeLeft(packet, now));
+    this.transport.controls.release(packet, now);
     return packet;
   }
 
   /** Delivers a packet now, even if it was going to be lost at random. @throws PacketError */
   deliver(number: number, now: number): Packet {
     const packet = this.find(number);
-    const { from, to } = packet;
-    if (!this.reach.open(from, to) || this.link(from, to).cutIn(now, now) !== null) {
-      throw new PacketError(`packet ${number} cannot arrive: the link ${nameOf(from)} → ${nameOf(to)} is cut`);
-    }
-    if (packet.drawnLoss?.cause === 'cut')
-      throw new PacketError(`packet ${number} was sent across a cut and ends there`);
-    this.traffic.take(packet);
-    packet.drawnLoss = null;
-    this.resume(packet, now, 0);
+    this.transport.controls.deliver(packet, now);
     return packet;
   }
 
   /** Takes a packet out of the network. @returns the packet, or `null` if it will be resent @throws PacketError */
-  drop(number: number, _now: number): Packet | null {
-    const packet = this.find(number);
-    this.traffic.take(packet);
-    return packet;
+  drop(number: number, now: number): Packet | null {
+    return this.transport.controls.drop(this.find(number), now);
   }
 
   /**
@@ -288,94 +242,67 @@ export class Router {
    * @throws PacketError
    */
   duplicate(number: number, now: number): Packet {
-    const first = this.find(number);
-    if (this.isOnce?.(first.bytes, first.start))
-      throw new PacketError(`packet ${number} may carry a client’s request, which a program expects only once`);
-    const copy: Packet = {
-      ...first,
-      packet: ++this.packets,
-      drawnLoss: first.drawnLoss?.cause === 'cut' ? first.drawnLoss : null,
-    };
-    this.resume(copy, now, timeLeft(first, now) + Math.ceil((first.due - first.sentAt) / 8));
-    if (this.holding) this.hold(copy.packet, now);
-    return copy;
+    return this.transport.controls.duplicate(this.find(number), now);
   }
 
   /** Delays a packet's arrival by `by` µs. A held packet stays held. @throws PacketError */
   delay(number: number, by: number, now: number): Packet {
     const packet = this.find(number);
-    const left = timeLeft(packet, now) + by;
-    if (packet.held) retime(packet, now, left);
-    else {
-      this.traffic.take(packet);
-      this.resume(packet, now, left);
-    }
+    this.transport.controls.delay(packet, by, now);
     return packet;
   }
 
-  // Hooks for networks with connections. A datagram network does not need them.
+  /** When the transport's next timer fires, µs; Infinity if none is set. */
+  get timerAt(): number {
+    return this.traffic.nextTimer()?.time ?? Infinity;
+  }
 
-  /** Called before a loss is logged. @returns true if the packet only stood for a timer, which has now run */
-  onAlarm(_packet: Packet): boolean {
-    return false;
+  fireTimer(): void {
+    this.transport.onTimer!(this.traffic.takeTimer()!);
   }
 
   /** Called after a cut or partition has been logged. */
-  onCut(_now: number): void {}
+  onCut(now: number): void {
+    this.transport.recallCut?.(now);
+  }
 
   /** Called before `down` if the node's machine stops too. */
-  cutPower(_node: NodeId): void {}
+  cutPower(node: NodeId): void {
+    this.transport.cutPower?.(node);
+  }
 
   /** Called after a packet's loss has been logged. */
-  lost(_packet: Packet, _now: number): void {}
+  lost(packet: Packet, now: number): void {
+    this.transport.lost?.(packet, now);
+  }
 
-  /** Called when a node starts or crashes. */
-  up(_node: NodeId, _now: number): void {}
-  down(_node: NodeId, _now: number): void {}
+  up(node: NodeId, now: number): void {
+    this.running.add(node);
+    this.transport.up?.(node, now);
+  }
+
+  down(node: NodeId, now: number): void {
+    this.running.delete(node);
+    this.transport.down?.(node, now);
+  }
 
   /** Called when a node has received the notice of a broken connection. */
-  onBreakNotice(_notice: Packet): void {}
+  onBreakNotice(notice: Packet): void {
+    this.transport.onBreakNotice?.(notice);
+  }
 
   /** Returns the other packets that the last manual action on a packet held or rescheduled. */
   takeMoved(): readonly Packet[] {
-    return NONE;
+    return this.transport.controls.takeMoved?.() ?? [];
   }
 
-  protected canHold(_packet: Packet): boolean {
-    return true;
-  }
-
-  protected find(number: number): Packet {
-    const packet = this.traffic.find(number);
+  private find(number: number): Packet {
+    const packet = this.transport.findWaiting?.(number) ?? this.traffic.find(number);
     if (packet === undefined) throw new PacketError(`packet ${number} is not in flight`);
     return packet;
   }
 
-  /** Puts a packet back in motion, to arrive in `left` µs. The caller must have removed it from `traffic`. */
-  protected resume(packet: Packet, now: number, left: number): void {
-    retime(packet, now, left);
-    packet.held = false;
-    const cutAt = this.link(packet.from, packet.to).cutIn(now, packet.due);
-    this.traffic.move(packet, earliestLoss(packet.drawnLoss, cutAt, now, packet.due));
-  }
-
-  private launch(outgoing: Outgoing, verdict: PacketVerdict): Packet {
-    const { from, to, at } = outgoing;
-    const { latency } = verdict;
-    const due = at + latency;
-    let drawnLoss: PacketLoss | null = null;
-    if (verdict.overflow) drawnLoss = { cause: 'queue', at };
-    else if (!this.reach.open(from, to)) drawnLoss = { cause: 'cut', at: at + Math.floor(latency / 2) };
-    else if (verdict.lost) drawnLoss = { cause: 'loss', at: at + Math.floor(latency * verdict.lostAfter) };
-    const packet = this.packetOf(outgoing, due, drawnLoss);
-    if (verdict.flip !== null) flipBit(packet, verdict.flip);
-    if (verdict.overflow) return packet;
-    if (this.holding) this.traffic.hold(packet, at);
-    else this.traffic.move(packet, earliestLoss(drawnLoss, verdict.cutAt, at, due));
-    return packet;
-  }
-
-  protected packetOf(outgoing: Outgoing, due: number, drawnLoss: PacketLoss | null): Packet {
+  packetOf(outgoing: Outgoing, due: number, drawnLoss: PacketLoss | null): Packet {
     const { from, to, at: sentAt, kind, bytes, start, end, checksum } = outgoing;
     const packet = ++this.packets;
     return {
@@ -400,7 +327,8 @@ export class Router {
   }
 
   /** Removes and returns the packets on newly cut directions, ascending by number. */
-  protected caught(before: ReadonlySet<number>): Packet[] {
+  private caught(before: ReadonlySet<number>): Packet[] {
+    if (this.transport.recallCut !== undefined) return [];
     return this.traffic.takeAll(
       { moving: true, held: true },
       ({ from, to, kind }) =>
@@ -408,7 +336,7 @@ export class Router {
     );
   }
 
-  protected link(from: NodeId, to: NodeId): Link {
+  link(from: NodeId, to: NodeId): Link {
     const key = directionKey(from, to);
     return (this.links[key] ??= this.newLink(from, to));
   }
@@ -433,18 +361,4 @@ export class Router {
       ...[...this.overridden.values()].map(latencyMin),
     );
   }
-}
-
-/**
- * Returns the earlier of a drawn loss and a link outage at `cutAt`. If the link is already down, the loss is half-way.
- */
-export function earliestLoss(
-  drawnLoss: PacketLoss | null,
-  cutAt: number | null,
-  now: number,
-  due: number,
-): PacketLoss | null {
-  if (cutAt === null) return drawnLoss;
-  const at = cutAt > now ? cutAt : now + Math.floor((due - now) / 2);
-  return drawnLoss !== null && drawnLoss.at <= at ? drawnLoss : { cause: 'cut', at };
 }

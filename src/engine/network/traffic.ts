@@ -2,7 +2,17 @@ import type { NodeId } from '../../kit/protocol.ts';
 import { copyPacket, earlier, progressAt, type PacketLoss, type Packet } from './packet.ts';
 import { MinQueue } from './queue.ts';
 
+/** A transport's timer. It fires at `time` (µs), before the packets and the nodes' steps of that time. */
+export interface Timer {
+  readonly key: number;
+  readonly time: number;
+}
+
+/** Digests depend on the order of simultaneous timers. */
+const firesFirst = (a: Timer, b: Timer): boolean => (a.time === b.time ? a.key > b.key : a.time < b.time);
+
 export interface TrafficState {
+  readonly timers: readonly Timer[];
   readonly moving: readonly Packet[];
   readonly held: readonly Packet[];
 }
@@ -10,16 +20,45 @@ export interface TrafficState {
 export class Traffic {
   private moving = new MinQueue<Packet>(earlier);
   private readonly held = new Map<number, Packet>();
+  private timers = new MinQueue(firesFirst);
 
   static restore(state: TrafficState): Traffic {
     const traffic = new Traffic();
     traffic.moving = MinQueue.restore(earlier, state.moving.map(copyPacket));
     for (const packet of state.held) traffic.held.set(packet.packet, copyPacket(packet));
+    traffic.timers = MinQueue.restore(firesFirst, state.timers);
     return traffic;
   }
 
   save(): TrafficState {
-    return { moving: this.moving.save().map(copyPacket), held: [...this.held.values()].map(copyPacket) };
+    return {
+      moving: this.moving.save().map(copyPacket),
+      held: [...this.held.values()].map(copyPacket),
+      timers: this.timers.save(),
+    };
+  }
+
+  /** Starts or restarts a timer. */
+  setTimer(key: number, time: number): void {
+    this.cancelTimer(key);
+    this.timers.push({ key, time });
+  }
+
+  cancelTimer(key: number): void {
+    const timer = this.timers.find((one) => one.key === key);
+    if (timer !== undefined) this.timers.remove(timer);
+  }
+
+  nextTimer(): Timer | undefined {
+    return this.timers.peek();
+  }
+
+  takeTimer(): Timer | undefined {
+    return this.timers.pop();
+  }
+
+  all(): Packet[] {
+    return [...this.moving.save(), ...this.held.values()];
   }
 
   get size(): number {
@@ -62,7 +101,9 @@ export class Traffic {
   /** Returns the packets in flight from one node to another, ascending by number. */
   on(from: NodeId, to: NodeId): Packet[] {
     const isThere = (packet: Packet): boolean => packet.from === from && packet.to === to;
-    return [...this.moving.save(), ...this.held.values()].filter(isThere).sort((a, b) => a.packet - b.packet);
+    return this.all()
+      .filter(isThere)
+      .sort((a, b) => a.packet - b.packet);
   }
 
   holds(from: NodeId, to: NodeId): boolean {

@@ -26,7 +26,7 @@ import type { NodeState } from './node-state.ts';
 import { isBreakNotice } from '../../network/connection.ts';
 import type { Packet } from '../../network/packet.ts';
 import type { Cluster } from '../cluster.ts';
-import { logRouterEvents } from './transport.ts';
+import { fireRouterTimer, logRouterEvents } from './transport.ts';
 import type { Window } from './scheduler-state.ts';
 
 interface Cursor {
@@ -58,6 +58,8 @@ export function mergeOutputs(cluster: Cluster, window: Window, outputs: readonly
     }
     // Deliverable packets have already gone to their nodes, so any packet still due is lost.
     const packet = window.single ? undefined : cluster.router.next();
+    const nextAt = Math.min(window.until - 1, first?.at ?? Infinity, packet?.time ?? Infinity);
+    if (!window.single && fireRouterTimer(cluster, nextAt)) continue;
     if (
       packet !== undefined &&
       packet.time < window.until &&

@@ -26,7 +26,7 @@ import type { DiskAtStart, EndPoint } from '../events/events.ts';
 import { EventLog } from '../events/event-log.ts';
 import { LogRoles } from '../members/log-roles.ts';
 import { mergeOutputs } from './merge.ts';
-import { createRouter, logRouterEvents } from './transport.ts';
+import { createRouter, fireRouterTimer, logRouterEvents } from './transport.ts';
 import type { FoundViolation, Monitor, MonitorFactory } from './monitor.ts';
 import {
   INCARNATION_FIRST,
@@ -59,7 +59,7 @@ export class Scheduler implements Cluster {
   readonly header: RunHeader;
   readonly protocol: AnyProtocol;
   readonly log: EventLog;
-  router: Router;
+  readonly router: Router;
   readonly nodes = new Map<NodeId, NodeState>();
   readonly journal: JournalEntry[];
   readonly client: AutoClient;
@@ -156,7 +156,7 @@ export class Scheduler implements Cluster {
 
   /** Returns the time of the next scheduled activity, µs; Infinity if there is none. */
   nextTime(): number {
-    let next = this.router.next()?.time ?? Infinity;
+    let next = Math.min(this.router.next()?.time ?? Infinity, this.router.timerAt);
     for (const state of this.nodeList) next = Math.min(next, nodeNext(state, this.now));
     this.script.watch(this.log);
     return Math.min(next, this.nextTurnAt, this.script.next());
@@ -193,7 +193,7 @@ export class Scheduler implements Cluster {
         return { from: at, until: at, single: true, batches: [] };
       }
       if (single || this.isStepwise || this.script.armed) {
-        if (this.loseNextPacket(at)) {
+        if (fireRouterTimer(this, at) || this.loseNextPacket(at)) {
           if (single) return { from: at, until: at, single, batches: [] };
           continue;
         }
@@ -281,10 +281,8 @@ export class Scheduler implements Cluster {
 
   lose(packet: Packet): void {
     const { packet: number, time, loss } = packet;
-    if (!this.router.onAlarm(packet)) {
-      this.log.lost(time, number, loss?.cause ?? 'dead', loss === null ? 1 : progressAt(packet, time));
-      this.router.lost(packet, time);
-    }
+    this.log.lost(time, number, loss?.cause ?? 'dead', loss === null ? 1 : progressAt(packet, time));
+    this.router.lost(packet, time);
     logRouterEvents(this, time);
   }
 

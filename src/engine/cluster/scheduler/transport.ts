@@ -1,10 +1,13 @@
-/** Chooses a run's router, and logs the events that the router causes by itself. */
+/** Chooses a run's transport, and logs the events that the router causes by itself. */
 import { isClient, type NodeId } from '../../../kit/protocol.ts';
 import { systemOf } from '../../../protocols/systems.ts';
 import { mix } from '../../../util/random.ts';
-import { OrderedRouter } from '../../network/ordered-router.ts';
+import { DatagramTransport } from '../../network/datagram-transport.ts';
+import { OrderedTransport } from '../../network/ordered-transport.ts';
 import { Router, type RouterState } from '../../network/router.ts';
-import { TcpRouter } from '../../network/tcp/tcp-router.ts';
+import { GIVE_UP_US } from '../../network/tcp/stream.ts';
+import { TcpTransport } from '../../network/tcp/tcp-transport.ts';
+import type { TransportFactory } from '../../network/transport.ts';
 import type { Cluster } from '../cluster.ts';
 
 const SEED_NETWORK = 0x4e45;
@@ -13,31 +16,51 @@ const SEED_NETWORK = 0x4e45;
 export function createRouter(cluster: Cluster, actors: readonly NodeId[], state?: RouterState): Router {
   const { header, protocol } = cluster;
   const seed = mix(header.seed, SEED_NETWORK);
-  const isOrdered = protocol.channels === 'ordered';
   const isTcp = state === undefined ? header.transport === 'tcp' : state.tcp !== undefined;
-  const Network = isTcp ? TcpRouter : isOrdered ? OrderedRouter : Router;
-  const router = state === undefined ? new Network(actors, seed, header.network) : Network.restore(actors, seed, state);
+  const transport = isTcp ? tcpOf(cluster) : ownChannelsOf(cluster);
+  const router =
+    state === undefined
+      ? new Router(actors, seed, header.network, transport)
+      : Router.restore(actors, seed, state, transport);
   router.isOnce = protocol.isOnce;
   if (state === undefined) router.setRegions(header.regions ?? []);
-  if (!(router instanceof TcpRouter)) return router;
-  const system = systemOf(header);
-  if (system) router.giveUpAfter = () => system.reconnectAfter(cluster.config);
-  // A user's program has no message for a broken connection.
-  if (protocol.outputTimer === undefined)
-    router.wantsNotice = (node, peer) => isClient(node) || (isOrdered && !isClient(peer));
   return router;
+}
+
+function ownChannelsOf({ protocol }: Cluster): TransportFactory {
+  return (network, state) =>
+    protocol.channels === 'ordered' ? new OrderedTransport(network, state) : new DatagramTransport(network);
+}
+
+function tcpOf(cluster: Cluster): TransportFactory {
+  const { header, protocol } = cluster;
+  const system = systemOf(header);
+  // A user's program has no message for a broken connection.
+  const wantsNotice = (node: NodeId, peer: NodeId): boolean =>
+    protocol.outputTimer === undefined && (isClient(node) || (protocol.channels === 'ordered' && !isClient(peer)));
+  const giveUpAfter = (): number => system?.reconnectAfter(cluster.config) ?? GIVE_UP_US;
+  return (network, state) => new TcpTransport(network, state, { wantsNotice, giveUpAfter });
 }
 
 /** Continues a TCP run on the protocol's own channels. Hold mode must be on. */
 export function endTcp(cluster: Cluster): void {
   const { router, protocol, log, now } = cluster;
-  if (!(router instanceof TcpRouter)) return;
-  const state = router.withoutTcp(now, protocol.channels === 'ordered');
+  if (!(router.transport instanceof TcpTransport)) return;
+  const state = router.transport.end(now, protocol.channels === 'ordered');
   logRouterEvents(cluster, now);
   log.write(now, { type: 'tcpEnded' });
-  cluster.router = createRouter(cluster, cluster.actors, state);
+  router.transport = ownChannelsOf(cluster)(router, state);
   // In hold mode, break notices arrive without delay.
-  cluster.router.setHolding(true, now);
+  router.setHolding(true, now);
+}
+
+/** Fires the transport's next timer if it is due by `latest`, µs. @returns whether it was */
+export function fireRouterTimer(cluster: Cluster, latest: number): boolean {
+  const { timerAt } = cluster.router;
+  if (timerAt > latest) return false;
+  cluster.router.fireTimer();
+  logRouterEvents(cluster, timerAt);
+  return true;
 }
 
 export function logRouterEvents({ router: { events }, log }: Cluster, at: number): void {

@@ -3,6 +3,7 @@
  * (retransmission timer) and RFC 8985 (fast retransmit, loss probe), with Linux's constants. Times are in µs.
  */
 import type { NodeId } from '../../../kit/protocol.ts';
+import { assert } from '../../../util/assert.ts';
 import { copyPacket, type Packet } from '../packet.ts';
 import type { WaitCause } from './events.ts';
 
@@ -63,6 +64,21 @@ export function createStream(from: NodeId, to: NodeId): Stream {
     timeouts: 0,
     timeoutAt: 0,
   };
+}
+
+export function assertStream({ waiting, failing, unreadNotices, generation }: Stream): void {
+  assert(unreadNotices >= 0, 'a node reads only the break notices that were sent to it');
+  assert(waiting[0]?.isMissing !== false, 'packets wait only behind a missing one');
+  let previous = 0;
+  for (const { packet } of waiting) {
+    assert(packet.packet > previous, 'waiting packets are in the order of sending');
+    assert(packet.connection === generation, 'waiting packets belong to the sender’s connection');
+    previous = packet.packet;
+  }
+  for (const [index, { packet, at }] of failing.entries()) {
+    assert(packet <= previous && packet >= waiting[0]!.packet.packet, 'only a waiting packet’s transmission can fail');
+    assert(index === 0 || failing[index - 1]!.at <= at, 'transmissions fail in the order of time');
+  }
 }
 
 export function copyStream(stream: Stream): Stream {

@@ -31,7 +31,7 @@ export function easeOut(t: number): number {
   return 1 - (1 - t) ** 3;
 }
 
-/** A packet that is sent across a cut is lost at this share of its flight (network/router.ts). */
+/** A packet that is sent across a cut is lost at this share of its flight (datagram-transport.ts). */
 export const CUT_AT = 0.5;
 /** Enough bisections to find the shore to a pixel. */
 const SHORE_STEPS = 11;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { cutFaults } from '../../../../src/engine/network/faults/registry.ts';
 import { progressAt, type Packet } from '../../../../src/engine/network/packet.ts';
-import { PacketError, Router } from '../../../../src/engine/network/router.ts';
+import { PacketError } from '../../../../src/engine/network/packet.ts';
+import { Router } from '../../../../src/engine/network/router.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../../../src/util/random.ts';
 import { randomNetwork } from '../../../../src/explore/fuzz/draw-network.ts';
 

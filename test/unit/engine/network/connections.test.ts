@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { isBreakNotice } from '../../../../src/engine/network/connection.ts';
-import { OrderedRouter } from '../../../../src/engine/network/ordered-router.ts';
+import { OrderedTransport } from '../../../../src/engine/network/ordered-transport.ts';
 import type { Packet } from '../../../../src/engine/network/packet.ts';
-import type { Router } from '../../../../src/engine/network/router.ts';
+import { Router } from '../../../../src/engine/network/router.ts';
 import { completeNetwork } from '../../../../src/engine/network/settings.ts';
 import { CLIENT_FIRST } from '../../../../src/kit/protocol.ts';
 
@@ -10,10 +10,11 @@ const LATENCY = 1000;
 const nodes = [1, 2, 3, CLIENT_FIRST];
 
 function network(settings: object = {}): Router {
-  const net = new OrderedRouter(
+  const net = new Router(
     nodes,
     42,
     completeNetwork({ latency: { distribution: 'constant', min: LATENCY }, ...settings }),
+    (router, state) => new OrderedTransport(router, state),
   );
   for (const node of nodes) net.up(node, 0);
   return net;

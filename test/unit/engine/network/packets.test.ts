@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { progressAt, type Packet } from '../../../../src/engine/network/packet.ts';
-import { PacketError, Router } from '../../../../src/engine/network/router.ts';
+import { PacketError } from '../../../../src/engine/network/packet.ts';
+import { Router } from '../../../../src/engine/network/router.ts';
 import { completeNetwork } from '../../../../src/engine/network/settings.ts';
 
 const nodes = [1, 2, 3];

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { isBreakNotice } from '../../../../src/engine/network/connection.ts';
+import { Router } from '../../../../src/engine/network/router.ts';
 import { completeNetwork } from '../../../../src/engine/network/settings.ts';
-import { WAITING_MAX } from '../../../../src/engine/network/tcp/stream.ts';
-import { TcpRouter } from '../../../../src/engine/network/tcp/tcp-router.ts';
+import { assertStream, createStream, GIVE_UP_US, WAITING_MAX } from '../../../../src/engine/network/tcp/stream.ts';
+import { TcpTransport } from '../../../../src/engine/network/tcp/tcp-transport.ts';
 import { toScenario } from '../../../../src/scenario/to-scenario.ts';
 import { eventsOf } from '../../../support/events.ts';
 import { played, runOf } from '../../../support/scenarios.ts';
@@ -11,8 +12,9 @@ const MS = 1000;
 
 /** Two nodes 10 ms apart, so the retransmission timeout is 220 ms. Times are in ms. */
 function pair() {
-  const net = new TcpRouter([1, 2], 1, completeNetwork({ latency: { distribution: 'constant', min: 10 * MS } }));
-  net.wantsNotice = () => true;
+  const settings = completeNetwork({ latency: { distribution: 'constant', min: 10 * MS } });
+  const rules = { wantsNotice: () => true, giveUpAfter: () => GIVE_UP_US };
+  const net = new Router([1, 2], 1, settings, (router, state) => new TcpTransport(router, state, rules));
   for (const node of [1, 2]) net.up(node, 0);
   const lines: string[] = [];
   let now = 0;
@@ -22,17 +24,19 @@ function pair() {
   };
   const self = {
     at(ms: number) {
-      for (flush(); (net.next()?.time ?? Infinity) < ms * MS; flush()) {
+      for (flush(); (now = Math.min(net.timerAt, net.next()?.time ?? Infinity)) < ms * MS; flush()) {
+        if (net.timerAt === now) {
+          net.fireTimer();
+          continue;
+        }
         const packet = net.takeNext()!;
-        now = packet.time;
-        if (net.onAlarm(packet)) continue;
         if (isBreakNotice(packet)) net.onBreakNotice(packet);
         lines.push(`${now / MS} ${isBreakNotice(packet) ? `reset n${packet.to}` : `arrived ${packet.packet}`}`);
       }
       now = ms * MS;
       return self;
     },
-    do(act: (router: TcpRouter, at: number) => unknown) {
+    do(act: (router: Router, at: number) => unknown) {
       act(net, now);
       net.onCut(now);
       return self;
@@ -143,6 +147,19 @@ describe('a TCP connection', () => {
         .send()
         .do((net) => net.deliver(1, 0)),
     ).toThrow('the link between n1 and n2 is cut');
+  });
+});
+
+describe('a stream’s invariants', () => {
+  const segment = (packet: number, isMissing = true) => ({ packet: { packet, connection: 0 }, isMissing });
+  it.each([
+    ['break notices', { unreadNotices: -1 }],
+    ['behind a missing one', { waiting: [segment(1, false)] }],
+    ['order of sending', { waiting: [segment(2), segment(1)] }],
+    ['sender’s connection', { waiting: [segment(1)], generation: 1 }],
+    ['can fail', { failing: [{ packet: 1, at: 0 }] }],
+  ])('a broken one is named: %s', (words, fields) => {
+    expect(() => assertStream({ ...createStream(1, 2), ...fields })).toThrow(words);
   });
 });
 

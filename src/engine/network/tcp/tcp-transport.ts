@@ -1,5 +1,5 @@
 /**
- * A network in which all servers and clients talk over TCP (`transport: tcp`): loss is delay, and a cut closes nothing.
+ * All servers and clients talk over TCP (`transport: tcp`): loss is delay, and a cut closes nothing.
  * docs/reference/faults.md has the rules and what they leave out.
  *
  * A packet enters `traffic` only once it and all packets before it will get through. Until then it waits in its
@@ -9,17 +9,20 @@
 import { nameOf, type NodeId } from '../../../kit/protocol.ts';
 import { areConnected, breakNotice, endOf, isBreakNotice } from '../connection.ts';
 import type { PacketVerdict } from '../link.ts';
-import { OrderedRouter } from '../ordered-router.ts';
-import { progressAt, type LossCause, type Packet } from '../packet.ts';
-import { earliestLoss, PacketError, type Outgoing, type RouterState } from '../router.ts';
+import { assert } from '../../../util/assert.ts';
+import { Connections } from '../connections.ts';
+import { earliestLoss, PacketError, progressAt, type LossCause, type Packet } from '../packet.ts';
+import { SinglePacketControls } from '../packet-controls.ts';
 import { directionKey } from '../topology.ts';
-import { retime } from '../traffic.ts';
+import type { Timer } from '../traffic.ts';
+import type { Network, Outgoing, PacketControls, Sent, Transport, TransportState } from '../transport.ts';
+import { tcpControls } from './controls.ts';
 import { isTransmissionLoss, type TransmissionLoss, type WaitCause } from './events.ts';
 import {
+  assertStream,
   copyStream,
   createStream,
   detectLosses,
-  GIVE_UP_US,
   isBackingOff,
   nextActivity,
   restartTimer,
@@ -35,31 +38,47 @@ import {
 /** After this many lost resets, a node learns of a break only from the next packet that gets through. */
 const RESET_TRIES = 3;
 
-export class TcpRouter extends OrderedRouter {
-  private readonly streams: (Stream | undefined)[] = [];
-  private readonly unpowered = new Set<NodeId>();
+export interface TcpRules {
   /** Whether a node gets a notice when its connection to `peer` breaks. Other nodes just reconnect. */
-  wantsNotice: (node: NodeId, peer: NodeId) => boolean = () => false;
+  wantsNotice(node: NodeId, peer: NodeId): boolean;
   /** Returns how long a sender resends without success before it closes the connection, µs. */
-  giveUpAfter: () => number = () => GIVE_UP_US;
+  giveUpAfter(): number;
+}
 
-  override save(): RouterState {
-    return { ...super.save(), tcp: { streams: this.allStreams().map(copyStream), unpowered: [...this.unpowered] } };
+export class TcpTransport implements Transport {
+  private readonly network: Network;
+  private readonly rules: TcpRules;
+  private readonly connections: Connections;
+  private readonly streams: (Stream | undefined)[] = [];
+  private readonly unpowered: Set<NodeId>;
+  readonly controls: PacketControls;
+
+  constructor(network: Network, { connections, tcp }: TransportState, rules: TcpRules) {
+    this.network = network;
+    this.rules = rules;
+    // A stream no longer tracks a packet that was moved by hand, so it could not resend it.
+    this.connections = new Connections(
+      network,
+      new SinglePacketControls(network, { losesToOutages: false }),
+      connections,
+    );
+    this.controls = tcpControls(this, this.connections);
+    this.unpowered = new Set(tcp?.unpowered);
+    for (const one of tcp?.streams ?? []) this.streams[directionKey(one.from, one.to)] = copyStream(one);
   }
 
-  protected override load(state: RouterState): this {
-    for (const one of state.tcp!.streams) this.streams[directionKey(one.from, one.to)] = copyStream(one);
-    for (const node of state.tcp!.unpowered) this.unpowered.add(node);
-    return super.load(state);
+  save(): Required<TransportState> {
+    const tcp = { streams: this.allStreams().map(copyStream), unpowered: [...this.unpowered] };
+    return { connections: this.connections.save(), tcp };
   }
 
   // Sending and resending.
 
-  override send(outgoing: Outgoing): { readonly packet: Packet; readonly copy: null } {
+  send(outgoing: Outgoing): Sent {
     const { from, to, at } = outgoing;
     const stream = this.stream(from, to);
-    const verdict = this.link(from, to).judge(at, outgoing.end - outgoing.start, false);
-    const packet = this.packetOf(outgoing, at + verdict.latency, null);
+    const verdict = this.network.link(from, to).judge(at, outgoing.end - outgoing.start, false);
+    const packet = this.network.packetOf(outgoing, at + verdict.latency, null);
     packet.connection = stream.generation;
     if (stream.unreadNotices > 0) this.logLost(packet, 'broken', 0);
     else if (stream.waiting.length >= WAITING_MAX) {
@@ -83,7 +102,7 @@ export class TcpRouter extends OrderedRouter {
     }
     if (failure === null) {
       if (verdict.broken && areConnected(from, to) && !this.isStale(stream)) {
-        this.endGeneration(from, to, now);
+        this.connections.endGeneration(from, to, now);
         this.notify(to, from, now, packet.due);
       }
       if (this.isStale(stream)) {
@@ -98,14 +117,14 @@ export class TcpRouter extends OrderedRouter {
       this.fail(stream, packet, failure);
     }
     waiting.push({ packet, isMissing: failure !== null, detectedAt: null });
-    this.setAlarm(stream, now);
+    this.setTimer(stream, now);
   }
 
   /** Resends missing packets in one transmission, as Linux merges small segments. */
   private resend(stream: Stream, segments: readonly Segment[], now: number): void {
     const { packet: first } = segments[0]!;
     // TCP discards duplicates, so resends can have the duplicates' random generators to themselves.
-    const verdict = this.link(stream.from, stream.to).judge(now, first.end - first.start, true);
+    const verdict = this.network.link(stream.from, stream.to).judge(now, first.end - first.start, true);
     const failure = this.failureOf(stream, verdict);
     if (failure !== null) {
       // Only the first packet is logged, or a long cut would log its whole queue at every attempt.
@@ -124,7 +143,7 @@ export class TcpRouter extends OrderedRouter {
     const gap = waiting.findIndex(({ isMissing }) => isMissing);
     for (const { packet } of waiting.splice(0, gap < 0 ? waiting.length : gap)) {
       this.admit(packet, now);
-      if (packet.held) this.events.push({ type: 'held', packet: packet.packet, progress: packet.gone });
+      if (packet.held) this.network.events.push({ type: 'held', packet: packet.packet, progress: packet.gone });
     }
     for (const { packet } of gap < 0 ? [] : segments)
       if (packet.packet > waiting[0]!.packet.packet) this.logWaiting(packet, 'order', now);
@@ -137,19 +156,19 @@ export class TcpRouter extends OrderedRouter {
     packet.gone = 0;
     packet.goneAt = now;
     packet.due = now + latency;
-    this.events.push({ type: 'resent', packet: packet.packet, due: packet.due });
+    this.network.events.push({ type: 'resent', packet: packet.packet, due: packet.due });
   }
 
   /** Schedules a packet's arrival, after all earlier packets and after the notice of an earlier break. */
   private admit(packet: Packet, now: number): void {
     const { from, to } = packet;
-    const connection = this.between(from, to);
+    const connection = this.connections.between(from, to);
     const end = endOf(connection, to);
     if (this.stream(to, from).generation < connection.breaks) this.notify(to, from, now, packet.due, packet);
     connection.used = true;
     packet.due = connection.due[end] = Math.max(packet.due, connection.due[end]);
-    if (this.holding || this.traffic.holds(from, to)) this.traffic.hold(packet, now);
-    else this.traffic.move(packet, null);
+    if (this.network.holding || this.connections.holds(from, to)) this.network.traffic.hold(packet, now);
+    else this.network.traffic.move(packet, null);
   }
 
   private failureOf(stream: Stream, verdict: PacketVerdict): Failure | null {
@@ -157,7 +176,7 @@ export class TcpRouter extends OrderedRouter {
     const obstacle = this.obstacleOf(stream);
     if (obstacle !== null) return { cause: obstacle, at: now + Math.floor(latency * OBSTACLE_PLACES[obstacle]) };
     // In hold mode the user decides which packets are lost.
-    if (this.holding) return null;
+    if (this.network.holding) return null;
     if (verdict.overflow) return { cause: 'queue', at: now };
     const drawn = verdict.lost
       ? ({ cause: 'loss', at: now + Math.floor(latency * verdict.lostAfter) } as const)
@@ -168,49 +187,42 @@ export class TcpRouter extends OrderedRouter {
   }
 
   private obstacleOf({ from, to }: Stream): keyof typeof OBSTACLE_PLACES | null {
-    if (!this.reach.open(from, to)) return 'cut';
+    if (!this.network.reach.open(from, to)) return 'cut';
     if (this.unpowered.has(to)) return 'dead';
-    return this.reach.open(to, from) ? null : 'no-ack';
+    return this.network.reach.open(to, from) ? null : 'no-ack';
   }
 
   private fail({ failing }: Stream, { packet }: Packet, failure: Failure): void {
     failing.splice(failing.findLastIndex(({ at }) => at <= failure.at) + 1, 0, { packet, ...failure });
   }
 
-  /** Schedules the stream's next activity as a packet loss, which the scheduler orders with all other events. */
-  private setAlarm(stream: Stream, now: number): void {
-    const number = -directionKey(stream.from, stream.to);
-    const earlier = this.traffic.find(number);
-    if (earlier !== undefined) this.traffic.take(earlier);
-    if (stream.waiting.length === 0) return;
-    const at = Math.max(now, nextActivity(stream, this.giveUpAfter()));
-    this.traffic.move(earlier ?? breakNotice(0, 0, now, at, number), { cause: 'loss', at });
+  private setTimer(stream: Stream, now: number): void {
+    assertStream(stream);
+    const { traffic } = this.network;
+    const key = directionKey(stream.from, stream.to);
+    if (stream.waiting.length === 0) traffic.cancelTimer(key);
+    else traffic.setTimer(key, Math.max(now, nextActivity(stream, this.rules.giveUpAfter())));
   }
 
-  override onAlarm({ packet: number, time: now }: Packet): boolean {
-    if (number > 0) return false;
-    const stream = this.streams[-number]!;
+  onTimer({ key, time: now }: Timer): void {
+    const stream = this.streams[key]!;
+    assert(stream.waiting.length > 0, 'a stream’s timer runs only while packets wait');
     while (stream.failing.length > 0 && stream.failing[0]!.at <= now) {
       const { packet, cause } = stream.failing.shift()!;
       this.logWaiting(segmentOf(stream, packet)!.packet, cause, now);
     }
-    if (now >= stream.stalledSince + this.giveUpAfter()) this.giveUp(stream, now);
+    if (now >= stream.stalledSince + this.rules.giveUpAfter()) this.giveUp(stream, now);
     const due = takeDueSegments(stream, now);
     if (due.length > 0) this.resend(stream, due, now);
-    this.setAlarm(stream, now);
-    return true;
+    this.setTimer(stream, now);
   }
 
   // Cuts, crashes and resets.
 
   /** A new cut loses only transmissions. Their packets wait to be resent. */
-  protected override caught(): Packet[] {
-    return [];
-  }
-
-  override onCut(now: number): void {
+  recallCut(now: number): void {
     for (const stream of this.allStreams())
-      if (!this.reach.open(stream.from, stream.to)) this.recall(stream, 'cut', now);
+      if (!this.network.reach.open(stream.from, stream.to)) this.recall(stream, 'cut', now);
   }
 
   /** Fails the transmissions that are under way: all of them, or only that of packet `only`. */
@@ -225,12 +237,12 @@ export class TcpRouter extends OrderedRouter {
       stream.failing = stream.failing.filter((one) => one.packet !== packet.packet);
       this.logWaiting(packet, cause, now);
     }
-    for (const packet of this.traffic.on(stream.from, stream.to)) {
+    for (const packet of this.connections.inFlight(stream.from, stream.to)) {
       if (isBreakNotice(packet) || packet.loss !== null || packet.packet < (only ?? 0)) continue;
       // Nobody resends the packets of a connection that the sender has closed.
       const isClosed = packet.connection !== stream.generation;
       if (!isClosed && !isHit(packet) && recalled.length === 0) break;
-      this.traffic.take(packet);
+      this.network.traffic.take(packet);
       if (isClosed) this.logLost(packet, isHit(packet) ? cause : 'broken', progressAt(packet, now));
       else {
         this.logWaiting(packet, isHit(packet) ? cause : 'order', now);
@@ -240,31 +252,32 @@ export class TcpRouter extends OrderedRouter {
     }
     if (stream.waiting.length === 0) restartTimer(stream, now);
     stream.waiting = [...recalled, ...stream.waiting];
-    this.setAlarm(stream, now);
+    this.setTimer(stream, now);
   }
 
   /** A machine whose process is down refuses a packet with a reset. */
-  override lost({ from, to, connection }: Packet, now: number): void {
-    if (connection !== this.between(from, to).breaks) return;
-    this.endGeneration(from, to, now);
+  lost({ from, to, connection }: Packet, now: number): void {
+    if (connection !== this.connections.between(from, to).breaks) return;
+    this.connections.endGeneration(from, to, now);
     this.sendReset(to, from, now);
   }
 
-  override up(node: NodeId, now: number): void {
-    super.up(node, now);
+  up(node: NodeId, now: number): void {
+    this.connections.restart(node, now);
     this.unpowered.delete(node);
-    for (const peer of this.peersOf(node)) this.stream(node, peer).generation = this.between(node, peer).breaks;
+    for (const peer of this.peersOf(node))
+      this.stream(node, peer).generation = this.connections.between(node, peer).breaks;
   }
 
-  override cutPower(node: NodeId): void {
+  cutPower(node: NodeId): void {
     this.unpowered.add(node);
   }
 
-  override down(node: NodeId, now: number): void {
-    this.stopNotifying(node);
+  down(node: NodeId, now: number): void {
+    this.connections.cancelNoticesTo(node);
     for (const peer of this.peersOf(node)) {
-      const { used } = this.between(node, peer);
-      if (used) this.endGeneration(node, peer, now);
+      const { used } = this.connections.between(node, peer);
+      if (used) this.connections.endGeneration(node, peer, now);
       this.stream(node, peer).unreadNotices = 0;
       this.reconnect(this.stream(node, peer), now);
       if (this.unpowered.has(node)) this.recall(this.stream(peer, node), 'dead', now);
@@ -274,14 +287,14 @@ export class TcpRouter extends OrderedRouter {
 
   private giveUp(stream: Stream, now: number): void {
     const { from, to } = stream;
-    if (!this.isStale(stream) && this.between(from, to).used) this.endGeneration(from, to, now);
+    if (!this.isStale(stream) && this.connections.between(from, to).used) this.connections.endGeneration(from, to, now);
     this.notify(from, to, now, now);
   }
 
   private sendReset(from: NodeId, to: NodeId, now: number): void {
     const stream = this.stream(from, to);
     for (let tries = 0, wait = 0; tries < RESET_TRIES; wait += timeoutOf(stream, tries++)) {
-      const verdict = this.link(from, to).judge(now, 0, true);
+      const verdict = this.network.link(from, to).judge(now, 0, true);
       if (this.failureOf(stream, verdict) === null) return this.notify(to, from, now, now + wait + verdict.latency);
     }
   }
@@ -293,77 +306,56 @@ export class TcpRouter extends OrderedRouter {
   private notify(node: NodeId, peer: NodeId, now: number, due: number, next?: Packet): void {
     const stream = this.stream(node, peer);
     this.reconnect(stream, now);
-    if (!this.running.has(node) || !this.wantsNotice(node, peer)) return;
-    const connection = this.between(node, peer);
+    if (!this.network.running.has(node) || !this.rules.wantsNotice(node, peer)) return;
+    const connection = this.connections.between(node, peer);
     const end = endOf(connection, node);
-    const before = (next ?? this.stream(peer, node).waiting[0]?.packet)?.packet ?? this.packets + 1;
-    connection.due[end] = Math.max(due, now + this.latencyMin, connection.due[end]);
+    const before = (next ?? this.stream(peer, node).waiting[0]?.packet)?.packet ?? this.network.packets + 1;
+    connection.due[end] = Math.max(due, now + this.network.latencyMin, connection.due[end]);
     stream.unreadNotices++;
-    this.traffic.move(breakNotice(peer, node, now, connection.due[end], before - 1), null);
+    this.network.traffic.move(breakNotice(peer, node, now, connection.due[end], before - 1), null);
   }
 
-  override onBreakNotice({ from, to }: Packet): void {
-    this.stream(to, from).unreadNotices--;
+  onBreakNotice({ from, to }: Packet): void {
+    const stream = this.stream(to, from);
+    stream.unreadNotices--;
+    assertStream(stream);
   }
 
   /** Discards the sender's waiting packets. Its next packet opens a new connection. */
   private reconnect(stream: Stream, now: number): void {
-    stream.generation = this.between(stream.from, stream.to).breaks;
+    stream.generation = this.connections.between(stream.from, stream.to).breaks;
     if (stream.waiting.length === 0) return;
     for (const { packet, isMissing } of stream.waiting)
       this.logLost(packet, 'broken', isMissing ? 0 : progressAt(packet, now));
     stream.waiting = [];
     stream.failing = [];
-    this.setAlarm(stream, now);
+    this.setTimer(stream, now);
   }
 
   /** Whether the sender still uses a connection that has broken. */
   private isStale({ from, to, generation }: Stream): boolean {
-    return generation < this.between(from, to).breaks;
+    return generation < this.connections.between(from, to).breaks;
   }
 
-  // Packets by hand. To hold, deliver or delay a waiting packet, its stream resends at once.
+  // Packets by hand.
 
-  override setHolding(on: boolean, now: number): readonly Packet[] {
-    for (const stream of on ? this.allStreams() : [])
+  loseTransmission({ packet, from, to }: Packet, now: number): void {
+    this.recall(this.stream(from, to), 'dropped', now, packet);
+  }
+
+  resendAll(now: number): void {
+    for (const stream of this.allStreams())
       if (this.obstacleOf(stream) === null && !this.isStale(stream)) this.resendNow(stream, now);
-    return super.setHolding(on, now);
   }
 
-  override hold(number: number, now: number): Packet {
-    this.resendIfWaiting(number, now);
-    const packet = this.find(number);
-    // A resend is held already if the packets before it are.
-    return packet.held && this.events.length > 0 ? packet : super.hold(number, now);
-  }
-
-  override deliver(number: number, now: number): Packet {
-    this.resendIfWaiting(number, now);
-    return super.deliver(number, now);
-  }
-
-  override delay(number: number, by: number, now: number): Packet {
-    this.resendIfWaiting(number, now);
-    return super.delay(number, by, now);
-  }
-
-  /** Loses the packet's current transmission. The sender resends it. */
-  override drop(number: number, now: number): null {
-    const { from, to, loss } = this.find(number);
-    if (loss !== null) throw new PacketError(`packet ${number} is lost already: its connection has broken`);
-    this.recall(this.stream(from, to), 'dropped', now, number);
-    return null;
-  }
-
-  private resendIfWaiting(number: number, now: number): void {
-    const { from, to } = this.find(number);
+  resendIfWaiting({ packet: number, from, to }: Packet, now: number): void {
     const stream = this.stream(from, to);
     if (segmentOf(stream, number) === undefined) return;
-    const obstacle = this.obstacleOf(stream) ?? this.link(from, to).cutIn(now, now);
+    const obstacle = this.obstacleOf(stream) ?? this.network.link(from, to).cutIn(now, now);
     if (obstacle === 'dead') throw new PacketError(`packet ${number} must wait: ${nameOf(to)} has no power`);
     if (obstacle !== null)
       throw new PacketError(`packet ${number} must wait: the link between ${nameOf(from)} and ${nameOf(to)} is cut`);
-    if (this.isStale(stream) || this.traffic.on(from, to).some(({ loss }) => loss !== null))
+    if (this.isStale(stream) || this.connections.inFlight(from, to).some(({ loss }) => loss !== null))
       throw new PacketError(`packet ${number} must wait: the connection has broken`);
     this.resendNow(stream, now);
   }
@@ -371,49 +363,40 @@ export class TcpRouter extends OrderedRouter {
   private resendNow(stream: Stream, now: number): void {
     const missing = stream.waiting.filter(({ isMissing }) => isMissing);
     this.getThrough(stream, missing, now, stream.latency);
-    this.setAlarm(stream, now);
+    this.setTimer(stream, now);
   }
 
-  /** Returns the state of a network without TCP that holds the same packets. Hold mode must be on. */
-  withoutTcp(now: number, isOrdered: boolean): RouterState {
+  /** Ends TCP, and returns the connections for the transport that takes over the packets. Hold mode must be on. */
+  end(now: number, isOrdered: boolean): TransportState {
     for (const stream of this.allStreams())
       if (stream.waiting.length > 0 || this.isStale(stream)) this.giveUp(stream, now);
     // Giving up can leave the other end unaware, even if its turn has passed.
     for (const stream of this.allStreams()) {
       if (this.isStale(stream)) this.giveUp(stream, now);
-      const connection = this.between(stream.from, stream.to);
+      const connection = this.connections.between(stream.from, stream.to);
       connection.heard[endOf(connection, stream.from)] = connection.breaks - stream.unreadNotices;
     }
     const isDatagram = ({ from, to }: Packet): boolean => !isOrdered || !areConnected(from, to);
-    this.traffic.takeAll({ moving: true, held: false }, (one) => isBreakNotice(one) && isDatagram(one));
-    const { connections, ...state } = super.save();
-    for (const packet of [...state.traffic.moving, ...state.traffic.held])
-      if (isDatagram(packet)) delete packet.connection;
-    return { ...state, connections: connections!.filter(({ ends }) => areConnected(...ends)) };
+    this.network.traffic.takeAll({ moving: true, held: false }, (one) => isBreakNotice(one) && isDatagram(one));
+    for (const packet of this.network.traffic.all()) if (isDatagram(packet)) delete packet.connection;
+    return { connections: this.connections.save().filter(({ ends }) => areConnected(...ends)) };
   }
 
-  /** A flapping link cannot lose a packet that was moved by hand, because the stream no longer tracks it. */
-  protected override resume(packet: Packet, now: number, left: number): void {
-    retime(packet, now, left);
-    packet.held = false;
-    this.traffic.move(packet, packet.drawnLoss);
-  }
-
-  protected override find(number: number): Packet {
+  findWaiting(number: number): Packet | undefined {
     for (const stream of this.allStreams()) {
       const segment = segmentOf(stream, number);
       if (segment !== undefined) return segment.packet;
     }
-    return super.find(number);
+    return undefined;
   }
 
   private logWaiting(packet: Packet, cause: WaitCause, now: number): void {
     const progress = isTransmissionLoss(cause) ? progressAt(packet, now) : 0;
-    this.events.push({ type: 'waiting', packet: packet.packet, cause, progress });
+    this.network.events.push({ type: 'waiting', packet: packet.packet, cause, progress });
   }
 
   private logLost({ packet }: Packet, cause: LossCause, progress: number): void {
-    this.events.push({ type: 'lost', packet, cause, progress });
+    this.network.events.push({ type: 'lost', packet, cause, progress });
   }
 
   private stream(from: NodeId, to: NodeId): Stream {
