@@ -29,6 +29,24 @@ export type Circumstance =
   | 'added-while-degraded'
   | 'removal-loses-quorum';
 
+/** When a TCP connection that gets nothing through is closed. Times are µs. */
+export interface ConnectionLimits {
+  /** @default Linux's own limit */
+  readonly stallTimeout?: number;
+  /** The limit for a connection that is not open yet. @default `stallTimeout` */
+  readonly connectTimeout?: number;
+  readonly keepAlive?: { readonly idle: number; readonly interval: number; readonly probes: number };
+}
+
+/** The connections between two servers. Runs replay with them. */
+interface PeerConnections<Config> {
+  limits(config: Config): ConnectionLimits;
+  /** The message that always opens a new connection. */
+  readonly openedBy?: string;
+  /** The messages that have a connection of their own. */
+  readonly second?: { readonly messages: readonly string[]; readonly limits: ConnectionLimits };
+}
+
 /** A real implementation of a protocol, which a run can imitate with `like`. It always talks over TCP. */
 export interface RealSystem<Config = unknown> {
   readonly name: string;
@@ -39,7 +57,8 @@ export interface RealSystem<Config = unknown> {
   readonly beyondTimers: string;
   /** Returns the system's options, and the settings that it derives from the user's (not yet validated) overrides. */
   settings(overrides: { readonly [field: string]: unknown }): { readonly [field: string]: unknown };
-  /** Returns how long the system waits on a stalled connection before it opens a new one, µs. Runs replay with it. */
+  readonly peers: PeerConnections<Config>;
+  /** Returns when a client's stalled connection closes, µs; in engine 6, any connection. Runs replay with it. */
   reconnectAfter(config: Config): number;
   readonly native: { readonly [name: string]: NativeSetting };
   /** Returns the native values that come closest to `config`. */

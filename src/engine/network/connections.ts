@@ -10,9 +10,11 @@ export class Connections implements PacketControls {
   private readonly network: Network;
   private readonly single: SinglePacketControls;
   private readonly connections = new Map<number, Connection>();
+  private readonly channel: number;
   private moved: Packet[] = [];
 
-  constructor(network: Network, single: SinglePacketControls, saved: readonly Connection[] = []) {
+  constructor(network: Network, single: SinglePacketControls, saved: readonly Connection[] = [], channel = 0) {
+    this.channel = channel;
     this.network = network;
     this.single = single;
     for (const one of saved) this.connections.set(pairKey(...one.ends), copyConnection(one));
@@ -24,11 +26,11 @@ export class Connections implements PacketControls {
 
   /** Returns the packets and break notices in flight from one node to another, in order. */
   inFlight(from: NodeId, to: NodeId): Packet[] {
-    return this.network.traffic.on(from, to);
+    return this.network.traffic.on(from, to, this.channel);
   }
 
   holds(from: NodeId, to: NodeId): boolean {
-    return this.network.traffic.holds(from, to);
+    return this.network.traffic.holds(from, to, this.channel);
   }
 
   /** A node that starts knows of every break, and gets no packet of a broken connection. */
@@ -84,7 +86,8 @@ export class Connections implements PacketControls {
 
   /** Break notices, and packets on a broken connection, cannot be held. */
   private canHold(packet: Packet): boolean {
-    const { from, to, connection } = packet;
+    const { from, to, connection, channel = 0 } = packet;
+    if (channel !== this.channel) return false;
     return !isBreakNotice(packet) && (connection === undefined || connection === this.between(from, to).breaks);
   }
 

@@ -48,6 +48,8 @@ export interface Packet extends PacketMotion {
   place: NodeId;
   /** The generation of the packet's connection: its number of breaks at the time of sending. Absent for datagrams. */
   connection?: number;
+  /** Which of two nodes' connections carries the packet, if they have two. @default 0 */
+  channel?: number;
 }
 
 /** Orders packets by time of arrival or loss, then by `place`, then by number. */

@@ -34,7 +34,7 @@ export class Router implements Network {
   transport: Transport;
   readonly running = new Set<NodeId>();
   private nodes: readonly NodeId[];
-  readonly seed: number;
+  private readonly seed: number;
   private readonly links: (Link | undefined)[] = [];
   private readonly overrides = new Map<number, LinkOverride>();
   private readonly overridden = new Map<number, NetworkSettings>();

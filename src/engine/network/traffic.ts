@@ -99,16 +99,16 @@ export class Traffic {
   }
 
   /** Returns the packets in flight from one node to another, ascending by number. */
-  on(from: NodeId, to: NodeId): Packet[] {
-    const isThere = (packet: Packet): boolean => packet.from === from && packet.to === to;
+  on(from: NodeId, to: NodeId, channel: number): Packet[] {
+    const isThere = (packet: Packet): boolean => travels(packet, from, to, channel);
     return this.all()
       .filter(isThere)
       .sort((a, b) => a.packet - b.packet);
   }
 
-  holds(from: NodeId, to: NodeId): boolean {
+  holds(from: NodeId, to: NodeId, channel: number): boolean {
     if (this.held.size === 0) return false;
-    for (const packet of this.held.values()) if (packet.from === from && packet.to === to) return true;
+    for (const packet of this.held.values()) if (travels(packet, from, to, channel)) return true;
     return false;
   }
 
@@ -128,6 +128,10 @@ export class Traffic {
     }
     return taken.sort((a, b) => a.packet - b.packet);
   }
+}
+
+function travels(packet: Packet, from: NodeId, to: NodeId, channel: number): boolean {
+  return packet.from === from && packet.to === to && (packet.channel ?? 0) === channel;
 }
 
 /** Reschedules a packet to arrive in `left` µs. A drawn loss stays at the same point of the route. */

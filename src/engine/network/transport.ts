@@ -29,7 +29,6 @@ export interface Sent {
 
 /** The part of the router that a transport uses. */
 export interface Network {
-  readonly seed: number;
   readonly traffic: Traffic;
   readonly reach: Reachability;
   readonly regions: readonly Region[];
@@ -61,6 +60,8 @@ export interface PacketControls {
 export interface TransportState {
   readonly connections?: readonly Connection[];
   readonly tcp?: { readonly streams: readonly Stream[]; readonly unpowered: readonly NodeId[] };
+  /** The servers' second connections, if they have any. */
+  readonly second?: TransportState;
 }
 
 /** Decides what becomes of a message. Only transports with connections need the optional members. */
@@ -78,7 +79,15 @@ export interface Transport {
   up?(node: NodeId, now: number): void;
   down?(node: NodeId, now: number): void;
   cutPower?(node: NodeId): void;
+  /** Ends TCP, and returns the state for the transport that takes over the packets. Hold mode must be on. */
+  end?(now: number, isOrdered: boolean): TransportState;
 }
 
 /** @param state a checkpoint; empty for a new run */
 export type TransportFactory = (network: Network, state: TransportState) => Transport;
+
+/** Returns the packets of a checkpoint that wait on TCP connections. */
+export function waitingPackets({ tcp, second }: TransportState): Packet[] {
+  const own = tcp?.streams.flatMap(({ waiting }) => waiting.map(({ packet }) => packet)) ?? [];
+  return second === undefined ? own : [...own, ...waitingPackets(second)];
+}

@@ -1,6 +1,7 @@
 /** Collects everything that can influence a cluster's future: memory, disks, and messages wherever they wait. */
 import { nodeSetup, INCARNATION_FIRST } from '../../engine/cluster/scheduler/node-state.ts';
 import { isBreakNotice } from '../../engine/network/connection.ts';
+import { waitingPackets } from '../../engine/network/transport.ts';
 import type { Packet } from '../../engine/network/packet.ts';
 import type { InlineCluster } from '../../host/inline.ts';
 import type { RunnerData } from '../../host/runner.ts';
@@ -28,7 +29,7 @@ interface ServerVariant {
  */
 export function clusterStatesOf(cluster: InlineCluster): readonly AnyClusterState[] | Outside {
   const { router, protocol, servers } = cluster.scheduler;
-  const queued = router.save().tcp?.streams.flatMap(({ waiting }) => waiting.map(({ packet }) => packet)) ?? [];
+  const queued = waitingPackets(router.save());
   const inFlight = messagesOf([...deliverablePackets(cluster), ...queued], protocol);
   let combinations: (readonly ServerVariant[])[] = [[]];
   for (const node of servers) {

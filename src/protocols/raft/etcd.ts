@@ -16,7 +16,16 @@ export const etcd: RealSystem<RaftConfig> = {
   meaning: 'Raft over TCP, with the timers and options of etcd.',
   timers: 'etcd',
   beyondTimers: 'talks over TCP and pipelines its entries',
-  // ConnReadTimeout in etcd's rafthttp.
+  // Since 3.5.0, the 5 s read timeout of rafthttp has no effect: `NewTimeoutTransport` installs it in `Dial`, which Go
+  // ignores beside the `DialContext` of `NewTransport`. Only that dialer's keep-alive closes a silent stream.
+  peers: {
+    limits: ({ electionMin }) => ({
+      // `ServerConfig.PeerDialTimeout`.
+      connectTimeout: 1000 * MS + electionMin,
+      // etcd sets the idle time. The rest are the defaults of Go 1.24.
+      keepAlive: { idle: 30_000 * MS, interval: 15_000 * MS, probes: 9 },
+    }),
+  },
   reconnectAfter: () => 5_000_000,
   settings: ({ electionMin }) => ({
     preVote: true,

@@ -13,8 +13,15 @@ export const zookeeper: RealSystem<ZabConfig> = {
   meaning: 'ZAB over TCP, with the sample configuration of ZooKeeper.',
   timers: 'zookeeper',
   beyondTimers: 'talks over TCP, where loss is delay and a silent cut closes no connection',
+  peers: {
+    // The quorum port: a follower connects after each election, and both ends read with a timeout (`Learner`).
+    openedBy: 'follower-info',
+    limits: ({ syncLimit }) => ({ stallTimeout: syncLimit }),
+    // The election port has `cnxTimeout`, but no read timeout and no keep-alive (`QuorumCnxManager`).
+    second: { messages: ['vote'], limits: { connectTimeout: 5000 * MS } },
+  },
   reconnectAfter: ({ syncLimit }) => syncLimit,
-  settings: () => ({ reads: 'local', followers: 'forward', electionWait: FINALIZE_WAIT_US }),
+  settings: () => ({ reads: 'local', followers: 'forward', electionWait: FINALIZE_WAIT_US, election: 'zookeeper' }),
   native: {
     tickTime: { field: 'heartbeat', default: 2000, unit: 'milliseconds' },
     syncLimit: { field: 'syncLimit', default: 5, unit: 'ticks' },
@@ -49,6 +56,7 @@ export const zookeeper: RealSystem<ZabConfig> = {
     }
     if (config.heartbeat !== real.heartbeat) add('heartbeat', 'takes its tick (two pings) in whole milliseconds');
     if (config.electionWait !== FINALIZE_WAIT_US) add('electionWait', 'always waits 200 ms for a better vote');
+    if (config.election === 'prompt') add('election', 'has only its own election');
     if (config.reads !== 'local') add('reads', 'always answers reads locally');
     if (config.followers !== 'forward') add('followers', 'always forwards writes to the leader');
     return found;

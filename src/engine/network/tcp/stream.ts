@@ -3,15 +3,17 @@
  * (retransmission timer) and RFC 8985 (fast retransmit, loss probe), with Linux's constants. Times are in µs.
  */
 import type { NodeId } from '../../../kit/protocol.ts';
+import type { ConnectionLimits } from '../../../kit/system.ts';
 import { assert } from '../../../util/assert.ts';
 import { copyPacket, type Packet } from '../packet.ts';
 import type { WaitCause } from './events.ts';
+import { wheelExpiry, wholeTicks } from './timer-wheel.ts';
 
 /** Linux's TCP_RTO_MIN, which it adds to the round trip, and TCP_RTO_MAX. */
 export const RTO_MIN_US = 200_000;
 export const RTO_MAX_US = 120_000_000;
 /** How long Linux resends before it closes the connection, with its default of `tcp_retries2 = 15`. */
-export const GIVE_UP_US = 924_600_000;
+const GIVE_UP_US = 924_600_000;
 /** The most packets that can wait in one direction. One more closes the connection. */
 export const WAITING_MAX = 4096;
 
@@ -47,9 +49,16 @@ export interface Stream {
   stalledSince: number;
   timeouts: number;
   timeoutAt: number;
+  /** While packets wait: since when no keep-alive probe has been answered, and how many have been sent since. */
+  silentSince: number;
+  probes: number;
+  /** Whether the sender has yet to reach its peer, after it gave up or started behind a cut. */
+  isConnecting: boolean;
+  /** The phase of the kernel's timer wheel; `null` if timers are exact. */
+  readonly wheelPhase: number | null;
 }
 
-export function createStream(from: NodeId, to: NodeId): Stream {
+export function createStream(from: NodeId, to: NodeId, wheelPhase: number | null): Stream {
   return {
     from,
     to,
@@ -63,6 +72,10 @@ export function createStream(from: NodeId, to: NodeId): Stream {
     stalledSince: 0,
     timeouts: 0,
     timeoutAt: 0,
+    silentSince: 0,
+    probes: 0,
+    isConnecting: false,
+    wheelPhase,
   };
 }
 
@@ -94,15 +107,21 @@ export function sampleRoundTrip(stream: Stream, sample: number): void {
 }
 
 /** The retransmission timeout. The first expiry sends a loss probe, so doubling starts with the second. */
-export function timeoutOf({ roundTrip, variation }: Stream, timeouts: number): number {
-  const timeout = roundTrip + Math.max(RTO_MIN_US, 4 * variation);
+export function timeoutOf({ roundTrip, variation, wheelPhase }: Stream, timeouts: number): number {
+  const exact = roundTrip + Math.max(RTO_MIN_US, 4 * variation);
+  const timeout = wheelPhase === null ? exact : wholeTicks(exact);
   return Math.min(RTO_MAX_US, timeout * 2 ** Math.max(0, timeouts - 1));
 }
 
+function expiryOf(stream: Stream, now: number, timeouts: number): number {
+  const timeout = timeoutOf(stream, timeouts);
+  return stream.wheelPhase === null ? now + timeout : wheelExpiry(now, timeout, stream.wheelPhase);
+}
+
 export function restartTimer(stream: Stream, now: number): void {
-  stream.stalledSince = now;
-  stream.timeouts = 0;
-  stream.timeoutAt = now + timeoutOf(stream, 0);
+  stream.stalledSince = stream.silentSince = now;
+  stream.timeouts = stream.probes = 0;
+  stream.timeoutAt = expiryOf(stream, now, 0);
 }
 
 /** Whether the loss probe has failed too. The sender then only resends, and new packets wait. */
@@ -124,7 +143,7 @@ export function detectLosses({ waiting, roundTrip }: Stream, now: number): void 
 /** Returns the segments to resend at `now`: all missing ones if the timer has expired, which also backs it off. */
 export function takeDueSegments(stream: Stream, now: number): Segment[] {
   const hasExpired = stream.timeoutAt <= now;
-  if (hasExpired) stream.timeoutAt = now + timeoutOf(stream, ++stream.timeouts);
+  if (hasExpired) stream.timeoutAt = expiryOf(stream, now, ++stream.timeouts);
   const due = stream.waiting.filter(
     ({ isMissing, detectedAt }) => isMissing && (hasExpired || (detectedAt !== null && detectedAt <= now)),
   );
@@ -132,9 +151,38 @@ export function takeDueSegments(stream: Stream, now: number): Segment[] {
   return due;
 }
 
-/** Returns when a stream with waiting packets next loses a transmission, resends or gives up. */
-export function nextActivity({ waiting, failing, timeoutAt, stalledSince }: Stream, giveUpAfter: number): number {
-  let next = Math.min(timeoutAt, stalledSince + giveUpAfter, failing[0]?.at ?? Infinity);
+function giveUpAt({ stalledSince, isConnecting }: Stream, limits: ConnectionLimits): number {
+  const { stallTimeout = GIVE_UP_US, connectTimeout = stallTimeout } = limits;
+  return stalledSince + (isConnecting ? connectTimeout : stallTimeout);
+}
+
+function probeAt({ silentSince, probes }: Stream, { keepAlive }: ConnectionLimits): number {
+  return keepAlive === undefined ? Infinity : silentSince + keepAlive.idle + probes * keepAlive.interval;
+}
+
+/** Sends a keep-alive probe if one is due. @returns whether the connection stays open */
+export function staysOpen(stream: Stream, limits: ConnectionLimits, now: number, isReachable: boolean): boolean {
+  if (now >= giveUpAt(stream, limits)) return false;
+  if (now < probeAt(stream, limits)) return true;
+  if (stream.probes === limits.keepAlive!.probes) return false;
+  stream.probes = isReachable ? 0 : stream.probes + 1;
+  if (isReachable) stream.silentSince = now;
+  return true;
+}
+
+/** Returns when a stream with waiting packets next loses a transmission, resends, probes or gives up. */
+export function nextActivity(stream: Stream, limits: ConnectionLimits): number {
+  const { waiting, failing, timeoutAt } = stream;
+  let next = Math.min(timeoutAt, giveUpAt(stream, limits), probeAt(stream, limits), failing[0]?.at ?? Infinity);
   for (const { detectedAt } of waiting) if (detectedAt !== null && detectedAt < next) next = detectedAt;
   return next;
 }
+
+export function segmentOf({ waiting }: Stream, number: number): Segment | undefined {
+  return waiting.find(({ packet }) => packet.packet === number);
+}
+
+export function scheduleFailure({ failing }: Stream, { packet }: Packet, failure: Failure): void {
+    failing.splice(failing.findLastIndex(({ at }) => at <= failure.at) + 1, 0, { packet, ...failure });
+  }
+

@@ -11,13 +11,15 @@ import { areConnected, breakNotice, endOf, isBreakNotice } from '../connection.t
 import type { PacketVerdict } from '../link.ts';
 import { assert } from '../../../util/assert.ts';
 import { Connections } from '../connections.ts';
-import { earliestLoss, PacketError, progressAt, type LossCause, type Packet } from '../packet.ts';
+import { PacketError, progressAt, type LossCause, type Packet } from '../packet.ts';
 import { SinglePacketControls } from '../packet-controls.ts';
 import { directionKey } from '../topology.ts';
 import type { Timer } from '../traffic.ts';
 import type { Network, Outgoing, PacketControls, Sent, Transport, TransportState } from '../transport.ts';
 import { tcpControls } from './controls.ts';
 import { isTransmissionLoss, type TransmissionLoss, type WaitCause } from './events.ts';
+import { transmissionFailure, type Obstacle } from './failures.ts';
+import type { TcpRules } from './rules.ts';
 import {
   assertStream,
   copyStream,
@@ -27,6 +29,9 @@ import {
   nextActivity,
   restartTimer,
   sampleRoundTrip,
+  scheduleFailure,
+  segmentOf,
+  staysOpen,
   takeDueSegments,
   timeoutOf,
   WAITING_MAX,
@@ -37,37 +42,31 @@ import {
 
 /** After this many lost resets, a node learns of a break only from the next packet that gets through. */
 const RESET_TRIES = 3;
-
-export interface TcpRules {
-  /** Whether a node gets a notice when its connection to `peer` breaks. Other nodes just reconnect. */
-  wantsNotice(node: NodeId, peer: NodeId): boolean;
-  /** Returns how long a sender resends without success before it closes the connection, µs. */
-  giveUpAfter(): number;
-}
+/** A timer's key is its direction's key times this, plus its channel. */
+export const CHANNELS = 2;
 
 export class TcpTransport implements Transport {
   private readonly network: Network;
   private readonly rules: TcpRules;
+  private readonly channel: number;
   private readonly connections: Connections;
   private readonly streams: (Stream | undefined)[] = [];
   private readonly unpowered: Set<NodeId>;
   readonly controls: PacketControls;
 
-  constructor(network: Network, { connections, tcp }: TransportState, rules: TcpRules) {
+  constructor(network: Network, { connections, tcp }: TransportState, rules: TcpRules, channel = 0) {
+    this.channel = channel;
     this.network = network;
     this.rules = rules;
     // A stream no longer tracks a packet that was moved by hand, so it could not resend it.
-    this.connections = new Connections(
-      network,
-      new SinglePacketControls(network, { losesToOutages: false }),
-      connections,
-    );
+    const single = new SinglePacketControls(network, { losesToOutages: false });
+    this.connections = new Connections(network, single, connections, channel);
     this.controls = tcpControls(this, this.connections);
     this.unpowered = new Set(tcp?.unpowered);
     for (const one of tcp?.streams ?? []) this.streams[directionKey(one.from, one.to)] = copyStream(one);
   }
 
-  save(): Required<TransportState> {
+  save(): TransportState {
     const tcp = { streams: this.allStreams().map(copyStream), unpowered: [...this.unpowered] };
     return { connections: this.connections.save(), tcp };
   }
@@ -79,6 +78,8 @@ export class TcpTransport implements Transport {
     const stream = this.stream(from, to);
     const verdict = this.network.link(from, to).judge(at, outgoing.end - outgoing.start, false);
     const packet = this.network.packetOf(outgoing, at + verdict.latency, null);
+    if (outgoing.kind === this.rules.openingKind) this.reopen(stream, at);
+    if (this.channel !== 0) packet.channel = this.channel;
     packet.connection = stream.generation;
     if (stream.unreadNotices > 0) this.logLost(packet, 'broken', 0);
     else if (stream.waiting.length >= WAITING_MAX) {
@@ -89,6 +90,14 @@ export class TcpTransport implements Transport {
       this.logWaiting(packet, 'backoff', at);
     } else this.transmitFirst(stream, packet, verdict);
     return { packet, copy: null };
+  }
+
+  /** Replaces a stalled or broken connection. A healthy one is as good as new, since handshakes take no time. */
+  private reopen(stream: Stream, now: number): void {
+    const { from, to, waiting } = stream;
+    if (waiting.length === 0 && this.stream(to, from).waiting.length === 0 && !this.isStale(stream)) return;
+    this.connections.endGeneration(from, to, now);
+    this.reconnect(stream, now);
   }
 
   private transmitFirst(stream: Stream, packet: Packet, verdict: PacketVerdict): void {
@@ -114,7 +123,7 @@ export class TcpTransport implements Transport {
       this.logWaiting(packet, 'order', now);
     } else {
       if (waiting.length === 0) restartTimer(stream, now);
-      this.fail(stream, packet, failure);
+      scheduleFailure(stream, packet, failure);
     }
     waiting.push({ packet, isMissing: failure !== null, detectedAt: null });
     this.setTimer(stream, now);
@@ -129,7 +138,7 @@ export class TcpTransport implements Transport {
     if (failure !== null) {
       // Only the first packet is logged, or a long cut would log its whole queue at every attempt.
       this.depart(stream, first, now, verdict.latency);
-      this.fail(stream, first, failure);
+      scheduleFailure(stream, first, failure);
     } else if (this.isStale(stream)) this.notify(stream.from, stream.to, now, now + stream.roundTrip);
     else this.getThrough(stream, segments, now, verdict.latency);
   }
@@ -166,52 +175,39 @@ export class TcpTransport implements Transport {
     const end = endOf(connection, to);
     if (this.stream(to, from).generation < connection.breaks) this.notify(to, from, now, packet.due, packet);
     connection.used = true;
+    this.stream(from, to).isConnecting = this.stream(to, from).isConnecting = false;
     packet.due = connection.due[end] = Math.max(packet.due, connection.due[end]);
     if (this.network.holding || this.connections.holds(from, to)) this.network.traffic.hold(packet, now);
     else this.network.traffic.move(packet, null);
   }
 
   private failureOf(stream: Stream, verdict: PacketVerdict): Failure | null {
-    const { sentAt: now, latency } = verdict;
-    const obstacle = this.obstacleOf(stream);
-    if (obstacle !== null) return { cause: obstacle, at: now + Math.floor(latency * OBSTACLE_PLACES[obstacle]) };
-    // In hold mode the user decides which packets are lost.
-    if (this.network.holding) return null;
-    if (verdict.overflow) return { cause: 'queue', at: now };
-    const drawn = verdict.lost
-      ? ({ cause: 'loss', at: now + Math.floor(latency * verdict.lostAfter) } as const)
-      : verdict.corrupted
-        ? ({ cause: 'corrupt', at: now + latency } as const)
-        : null;
-    return earliestLoss(drawn, verdict.cutAt, now, now + latency) as Failure | null;
+    return transmissionFailure(verdict, this.obstacleOf(stream), this.network.holding);
   }
 
-  private obstacleOf({ from, to }: Stream): keyof typeof OBSTACLE_PLACES | null {
+  private obstacleOf({ from, to }: Stream): Obstacle | null {
     if (!this.network.reach.open(from, to)) return 'cut';
     if (this.unpowered.has(to)) return 'dead';
     return this.network.reach.open(to, from) ? null : 'no-ack';
   }
 
-  private fail({ failing }: Stream, { packet }: Packet, failure: Failure): void {
-    failing.splice(failing.findLastIndex(({ at }) => at <= failure.at) + 1, 0, { packet, ...failure });
-  }
-
   private setTimer(stream: Stream, now: number): void {
     assertStream(stream);
     const { traffic } = this.network;
-    const key = directionKey(stream.from, stream.to);
+    const key = directionKey(stream.from, stream.to) * CHANNELS + this.channel;
     if (stream.waiting.length === 0) traffic.cancelTimer(key);
-    else traffic.setTimer(key, Math.max(now, nextActivity(stream, this.rules.giveUpAfter())));
+    else traffic.setTimer(key, Math.max(now, nextActivity(stream, this.rules.limits(stream.from, stream.to))));
   }
 
   onTimer({ key, time: now }: Timer): void {
-    const stream = this.streams[key]!;
+    const stream = this.streams[Math.floor(key / CHANNELS)]!;
     assert(stream.waiting.length > 0, 'a stream’s timer runs only while packets wait');
     while (stream.failing.length > 0 && stream.failing[0]!.at <= now) {
       const { packet, cause } = stream.failing.shift()!;
       this.logWaiting(segmentOf(stream, packet)!.packet, cause, now);
     }
-    if (now >= stream.stalledSince + this.rules.giveUpAfter()) this.giveUp(stream, now);
+    const limits = this.rules.limits(stream.from, stream.to);
+    if (!staysOpen(stream, limits, now, this.obstacleOf(stream) === null)) this.giveUp(stream, now);
     const due = takeDueSegments(stream, now);
     if (due.length > 0) this.resend(stream, due, now);
     this.setTimer(stream, now);
@@ -265,8 +261,11 @@ export class TcpTransport implements Transport {
   up(node: NodeId, now: number): void {
     this.connections.restart(node, now);
     this.unpowered.delete(node);
-    for (const peer of this.peersOf(node))
-      this.stream(node, peer).generation = this.connections.between(node, peer).breaks;
+    for (const peer of this.peersOf(node)) {
+      const stream = this.stream(node, peer);
+      stream.generation = this.connections.between(node, peer).breaks;
+      stream.isConnecting = this.obstacleOf(stream) !== null;
+    }
   }
 
   cutPower(node: NodeId): void {
@@ -288,6 +287,7 @@ export class TcpTransport implements Transport {
   private giveUp(stream: Stream, now: number): void {
     const { from, to } = stream;
     if (!this.isStale(stream) && this.connections.between(from, to).used) this.connections.endGeneration(from, to, now);
+    stream.isConnecting = true;
     this.notify(from, to, now, now);
   }
 
@@ -366,7 +366,6 @@ export class TcpTransport implements Transport {
     this.setTimer(stream, now);
   }
 
-  /** Ends TCP, and returns the connections for the transport that takes over the packets. Hold mode must be on. */
   end(now: number, isOrdered: boolean): TransportState {
     for (const stream of this.allStreams())
       if (stream.waiting.length > 0 || this.isStale(stream)) this.giveUp(stream, now);
@@ -400,7 +399,7 @@ export class TcpTransport implements Transport {
   }
 
   private stream(from: NodeId, to: NodeId): Stream {
-    return (this.streams[directionKey(from, to)] ??= createStream(from, to));
+    return (this.streams[directionKey(from, to)] ??= createStream(from, to, this.rules.wheelPhase ?? null));
   }
 
   private allStreams(): Stream[] {
@@ -410,11 +409,4 @@ export class TcpTransport implements Transport {
   private peersOf(node: NodeId): NodeId[] {
     return this.allStreams().flatMap(({ from, to }) => (from === node ? [to] : []));
   }
-}
-
-/** How far along its route a transmission gets, by what stops it. */
-const OBSTACLE_PLACES = { cut: 0.5, dead: 1, 'no-ack': 0 } as const;
-
-function segmentOf({ waiting }: Stream, number: number): Segment | undefined {
-  return waiting.find(({ packet }) => packet.packet === number);
 }

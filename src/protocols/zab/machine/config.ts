@@ -59,6 +59,25 @@ export const zabSettings = defineSettings(
       help: 'Maximum interval before a server resends its vote during an election, µs.',
       draw: between(30_000, 100_000),
     },
+    election: {
+      type: 'choice',
+      since: 7,
+      default: 'prompt',
+      before: 'prompt',
+      group: 'Elections',
+      label: 'Election',
+      choices: [
+        { value: 'prompt', label: 'Prompt', meaning: 'Every vote counts at once, and a follower waits for its leader.' },
+        {
+          value: 'zookeeper',
+          label: 'ZooKeeper’s',
+          meaning: 'Servers repeat votes ever more slowly, overlook them during the last wait, and leave a leader that is not ready.',
+        },
+      ],
+      tooltip: 'How an election copes with late votes.',
+      help: '`prompt`, or `zookeeper`, where late votes can cost an `initLimit`.',
+      draw: oneOf('prompt', 'zookeeper'),
+    },
     reads: {
       ...readMode,
       // ZooKeeper has no lease reads.

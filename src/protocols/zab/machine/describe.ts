@@ -49,6 +49,8 @@ export function describe(message: ZabMessage): string {
       return `committed up to transaction ${message.upTo}`;
     case 'ping':
       return `leads in epoch ${message.epoch}, round ${message.round}`;
+    case 'close':
+      return `ends the connection of round ${message.round}`;
     case 'pong':
       return `follows in epoch ${message.epoch}, round ${message.round}`;
     default:

@@ -30,6 +30,7 @@ export function startElection(state: ServerState, why: string, out: Out, fired =
   if (why !== '') note(`looks for a leader: ${why}`, out);
   const timer = mode === 'leading' && phase === 'broadcast' ? PING : LEADER_TIMEOUT;
   if (mode !== 'looking' && timer !== fired) cancelTimer(timer, out);
+  if (state.config.election === 'zookeeper') closeConnections(state, out);
   state.mode = 'looking';
   state.phase = 'election';
   state.leader = null;
@@ -44,6 +45,11 @@ export function startElection(state: ServerState, why: string, out: Out, fired =
   state.receivedVotes.clear();
   state.earlyFollowers.clear();
   voteFor(state, ownChoice(state), out);
+}
+
+function closeConnections({ mode, leader, leading, round }: ServerState, out: Out): void {
+  if (mode === 'following') send(leader!, { type: 'close', round }, out);
+  for (const [node, follower] of leading?.followers ?? []) send(node, { type: 'close', round: follower.round }, out);
 }
 
 /**
@@ -77,9 +83,14 @@ function voteFor(state: ServerState, choice: Choice, out: Out): void {
 }
 
 export function broadcastVote(state: ServerState, out: Out): void {
-  const { voteAgain: longest } = state.config;
   for (const server of contactsOf(state)) send(server, voteOf(state), out);
-  setTimer(VOTE, nextInteger(state.random, Math.ceil(longest / 2), longest), out);
+  setVoteTimer(state, out);
+}
+
+export function setVoteTimer({ config, random, voteInterval }: ServerState, out: Out): void {
+  const { election, electionWait, voteAgain: longest } = config;
+  if (election === 'zookeeper') setTimer(VOTE, voteInterval ?? electionWait, out);
+  else setTimer(VOTE, nextInteger(random, Math.ceil(longest / 2), longest), out);
 }
 
 export function voteOf(state: ServerState): Vote {
@@ -147,7 +158,7 @@ export function electedLeader(state: ServerState, out: Out): NodeId | null {
     cancelFinalizeWait(state, out);
     return isElectedByOthers(state) ? choice.leader : null;
   }
-  const isUnanimous = state.configs.every(({ members }) => members.every(agrees));
+  const isUnanimous = state.config.election !== 'zookeeper' && state.configs.every(({ members }) => members.every(agrees));
   if (isUnanimous || state.finalizeWait === 'expired') return choice.leader;
   if (state.finalizeWait === 'idle') {
     state.finalizeWait = 'running';
@@ -185,6 +196,8 @@ export function endElection(state: ServerState, leader: NodeId, out: Out): void 
   cancelTimer(VOTE, out);
   cancelFinalizeWait(state, out);
   state.receivedVotes.clear();
+  delete state.voteInterval;
+  delete state.refusals;
   state.mode = leader === state.node ? 'leading' : 'following';
   state.phase = 'discovery';
   state.leader = leader;

@@ -147,8 +147,16 @@ export interface Ping {
   readonly round: number;
 }
 
+/** Stands for a closed or refused socket between a leader and a follower. Only ZooKeeper's election uses it. */
+export interface Close {
+  readonly type: 'close';
+  /** The election round from FOLLOWERINFO. */
+  readonly round: number;
+}
+
 export type ZabMessage =
   | Vote
+  | Close
   | FollowerInfo
   | NewEpoch
   | AckEpoch
@@ -276,6 +284,13 @@ export const messageKinds: readonly MessageKind[] = [
   },
   // ZAB needs no join message: a server asks to join with a flag in FOLLOWERINFO.
   ...serviceMessageKinds.filter(({ name }) => name !== 'join'),
+  {
+    name: 'close',
+    letter: 'X',
+    shape: 'cross',
+    family: 'refuse',
+    meaning: 'In ZooKeeper’s election: the sender does not lead, or no longer follows.',
+  },
 ];
 
 const kinds = new Map(messageKinds.map(({ name }, kind) => [name, kind]));

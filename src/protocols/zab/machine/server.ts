@@ -35,8 +35,16 @@ import { onClientRequest } from './requests.ts';
 import { restoreSnapshot, reportSnapshot } from './snapshots.ts';
 import type { Out, ServerState } from './state.ts';
 import { LEADER_TIMEOUT, PING, FINALIZE, VOTE } from './timers.ts';
+import { onClose, stepZooKeeperElection } from './zookeeper-election.ts';
 
 export function stepServer(state: ServerState, input: Input<ZabMessage, ZabRequest>, out: Out): void {
+  const isHandled = state.config.election === 'zookeeper' && stepZooKeeperElection(state, input, out);
+  if (!isHandled) onInput(state, input, out);
+  if (state.mode === 'looking') tryEndElection(state, out);
+  if (state.leading !== null) advanceLeader(state, state.leading, out);
+}
+
+function onInput(state: ServerState, input: Input<ZabMessage, ZabRequest>, out: Out): void {
   switch (input.type) {
     case 'message':
       onMessage(state, input.from, input.message, out);
@@ -53,8 +61,6 @@ export function stepServer(state: ServerState, input: Input<ZabMessage, ZabReque
     case 'start':
       onStart(state, input.stored, out);
   }
-  if (state.mode === 'looking') tryEndElection(state, out);
-  if (state.leading !== null) advanceLeader(state, state.leading, out);
 }
 
 /** Starts leading or following if the election has a winner. */
@@ -80,6 +86,8 @@ function onMessage(state: ServerState, from: NodeId, message: ZabMessage, out: O
       return onVote(state, from, message, out);
     case 'follower-info':
       return onFollowerInfo(state, from, message, out);
+    case 'close':
+      return onClose(state, from, message, out);
     case 'ack-epoch':
       return onAckEpoch(state, from, message, out);
     case 'ack':

@@ -90,6 +90,10 @@ export interface ServerState extends LogState<Entry> {
   readonly earlyFollowers: Map<NodeId, FollowerInfo>;
   /** Status of the short wait for a better candidate that starts once a quorum agrees. */
   finalizeWait: 'idle' | 'running' | 'expired';
+  /** Only in ZooKeeper's election: the silence after which this server repeats its vote, once it has grown, µs. */
+  voteInterval?: number;
+  /** Only in ZooKeeper's election: how often the elected leader has refused this follower, and if a retry is due. */
+  refusals?: { readonly count: number; readonly willRetry: boolean };
   /** The part of the leader's history received so far; `null` unless this follower is synchronizing. */
   sync: Sync | null;
   leading: LeaderState | null;

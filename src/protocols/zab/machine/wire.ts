@@ -81,6 +81,9 @@ export function encode(message: ZabMessage, writer: Writer): void {
       writer.uint(message.index);
       writeEntry(writer, message.entry);
       return;
+    case 'close':
+      writer.uint(message.round);
+      return;
     case 'ping':
     case 'pong':
       writer.uint(message.epoch);
@@ -138,6 +141,8 @@ export function decode(kind: number, reader: Reader): ZabMessage {
       return { type, epoch: reader.uint(), upTo: reader.uint() };
     case 'propose':
       return { type, index: reader.uint(), entry: readEntry(reader) };
+    case 'close':
+      return { type, round: reader.uint() };
     case 'ping':
     case 'pong':
       return { type, epoch: reader.uint(), round: reader.uint() };

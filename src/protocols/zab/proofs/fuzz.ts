@@ -2,6 +2,7 @@ import { releasedDraws } from '../../../kit/config/draw.ts';
 import type { FuzzProfile } from '../../../kit/proofs/fuzz.ts';
 import { majorityOf } from '../../../kit/votes/quorum.ts';
 import { zabSettings, type ZabConfig } from '../machine/config.ts';
+import { VOTE_INTERVAL_MAX_US } from '../machine/timers.ts';
 
 /** Enough elections to make progress on a healthy network. */
 const ATTEMPTS = 20;
@@ -18,7 +19,8 @@ export const zabFuzz: FuzzProfile<ZabConfig, object> = {
   duration: () => [3_000_000, 10_000_000],
   suffices: (_, nodes, core) => core.length >= majorityOf(nodes.length),
   links: () => 'all, and no others',
-  patience({ initLimit, syncLimit, voteAgain, clientTimeout, heartbeat }, actors) {
-    return ATTEMPTS * (initLimit + syncLimit + heartbeat + 2 * voteAgain + actors * clientTimeout);
+  patience({ initLimit, syncLimit, voteAgain, clientTimeout, heartbeat, election }, actors) {
+    const backOff = election === 'zookeeper' ? VOTE_INTERVAL_MAX_US : 0;
+    return backOff + ATTEMPTS * (initLimit + syncLimit + heartbeat + 2 * voteAgain + actors * clientTimeout);
   },
 };

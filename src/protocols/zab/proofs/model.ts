@@ -17,8 +17,8 @@ export const ENTRIES = 2;
 
 export const INERT: readonly ZabMessage['type'][] = ['response', 'redirect', 'ping', 'pong'];
 
-/** The search ignores fields that are constant within its scope, or that only count pings. */
-export const words = ignoring('engine', 'servers', 'nonVoting', 'ackedRound', 'missedPings');
+/** The search ignores fields that are constant within its scope, or that only count pings and time votes. */
+export const words = ignoring('engine', 'servers', 'nonVoting', 'ackedRound', 'missedPings', 'voteInterval');
 
 /**
  * An election runs as a single step. Its many orderings cannot affect safety, because the winner must still pass
