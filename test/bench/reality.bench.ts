@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Refusal } from '../../src/util/refusal.ts';
-import { cases, SYSTEMS, TITLES, TOLERANCE, UNITS, variesWidely, type Case, type System } from './reality/cases.ts';
+import { cases, systemsOf, TITLES, TOLERANCE, UNITS, variesWidely, type Case, type System } from './reality/cases.ts';
 import { figure, type Measurements, type Predictions } from './reality/page.ts';
 import { predict } from './reality/predict.ts';
 import { checkMachine, describeMachine, measureReal } from './reality/real.ts';
@@ -24,9 +24,10 @@ function chosenCases(): string[] {
   return names;
 }
 
-function predictBoth(one: Case): Record<System, number> {
-  const of = (system: System): number => predict(one, system, variesWidely(one, system) ? 41 : 5);
-  return { etcd: of('etcd'), zookeeper: of('zookeeper') };
+function predictBoth(one: Case): Predictions[string] {
+  return Object.fromEntries(
+    systemsOf(one).map((system) => [system, predict(one, system, variesWidely(one, system) ? 41 : 5)]),
+  );
 }
 
 function rowOf(name: string, system: System, value: number, reference: number): BenchRow {
@@ -55,12 +56,12 @@ async function run(): Promise<BenchRow[]> {
     process.stderr.write(`${index + 1} of ${names.length}: ${name} (${one.title})\n`);
     predicted[name] = predictBoth(one);
     // The clusters mostly wait, so they run side by side.
-    const [etcd, zookeeper] = await Promise.all([measureReal(one, 'etcd'), measureReal(one, 'zookeeper')]);
-    real[name] = { etcd, zookeeper, machine: describeMachine() };
+    const series = await Promise.all(systemsOf(one).map(async (system) => [system, await measureReal(one, system)]));
+    real[name] = { ...Object.fromEntries(series), machine: describeMachine() };
     // Saving each case keeps the results of an interrupted bench.
     save();
-    for (const system of SYSTEMS) {
-      const [value, reference] = [predicted[name]![system], median(real[name][system].values)];
+    for (const system of systemsOf(one)) {
+      const [value, reference] = [predicted[name]![system]!, median(real[name]![system]!.values)];
       process.stderr.write(
         `  ${TITLES[system]}: real ${figure(reference)}, predicted ${figure(value)} ${UNITS[one.measure]}\n`,
       );

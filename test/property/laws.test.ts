@@ -5,7 +5,7 @@ import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish } from '../../src/host/replay.ts';
 import { CLIENT_FIRST } from '../../src/kit/protocol.ts';
-import { faceOf, kits, mutantsOf } from '../../src/protocols/kits.ts';
+import { faceOf, kitNamed, kits, mutantsOf } from '../../src/protocols/kits.ts';
 import { checkersOf, fuzzable } from '../../src/protocols/proofs.ts';
 import { withContractChecks, type ContractCoverage } from '../support/contract-checks.ts';
 import { breadth } from '../support/breadth.ts';
@@ -43,7 +43,12 @@ describe.each(kits.map(({ machine }) => machine))('$title', (protocol) => {
 
   it('every step obeys the protocol contract, and every declared message and timer is used', () => {
     const seen: ContractCoverage = { steps: 0, kinds: new Set(), timers: new Map(), broken: new Set() };
-    for (const run of runs) {
+    // Some messages are sent only with the settings of a real system.
+    const real = kitNamed(name).system?.settings({});
+    const imitating = runs
+      .slice(0, real ? 2 : 0)
+      .map(({ header, until }) => ({ header: { ...header, config: { ...header.config, ...real } }, until }));
+    for (const run of [...runs, ...imitating]) {
       const cluster = new InlineCluster(run.header, {
         protocol: withContractChecks(protocol, seen, seen.steps < COMPARED_STEPS),
         checks: false,

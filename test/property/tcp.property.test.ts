@@ -5,11 +5,13 @@ import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
 import { applyEvent, createWorld } from '../../src/engine/cluster/world/world.ts';
 import { isBreakNotice } from '../../src/engine/network/connection.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
+import { waitingPackets } from '../../src/engine/network/transport.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { settleConnections } from '../../src/explore/search/replay-path.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { replay } from '../../src/host/replay.ts';
-import { protocols } from '../../src/protocols/kits.ts';
+import { protocolNamed, protocols } from '../../src/protocols/kits.ts';
+import { systems, type KnownSystem } from '../../src/protocols/systems.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
 import { breadth } from '../support/breadth.ts';
 import { orderingViolations } from '../support/connected.ts';
@@ -19,8 +21,8 @@ const SEEDS = breadth(4, 30);
 const EVENTS_MAX = 4000;
 
 function packetsIn({ scheduler }: InlineCluster): number[] {
-  const { traffic, tcp } = scheduler.router.save();
-  const waiting = tcp?.streams.flatMap((stream) => stream.waiting.map(({ packet }) => packet)) ?? [];
+  const state = scheduler.router.save();
+  const [traffic, waiting] = [state.traffic, waitingPackets(state)];
   const queued = scheduler.nodeList.flatMap(({ inputs, given }) =>
     [...inputs, ...given].filter((one) => 'packet' in one),
   );
@@ -45,11 +47,15 @@ function randomCommand(random: Random, cluster: InlineCluster): Command {
 }
 
 /** A fuzzed run over TCP that is executed in single steps, with commands by hand and restarts from checkpoints. */
-function handledRun(protocol: string, seed: number): InlineCluster {
+function handledRun(protocol: string, seed: number, system?: KnownSystem): InlineCluster {
   const { header } = drawFuzzRun({ protocol, mutant: null }, seed);
   const network = completeNetwork({ disconnect: { share: seed % 3 === 0 ? 0.02 : 0 } }, header.network);
   const random = createRandom(seed);
-  const cluster = new InlineCluster({ ...header, network, transport: 'tcp' });
+  const like = system && {
+    presets: { like: system.name },
+    config: { ...header.config, ...system.settings({}), reads: 'quorum' },
+  };
+  const cluster = new InlineCluster({ ...header, ...like, network, transport: 'tcp' });
   let resumed = new InlineCluster(cluster.scheduler.header);
   for (let turn = 0; turn < 150 && cluster.scheduler.log.seq < EVENTS_MAX; turn++) {
     for (let steps = nextInteger(random, 0, 16); steps > 0; steps--) for (const one of [cluster, resumed]) one.step();
@@ -72,20 +78,35 @@ function overtakers(events: readonly RunEvent[]): number[] {
   );
   const last = new Map();
   return events.flatMap((event) => {
-    if (event.type !== 'deliver') return [];
+    if (event.type !== 'deliver' || !directions.has(event.packet)) return [];
     const before = last.get(directions.get(event.packet)) ?? 0;
     last.set(directions.get(event.packet), event.packet);
     return before < event.packet ? [] : before;
   });
 }
 
-describe.each(protocols.map(({ name, channels }) => [name, channels] as const))('%s over TCP', (protocol, channels) => {
+describe.each([
+  ...protocols.map(({ name }) => [name, name, undefined] as const),
+  ...systems.map((system) => [system.title, system.protocol, system] as const),
+])('%s over TCP', (_, protocol, system) => {
+  const { channels, messages } = protocolNamed(protocol);
+  /** Leaves out the sends on one of the two connections. */
+  const onChannel = (events: readonly RunEvent[], isSecond: boolean) =>
+    events.filter(
+      (one) =>
+        one.type !== 'send' ||
+        isSecond === (system?.peers.second?.messages.includes(messages[one.kind]!.name) ?? false),
+    );
+  /** The sender of an opening message knows that its earlier connection may have ended. */
+  const opens = (kind: number): boolean => messages[kind]!.name === system?.peers.openedBy;
+
   it('packets arrive once and in order, none goes missing, and a replay in whole time slices is exact', () => {
     const types = new Set();
-    for (let seed = 1; seed <= SEEDS; seed++) {
-      const cluster = handledRun(protocol, seed);
+    for (let seed = 1; seed <= (system ? breadth(2, SEEDS) : SEEDS); seed++) {
+      const cluster = handledRun(protocol, seed, system);
       const { header, log, violations } = cluster.scheduler;
-      expect(overtakers(eventsOf(log)), `seed ${seed}`).toEqual([]);
+      for (const isSecond of [false, true])
+        expect(overtakers(onChannel(eventsOf(log), isSecond)), `seed ${seed}`).toEqual([]);
       if (seed % 2 === 0) {
         settleConnections(cluster);
         cluster.command({ type: 'network', settings: header.network });
@@ -93,7 +114,8 @@ describe.each(protocols.map(({ name, channels }) => [name, channels] as const))(
       }
       cluster.runUntil(cluster.now + 500_000);
       const events = eventsOf(log);
-      if (channels === 'ordered') expect(orderingViolations(events), `seed ${seed}`).toEqual([]);
+      if (channels === 'ordered')
+        expect(orderingViolations(onChannel(events, false), opens), `seed ${seed}`).toEqual([]);
       expect(violations, `seed ${seed}`).toEqual([]);
       const world = createWorld(header);
       for (const event of events) applyEvent(world, event);

@@ -15,7 +15,7 @@ export function connectedRun(seed: number): { readonly header: RunHeader; readon
   return { header: { ...header, network }, until: Math.min(until, (liveness?.at ?? until) + 1_000_000) };
 }
 
-export function orderingViolations(events: Iterable<RunEvent>): string[] {
+export function orderingViolations(events: Iterable<RunEvent>, opens = (_kind: number) => false): string[] {
   const found: string[] = [];
   /** For each direction, the packets sent since the sender learned that the connection last broke. */
   const sent = new Map<string, number[]>();
@@ -24,7 +24,7 @@ export function orderingViolations(events: Iterable<RunEvent>): string[] {
   for (const event of events) {
     if (event.type === 'send' && event.node !== event.to && !isClient(event.node) && !isClient(event.to)) {
       const key = `${event.node} ${event.to}`;
-      const line = sent.get(key) ?? [];
+      const line = opens(event.kind) ? [] : (sent.get(key) ?? []);
       sent.set(key, line);
       line.push(event.packet);
       lines.set(event.packet, { line, from: event.node, to: event.to });

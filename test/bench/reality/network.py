@@ -31,8 +31,9 @@ class Network:
     def __init__(self, delay):
         """`delay(source, target)` is the one-way time in seconds."""
         self.delay = delay
-        self.devices = {}
-        self.cut_off = set()
+        self.devices, self.namespaces = {}, {}
+        # The (source, target) pairs whose packets are dropped.
+        self.cuts = set()
         self.loss = 0
         # The delay that the relay added to each packet by accident, in seconds.
         self.lateness = []
@@ -40,10 +41,15 @@ class Network:
     def enter_new_host(self, host):
         """Moves this thread into a new namespace. Threads and processes that it then starts run there."""
         unshare(CLONE_NEWNET)
+        self.namespaces[host] = open('/proc/thread-self/ns/net')
         self.devices[host] = open('/dev/net/tun', 'r+b', 0)
         fcntl.ioctl(self.devices[host], TUNSETIFF, struct.pack('16sH22x', b'lab', IFF_TUN | IFF_NO_PI))
         commands = f'link set lo up\naddr add {address(host)}/24 dev lab\nlink set lab up\n'
         subprocess.run(['ip', '-batch', '-'], input=commands, text=True, check=True)
+
+    def enter(self, host):
+        if libc.setns(self.namespaces[host].fileno(), CLONE_NEWNET) != 0:
+            raise OSError(f'cannot enter a namespace: {os.strerror(ctypes.get_errno())}')
 
     def relay(self):
         queue = []
@@ -60,4 +66,4 @@ class Network:
                 self.devices[target].write(packet)
 
     def passes(self, source, target):
-        return (source in self.cut_off) == (target in self.cut_off) and random.random() >= self.loss
+        return (source, target) not in self.cuts and random.random() >= self.loss

@@ -5,8 +5,8 @@ import type { Series } from './real.ts';
 import { FIGURES, figureText, type MeasuredCase } from '../../../src/check/reality/table.ts';
 import { systems } from '../../../src/protocols/systems.ts';
 
-export type Measurements = Record<string, Record<System, Series> & { readonly machine: string }>;
-export type Predictions = Record<string, Record<System, number>>;
+export type Measurements = Record<string, Partial<Record<System, Series>> & { readonly machine: string }>;
+export type Predictions = Record<string, Partial<Record<System, number>>>;
 
 const PART = /(?<=<!-- written by the reality bench -->\n)[\s\S]*?(?=<!-- end -->)/;
 

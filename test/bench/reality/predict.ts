@@ -1,58 +1,100 @@
-/** Predicts a case on virtual time, from a scenario that a user could write and with the figures that a user sees. */
+/** Predicts a case on virtual time, from a scenario that a user could write. */
 import { ComparedCluster } from '../../../src/experiments/compare/run/cluster.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import { scenarioRun } from '../../../src/scenario/start.ts';
 import { median } from '../row.ts';
-import type { Case, System } from './cases.ts';
+import { endsWithLeader, hasRegions, type Case, type Step, type System } from './cases.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
-/** As in a real trial, clients start once there is a leader, and warm up before the measurement. */
-const LOAD_AT = 5 * S;
-const BEGIN_AT = 8.5 * S;
+const WARM_UP_US = 2 * S;
+const CLIENTS_MAX = 8;
 
 /** Returns the median over the first `seeds` seeds. */
 export function predict(one: Case, system: System, seeds: number): number {
-  const scenario = parseScenario(JSON.stringify(scenarioOf(one, system)), one.title);
-  return median(
-    Array.from({ length: seeds }, (_, i) =>
-      measure(one, new ComparedCluster(scenarioRun(scenario, i + 1), { checks: false })),
-    ),
-  );
+  return median(Array.from({ length: seeds }, (_, i) => play(one, system, i + 1).value));
 }
 
+/** Returns the run of a case after its measurement. */
 export function runOf(one: Case, system: System, seed: number): ComparedCluster {
-  const scenario = parseScenario(JSON.stringify(scenarioOf(one, system)), one.title);
-  const run = new ComparedCluster(scenarioRun(scenario, seed), { checks: false });
-  measure(one, run);
-  return run;
+  return play(one, system, seed).run;
 }
 
-function scenarioOf(one: Case, system: System): object {
-  const load = { sessions: 0, pause: one.pauseMs * MS, transactions: 0, reads: 0, swaps: 0 };
-  const all = Array.from({ length: one.servers }, (_, i) => `n${i + 1}`);
-  const faults = {
-    kill: { type: 'crash', node: 'leader' },
-    freeze: { type: 'fault', node: 'leader', fault: 'freeze', settings: { duration: '60 s' } },
-    cut: { type: 'partition', groups: [['leader'], all] },
-    region: { type: 'fail-region', region: 'leader', power: true },
-  };
-  return {
+function play(one: Case, system: System, seed: number): { readonly run: ComparedCluster; readonly value: number } {
+  // As in a real trial, the first leader decides the roles and starts the clients. A run without commands finds it.
+  const idle = start(one, system, seed, []);
+  while (idle.measures.world.terms.length === 0) idle.runUntil(idle.cluster.now + S / 2);
+  const leader = `n${idle.measures.world.terms[0]!.node}`;
+  // Each seed strikes at another moment between two pings.
+  const beginAt = idle.cluster.now + WARM_UP_US + ((seed * 370 * MS) % S);
+  // A run's latency covers all its writes, so none may precede the fault.
+  const loadAt = one.measure === 'latency' ? beginAt : idle.cluster.now;
+  const sessions = Math.ceil(one.clients / CLIENTS_MAX);
+  const commands: object[] = [
+    ...(sessions > 0 ? [{ at: loadAt, type: 'configure', config: { load: { sessions } } }] : []),
+    { at: beginAt, type: 'network', settings: { loss: one.loss } },
+  ];
+  let at = beginAt;
+  for (const step of one.steps) {
+    if (step[0] === 'wait') at += step[1] * S;
+    else commands.push(...commandsOf(one, step, leader).map((command) => ({ at, ...command })));
+  }
+  const run = start(one, system, seed, commands);
+  const value = measure(one, run, beginAt, at);
+  const [refused] = run.cluster.scheduler.refused;
+  if (refused !== undefined) throw new Error(`${one.title}: ${refused.error}`);
+  return { run, value };
+}
+
+function start(one: Case, system: System, seed: number, commands: readonly object[]): ComparedCluster {
+  const load = { sessions: 0, pause: one.pauseMs * MS, transactions: 0, reads: 100 * one.reads, swaps: 0 };
+  const scenario = {
     synod: 1,
     title: one.title,
     like: system,
     nodes: one.servers,
-    clients: one.clients,
-    ...(one.fault === 'region' && { regions: 'three-continents' }),
+    clients: Math.min(one.clients, CLIENTS_MAX),
+    ...(hasRegions(one) && { regions: 'three-continents' }),
     config: { ...timersOf(one, system), clientTimeout: one.clientTimeoutS * S, load },
     network: { latency: `${one.delayMs} ms` },
-    commands: [
-      { at: LOAD_AT, type: 'configure', config: { load: { sessions: 1 } } },
-      { at: BEGIN_AT, type: 'network', settings: { loss: one.loss } },
-      ...(one.fault ? [{ at: BEGIN_AT, ...faults[one.fault] }] : []),
-      ...(one.healAfterS ? [{ at: BEGIN_AT + one.healAfterS * S, type: 'partition', groups: [all] }] : []),
-    ],
+    commands,
   };
+  return new ComparedCluster(scenarioRun(parseScenario(JSON.stringify(scenario), one.title), seed), { checks: false });
+}
+
+function commandsOf(one: Case, step: Exclude<Step, readonly ['wait', number]>, leader: string): object[] {
+  const all = Array.from({ length: one.servers }, (_, i) => `n${i + 1}`);
+  if (step[0] === 'heal')
+    return [
+      one.steps.some(([action]) => action === 'isolate') ? { type: 'partition', groups: [all] } : { type: 'mend' },
+    ];
+  const others = (node: string): string[] => all.filter((other) => other !== node);
+  const nodes = { leader: [leader], follower: others(leader).slice(0, 1), other: others(leader).slice(1, 2), all }[
+    step[1]
+  ];
+  const links = all.flatMap((from) => others(from).map((to) => ({ from, to })));
+  switch (step[0]) {
+    case 'kill':
+      return nodes.map((node) => ({ type: 'crash', node }));
+    case 'stop':
+      return nodes.map((node) => ({ type: 'crash', node, orderly: true }));
+    case 'start':
+      return nodes.map((node) => ({ type: 'restart', node }));
+    case 'freeze':
+      return nodes.map((node) => ({ type: 'fault', node, fault: 'freeze', settings: { duration: '60 s' } }));
+    case 'disk':
+      return nodes.map((node) => ({ type: 'fault', node, fault: 'slow-disk', settings: { sync: step[2] * MS } }));
+    case 'region':
+      return [{ type: 'fail-region', region: step[1], power: true }];
+    case 'isolate':
+      return nodes.map((node) => ({ type: 'partition', groups: [[node], others(node)] }));
+    case 'mute':
+      return [{ type: 'cut', links: links.filter(({ from }) => nodes.includes(from)) }];
+    case 'deafen':
+      return [{ type: 'cut', links: links.filter(({ to }) => nodes.includes(to)) }];
+    case 'cut':
+      return [{ type: 'cut', links: links.filter(({ from, to }) => nodes.includes(from) || nodes.includes(to)) }];
+  }
 }
 
 function timersOf({ timers }: Case, system: System): object {
@@ -64,26 +106,28 @@ function timersOf({ timers }: Case, system: System): object {
   return { heartbeat: tick / 2, syncLimit: zookeeper.syncLimit * tick, initLimit: zookeeper.initLimit * tick };
 }
 
-function measure(one: Case, run: ComparedCluster): number {
-  run.runUntil(BEGIN_AT);
+/** @param lastAt the time of the last step */
+function measure(one: Case, run: ComparedCluster, beginAt: number, lastAt: number): number {
+  run.runUntil(beginAt);
   const before = run.measured();
-  let after = before;
   for (let second = 1; second <= one.seconds; second++) {
-    run.runUntil(BEGIN_AT + second * S);
-    after = run.measured();
-    const { failover } = after.service;
-    if (one.measure === 'failover' && failover?.open === false && failover.from >= BEGIN_AT) return failover.us / S;
+    run.runUntil(lastAt + second * S);
+    const term = run.measures.world.terms.find(({ from }) => from > lastAt);
+    if (endsWithLeader(one) && term !== undefined) return (term.from - lastAt) / S;
   }
-  const refusal = run.cluster.scheduler.journal.find(({ refused }) => refused !== undefined)?.refused;
-  if (refusal !== undefined) throw new Error(`${one.title}: ${refusal}`);
+  const { elections, service } = run.measured();
   switch (one.measure) {
     case 'failover':
+    case 'recovery':
       return Infinity;
     case 'leaders':
-      return after.elections! - before.elections!;
+      return elections! - before.elections!;
+    case 'outage':
+      return service.outage!.us / S;
     case 'latency':
-      return after.service.latency!.median / MS;
+      return service.latency!.median / MS;
     case 'writes':
-      return after.service.answered - before.service.answered;
+    case 'operations':
+      return service.answered - before.service.answered;
   }
 }

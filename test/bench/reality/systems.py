@@ -1,4 +1,4 @@
-"""How to start etcd and ZooKeeper, recognize a new leader, and write. `writes` yields after each acknowledged write."""
+"""How to start etcd and ZooKeeper, recognize a new leader, and use it. `operate` yields after each success."""
 import http.client
 import struct
 
@@ -12,16 +12,15 @@ class Etcd:
     def command(self, host, servers, folder, timers):
         peers = ','.join(f'n{n}=http://{address(n)}:2380' for n in servers)
         url = f'http://{address(host)}'
-        # Pre-vote is the default since etcd 3.5.
-        return ['etcd', f'--name=n{host}', f'--data-dir={folder}', f'--initial-cluster={peers}', '--pre-vote',
+        return ['etcd', f'--name=n{host}', f'--data-dir={folder}', f'--initial-cluster={peers}',
                 f'--listen-peer-urls={url}:2380', f'--initial-advertise-peer-urls={url}:2380',
                 f'--listen-client-urls={url}:{self.port}', f'--advertise-client-urls={url}:{self.port}',
                 *(f'--{flag}={value}' for flag, value in timers.items())]
 
-    def writes(self, link):
-        body = b'{"key":"eA==","value":"MQ=="}'
+    def operate(self, link, is_read):
         while True:
-            link.sendall(b'POST /v3/kv/put HTTP/1.1\r\nHost: lab\r\nContent-Length: %d\r\n\r\n%s' % (len(body), body))
+            verb, body = (b'range', b'{"key":"eA=="}') if is_read() else (b'put', b'{"key":"eA==","value":"MQ=="}')
+            link.sendall(b'POST /v3/kv/%s HTTP/1.1\r\nHost: lab\r\nContent-Length: %d\r\n\r\n%s' % (verb, len(body), body))
             reply = http.client.HTTPResponse(link)
             reply.begin()
             if b'revision' not in reply.read():
@@ -35,7 +34,7 @@ class ZooKeeper:
 
     def command(self, host, servers, folder, timers):
         settings = {'tickTime': 2000, 'syncLimit': 5, 'initLimit': 10, **timers,
-                    'dataDir': folder, 'clientPort': self.port, 'admin.enableServer': 'false',
+                    'dataDir': folder, 'clientPort': self.port, 'admin.enableServer': 'false', 'maxClientCnxns': 0,
                     **{f'server.{n}': f'{address(n)}:2888:3888' for n in servers}}
         (folder / 'zoo.cfg').write_text(''.join(f'{name}={value}\n' for name, value in settings.items()))
         (folder / 'myid').write_text(str(host))
@@ -46,9 +45,10 @@ class ZooKeeper:
                 '-cp', '/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar',
                 'org.apache.zookeeper.server.quorum.QuorumPeerMain', f'{folder}/zoo.cfg']
 
-    def writes(self, link):
+    def operate(self, link, is_read):
         new_session = struct.pack('>iqiqi16s', 0, 0, 30000, 0, 16, b'')
         set_data = struct.pack('>iii1si1si', 1, 5, 1, b'/', 1, b'1', -1)
+        get_data = struct.pack('>iii1sb', 1, 4, 1, b'/', 0)
         with link.makefile('rb') as replies:
             def call(body):
                 link.sendall(struct.pack('>i', len(body)) + body)
@@ -56,7 +56,7 @@ class ZooKeeper:
 
             call(new_session)
             # A reply's error code follows its xid and zxid.
-            while call(set_data)[12:16] == bytes(4):
+            while call(get_data if is_read() else set_data)[12:16] == bytes(4):
                 yield
 
 

@@ -23,19 +23,20 @@ from systems import SYSTEMS
 # All clients share one host, which has the number of Synod's first client.
 CLIENTS = 16
 DATA = pathlib.Path('/dev/shm')
-PATIENCE_S = 90
+SLOW_SYNC = DATA / 'slow-sync'
 PR_SET_PDEATHSIG = 1
+SIGNALS = {'kill': signal.SIGKILL, 'stop': signal.SIGTERM, 'freeze': signal.SIGSTOP}
 
 
 def start_thread(work, *values):
     threading.Thread(target=work, args=values, daemon=True).start()
 
 
-def wait_for(what, condition):
-    deadline = monotonic() + PATIENCE_S
+def wait_for(what, condition, seconds=90):
+    deadline = monotonic() + seconds
     while not condition():
         if monotonic() > deadline:
-            raise TimeoutError(f'no {what} within {PATIENCE_S} s')
+            raise TimeoutError(f'no {what} within {seconds} s')
         sleep(0.02)
 
 
@@ -50,7 +51,9 @@ class Trial:
         self.plan, self.system = plan, SYSTEMS[plan['system']]
         self.region_of = {host: i for i, region in enumerate(plan['regions']) for host in region['nodes']}
         self.network = Network(self.delay)
-        self.processes, self.leaders, self.writes = {}, [], []
+        self.processes, self.leaders, self.answers = {}, [], []
+        self.servers = range(1, plan['servers'] + 1)
+        self.has_slow_disks = any(action == 'disk' for action, *_ in plan['steps'])
 
     def delay(self, source, target):
         here, there = self.region_of.get(source), self.region_of.get(target)
@@ -58,27 +61,35 @@ class Trial:
         return self.plan['delayMs'] / 1e3 + distance_us / 1e6
 
     def start(self):
-        servers = range(1, self.plan['servers'] + 1)
-        for host in servers:
+        if self.has_slow_disks:
+            subprocess.run(['cc', '-pthread', pathlib.Path(__file__).with_name('slow-sync.c'), '-o', SLOW_SYNC], check=True)
+        for host in [*self.servers, CLIENTS]:
             self.network.enter_new_host(host)
-            folder = DATA / str(host)
-            folder.mkdir(0o700)
-            self.processes[host] = subprocess.Popen(
-                self.system.command(host, servers, folder, self.plan['timers']), env={'PATH': os.environ['PATH']},
-                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, preexec_fn=prepare_server)
-        self.network.enter_new_host(CLIENTS)
         start_thread(interrupt_when_orphaned)
         start_thread(self.network.relay)
-        for host in servers:
-            start_thread(self.read_log, host)
+        for host in reversed(self.servers):
+            self.start_server(host)
         wait_for('leader', lambda: self.leaders)
         for _ in range(self.plan['clients']):
             start_thread(self.run_client)
-        wait_for('write', lambda: self.writes)
+        wait_for('answer', lambda: len(self.answers) >= self.plan['clients'])
         # The random part keeps the fault out of step with the servers' ticks.
-        sleep(3 + random.random())
+        sleep(3 + 2 * random.random())
         if any(process.poll() is not None for process in self.processes.values()):
             raise OSError('a server ended by itself')
+
+    def start_server(self, host):
+        folder = DATA / str(host)
+        folder.mkdir(0o700, exist_ok=True)
+        if host in self.processes:
+            self.processes[host].wait()
+        wrapper = [SLOW_SYNC, DATA / f'sync-{host}'] if self.has_slow_disks else []
+        self.network.enter(host)
+        self.processes[host] = subprocess.Popen(
+            [*wrapper, *self.system.command(host, self.servers, folder, self.plan['timers'])],
+            env={'PATH': os.environ['PATH']}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, preexec_fn=prepare_server)
+        self.network.enter(CLIENTS)
+        start_thread(self.read_log, host)
 
     def stop(self):
         for process in self.processes.values():
@@ -98,39 +109,69 @@ class Trial:
                 with socket.create_connection(leader, self.plan['clientTimeoutS']) as link:
                     link.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
                     began = monotonic()
-                    for _ in self.system.writes(link):
-                        self.writes.append((monotonic(), monotonic() - began))
+                    for _ in self.system.operate(link, lambda: random.random() < self.plan['reads']):
+                        self.answers.append((monotonic(), monotonic() - began))
                         sleep(self.plan['pauseMs'] / 1e3)
                         began = monotonic()
             sleep(0.05)
 
-    def strike(self, fault, leader):
-        if fault == 'cut':
-            self.network.cut_off = {leader}
-        elif fault == 'region':
+    def isolate(self, island):
+        hosts = [*self.servers, CLIENTS]
+        self.network.cuts = {(a, b) for a in hosts for b in hosts if (a in island) != (b in island)}
+
+    def strike(self, action, host, sync_ms=0):
+        if action in SIGNALS:
+            self.processes[host].send_signal(SIGNALS[action])
+        elif action == 'start':
+            self.start_server(host)
+        elif action == 'disk':
+            (DATA / f'sync-{host}').write_text(str(sync_ms))
+        elif action == 'isolate':
+            self.isolate({host})
+        elif action == 'region':
+            island = set(self.plan['regions'][self.region_of[host]]['nodes'])
             # Cutting the links first keeps the deaths silent, as in a power cut.
-            self.network.cut_off = set(self.plan['regions'][self.region_of[leader]]['nodes'])
-            for host in self.network.cut_off - {CLIENTS}:
-                self.processes[host].kill()
-        elif fault is not None:
-            self.processes[leader].send_signal({'kill': signal.SIGKILL, 'freeze': signal.SIGSTOP}[fault])
+            self.isolate(island)
+            for server in island - {CLIENTS}:
+                self.processes[server].kill()
+        else:
+            outgoing, incoming = {(host, peer) for peer in self.servers}, {(peer, host) for peer in self.servers}
+            self.network.cuts |= {'mute': outgoing, 'deafen': incoming, 'cut': outgoing | incoming}[action]
+
+    def play(self):
+        """Plays the steps, and returns when the last one began."""
+        leader, last = self.leaders[-1][1], monotonic()
+        followers = [host for host in self.servers if host != leader]
+        targets = {'leader': [leader], 'follower': followers[:1], 'other': followers[1:2], 'all': self.servers}
+        for action, *values in self.plan['steps']:
+            last = monotonic()
+            if action == 'wait':
+                sleep(*values)
+            elif action == 'heal':
+                self.network.cuts = set()
+            else:
+                for host in targets[values[0]]:
+                    self.strike(action, host, *values[1:])
+        return last
 
     def measure(self):
-        plan, before, began = self.plan, len(self.leaders), monotonic()
+        measure, began = self.plan['measure'], monotonic()
         self.network.lateness.clear()
-        self.network.loss = plan['loss']
-        self.strike(plan.get('fault'), self.leaders[-1][1])
-        if plan['measure'] == 'failover':
-            wait_for('new leader', lambda: len(self.leaders) > before)
-            return self.leaders[before][0] - began
-        if 'healAfterS' in plan:
-            sleep(plan['healAfterS'])
-            self.network.cut_off = set()
-        sleep(began + plan['seconds'] - monotonic())
-        if plan['measure'] == 'leaders':
-            return len(self.leaders) - before
-        latencies = [took for at, took in self.writes if at > began]
-        return len(latencies) if plan['measure'] == 'writes' else 1e3 * statistics.median(latencies)
+        self.network.loss = self.plan['loss']
+        last = self.play()
+        if measure in ('failover', 'recovery'):
+            wait_for('new leader', lambda: self.leaders[-1][0] > last, self.plan['seconds'])
+            return next(at for at, _ in self.leaders if at > last) - last
+        sleep(self.plan['seconds'])
+        answers = sorted(answer for answer in self.answers if answer[0] > began)
+        if measure == 'leaders':
+            return sum(at > began for at, _ in self.leaders)
+        if measure == 'latency':
+            return 1e3 * statistics.median(took for at, took in answers if at - took > began)
+        if measure == 'outage':
+            moments = [began, *(at for at, _ in answers), monotonic()]
+            return max(after - before for before, after in zip(moments, moments[1:]))
+        return len(answers)
 
 
 def interrupt_when_orphaned():
@@ -163,7 +204,8 @@ def main():
         mount_private_data()
         trial.start()
         value = trial.measure()
-        print(json.dumps({'value': round(value, 3), 'lateMs': round(1e3 * statistics.fmean(trial.network.lateness[:]), 2)}))
+        late_ms = 1e3 * statistics.fmean(trial.network.lateness[:])
+        print(json.dumps({'value': round(value, 3), 'lateMs': round(late_ms, 2), 'load': round(os.getloadavg()[0], 1)}))
     except (OSError, subprocess.CalledProcessError) as error:
         sys.exit(str(error))
     finally:

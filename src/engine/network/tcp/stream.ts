@@ -183,6 +183,5 @@ export function segmentOf({ waiting }: Stream, number: number): Segment | undefi
 }
 
 export function scheduleFailure({ failing }: Stream, { packet }: Packet, failure: Failure): void {
-    failing.splice(failing.findLastIndex(({ at }) => at <= failure.at) + 1, 0, { packet, ...failure });
-  }
-
+  failing.splice(failing.findLastIndex(({ at }) => at <= failure.at) + 1, 0, { packet, ...failure });
+}

@@ -67,11 +67,16 @@ export const zabSettings = defineSettings(
       group: 'Elections',
       label: 'Election',
       choices: [
-        { value: 'prompt', label: 'Prompt', meaning: 'Every vote counts at once, and a follower waits for its leader.' },
+        {
+          value: 'prompt',
+          label: 'Prompt',
+          meaning: 'Every vote counts at once, and a follower waits for its leader.',
+        },
         {
           value: 'zookeeper',
           label: 'ZooKeeper’s',
-          meaning: 'Servers repeat votes ever more slowly, overlook them during the last wait, and leave a leader that is not ready.',
+          meaning:
+            'Servers repeat votes ever more slowly, overlook them during the last wait, and leave a leader that is not ready.',
         },
       ],
       tooltip: 'How an election copes with late votes.',

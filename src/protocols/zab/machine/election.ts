@@ -88,8 +88,8 @@ export function broadcastVote(state: ServerState, out: Out): void {
 }
 
 export function setVoteTimer({ config, random, voteInterval }: ServerState, out: Out): void {
-  const { election, electionWait, voteAgain: longest } = config;
-  if (election === 'zookeeper') setTimer(VOTE, voteInterval ?? electionWait, out);
+  const { election, voteAgain: longest } = config;
+  if (election === 'zookeeper') setTimer(VOTE, voteInterval ?? longest, out);
   else setTimer(VOTE, nextInteger(random, Math.ceil(longest / 2), longest), out);
 }
 
@@ -158,7 +158,8 @@ export function electedLeader(state: ServerState, out: Out): NodeId | null {
     cancelFinalizeWait(state, out);
     return isElectedByOthers(state) ? choice.leader : null;
   }
-  const isUnanimous = state.config.election !== 'zookeeper' && state.configs.every(({ members }) => members.every(agrees));
+  const isUnanimous =
+    state.config.election !== 'zookeeper' && state.configs.every(({ members }) => members.every(agrees));
   if (isUnanimous || state.finalizeWait === 'expired') return choice.leader;
   if (state.finalizeWait === 'idle') {
     state.finalizeWait = 'running';

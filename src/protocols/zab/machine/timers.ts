@@ -11,7 +11,7 @@ export const LEADER_TIMEOUT = 'patience';
 /** Fires when the leader's next ping round is due. */
 export const PING = 'ping';
 
-/** ZooKeeper's `minNotificationInterval` is its wait for a better vote; this is its `maxNotificationInterval`. */
+/** ZooKeeper's `maxNotificationInterval`. */
 export const VOTE_INTERVAL_MAX_US = 60_000_000;
 
 const MEANINGS: { readonly [name: string]: string } = {

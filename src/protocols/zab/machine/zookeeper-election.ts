@@ -37,7 +37,7 @@ export function stepZooKeeperElection(state: ServerState, input: Input<ZabMessag
 }
 
 function onTimer(state: ServerState, name: string, out: Out): boolean {
-  const { config, refusals, voteInterval = config.electionWait } = state;
+  const { config, refusals, voteInterval = config.voteAgain } = state;
   if (name === VOTE && state.finalizeWait === 'running') setVoteTimer(state, out);
   else if (name === VOTE) {
     state.voteInterval = Math.max(voteInterval, Math.min(2 * voteInterval, VOTE_INTERVAL_MAX_US));
@@ -75,7 +75,8 @@ export function onClose(state: ServerState, from: NodeId, { round }: Close, out:
   if (leading?.followers.get(from)?.round === round) return dropFollower(state, leading, from, out);
   if (state.leader !== from || state.round !== round) return;
   const count = (refusals?.count ?? 0) + 1;
-  if (phase !== 'discovery' || count >= CONNECT_TRIES) return startElection(state, `${nameOf(from)} does not lead`, out);
+  if (phase !== 'discovery' || count >= CONNECT_TRIES)
+    return startElection(state, `${nameOf(from)} does not lead`, out);
   state.refusals = { count, willRetry: true };
   setTimer(LEADER_TIMEOUT, CONNECT_RETRY_US, out);
 }

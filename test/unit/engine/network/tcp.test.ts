@@ -2,8 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { isBreakNotice } from '../../../../src/engine/network/connection.ts';
 import { Router } from '../../../../src/engine/network/router.ts';
 import { completeNetwork } from '../../../../src/engine/network/settings.ts';
-import { assertStream, createStream, GIVE_UP_US, WAITING_MAX } from '../../../../src/engine/network/tcp/stream.ts';
+import { assertStream, createStream, WAITING_MAX } from '../../../../src/engine/network/tcp/stream.ts';
 import { TcpTransport } from '../../../../src/engine/network/tcp/tcp-transport.ts';
+import type { TcpRules } from '../../../../src/engine/network/tcp/rules.ts';
+import { TwoChannelTransport } from '../../../../src/engine/network/tcp/two-channels.ts';
 import { toScenario } from '../../../../src/scenario/to-scenario.ts';
 import { eventsOf } from '../../../support/events.ts';
 import { played, runOf } from '../../../support/scenarios.ts';
@@ -11,10 +13,14 @@ import { played, runOf } from '../../../support/scenarios.ts';
 const MS = 1000;
 
 /** Two nodes 10 ms apart, so the retransmission timeout is 220 ms. Times are in ms. */
-function pair() {
+function pair(own: Partial<TcpRules> = {}, secondKinds?: number[]) {
   const settings = completeNetwork({ latency: { distribution: 'constant', min: 10 * MS } });
-  const rules = { wantsNotice: () => true, giveUpAfter: () => GIVE_UP_US };
-  const net = new Router([1, 2], 1, settings, (router, state) => new TcpTransport(router, state, rules));
+  const rules = { wantsNotice: () => true, limits: () => ({}), ...own };
+  const net = new Router([1, 2], 1, settings, (router, state) =>
+    secondKinds
+      ? new TwoChannelTransport(router, state, rules, { kinds: secondKinds, limits: () => ({}) })
+      : new TcpTransport(router, state, rules),
+  );
   for (const node of [1, 2]) net.up(node, 0);
   const lines: string[] = [];
   let now = 0;
@@ -41,8 +47,8 @@ function pair() {
       net.onCut(now);
       return self;
     },
-    send() {
-      net.send({ from: 1, to: 2, kind: 0, at: now, bytes: Uint8Array.of(1), start: 0, end: 1, checksum: 0 });
+    send(kind = 0) {
+      net.send({ from: 1, to: 2, kind, at: now, bytes: Uint8Array.of(1), start: 0, end: 1, checksum: 0 });
       return self;
     },
     cut: () => self.do(() => net.partition([[1], [2]])),
@@ -150,6 +156,67 @@ describe('a TCP connection', () => {
   });
 });
 
+describe('a real system’s connection', () => {
+  const limits = () => ({ connectTimeout: 500 * MS, keepAlive: { idle: 4000 * MS, interval: 500 * MS, probes: 3 } });
+
+  it('closes after its last keep-alive probe, unless one was answered', () => {
+    const healedAt = (ms: number) =>
+      pair({ limits })
+        .cut()
+        .send()
+        .at(ms)
+        .heal()
+        .lines(/arrived|lost/);
+    expect(healedAt(4900)).toEqual(['7050 arrived 1']);
+    expect(healedAt(5100)).toEqual(['5500 lost 1 broken']);
+  });
+
+  it('has the connect timeout once it has closed, until a packet gets through', () => {
+    const closed = () => pair({ limits }).cut().send().at(6000);
+    expect(
+      closed()
+        .send()
+        .lines(/lost 2/),
+    ).toEqual(['6500 lost 2 broken']);
+    expect(
+      closed()
+        .heal()
+        .send()
+        .at(7000)
+        .cut()
+        .send()
+        .lines(/lost 3/),
+    ).toEqual(['12500 lost 3 broken']);
+  });
+
+  it('is replaced by an opening message if it has stalled, and the receiver is told first', () => {
+    expect(pair({ openingKind: 1 }).cut().send().at(1000).heal().send(1).lines()).toEqual([
+      '1000 lost 1 broken',
+      '1010 reset n2',
+      '1010 arrived 2',
+    ]);
+    expect(pair({ openingKind: 1 }).send().send(1).lines()).toEqual(['10 arrived 1', '10 arrived 2']);
+  });
+
+  it('does not hold up the other connection of the same servers', () => {
+    expect(pair({}, [1]).cut().send(1).at(1000).heal().send().send(1).lines()).toEqual([
+      '1010 arrived 2',
+      '1770 arrived 1',
+      '1770 arrived 3',
+    ]);
+  });
+
+  it('resends at the end of a slot of Linux’s timer wheel', () => {
+    const resends = pair({ wheelPhase: 0 })
+      .cut()
+      .send()
+      .at(4000)
+      .heal()
+      .lines(/resent/);
+    expect(resends.map((line) => parseInt(line))).toEqual([224, 448, 896, 1792, 3584, 7168]);
+  });
+});
+
 describe('a stream’s invariants', () => {
   const segment = (packet: number, isMissing = true) => ({ packet: { packet, connection: 0 }, isMissing });
   it.each([
@@ -159,7 +226,7 @@ describe('a stream’s invariants', () => {
     ['sender’s connection', { waiting: [segment(1)], generation: 1 }],
     ['can fail', { failing: [{ packet: 1, at: 0 }] }],
   ])('a broken one is named: %s', (words, fields) => {
-    expect(() => assertStream({ ...createStream(1, 2), ...fields })).toThrow(words);
+    expect(() => assertStream({ ...createStream(1, 2, null), ...fields })).toThrow(words);
   });
 });
 
@@ -179,17 +246,18 @@ describe('a run over TCP', () => {
           1,
           ({ type, on }) => type === 'lead' && on,
         );
-      expect(failover(false)).toBeCloseTo(0.2, 1);
+      expect(failover(false)).toSatisfy((seconds) => seconds > 0.2 && seconds < 0.35);
       expect(failover(true)).toBeCloseTo(10.2, 0);
     },
   );
 
-  it('etcd reconnects during a long cut, so it does not wait for a late resend as plain TCP does', () => {
+  it('etcd waits for a late resend after a long cut, except in a run of engine 6', () => {
     const commands = ['at: 3 s, type: partition, groups: [[n1], [n2], [n3], [c1]]', 'at: 21 s, type: restore-region'];
-    const recovery = (system: string) =>
-      secondsTo(scenario(system, 36, ...commands), 21, ({ type }) => type === 'return');
-    expect(recovery('like: etcd')).toBeLessThan(5);
-    expect(recovery('protocol: raft, timers: etcd, transport: tcp')).toBeGreaterThan(7);
+    const run = scenario('like: etcd', 36, ...commands);
+    const recovery = (engine: number) =>
+      secondsTo({ ...run, header: { ...run.header, engine } }, 21, ({ type, on }) => type === 'lead' && on);
+    expect(recovery(6)).toBeLessThan(5);
+    expect(recovery(run.header.engine)).toBeGreaterThan(7);
   });
 
   it('an exported scenario keeps the transport and a power cut of the leader', () => {

@@ -47,6 +47,7 @@ const messages: readonly ZabMessage[] = [
   { type: 'up-to-date', epoch: 302, upTo: 100_001 },
   { type: 'propose', index: 100_001, entry },
   { type: 'commit', epoch: 302, upTo: 100_001 },
+  { type: 'close', round: 400 },
   { type: 'ping', epoch: 302, round: 1_000 },
   { type: 'pong', epoch: 302, round: 1_000 },
   {
