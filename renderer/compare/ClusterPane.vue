@@ -6,6 +6,7 @@ import type { ComparisonInfo } from '../../src/contract/index.ts';
 import { nameOf } from '../../src/kit/protocol.ts';
 import { capital } from '../../src/util/format.ts';
 import { useBridge } from '../bridge.ts';
+import RealityChip from '../components/RealityChip.vue';
 import UiTip from '../components/UiTip.vue';
 import { slotWord } from '../../src/view/model/words.ts';
 import { asSentences } from '../../src/view/model/moment-text.ts';
@@ -162,6 +163,7 @@ onUnmounted(scope.close);
   <section class="cluster" :aria-label="title" @pointerdown.capture="touch" @focusin="touch">
     <header>
       <h2 class="truncate">{{ title }}</h2>
+      <RealityChip :run="scope.run" />
       <p
         class="truncate"
         :title="leader?.node ? `${nameOf(leader.node)} ${leader.text} ${leader.rank ?? ''}` : undefined"

@@ -5,7 +5,6 @@ import { computed, ref } from 'vue';
 import {
   columns,
   medianText,
-  runRealityNotes,
   singleRunNotes,
   sortedBy,
   unchosenSettings,
@@ -21,7 +20,7 @@ const props = defineProps<{
   rows: readonly TitledMeasurement[];
   /** Results across seeds, in row order; `null` shows the values of this run. */
   repeated: RepeatedComparison | null;
-  /** Whether all columns and notes are shown. Those on fairness and on real systems always are. */
+  /** Whether all columns and notes are shown. A warning that the comparison is unfair always is. */
   isFull: boolean;
 }>();
 
@@ -34,8 +33,7 @@ const column = computed(() => visible.value.find(({ id }) => id === by.value) ??
 const shown = computed(() => sortedBy(props.rows, column.value, sortValue, reversed.value));
 const notes = computed(() => {
   const { repeated, rows } = props;
-  if (repeated === null && !props.isFull)
-    return [...runRealityNotes(comparison.headers, rows), ...unchosenSettings(comparison.headers)];
+  if (repeated === null && !props.isFull) return unchosenSettings(comparison.headers);
   if (repeated === null) return ['One run names no winner.', ...singleRunNotes(comparison.headers, rows)];
   if (!repeated.isContested) return repeated.notes;
   return ["Bold marks a winner: the middle half of its seeds overlaps no other's.", ...repeated.notes];

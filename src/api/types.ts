@@ -143,6 +143,12 @@ export interface RunResult {
     /** The longest time from the loss of a leader to the next one. */
     readonly failover: Span | null;
   };
+  /** With `like`: whether such a run has been compared with the real system. */
+  readonly reality?: {
+    readonly status: 'measured' | 'unmeasured' | 'differs';
+    readonly unmeasured: readonly string[];
+    readonly differences: readonly string[];
+  };
   readonly program?: {
     /** Judges the replies alone; see also `failures`. */
     readonly verdict: 'passed' | 'violation' | 'unanswered' | 'unknown';

@@ -30,7 +30,7 @@ export {
   type TitledMeasurement,
 } from '../experiments/compare/columns.ts';
 export { unchosenSettings } from '../experiments/compare/fairness.ts';
-export { runRealityNotes, singleRunNotes } from '../experiments/compare/summary.ts';
+export { singleRunNotes } from '../experiments/compare/summary.ts';
 export type { ServiceSeries } from '../check/service/series.ts';
 export { serviceFacts } from '../check/service/text.ts';
 export { leaderFault } from '../engine/cluster/script/leader-faults.ts';

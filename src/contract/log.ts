@@ -198,7 +198,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'powerCut':
       return `${nameOf(event.node)} lost power`;
     case 'stopping':
-      return `${nameOf(event.node)} began to hand over, in order to stop`;
+      return `${nameOf(event.node)} began to shut down`;
     case 'crash':
       if (event.point === 'orderly') return `${nameOf(event.node)} stopped`;
       return event.error === ''

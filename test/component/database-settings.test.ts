@@ -23,9 +23,12 @@ describe('the load settings', () => {
     const { returned } = on.run.world!.counters;
     expect(throughput(on.run.world!).perSecond).toBeGreaterThan(0);
     expect(returned).toBeGreaterThan(0);
-    one<HTMLButtonElement>('section[aria-label="Load"] [role="switch"]').click();
+    const [enabled, nearest] = document.querySelectorAll<HTMLElement>('section[aria-label="Load"] [role="switch"]');
+    nearest.click();
     await advanceClock(150);
-    expect(on.run.world!.config).toMatchObject({ load: { sessions: 0, keys: 8 } });
+    enabled.click();
+    await advanceClock(150);
+    expect(on.run.world!.config).toMatchObject({ load: { sessions: 0, keys: 8, nearest: true } });
     expect(document.querySelector('.mix')).toBeNull();
   });
 

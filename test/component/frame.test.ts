@@ -1,7 +1,7 @@
 import { createPinia } from 'pinia';
 import { afterEach, describe, expect, it } from 'vitest';
 import { CONTENTS, renderPage } from '../../renderer/dialogs/manual/pages.ts';
-import RunMenu from '../../renderer/panels/bar/RunMenu.vue';
+import RealityChip from '../../renderer/components/RealityChip.vue';
 import SidePanel from '../../renderer/panels/side/SidePanel.vue';
 import TimelineStrip from '../../renderer/panels/timeline/TimelineStrip.vue';
 import { useColumn } from '../../renderer/stores/column.ts';
@@ -122,11 +122,13 @@ describe('the quick controls', () => {
   });
 });
 
-it('the title of a run like etcd says so', async () => {
+it('the bar of a run like etcd says so, with the verdict', async () => {
   const { run } = await scene();
   await run.newRun({ protocol: 'raft', presets: { like: 'etcd' }, nodes: 3, seed: 1 });
-  show(RunMenu);
-  expect(one('h1').textContent).toContain('like etcd');
+  show(RealityChip, { run, namesSystem: true });
+  await settled();
+  // Without the preset's settings, this Raft has options that etcd lacks.
+  expect(one('.bar-chip').textContent).toContain('like etcd: known difference');
 });
 
 it('every link of the built-in manual leads to a page and a heading', () => {

@@ -24,6 +24,11 @@ test('real systems are started, compared and swept, with their own flags', async
   await button('like etcd: known difference').click();
   await expect(page.getByRole('dialog')).toContainText('Known difference: etcd refuses to start');
   await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await app.advance(0.1);
+  await person.choose(2, 'Shut down');
+  await app.advance(0.3);
+  await person.expectUp(2, false);
   await person.openSettings();
   await expect(page.getByRole('group', { name: 'Configuration of etcd' })).toContainText('--election-timeout=300');
 
@@ -39,7 +44,7 @@ test('real systems are started, compared and swept, with their own flags', async
   await expectAccessible(app, 'a new comparison of real systems', '[role="dialog"]');
   await button('Start').click();
   await expect(page.getByRole('rowheader')).toHaveText(['Multi-Paxos', 'etcd', 'ZooKeeper']);
-  await expect(page.getByText('Not compared with a real ZooKeeper:')).toBeVisible();
+  await expect(button('not measured')).toHaveCount(2);
   await button('All columns and notes').click();
   await expect(page.getByText('The model leaves out congestion')).not.toContainText('differ');
 

@@ -12,7 +12,7 @@ import { useUi, type Theme } from '../../stores/ui.ts';
 import LabChip from '../lab/LabChip.vue';
 import BackToComparison from './BackToComparison.vue';
 import MutantChip from './MutantChip.vue';
-import RealityChip from './RealityChip.vue';
+import RealityChip from '../../components/RealityChip.vue';
 import RunAlerts from './RunAlerts.vue';
 import RunMenu from './RunMenu.vue';
 import WordMark from './WordMark.vue';
@@ -35,7 +35,7 @@ useFindable(() => themes.map(({ value, label }) => ({ title: label, about: '', p
       <WordMark />
       <BackToComparison />
       <RunMenu />
-      <RealityChip />
+      <RealityChip :run="run" names-system />
       <ActionButton name="new-run" look="ghost" word />
       <ActionButton v-if="run.program !== null" name="rerun-program" look="ghost" square />
     </div>

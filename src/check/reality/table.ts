@@ -4,12 +4,12 @@ import text from '../../protocols/measured.json?raw';
 /** What the bench can measure: its name in a sentence, its unit, and the columns of a comparison that it vouches for. */
 export const FIGURES = {
   failover: { label: 'failover', unit: ' s', columns: ['failover', 'leaderless'] },
-  recovery: { label: 'time to a leader', unit: ' s', columns: ['failover', 'leaderless'] },
+  recovery: { label: 'recovery', unit: ' s', columns: ['failover', 'leaderless'] },
   leaders: { label: 'new leaders', unit: '', columns: ['elections'] },
   outage: { label: 'outage', unit: ' s', columns: ['outage'] },
   latency: { label: 'write latency', unit: ' ms', columns: ['latency'] },
-  writes: { label: 'writes done', unit: '', columns: ['decisions', 'answered'] },
-  operations: { label: 'operations done', unit: '', columns: ['answered'] },
+  writes: { label: 'writes', unit: '', columns: ['decisions', 'answered'] },
+  operations: { label: 'operations', unit: '', columns: ['answered'] },
 } as const;
 
 export interface MeasuredCase {

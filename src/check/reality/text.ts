@@ -1,9 +1,15 @@
 import { FIGURES, figureText } from './table.ts';
 import type { Reality } from './verdict.ts';
+import { plural } from '../../util/plural.ts';
 
 const NAMED_MAX = 5;
 
 export const STATUS_TEXTS = { measured: 'measured', unmeasured: 'not measured', differs: 'known difference' } as const;
+
+/** Returns the verdict in two or three words. */
+export function statusText({ status, cases: [first] }: Reality): string {
+  return first === undefined ? STATUS_TEXTS[status] : `${FIGURES[first.figure].label} measured`;
+}
 
 /** Returns the verdict as clauses in lower case, the gravest first. */
 export function realityLines({ system, unmeasured, differences, cases }: Reality): string[] {
@@ -15,10 +21,9 @@ export function realityLines({ system, unmeasured, differences, cases }: Reality
   if (cases.length === 0) return lines;
   const versions = [...new Set(cases.map(({ version }) => version))].join(' and ');
   const figures = [...new Set(cases.map(({ figure }) => figure))].map((figure) => {
-    const own = cases.filter((one) => one.figure === figure).sort((a, b) => errorOf(b) - errorOf(a));
-    const { label, unit } = FIGURES[figure];
-    const which = own.length === 1 ? 'on the bench' : `in the worst of ${own.length} bench cases`;
-    return `${label} (${which}, ${figureText(own[0]!.real)}${unit} real and ${figureText(own[0]!.predicted)}${unit} predicted)`;
+    const own = cases.filter((one) => one.figure === figure).sort((a, b) => errorOf(a) - errorOf(b));
+    const range = [...new Set([own[0]!, own.at(-1)!].map(errorText))].join(' to ');
+    return `${FIGURES[figure].label} (error ${range} in ${plural(own.length, 'case')})`;
   });
   return [`compared with a real ${system} ${versions}: only ${figures.join(' and ')}`];
 }
@@ -35,5 +40,12 @@ export function realityNotes(title: string, reality: Reality | undefined): strin
     : realityLines(reality).map((line) => `${title}: ${line}.`);
 }
 
-const errorOf = ({ real, predicted }: Reality['cases'][number]): number =>
-  real === predicted ? 0 : Math.abs(predicted / real - 1);
+type Figures = Reality['cases'][number];
+
+const errorOf = ({ real, predicted }: Figures): number => (real === predicted ? 0 : predicted / real - 1);
+
+function errorText(one: Figures): string {
+  if (one.real === 0 && one.predicted !== 0) return `+${figureText(one.predicted)}`;
+  const percent = Math.round(100 * errorOf(one));
+  return `${percent > 0 ? '+' : percent < 0 ? '−' : ''}${Math.abs(percent)} %`;
+}

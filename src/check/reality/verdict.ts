@@ -82,7 +82,9 @@ function judge(system: KnownSystem, header: RunHeader, exposure: Exposure): Real
   const kinds = kindsOf(own.filter(({ faults }) => sameJson(faults, profile.faults)))
     .map((cases) => ({ cases, gaps: gapsTo(cases, profile, exposure.hasTimedOut) }))
     .sort((a, b) => a.gaps.length - b.gaps.length);
-  const unmeasured = kinds[0]?.gaps ?? [faultsText(profile.faults), ...profile.traits];
+  const unmeasured = kinds[0]?.gaps ?? [
+    [faultsText(profile.faults), listText(profile.traits)].filter(Boolean).join(', with '),
+  ];
   const cases = kinds
     .flatMap((kind) => (kind.gaps.length === 0 ? kind.cases : []))
     .map(({ name, version, figure, real, predicted }) => ({ name, version, figure, real, predicted }));
@@ -121,7 +123,11 @@ function gapsTo(
       : `${unit === 'count' ? `${value} ${value === 1 ? name.replace(/s$/, '') : name}` : `${name} ${amountText(value, unit)}`} (measured: ${range})`;
   });
   const subject = faults.length === 0 ? 'this set-up' : faultsText(faults);
-  return [...extra, ...(lacking.length > 0 ? [`${subject} without ${listText(lacking)}`] : []), ...new Set(outside)];
+  return [
+    ...(extra.length > 0 ? [`${subject} with ${listText(extra)}`] : []),
+    ...(lacking.length > 0 ? [`${subject} without ${listText(lacking)}`] : []),
+    ...new Set(outside),
+  ];
 }
 
 function isCovered({ value, covers }: Quantity, low: number, high: number): boolean {

@@ -27,7 +27,7 @@ export type ServiceRecord = { readonly seq: number; readonly at: number } & (
 
 const ABOUT_LEADERS: ReadonlySet<RunEvent['type']> = new Set([
   'lead', 'crash', 'start', 'partition', 'cut', 'mend', 'members', 'configure', 'added', 'removed', 'fault',
-  'network', 'link',
+  'network', 'link', 'stopping',
 ]); // prettier-ignore
 
 export class ServiceLog {
@@ -149,6 +149,8 @@ export class ServiceLog {
   private findLeader(seq: number, world: World): void {
     const before = this.leadership.leader;
     this.leadership = leadershipIn(world, this.erased);
+    // A leader takes no writes while it hands over, so the failover counts from the orderly stop.
+    if (world.nodes.get(this.leadership.leader ?? 0)?.isStopped) this.leadership = { ...this.leadership, leader: null };
     const { leader } = this.leadership;
     if (leader !== before) this.add({ type: 'leader', seq, at: world.at, leader });
   }

@@ -2,8 +2,8 @@
 synod: 1
 title: What does a rolling restart cost?
 about: >
-  Three servers are stopped and restarted in turn, the leader last. etcd's leader first hands over, which takes a round
-  trip. ZooKeeper's closes its connections, and the others elect a new one. Remove "orderly" to see what kill -9 costs.
+  Three servers are stopped and restarted in turn, the leader last. etcd's leader first hands over, which takes three
+  messages. ZooKeeper's closes its connections, and the others elect a new one. Remove "orderly" to see what kill -9 costs.
 compare:
   - { like: etcd, config: { load: { pause: 200 ms, transactions: 0, reads: 0, swaps: 0 } } }
   - { like: zookeeper, config: { load: { pause: 200 ms, transactions: 0, reads: 0, swaps: 0 } } }

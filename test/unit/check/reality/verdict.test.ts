@@ -115,9 +115,9 @@ test('unknown events, settings and header fields, and earlier engines, are unmea
     realityOf({ ...header, engine: 6 }, { ...world.exposure }),
   ];
   expect(verdicts.flatMap(({ unmeasured }) => unmeasured)).toEqual([
-    '"flood" events',
-    'load.bursts',
-    '"mutant"',
+    'leader killed with "flood" events',
+    'leader killed with load.bursts',
+    'leader killed with "mutant"',
     'the model of an earlier Synod',
   ]);
 });

@@ -100,7 +100,7 @@ test('a mistake in a file is reported with its line', () => {
   );
 });
 
-test.each(['election-timeout', 'loss-cost', 'etcd-election-timeout', 'distance-cost'])(
+test.each(['election-timeout', 'loss-cost', 'etcd-election-timeout', 'distance-cost', 'rolling-restart'])(
   '%s is the same sweep after an export',
   (name) => {
     const start = experimentIn(experiments[name], name, null);

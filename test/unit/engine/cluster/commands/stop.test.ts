@@ -22,6 +22,7 @@ const refusals = (run: ComparedCluster) => run.cluster.scheduler.refused.map(({ 
 test('a stopped leader hands over within milliseconds, and a crashed one costs a timeout', () => {
   const [stopped, crashed] = [play([STOP], 6), play([STOP.replace('true', 'false')], 6)];
   expect(stopped.measured().service.failover.us).toBeLessThan(5000);
+  expect(stopped.measured().service.failover.from).toBe(3 * S);
   expect(crashed.measured().service.failover.us).toBeGreaterThan(0.9 * S);
   expect([stopped, crashed].flatMap(down).map(({ isStopped }) => isStopped)).toEqual([true, undefined]);
 });
