@@ -4,6 +4,7 @@
  */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { withoutNewerPresets } from '../../engine/cluster/presets.ts';
 import { EXACT_ENGINES } from '../../engine/cluster/run.ts';
 import type { ComparedStart } from '../../experiments/compare/run/cluster.ts';
 import { journalOrigin, type JournalOrigin } from '../../host/jobs/job-journal.ts';
@@ -69,7 +70,8 @@ export function startForResume<Start extends Pick<ComparedStart, 'header'> & Par
   { engine: newest, folder }: Resume,
   start: Start,
 ): Start {
-  const { header, expected } = start;
+  const { expected } = start;
+  const header = withoutNewerPresets(start.header, newest);
   const engine = Math.min(newest, header.engine);
   const { presets, ...released } = header;
   const { settingTable } = protocolNamed(header.protocol);

@@ -1,4 +1,5 @@
 /** Turns `like`, `timers` and `transport` into a protocol's settings, and back. */
+import { hasSettingsAfter } from '../../kit/config/engines.ts';
 import type { TimerName, Timing } from '../../kit/timing.ts';
 import { kitNamed } from '../../protocols/kits.ts';
 import { systemNamed } from '../../protocols/systems.ts';
@@ -74,6 +75,18 @@ export function refitted(base: RunHeader, header: RunHeader): RunHeader {
   );
   const fitted = after.filter(([path]) => !overridden.includes(path) && settingAt(config, path) === before.get(path));
   return { ...header, config: fitted.reduce(withSetting, config) };
+}
+
+/** Leaves out the settings that `like` supplies today, but that `engine` lacks. The user's own values stay. */
+export function withoutNewerPresets(header: RunHeader, engine: number): RunHeader {
+  const { like, overridden = [] } = header.presets ?? {};
+  const { settingTable } = kitNamed(header.protocol).machine;
+  const config = { ...(header.config as ConfigFields) };
+  for (const [name, value] of Object.entries(systemNamed(like)?.settings(config) ?? {})) {
+    const isSupplied = config[name] === value && !overridden.includes(name);
+    if (isSupplied && hasSettingsAfter(settingTable, { [name]: value }, engine)) delete config[name];
+  }
+  return { ...header, config };
 }
 
 type SettingEntry = readonly [path: string, value: unknown];

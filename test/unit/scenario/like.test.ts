@@ -180,3 +180,11 @@ test.each([
     warnings.map((one) => expect.stringMatching(one)),
   );
 });
+
+test('a resume folder of engine 6 keeps the like of that engine, and refuses a newer setting of the user’s', () => {
+  const resumed = (text: string) =>
+    startForResume({ engine: 6, folder: 'old', build: null }, { header: headerOf(text) }).header;
+  expect(resumed('like: etcd').engine).toBe(6);
+  expect(resumed('like: zookeeper').config).not.toHaveProperty('election');
+  expect(() => resumed('like: zookeeper\nconfig: { election: zookeeper }')).toThrow('Choose another folder');
+});
