@@ -15,8 +15,8 @@ interface Storage {
   readonly faults: Map<string, FaultSettings>;
   slow: boolean;
   lies: boolean;
-  /** The encoded save that a slow disk has not synced yet. */
-  waiting: Uint8Array | null;
+  /** The encoded saves that a slow disk has not synced yet, oldest first. */
+  waiting: Uint8Array[];
   /** Saves that are synced but not yet applied to `disk`. */
   readonly synced: SaveJournal;
 }
@@ -25,7 +25,7 @@ export type EventDisksData = readonly {
   readonly node: NodeId;
   readonly disk: DiskData;
   readonly faults: readonly (readonly [string, FaultSettings])[];
-  readonly waiting: Uint8Array | null;
+  readonly waiting: readonly Uint8Array[];
 }[];
 
 export class EventDisks {
@@ -33,7 +33,7 @@ export class EventDisks {
 
   constructor(data: EventDisksData = []) {
     for (const { node, disk, faults, waiting } of data) {
-      const storage = createStorage(new Disk(disk), new Map(faults), waiting);
+      const storage = createStorage(new Disk(disk), new Map(faults), [...waiting]);
       setConditions(storage);
       this.storages.set(node, storage);
     }
@@ -43,12 +43,12 @@ export class EventDisks {
     return [...this.storages].map(([node, storage]) => {
       const { disk, faults, waiting } = storage;
       storage.synced.flush();
-      return { node, disk: disk.save(), faults: [...faults], waiting };
+      return { node, disk: disk.save(), faults: [...faults], waiting: [...waiting] };
     });
   }
 
   setInitialRecords(node: NodeId, records: readonly Saved[]): void {
-    this.storages.set(node, createStorage(new Disk(diskWith(records)), new Map(), null));
+    this.storages.set(node, createStorage(new Disk(diskWith(records)), new Map(), []));
   }
 
   start(node: NodeId, how: DiskAtStart): readonly Saved[] {
@@ -66,8 +66,8 @@ export class EventDisks {
    */
   saved(node: NodeId, bytes: Uint8Array, from: number, to: number): boolean {
     const storage = this.storageOf(node);
-    if (storage.slow) {
-      storage.waiting = bytes.slice(from, to);
+    if (this.isSlow(node)) {
+      storage.waiting.push(bytes.slice(from, to));
       return false;
     }
     sync(storage, bytes, from, to);
@@ -75,14 +75,14 @@ export class EventDisks {
   }
 
   isSlow(node: NodeId): boolean {
-    return this.storageOf(node).slow;
+    const { slow, waiting } = this.storageOf(node);
+    return slow || waiting.length > 0;
   }
 
-  /** Completes a slow disk's sync. Returns the pending save, or null if there was none. */
+  /** Completes a slow disk's sync. Returns the oldest pending save, or null if there was none. */
   synced(node: NodeId): Uint8Array | null {
     const storage = this.storageOf(node);
-    const { waiting } = storage;
-    storage.waiting = null;
+    const waiting = storage.waiting.shift() ?? null;
     if (waiting !== null) sync(storage, waiting, 0, waiting.length);
     return waiting;
   }
@@ -95,7 +95,7 @@ export class EventDisks {
 
   crash(node: NodeId): void {
     const storage = this.storageOf(node);
-    storage.waiting = null;
+    storage.waiting = [];
     storage.synced.flush();
     storage.disk.crash();
   }
@@ -107,14 +107,14 @@ export class EventDisks {
   private storageOf(node: NodeId): Storage {
     let storage = this.storages.get(node);
     if (storage === undefined) {
-      storage = createStorage(new Disk(), new Map(), null);
+      storage = createStorage(new Disk(), new Map(), []);
       this.storages.set(node, storage);
     }
     return storage;
   }
 }
 
-function createStorage(disk: Disk, faults: Storage['faults'], waiting: Uint8Array | null): Storage {
+function createStorage(disk: Disk, faults: Storage['faults'], waiting: Uint8Array[]): Storage {
   return { disk, faults, slow: false, lies: false, waiting, synced: new SaveJournal(disk) };
 }
 

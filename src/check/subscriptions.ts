@@ -67,6 +67,8 @@ function treatmentOf(type: EventType): number {
     case 'lost':
       return PACKET;
     case 'timer':
+    case 'syncing':
+    case 'backendSynced':
     case 'broken':
     case 'placed':
     case 'retiring':

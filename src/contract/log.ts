@@ -89,6 +89,8 @@ export function rowWith(event: RunEvent, packet: PacketWorld | null): LogRow {
       return { event, group: 'checks', nodes: [], packet: null };
     case 'broken':
       return { event, group: 'faults', nodes: [event.node, event.peer], packet: null };
+    case 'syncing':
+    case 'backendSynced':
     case 'synced':
       return { event, group: 'disk', nodes: [event.node], packet: null };
     case 'link':
@@ -143,6 +145,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'given':
       return `${nameOf(event.node)} was given ${givenKitOf(protocol.name).describe(event.records)}`;
     case 'save':
+      if (event.records.length === 0) return `${nameOf(event.node)} waited for its earlier saves`;
       return `${nameOf(event.node)} saved ${event.records.map((record) => protocol.describeSaved(record)).join('; ')}`;
     case 'setTimer':
       return `${nameOf(event.node)} set a timer: ${protocol.describeTimer(event.name)}, in ${latencyText(event.due - event.at)}`;
@@ -220,6 +223,10 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return `${nameOf(event.node)} lost its connection to ${nameOf(event.peer)}`;
     case 'synced':
       return `${nameOf(event.node)} synced its save`;
+    case 'syncing':
+      return `${nameOf(event.node)} started a sync${event.saves > 1 ? ` for ${event.saves} steps` : ''}${event.background ? ', in the background' : ''}`;
+    case 'backendSynced':
+      return `${nameOf(event.node)} synced its database file, for which replies had waited`;
     case 'held':
       return `held: ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
     case 'retimed':

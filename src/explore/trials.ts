@@ -118,7 +118,7 @@ class DirectedTrial {
     const state = cluster.scheduler.stateOf(node);
     if (state.up && this.#schedule.restarts) cluster.command({ type: 'crash', node, point: 'now' });
     clearNodeFaults(cluster, node);
-    cluster.runUntil(Math.max(cluster.now, state.up ? state.blockedUntil : 0) + STEP_GAP_US);
+    cluster.runUntil(Math.max(cluster.now, cluster.readyAt(node)) + STEP_GAP_US);
   }
 
   #round(): void {

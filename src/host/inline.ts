@@ -15,7 +15,8 @@ import {
   type SchedulerState,
   type Window,
 } from '../engine/cluster/scheduler/scheduler.ts';
-import { NodeRunner, type RunnerData } from './runner.ts';
+import { NodeRunner } from './runner.ts';
+import type { RunnerData } from './runner/data.ts';
 import { Disk, type DiskData } from '../engine/cluster/disk/disk.ts';
 import { givenDisk } from '../engine/cluster/given.ts';
 import type { ReportFacts } from '../protocols/program/checks/facts.ts';
@@ -204,6 +205,13 @@ export class InlineCluster {
   /** Returns a copy of a running node's memory, timers and waiting inputs; null if the node is down. */
   runnerOf(node: NodeId): RunnerData | null {
     return this.runners.get(node)?.save() ?? null;
+  }
+
+  /** Returns when a node's freeze and the running syncs of its disk end, µs; 0 if the node is down. */
+  readyAt(node: NodeId): number {
+    const runner = this.runnerOf(node);
+    if (runner === null) return 0;
+    return Math.max(this.scheduler.stateOf(node).blockedUntil, runner.queue.due, runner.backend.until);
   }
 
   /** Returns a node's disk records, ascending by key. */

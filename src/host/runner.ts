@@ -7,30 +7,38 @@
  * A frozen node, or one waiting for a slow disk, does nothing until `blockedUntil`; inputs and timers wait. A slow save
  * becomes durable at the sync, and the step's remaining effects follow as a separate step. Until then the node shows
  * its view from before the step, because a crash would undo the vote.
+ *
+ * Where saves share syncs (kit/syncing.ts), a sync starts once the node has nothing else to do at that virtual time.
  */
 import { Reader } from '../util/codec.ts';
-import { messageOf, nameOf } from '../kit/protocol.ts';
+import { isClient, nameOf } from '../kit/protocol.ts';
 import type { AnyProtocol, Effect, Input, Inspection, NodeSetup, Saved, NodeView } from '../kit/protocol.ts';
 import { healthyConditions } from '../engine/network/faults/conditions.ts';
 import type { NodeConditions } from '../engine/network/faults/fault.ts';
 import {
   readHead,
+  STEP_BACKEND,
   STEP_CORRUPT,
   STEP_CRASH,
   STEP_FIRED,
   STEP_INPUT,
   STEP_SELF,
   STEP_SYNCED,
+  STEP_SYNCING,
   STEP_TIMER,
   STEP_UNFIRED,
   type NodeOutput,
 } from '../engine/cluster/scheduler/batch.ts';
 import { checksumOf } from '../engine/cluster/scheduler/checksum.ts';
 import { DISK_FULL, type CrashPoint } from '../engine/cluster/events/events.ts';
+import { errorText, unsavedText } from './runner/crash-text.ts';
 import { EffectWriter } from './runner/effects.ts';
 import { Inputs, type PendingInput } from './runner/inputs.ts';
-import { Timers, type TimersData } from './runner/timers.ts';
+import { Timers } from './runner/timers.ts';
 import type { DiskSave, DiskWrite } from '../engine/cluster/disk/disk.ts';
+import { afterApply, IDLE_BACKEND, resultsDue, withResult } from './runner/backend.ts';
+import type { RunnerData, SuspendedStep } from './runner/data.ts';
+import { isSteady, SyncQueue } from './runner/sync-queue.ts';
 
 interface RunnerOptions {
   readonly protocol: AnyProtocol;
@@ -39,29 +47,6 @@ interface RunnerOptions {
   readonly observe: boolean;
   /** Skips computing the node's view before each step on a slow disk. @default false */
   readonly unwatched?: boolean;
-}
-
-/** A step that waits for a slow disk: its unsynced writes, and its effects from index `next` on. */
-interface SuspendedStep {
-  readonly effects: readonly Effect<unknown>[];
-  readonly next: number;
-  readonly writes: readonly DiskWrite[];
-  /** The view from before the step; `null` to show the current state. */
-  readonly before: NodeView | null;
-}
-
-/** An immutable, cloneable snapshot of a node between two batches. */
-export interface RunnerData {
-  readonly setup: NodeSetup<unknown>;
-  readonly state: unknown;
-  readonly stored: readonly Saved[];
-  readonly timers: TimersData;
-  readonly self: readonly unknown[];
-  readonly inputs: readonly PendingInput[];
-  readonly held: SuspendedStep | null;
-  readonly conditions: NodeConditions;
-  readonly blockedUntil: number;
-  readonly now: number;
 }
 
 export class NodeRunner {
@@ -76,6 +61,9 @@ export class NodeRunner {
   private selfQueue: unknown[] = [];
   private selfHead = 0;
   private held: SuspendedStep | null = null;
+  private readonly rules: AnyProtocol['syncing'];
+  private readonly queue: SyncQueue;
+  private backend = IDLE_BACKEND;
   private conditions: NodeConditions = healthyConditions();
   private blockedUntil = 0;
   private now = 0;
@@ -95,6 +83,8 @@ export class NodeRunner {
     this.writer = new EffectWriter(this.protocol, this.setup);
     this.timers = new Timers(data?.timers);
     this.inputs = new Inputs(data?.inputs);
+    this.queue = new SyncQueue(data?.queue);
+    this.rules = isClient(this.setup.node) ? undefined : this.protocol.syncing;
     if (data === undefined) {
       this.state = this.protocol.init(options.setup);
       return;
@@ -102,6 +92,7 @@ export class NodeRunner {
     this.state = this.protocol.fork(data.state);
     this.selfQueue = structuredClone(data.self) as unknown[];
     this.held = structuredClone(data.held);
+    this.backend = data.backend;
     this.conditions = data.conditions;
     this.blockedUntil = data.blockedUntil;
     this.now = data.now;
@@ -121,6 +112,8 @@ export class NodeRunner {
       self: structuredClone(this.selfQueue.slice(this.selfHead)),
       inputs: this.inputs.save(),
       held: structuredClone(this.held),
+      queue: this.queue.save(),
+      backend: this.backend,
       conditions: this.conditions,
       blockedUntil: this.blockedUntil,
       now: this.now,
@@ -138,17 +131,7 @@ export class NodeRunner {
     this.saves = [];
     if (!this.crashed) this.runBatch(batch);
     const view = this.observe && !this.crashed && out.length > 0 ? this.view() : null;
-    return {
-      output: {
-        node: this.setup.node,
-        bytes: out.view(),
-        nextDue: this.nextDue(),
-        blockedUntil: this.blockedUntil,
-        busy: this.busy(),
-        view,
-      },
-      saves: this.saves,
-    };
+    return { output: this.output(out.view(), view), saves: this.saves };
   }
 
   /** Returns the node's displayed state. Call only between batches. */
@@ -158,15 +141,12 @@ export class NodeRunner {
 
   /** Returns an empty output with the current view, without changing the node. */
   viewOutput(): NodeOutput {
+    return this.output(new Uint8Array(0), this.view());
+  }
+
+  private output(bytes: Uint8Array, view: NodeView | null): NodeOutput {
     const { blockedUntil } = this;
-    return {
-      node: this.setup.node,
-      bytes: new Uint8Array(0),
-      nextDue: this.nextDue(),
-      blockedUntil,
-      busy: this.busy(),
-      view: this.view(),
-    };
+    return { node: this.setup.node, bytes, nextDue: this.nextDue(), blockedUntil, busy: this.busy(), view };
   }
 
   inspect(stored: readonly Saved[]): Inspection {
@@ -189,6 +169,8 @@ export class NodeRunner {
 
   /** Takes the next step before `until`. @returns whether there was one */
   private next(until: number): boolean {
+    const syncAt = this.syncAt();
+    if (this.queue.blocks) return syncAt < until && this.advanceSync(syncAt);
     if (this.held !== null) return this.blockedUntil < until && this.resumeAfterSync(this.held);
     if (this.selfHead < this.selfQueue.length) {
       const at = Math.max(this.now, this.blockedUntil);
@@ -198,7 +180,10 @@ export class NodeRunner {
     const timer = this.timers.next();
     const inputAt = input === null ? Infinity : Math.max(input.at, this.blockedUntil);
     const timerAt = timer === null ? Infinity : Math.max(timer.due, this.blockedUntil);
-    if (Math.min(inputAt, timerAt) >= until) return false;
+    const backendAt = Math.max(resultsDue(this.backend), this.blockedUntil);
+    if (Math.min(inputAt, timerAt, syncAt, backendAt) >= until) return false;
+    if (backendAt < inputAt && backendAt <= Math.min(timerAt, syncAt)) return this.releaseResults(backendAt);
+    if (syncAt < Math.min(inputAt, timerAt)) return this.advanceSync(syncAt);
     if (inputAt <= timerAt) {
       this.take(input!, inputAt);
       this.inputs.take();
@@ -217,6 +202,49 @@ export class NodeRunner {
     this.saved(writes);
     if (this.armed === 'after-save') this.crash('after-save', '');
     else this.perform(effects, next, before);
+    return true;
+  }
+
+  /** Returns when a shared sync starts or ends next, µs. */
+  private syncAt(): number {
+    return this.queue.isEmpty ? Infinity : Math.max(this.now, this.blockedUntil, this.queue.due);
+  }
+
+  /** Starts a shared sync, or completes the oldest save of one that has ended. */
+  private advanceSync(at: number): boolean {
+    const { queue, held, state } = this;
+    const rules = this.rules!;
+    if (queue.syncing === 0) {
+      queue.startSync(at + this.conditions.diskDelay);
+      if (queue.blocks || (rules.settings(state).syncMode === 'group' && queue.hasEntries)) this.waitForQueue();
+      this.beginStep(STEP_SYNCING, at);
+      this.writer.out.uint(queue.syncing);
+      this.writer.out.byte(queue.blocks ? 0 : 1);
+      return true;
+    }
+    const { writes, effects, slot } = queue.takeSynced();
+    // A barrier is the last save in the queue.
+    if (held !== null && queue.isEmpty) return this.resumeAfterSync(held);
+    this.beginStep(STEP_SYNCED, at);
+    this.saved(writes);
+    if (this.armed === 'after-save') this.crash('after-save', '');
+    else this.perform(effects, 0, null);
+    if (this.crashed || held !== null) return true;
+    rules.setDurable(state, queue.isEmpty ? undefined : slot);
+    if (queue.syncing === 0) this.step(null);
+    return true;
+  }
+
+  private waitForQueue(): void {
+    this.queue.blocks = true;
+    this.blockedUntil = Math.max(this.blockedUntil, this.queue.due);
+  }
+
+  private releaseResults(at: number): boolean {
+    this.beginStep(STEP_BACKEND, at);
+    const { results } = this.backend;
+    for (const { due, send } of results) if (due <= at) this.writer.write(send);
+    this.backend = { ...this.backend, results: results.filter(({ due }) => due > at) };
     return true;
   }
 
@@ -273,31 +301,70 @@ export class NodeRunner {
     this.stepAt = at;
   }
 
-  private step(input: Input<unknown, unknown>): void {
-    if (this.armed === 'before-step') return this.crash('before-step', '');
+  /** @param input `null` at the end of a shared sync */
+  private step(input: Input<unknown, unknown> | null): void {
+    if (this.armed === 'before-step' && input !== null) return this.crash('before-step', '');
+    const { rules, state, queue } = this;
+    const isSlow = this.conditions.diskDelay > 0 || !queue.isEmpty;
     // The `start` step has no earlier view, because the node has not read its disk yet.
-    const before = this.conditions.diskDelay > 0 && !this.unwatched && input.type !== 'start' ? this.view() : null;
+    const before = isSlow && !this.unwatched && input?.type !== 'start' ? this.view() : null;
+    const shares = isSlow && (rules?.settings(state).syncMode ?? 'serial') !== 'serial';
+    const steady = shares ? rules!.steadyState(state) : null;
+    if (steady !== null && queue.isEmpty) rules!.setDurable(state, rules!.lastSaved(state));
     let effects: readonly Effect<unknown>[];
     try {
-      effects = this.protocol.step(this.state, input);
+      effects = input === null ? rules!.onDurable(state) : this.protocol.step(state, input);
+      if (steady !== null) {
+        if (isSteady(steady, rules!.steadyState(state))) return this.performQueued(effects);
+        // The effects of a barrier follow all earlier saves, so they may rely on them.
+        rules!.setDurable(state, undefined);
+        effects = [...effects, ...rules!.onDurable(state)];
+      }
     } catch (error) {
       return this.crash('now', errorText(error, this.setup));
     }
-    this.perform(effects, 0, before);
+    if (queue.isEmpty) return this.perform(effects, 0, before);
+    this.enqueue([]);
+    this.held = { effects, next: 0, writes: [], before };
+    this.waitForQueue();
   }
 
-  private perform(effects: readonly Effect<unknown>[], first: number, before: NodeView | null): void {
+  private performQueued(effects: readonly Effect<unknown>[]): void {
+    this.perform(effects, 0, null, true);
+    if (this.queue.isEmpty) this.rules!.setDurable(this.state, undefined);
+  }
+
+  private enqueue(records: readonly Saved[]): void {
+    this.queue.add(this.writer.save(records), this.rules!.lastSaved(this.state), records.some(this.rules!.isEntry));
+  }
+
+  /** @param queues whether saves join the queue, and the step continues without waiting for them */
+  private perform(effects: readonly Effect<unknown>[], first: number, before: NodeView | null, queues = false): void {
+    let hasQueued = false;
     const { out } = this.writer;
     let written = out.length;
     try {
       for (let i = first; i < effects.length; i++) {
         written = out.length;
         const effect = effects[i]!;
-        if (effect.type !== 'save') {
-          this.write(effect);
+        if (queues && effect.type === 'send' && !this.queue.isEmpty && this.rules!.awaitsSync(effect.message)) {
+          // An empty save ties the message to this step in the event log.
+          if (!hasQueued) this.enqueue([]);
+          hasQueued = true;
+          this.queue.defer(effect);
           continue;
         }
-        if (this.conditions.diskFull) return this.crash('now', `${DISK_FULL}: ${this.unsaved(effect.records)}`);
+        if (effect.type !== 'save') {
+          if (!this.waitsForBackend(effect)) this.write(effect);
+          continue;
+        }
+        if (this.conditions.diskFull)
+          return this.crash('now', `${DISK_FULL}: ${unsavedText(this.protocol, effect.records)}`);
+        if (queues) {
+          this.enqueue(effect.records);
+          hasQueued = true;
+          continue;
+        }
         const writes = this.writer.save(effect.records);
         if (this.conditions.diskDelay > 0) {
           this.held = { effects, next: i + 1, writes, before };
@@ -313,6 +380,18 @@ export class NodeRunner {
       return this.crash('now', errorText(error, this.setup));
     }
     if (this.armed === 'after-step') this.crash('after-step', '');
+  }
+
+  private waitsForBackend(effect: Effect<unknown>): boolean {
+    const { now, rules, backend } = this;
+    const sync = this.conditions.diskDelay;
+    if (rules === undefined || (sync === 0 && backend.until <= now)) return false;
+    const interval = rules.settings(this.state).backendInterval ?? 0;
+    if (interval === 0) return false;
+    if (effect.type === 'apply') this.backend = afterApply(backend, { now, interval, sync });
+    if (effect.type !== 'send' || !rules.isResult(effect.message)) return false;
+    this.backend = withResult(backend, effect, { now, interval, sync }) ?? backend;
+    return this.backend !== backend;
   }
 
   private saved(writes: readonly DiskWrite[]): void {
@@ -341,10 +420,6 @@ export class NodeRunner {
     this.writer.write(effect);
   }
 
-  private unsaved(records: readonly Saved[]): string {
-    return `${records.map((record) => this.protocol.describeSaved(record)).join('; ')} could not be saved`;
-  }
-
   private crash(point: CrashPoint, error: string): void {
     this.crashed = true;
     this.armed = 'now';
@@ -356,18 +431,16 @@ export class NodeRunner {
 
   private nextDue(): number {
     if (this.crashed) return Infinity;
+    if (this.queue.blocks) return this.syncAt();
     if (this.held !== null) return this.blockedUntil;
     const own = this.selfHead < this.selfQueue.length ? this.now : Infinity;
     const next = Math.min(own, this.inputs.peek()?.at ?? Infinity, this.timers.next()?.due ?? Infinity);
-    return Math.max(next, this.blockedUntil);
+    return Math.max(Math.min(next, this.syncAt(), resultsDue(this.backend)), this.blockedUntil);
   }
 
   private busy(): boolean {
-    return this.held !== null || this.selfHead < this.selfQueue.length || this.inputs.peek() !== null;
+    return (
+      this.held !== null || this.queue.blocks || this.selfHead < this.selfQueue.length || this.inputs.peek() !== null
+    );
   }
-}
-
-function errorText(error: unknown, { engine }: NodeSetup<unknown>): string {
-  const text = messageOf(error, engine);
-  return error instanceof Error && error.name !== '' ? `${error.name}: ${text}` : text;
 }

@@ -9,6 +9,7 @@
  *
  * 1. **Durable before visible.** A `save` is on stable storage before any later `send` or `reply` of the same step
  * leaves the node. The protocol orders its effects; the host holds back what follows a `save` until it is synced.
+ * A protocol with `syncing` tells the host which effects need not wait.
  * 2. **A crash forgets everything but what was saved.** After a restart the host calls `init` again and gives the saved
  * records back with `start`; nothing else survives.
  * 3. **Same inputs, same effects.** `step` depends on the state and the input only. Random numbers come from
@@ -27,6 +28,7 @@ import type { Json } from '../util/json.ts';
 import type { QuorumSystem } from './votes/quorum.ts';
 import type { Reply } from './reply.ts';
 import type { SettingGroup } from './settings.ts';
+import type { SyncRules } from './syncing.ts';
 
 export * from './actors.ts';
 export { valueSorts, type ValueSort } from './effects.ts';
@@ -286,6 +288,10 @@ export interface Protocol<State, Message, Config, Request> {
   readonly settings?: readonly SettingGroup[];
   /** Reads votes from saved records. If absent, only the nodes' own reports show what is chosen. */
   readonly votes?: VoteReader<Config>;
+  /** Lets saves share a sync on a slow disk. @default every save has its own */
+  readonly syncing?: SyncRules<State, Message, Effect<Message>>;
+  /** Returns how long a leader may be silent before it can be replaced, µs. @default unknown */
+  leaderTimeout?(config: Config): number;
   /** Documentation of each configuration field, in display order. */
   readonly fields?: { readonly [field: string]: string };
   /**

@@ -16,7 +16,7 @@ import { createRandom, nextItem, type Random } from '../../src/util/random.ts';
 import { formatRank } from '../../src/kit/votes/rank.ts';
 import { protocols } from '../../src/protocols/kits.ts';
 import { library } from '../../src/scenario/library.ts';
-import { breadth } from '../support/breadth.ts';
+import { breadth, LONG } from '../support/breadth.ts';
 import { eventsOf } from '../support/events.ts';
 import { answerAt, learnedIn, momentOf, opened, randomFuture } from '../support/futures.ts';
 import { count, runJobInline } from '../support/jobs.ts';
@@ -149,10 +149,12 @@ describe.each(protocols.map(({ name }) => name))(
   },
 );
 
-it.each(auditedRuns.filter(({ header }) => header.regions ?? header.nonVoting ?? header.transport))(
-  'the predicted outcomes are correct for $name',
-  ({ header, until }) => checkFutures(header, until!),
-);
+it.each(
+  auditedRuns.filter(
+    ({ header }) =>
+      header.regions ?? header.nonVoting ?? header.transport ?? (LONG && 'syncMode' in Object(header.config)),
+  ),
+)('the predicted outcomes are correct for $name', ({ header, until }) => checkFutures(header, until!));
 
 describe('the predicted outcomes of a library story are correct', () => {
   it.each(library().flatMap(({ name }, i) => (breadth(i % 4 === 0, true) ? name : [])))('%s', (name) => {

@@ -72,6 +72,8 @@ export const oneOfEach: readonly UnnumberedEvent[] = [
   { at: 20, type: 'lost', packet: 206, cause: 'dropped', progress: 0.5 },
   { at: 20, type: 'lost', packet: 207, cause: 'broken', progress: 0.5 },
   { at: 20, type: 'synced', node: 1 },
+  { at: 20, type: 'syncing', node: 1, saves: 300, background: true },
+  { at: 20, type: 'backendSynced', node: 1 },
   { at: 20, type: 'broken', node: 1, peer: 15 },
   { at: 21, type: 'crash', node: 1, point: 'now', error: 'RangeError: “quoted”' },
   { at: 21, type: 'crash', node: 2, point: 'before-step', error: '' },

@@ -8,8 +8,11 @@ import type { Mutant } from '../../src/kit/mutants/mutant.ts';
 export const HUNTS = 20;
 const SEEDS_APART = 100_000;
 
-/** The mutants that only the default fuzz plan catches. All others use the quicker basic plan. */
+/** The mutants that only the default fuzz plan catches. Most others use the quicker basic plan. */
 export const NEED_DEFAULT_PLAN: readonly string[] = ['lease-kept-after-transfer', 'old-pong-confirms-read'];
+
+/** The mutants that need slow disks, which the basic plan rarely draws. */
+const NEED_SLOW_DISKS = ['group-acknowledged-before-sync', 'leader-counts-itself-in-mid-sync'];
 
 export interface Hunt {
   /** The number of runs, including the failing one. */
@@ -27,7 +30,7 @@ export function hunt(
   number: number,
   most: number,
   from = 1,
-  plan: FuzzPlanName = NEED_DEFAULT_PLAN.includes(name) ? FUZZ_PLAN_DEFAULT : 'basic',
+  plan: FuzzPlanName = [...NEED_DEFAULT_PLAN, ...NEED_SLOW_DISKS].includes(name) ? FUZZ_PLAN_DEFAULT : 'basic',
 ): Hunt {
   const first = number * SEEDS_APART;
   for (let runs = from; runs <= most; runs++) {

@@ -6,6 +6,7 @@ import { randomRun } from '../support/random-run.ts';
 import { libraryRun, outcome, played, runOf } from '../support/scenarios.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';
 import { breadth } from '../support/breadth.ts';
+import { ALL_SLOW, writersRun } from '../support/shared-syncs.ts';
 
 const SEEDS = Array.from({ length: breadth(4, 16) }, (_, i) => i + 1);
 const SECONDS = 4;
@@ -32,6 +33,14 @@ describe('on threads', () => {
       expect((await cluster.runUntil(run.until!)).digest).toBe(played(run).digest);
     },
   );
+
+  it.each(['etcd', 'zookeeper'])('a crash within a shared sync of %s has the same digest as inline', async (like) => {
+    const crash = ['at: 2.9 s, type: crash, node: n3, point: after-save', 'at: 3.5 s, type: restart, node: n3'];
+    const run = writersRun(like, [...ALL_SLOW, ...crash], { writers: 4, until: '5 s', config: 'snapshotEvery: 3' });
+    const { cluster, problems } = await startCluster(run.header, { directory: join(scratch(), 'run') });
+    expect((await cluster.runUntil(run.until!)).digest).toBe(played(run).digest);
+    expect(problems).toEqual([]);
+  });
 
   it.each(SEEDS)('conditional commands fire at the same points as inline (seed %i)', async (seed) => {
     const { header, script, until } = randomRun(seed, SECONDS);

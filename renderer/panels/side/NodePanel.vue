@@ -19,6 +19,7 @@ import ClientFacts from './ClientFacts.vue';
 import ReplicaFacts from './ReplicaFacts.vue';
 import StateTree from './StateTree.vue';
 import { useInspection } from './use-inspection.ts';
+import { waitsForDisk } from '../../../src/engine/cluster/scheduler/saves.ts';
 
 const restarts = ['restart', 'restart-last-lost', 'restart-last-torn', 'restart-erased'];
 const crashes = ['crash', 'crash-before-step', 'crash-after-save', 'crash-after-step'];
@@ -31,7 +32,7 @@ const node = stableObject(() => {
   const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
   if (world === undefined) return null;
   const { node, up, isStopped, error, incarnation, disk, view } = world;
-  const status = run.world!.saves.waiting.has(node) ? 'waits for its disk' : (view?.status ?? 'has not started');
+  const status = waitsForDisk(run.world!.saves, node) ? 'waits for its disk' : (view?.status ?? 'has not started');
   return {
     node,
     up,

@@ -4,7 +4,7 @@ import { isBreakNotice } from '../../engine/network/connection.ts';
 import { waitingPackets } from '../../engine/network/transport.ts';
 import type { Packet } from '../../engine/network/packet.ts';
 import type { InlineCluster } from '../../host/inline.ts';
-import type { RunnerData } from '../../host/runner.ts';
+import type { RunnerData } from '../../host/runner/data.ts';
 import type { Outside, ClusterState, PacketInFlight } from '../../kit/proofs/exact.ts';
 import { nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
 import { Reader } from '../../util/codec.ts';
@@ -44,7 +44,7 @@ export function clusterStatesOf(cluster: InlineCluster): readonly AnyClusterStat
   }));
 }
 
-/** Null if the server's step has further saves to come, any of which a crash could lose. */
+/** Null if the server has several saves to come, any of which a crash could lose. */
 function variantsOf(cluster: InlineCluster, node: NodeId): readonly ServerVariant[] | null {
   const { scheduler } = cluster;
   const runner = cluster.runnerOf(node);
@@ -57,13 +57,15 @@ function variantsOf(cluster: InlineCluster, node: NodeId): readonly ServerVarian
   const restarted = (): ServerVariant => ({ node, state: recovered(cluster, node), isUp: false, packets: arrived });
   if (runner === null || waiting.some((input) => 'type' in input && input.type === 'start')) return [restarted()];
   const running = { node, state: runner.state, isUp: true, packets: [...arrived, ...unsent(runner)] };
-  const { held } = runner;
+  const { held, queue } = runner;
+  if (queue.saves.length > 0) return queue.saves.length === 1 && held === null ? [running, restarted()] : null;
   if (held === null) return [running];
   return held.effects.slice(held.next).some(({ type }) => type === 'save') ? null : [running, restarted()];
 }
 
-function unsent({ setup: { node }, self, held }: RunnerData): PacketInFlight<unknown>[] {
-  const sends = held?.effects.slice(held.next).filter((effect) => effect.type === 'send') ?? [];
+function unsent({ setup: { node }, self, held, queue }: RunnerData): PacketInFlight<unknown>[] {
+  const waiting = [...queue.saves.flatMap(({ effects }) => effects), ...(held?.effects.slice(held.next) ?? [])];
+  const sends = waiting.filter((effect) => effect.type === 'send');
   return [
     ...self.map((message) => ({ from: node, to: node, message })),
     ...sends.map(({ to, message }) => ({ from: node, to, message })),

@@ -53,8 +53,8 @@ export class Witnesses {
   }
 
   *#play(outcome: ExactOutcome): Generator<Witness> {
-    const { scheduler } = this.#moment.cluster;
-    const isAnyBlocked = scheduler.actors.some((node) => scheduler.stateOf(node).blockedUntil > scheduler.now);
+    const { cluster } = this.#moment;
+    const isAnyBlocked = cluster.scheduler.actors.some((node) => cluster.readyAt(node) > cluster.now);
     for (const waits of isAnyBlocked ? [true, false] : [true]) {
       const start = this.#start(waits);
       const [decided] = start.decided(this.#slot);
@@ -98,11 +98,10 @@ function takeControl(cluster: InlineCluster, waits: boolean): void {
     if (router.save().reach.cuts.length > 0) cluster.command({ type: 'mend' });
   }
   for (const node of actors) {
-    const { up, blockedUntil } = scheduler.stateOf(node);
-    if (up && blockedUntil > cluster.now && (!waits || isClient(node)))
+    if (cluster.readyAt(node) > cluster.now && (!waits || isClient(node)))
       cluster.command({ type: 'crash', node, point: 'now' });
     clearNodeFaults(cluster, node);
   }
   settleConnections(cluster);
-  cluster.runUntil(Math.max(cluster.now, ...actors.map((node) => scheduler.stateOf(node).blockedUntil)) + STEP_GAP_US);
+  cluster.runUntil(Math.max(cluster.now, ...actors.map((node) => cluster.readyAt(node))) + STEP_GAP_US);
 }

@@ -15,6 +15,7 @@ import { VALUES } from './values.ts';
 import { selectedChecks } from './selected-checks.ts';
 import { givenRecords } from '../../engine/cluster/given.ts';
 import { givenVote } from './given-vote.ts';
+import { isMidStep } from '../../host/runner/data.ts';
 
 type Onward = NonNullable<Searchable['onward']>;
 
@@ -40,8 +41,8 @@ export function setupAfterRun(request: ExploreRequest, from: RunPrefix): SearchS
   const given = votes?.log === undefined ? [] : [...givenRecords(from.header).values()].flat().map(votes.slotOf);
   const slot = request.slot ?? Math.max(scheduler.slotNext, ...given);
   const { runners } = cluster.checkpoint();
-  for (const [node, { held, self, inputs }] of runners) {
-    if (held === null && self.length === 0 && inputs.length === 0) continue;
+  for (const [node, runner] of runners) {
+    if (!isMidStep(runner)) continue;
     throw new ProtocolError(
       'from',
       `n${node} is in the middle of a step where the run ends; let the run continue a little`,

@@ -21,6 +21,7 @@ import { deliverablePackets, FIRST_LOG_MARK } from './replay-path.ts';
 import type { NodeCore } from './steps.ts';
 import { VALUES } from './values.ts';
 import { givenVote } from './given-vote.ts';
+import { isMidStep } from '../../host/runner/data.ts';
 
 export interface OutlookStart {
   readonly model: SearchModel;
@@ -65,9 +66,8 @@ export function outlookFrom(
   if (header.nonVoting !== undefined) throw new Refusal('a search does not cover non-voting members');
   if (nodes.join() !== header.nodes.join()) throw new Refusal('servers have joined or left');
   const { runners } = cluster.checkpoint();
-  for (const [node, { held, self, inputs }] of runners) {
-    if (held !== null || self.length > 0 || inputs.length > 0)
-      throw new Refusal(`${nameOf(node)} is in the middle of a step`);
+  for (const [node, runner] of runners) {
+    if (isMidStep(runner)) throw new Refusal(`${nameOf(node)} is in the middle of a step`);
   }
   const up = new Map(runners.filter(([node]) => !isClient(node)));
   const states = [...up.values()].map(({ state }) => state);

@@ -9,7 +9,7 @@ import type { RefusedCommand } from '../../engine/cluster/script/script.ts';
 import type { World } from '../../engine/cluster/world/world.ts';
 import type { Inspection, NodeId, NodeSetup } from '../../kit/protocol.ts';
 import type { ClusterCheckpoint } from '../inline.ts';
-import type { RunnerData } from '../runner.ts';
+import type { RunnerData } from '../runner/data.ts';
 import type { DiskData } from '../../engine/cluster/disk/disk.ts';
 import type { MailboxData } from './mailbox.ts';
 

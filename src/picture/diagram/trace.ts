@@ -125,6 +125,7 @@ export class Trace {
   /** The last vote by node and slot, so that saving a record again does not count as a new vote. */
   private readonly votes = new Map<string, Rank>();
   private saves = createSaves();
+  private readonly savedIn = new WeakMap<readonly Saved[], TraceStep | undefined>();
   private readonly disksKnown = new Set<NodeId>();
 
   constructor(protocol: AnyProtocol, face: Face) {
@@ -151,6 +152,7 @@ export class Trace {
       case 'request':
         this.step(event, event.node, null, event.body);
         return this.ask(event);
+      case 'backendSynced':
       case 'broken':
         this.step(event, event.node);
         return;
@@ -184,9 +186,18 @@ export class Trace {
         return;
       case 'given':
       case 'save':
-        return saved === null ? undefined : this.save(event, saved);
-      case 'synced':
-        return saved === null ? this.moveLastSave(event) : this.save(event, saved);
+        if (saved !== null) return this.save(event, saved);
+        this.savedIn.set(event.records, this.steps.get(event.node));
+        return;
+      case 'syncing':
+        if (!this.disksKnown.has(event.node)) this.saves.slow.set(event.node, [slowDisk.name]);
+        return;
+      case 'synced': {
+        if (saved === null) return this.moveLastSave(event);
+        // The effects that follow belong to the step that saved, which need not be the latest.
+        this.steps.set(event.node, this.savedIn.get(saved) ?? this.step(event, event.node));
+        return saved.length === 0 ? undefined : this.save(event, saved);
+      }
       case 'chosen':
       case 'decided':
         return this.sign('knows', event, event.node, event.value, event.slot);

@@ -34,6 +34,9 @@ export const etcd: RealSystem<RaftConfig> = {
     followers: 'forward',
     changes: 'single',
     maxInflight: MAX_INFLIGHT,
+    syncMode: 'group',
+    // `defaultBatchInterval` in server/mvcc/backend/backend.go.
+    backendInterval: 100 * MS,
     ...(typeof electionMin === 'number' && { electionMax: 2 * electionMin }),
   }),
   native: {

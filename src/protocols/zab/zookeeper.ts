@@ -21,7 +21,13 @@ export const zookeeper: RealSystem<ZabConfig> = {
     second: { messages: ['vote'], limits: { connectTimeout: 5000 * MS } },
   },
   reconnectAfter: ({ syncLimit }) => syncLimit,
-  settings: () => ({ reads: 'local', followers: 'forward', electionWait: FINALIZE_WAIT_US, election: 'zookeeper' }),
+  settings: () => ({
+    reads: 'local',
+    followers: 'forward',
+    electionWait: FINALIZE_WAIT_US,
+    syncMode: 'background',
+    election: 'zookeeper',
+  }),
   native: {
     tickTime: { field: 'heartbeat', default: 2000, unit: 'milliseconds' },
     syncLimit: { field: 'syncLimit', default: 5, unit: 'ticks' },

@@ -27,6 +27,7 @@ import {
   slotWord,
   withoutSameStart,
 } from './words.ts';
+import { waitsForDisk } from '../../engine/cluster/scheduler/saves.ts';
 
 export interface HeadlineText {
   /** The highlighted opening, which states what is decided: `Red is chosen.` */
@@ -88,7 +89,9 @@ function draftOf(
   const own = ownLine(world, face, slot);
   const stuck = own?.urgent ? null : stuckLine(world, face);
   if (stuck !== null) return stuck;
-  const saving = [...world.saves.waiting.keys()].sort((a, b) => a - b);
+  const saving = [...world.saves.waiting.keys()]
+    .filter((node) => waitsForDisk(world.saves, node))
+    .sort((a, b) => a - b);
   const disks = say`${haveStatus({ nodes: saving, status: 'saving' }, shortList)}.`;
   // A node's view lags one step while the node waits for its disk.
   if (!isLog && saving.some((node) => own === null || own.what.text.startsWith(`${nameOf(node)} `)))

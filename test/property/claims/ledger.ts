@@ -50,7 +50,9 @@ interface LedgerServer extends DiskHolder {
   leads: Rank | null;
   frozenUntil: number;
   applied: number;
-  unsynced: readonly Saved[] | null;
+  unsynced: (readonly Saved[])[];
+  /** How long the running sync takes, µs, and whether the server works meanwhile. */
+  sync: { readonly us: number; readonly background: boolean };
   readonly learned: Map<number, string>;
   readonly log: Map<number, LedgerVote>;
 }
@@ -99,7 +101,7 @@ export class Ledger {
   hasLyingDisk = false;
   readonly #header: RunHeader;
   readonly #rejoins: boolean;
-  readonly #slow = new Set<NodeId>();
+  readonly #slow = new Map<NodeId, number>();
   #ballots: CountedVote[] = [];
   #cuts: EventOf<'cut'>['links'] = [];
   #config: unknown;
@@ -133,7 +135,7 @@ export class Ledger {
     if (server === undefined) return;
     switch (event.type) {
       case 'crash':
-        Object.assign(server, { up: false, leads: null, applied: 0, unsynced: null, learned: new Map() });
+        Object.assign(server, { up: false, leads: null, applied: 0, unsynced: [], learned: new Map() });
         break;
       case 'removed':
         this.servers.delete(event.node);
@@ -151,8 +153,13 @@ export class Ledger {
         server.learned.set(event.slot, event.value);
         break;
       case 'save':
-        server.unsynced = event.records;
-        if (!this.#slow.has(event.node)) this.#sync(server, event.seq);
+        if (server.unsynced.push(event.records) === 1) {
+          server.sync = { us: this.#slow.get(event.node) ?? 0, background: false };
+          if (server.sync.us === 0) this.#sync(server, event.seq);
+        } else if (event.records.length === 0) server.sync = { ...server.sync, background: false };
+        break;
+      case 'syncing':
+        server.sync = { us: this.#slow.get(event.node) ?? 0, background: event.background };
         break;
       case 'synced':
         this.#sync(server, event.seq);
@@ -226,7 +233,7 @@ export class Ledger {
     const server = this.servers.get(node)!;
     server.up = false;
     for (const record of records) {
-      server.unsynced = [record];
+      server.unsynced = [[record]];
       this.#sync(server, seq);
     }
   }
@@ -234,7 +241,15 @@ export class Ledger {
   #start({ node, disk, incarnation }: EventOf<'start'>): void {
     if (disk.startsWith('last') || (disk === 'erased' && !this.#rejoins)) this.hasSoundDisks = false;
     const before = disk === 'erased' ? undefined : this.servers.get(node);
-    const memory = { up: true, leads: null, frozenUntil: 0, applied: 0, unsynced: null, learned: new Map() };
+    const memory = {
+      up: true,
+      leads: null,
+      frozenUntil: 0,
+      applied: 0,
+      unsynced: [],
+      sync: { us: 0, background: false },
+      learned: new Map(),
+    };
     this.servers.set(node, { node, disk: before?.disk ?? incarnation, log: before?.log ?? new Map(), ...memory });
   }
 
@@ -243,7 +258,7 @@ export class Ledger {
     const server = this.servers.get(node);
     this.hasLyingDisk ||= diskLies;
     this.hasSoundDisks &&= !diskLies;
-    if (diskDelay > 0) this.#slow.add(node);
+    if (diskDelay > 0) this.#slow.set(node, diskDelay);
     else if (fault === 'slow-disk') this.#slow.delete(node);
     if (fault === 'freeze' && server !== undefined)
       server.frozenUntil = Math.max(server.frozenUntil, at + Number(settings.duration));
@@ -251,8 +266,7 @@ export class Ledger {
 
   #sync(server: LedgerServer, seq: number): void {
     const { node, disk, log } = server;
-    const records = server.unsynced ?? [];
-    server.unsynced = null;
+    const records = server.unsynced.shift() ?? [];
     this.records.push(...records.map((record) => ({ ...record, node, disk })));
     const reader = readerOf(this.#header.protocol);
     if (reader === null) return;

@@ -8,6 +8,7 @@ import { transaction, TRANSACTIONS } from './transaction-runs.ts';
 import { createRandom } from '../../../src/util/random.ts';
 import { drawGivenHeader } from '../../support/given.ts';
 import { givenProtocols } from '../../../src/engine/cluster/given.ts';
+import { drawSharedSyncs } from '../../support/shared-syncs.ts';
 
 export interface AuditedRun {
   readonly name: string;
@@ -85,6 +86,19 @@ const NEEDLESS_PRE_VOTES = [1, 2, 3].map(
   (node) => `at: ${6 + node} s, type: request, node: n${node}, request: { type: campaign }`,
 );
 
+const slowDisk = (at: string, node: string, sync: string): string =>
+  `at: ${at}, type: fault, node: ${node}, fault: slow-disk, settings: { sync: ${sync} }`;
+
+/** Writes share syncs, a follower crashes in one, and then the leader's disk stalls. */
+const SHARED_SYNCS = [
+  ...['n1', 'n2', 'n3'].map((node) => slowDisk('5 s', node, '900 ms')),
+  slowDisk('5 s', 'leader', '400 ms'),
+  'at: 5 s, type: configure, config: { load: { sessions: 3, pause: 1 s, transactions: 0 } }',
+  'at: 8 s, type: crash, node: follower, point: after-save',
+  'at: 10 s, type: restart, node: follower',
+  slowDisk('13 s', 'leader', '9 s'),
+];
+
 /** Together, these mutants produce every kind of violation message. The long suite uses all mutants. */
 const COVERING_MUTANTS = [
   'two-values-at-a-ballot',
@@ -110,6 +124,14 @@ export const auditedRuns: readonly AuditedRun[] = [
     name: 'raft, needless pre-votes',
     ...directed,
   },
+  ...Object.entries({ raft: 'group, backendInterval: 100 ms, maxInflight: 8', zab: 'background' }).map(
+    ([protocol, mode]) => ({
+      ...scenario(protocol, '25 s', SHARED_SYNCS, 'nodes: 3', `, syncMode: ${mode}`),
+      name: `${protocol}, shared syncs`,
+      ...directed,
+      strideMax: breadth(80, 6),
+    }),
+  ),
   ...givenProtocols.flatMap(({ name, propose }) =>
     seeds(breadth(4, 30)).map((seed) => {
       const header = drawGivenHeader(name, createRandom(seed));
@@ -128,7 +150,7 @@ export const auditedRuns: readonly AuditedRun[] = [
     name: `twophase, ${name}`,
     ...directed,
   })),
-  ...protocols.flatMap(({ name: protocol, membership }) => [
+  ...protocols.flatMap(({ name: protocol, membership, syncing }) => [
     ...(membership ? [{ ...scenario(protocol, '30 s', NEW_DISK), name: `${protocol}, new disk`, ...directed }] : []),
     ...(membership
       ? [
@@ -154,6 +176,11 @@ export const auditedRuns: readonly AuditedRun[] = [
         ...fuzzed,
       };
     }),
+    ...seeds(syncing === undefined ? 0 : breadth(0, 4)).map((seed) => ({
+      ...drawSharedSyncs(protocol, seed),
+      name: `${protocol}, shared syncs, seed ${seed}`,
+      ...fuzzed,
+    })),
     ...mutantsOf(protocol).flatMap(({ name: mutant }) =>
       seeds(breadth(COVERING_MUTANTS.includes(mutant) ? 3 : 0, 3)).map((seed) => ({
         ...drawFuzzRun({ protocol, mutant }, seed),

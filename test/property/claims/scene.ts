@@ -68,7 +68,7 @@ export class AuditScene {
 
   /** False while a save is unsynced: the disk may then be ahead of the node's view. */
   isSteady(node: NodeId): boolean {
-    return this.ledger.servers.get(node)?.unsynced === null;
+    return this.ledger.servers.get(node)?.unsynced.length === 0;
   }
 
   decode({ kind, body }: { readonly kind: number; readonly body: Uint8Array }): Record<string, unknown> {

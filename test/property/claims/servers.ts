@@ -5,6 +5,7 @@ import { applyOperation, createDatabase, readKey, type Database } from '../../..
 import { isSameVote, nodesOf } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 import { leadingRank } from './truth.ts';
+import { waitsForDisk } from '../../../src/engine/cluster/scheduler/saves.ts';
 
 const DISK_FIELDS: Record<string, string> = {
   term: 'term',
@@ -15,9 +16,14 @@ const DISK_FIELDS: Record<string, string> = {
 
 export function checkNodePanel(scene: AuditScene): void {
   const { world, ledger, face, protocol, cluster } = scene;
-  for (const { node, up, unsynced, applied } of ledger.servers.values()) {
+  for (const { node, up, unsynced, sync, applied } of ledger.servers.values()) {
     const shown = world.nodes.get(node)!;
-    scene.equal('node: status', [shown.up, world.saves.waiting.has(node)], [up, unsynced !== null], node);
+    scene.equal(
+      'node: status',
+      [shown.up, waitsForDisk(world.saves, node)],
+      [up, unsynced.length > 0 && !sync.background],
+      node,
+    );
     const replica = shown.view?.replica;
     if (replica === undefined || !scene.isSound || !scene.isSteady(node)) continue;
     const disk = protocol.disk(cluster.stored(node)) as Record<string, unknown> & { snapshot?: { upTo: number } };

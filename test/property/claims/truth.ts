@@ -87,7 +87,7 @@ function hasStatus(scene: AuditScene, node: NodeId, status: ClaimFields['status'
   return {
     down: false,
     frozen: !responds,
-    saving: server.unsynced !== null,
+    saving: server.unsynced.length > 0,
     deposed: server.leads !== null && compareRanks(server.leads, leadingRank(scene)!) < 0,
     campaigning: responds,
   }[status];

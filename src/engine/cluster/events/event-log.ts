@@ -249,8 +249,14 @@ export class EventLog {
         break;
       case 'powerCut':
       case 'stopping':
+      case 'backendSynced':
       case 'synced':
         w.byte(event.node);
+        break;
+      case 'syncing':
+        w.byte(event.node);
+        w.uint(event.saves);
+        w.byte(event.background ? 1 : 0);
         break;
       case 'broken':
         w.byte(event.node);
@@ -358,6 +364,8 @@ type RareEvent = Extract<
       | 'stopping'
       | 'tcpEnded'
       | 'synced'
+      | 'syncing'
+      | 'backendSynced'
       | 'broken'
       | 'violation';
   }

@@ -50,8 +50,12 @@ export type EventBody =
     }
   | { readonly type: 'deliver'; readonly node: NodeId; readonly packet: number }
   | { readonly type: 'timer'; readonly node: NodeId; readonly name: string }
-  /** A slow disk has synced the previous step's save. That step's remaining effects follow. */
+  /** A slow disk has synced the node's oldest unsynced save. The effects that waited for it follow. */
   | { readonly type: 'synced'; readonly node: NodeId }
+  /** A slow disk starts one sync for all unsynced saves. In the `background`, the node keeps taking inputs. */
+  | { readonly type: 'syncing'; readonly node: NodeId; readonly saves: number; readonly background: boolean }
+  /** A slow disk has synced the state machine's own file. The results that waited for it follow. */
+  | { readonly type: 'backendSynced'; readonly node: NodeId }
   /** The node learns that its connection to `peer` has broken. */
   | { readonly type: 'broken'; readonly node: NodeId; readonly peer: NodeId }
   // Effects of a step.
@@ -66,6 +70,7 @@ export type EventBody =
       readonly kind: number;
       readonly body: Uint8Array;
     }
+  /** Without records, the step only waits for the node's earlier saves. */
   | { readonly type: 'save'; readonly node: NodeId; readonly records: readonly Saved[] }
   | { readonly type: 'setTimer'; readonly node: NodeId; readonly name: string; readonly due: number }
   | { readonly type: 'reply'; readonly node: NodeId; readonly request: number; readonly reply: Reply }
@@ -167,6 +172,8 @@ export const eventTypes = [
   'powerCut',
   'tcpEnded',
   'stopping',
+  'syncing',
+  'backendSynced',
 ] as const satisfies readonly EventType[];
 
 export function isStep(type: EventType): boolean {
@@ -176,6 +183,8 @@ export function isStep(type: EventType): boolean {
     type === 'deliver' ||
     type === 'timer' ||
     type === 'synced' ||
+    type === 'syncing' ||
+    type === 'backendSynced' ||
     type === 'broken'
   );
 }

@@ -136,8 +136,11 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
       return { seq, at, type, config: JSON.parse(r.text()) };
     case 'powerCut':
     case 'stopping':
+    case 'backendSynced':
     case 'synced':
       return { seq, at, type, node: r.byte() };
+    case 'syncing':
+      return { seq, at, type, node: r.byte(), saves: r.uint(), background: r.byte() === 1 };
     case 'broken':
       return { seq, at, type, node: r.byte(), peer: r.byte() };
     case 'link':

@@ -28,6 +28,8 @@ export const STEP_CORRUPT = 6;
 /** The result of forcing a timer to fire: the node's step follows if the timer was set, otherwise a note. */
 export const STEP_FIRED = 7;
 export const STEP_UNFIRED = 8;
+export const STEP_SYNCING = 9;
+export const STEP_BACKEND = 10;
 export const EFFECT_SAVE = 16;
 export const EFFECT_SEND = 17;
 export const EFFECT_SET_TIMER = 18;

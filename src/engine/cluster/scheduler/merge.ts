@@ -9,12 +9,14 @@ import {
   EFFECT_SAVE,
   EFFECT_SEND,
   EFFECT_SET_TIMER,
+  STEP_BACKEND,
   STEP_CORRUPT,
   STEP_CRASH,
   STEP_FIRED,
   STEP_INPUT,
   STEP_SELF,
   STEP_SYNCED,
+  STEP_SYNCING,
   STEP_TIMER,
   STEP_UNFIRED,
   type NodeOutput,
@@ -111,6 +113,12 @@ function mergeStep(cluster: Cluster, cursor: Cursor): void {
     }
     case STEP_SYNCED:
       log.write(at, { type: 'synced', node });
+      break;
+    case STEP_SYNCING:
+      log.write(at, { type: 'syncing', node, saves: reader.uint(), background: reader.byte() === 1 });
+      break;
+    case STEP_BACKEND:
+      log.write(at, { type: 'backendSynced', node });
       break;
     case STEP_UNFIRED:
       state.given.shift();

@@ -24,7 +24,7 @@ export const HANDS_OVER = 'hands over';
 export const LOSES_POWER = 'without power';
 
 const ROUTINE: ReadonlySet<EventType> = new Set([
-  'deliver', 'save', 'synced', 'setTimer', 'cancelTimer', 'reply', 'chosen', 'decided', 'note', 'apply', 'lead',
+  'deliver', 'save', 'synced', 'syncing', 'backendSynced', 'setTimer', 'cancelTimer', 'reply', 'chosen', 'decided', 'note', 'apply', 'lead',
   'members', 'invoke', 'return', 'abandon', 'broken', 'resent', 'violation', 'retiring', 'placed', 'client',
 ]); // prettier-ignore
 

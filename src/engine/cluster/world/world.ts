@@ -343,6 +343,10 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
     case 'save':
     case 'synced':
       return save(world, event);
+    case 'syncing':
+      savedBy(world.saves, event);
+      break;
+    case 'backendSynced':
     case 'note':
     case 'broken':
       break;

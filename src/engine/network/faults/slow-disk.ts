@@ -8,7 +8,8 @@ export const slowDisk: NodeFault = {
   name: 'slow-disk',
   label: 'Slow disk',
   letter: 'SD',
-  meaning: 'Every save takes time to sync. Until then the node does nothing else, and a crash loses the save.',
+  meaning:
+    'Every save takes time to sync. Until then a crash loses the save, and by default the node does nothing else.',
   fields: {
     sync: {
       type: 'number',

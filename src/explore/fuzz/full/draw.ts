@@ -23,6 +23,7 @@ import { withNewerFaults } from './newer-faults.ts';
 import { withRegions } from './regions.ts';
 import { withReadSchedules } from './schedules.ts';
 import { withTcp } from './tcp.ts';
+import { withSlowSyncs } from './slow-syncs.ts';
 
 const SEED_FULL = 0xf011;
 const NON_VOTING_SHARE = 0.3;
@@ -44,6 +45,7 @@ const extensions: readonly (readonly [Extension, share: number, since?: number])
   [withPausedPackets, 0.1],
   [withTcp, 0.15],
   [withOrderlyStops, 0.5, 7],
+  [withSlowSyncs, 0.5, 7],
 ];
 
 export function drawFullRun(plan: AnyFuzzProfile, target: FuzzTarget, seed: number): FuzzRun {

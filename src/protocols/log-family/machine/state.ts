@@ -39,6 +39,8 @@ export interface LogState<Entry extends LogEntry = LogEntry> {
   last: number;
   /** Index of the last entry written to disk. Invariant: `saved <= last`. */
   saved: number;
+  /** Index of the last synced entry, while later saves wait for a shared sync (syncing.ts). @default `saved` */
+  durable?: number | undefined;
   /** The commit index. Entries are applied as soon as they commit, so this is also the applied index. */
   commit: number;
   /** The entries most recently truncated from the log, kept for display only. */

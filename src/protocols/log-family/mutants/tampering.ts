@@ -2,6 +2,7 @@ import { isClient, type NodeId } from '../../../kit/actors.ts';
 import type { Mutant } from '../../../kit/mutants/mutant.ts';
 import type { Effect, Input, Protocol, Saved } from '../../../kit/protocol.ts';
 import type { ClientRequest } from '../../../service/messages/client-messages.ts';
+import type { SyncMode, SyncRules } from '../../../kit/syncing.ts';
 
 /** A faulty server's step. It may call `step` to run the correct implementation on any input. */
 export type WrappedStep<State, Message, Request> = (
@@ -26,6 +27,21 @@ export function tampering<State, Message extends { readonly type: string }, Requ
     return { name, protocol, meaning, control, change };
   }
 
+  /** Defines a mutant with faulty rules for shared syncs. It always runs in `syncMode`, where the bug can show. */
+  function syncMutant(
+    name: string,
+    meaning: string,
+    syncMode: SyncMode,
+    broken: Partial<SyncRules<State, Message, Effect<Message>>>,
+  ): Mutant {
+    const change: Mutant['change'] = (correct) => ({
+      ...correct,
+      config: (given, nodes) => correct.config({ ...correct.config(given, nodes), syncMode }, nodes),
+      syncing: { ...correct.syncing!, ...broken },
+    });
+    return { name, protocol, meaning, control: false, change };
+  }
+
   function messageOf<Type extends Message['type']>(input: Input<Message, Request>, type: Type): Of<Type> | null {
     return input.type === 'message' && input.message.type === type ? (input.message as Of<Type>) : null;
   }
@@ -40,7 +56,7 @@ export function tampering<State, Message extends { readonly type: string }, Requ
     };
   }
 
-  return { mutant, messageOf, alterIncoming };
+  return { mutant, syncMutant, messageOf, alterIncoming };
 }
 
 /** Alters the records that a step saves. A record that `change` maps to `null` is not saved. */

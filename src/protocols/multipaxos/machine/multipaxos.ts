@@ -36,6 +36,7 @@ export const multipaxos: Protocol<MultiPaxosState, MultiPaxosMessage, MultiPaxos
   membership: true,
   ...configuredBy(multipaxosSettings),
   votes,
+  leaderTimeout: ({ electionMin }) => electionMin,
   caution: ({ heartbeat, electionMin }) =>
     heartbeatCaution(heartbeat, { time: electionMin, name: 'shortest election timeout' }),
   ...serveLog({

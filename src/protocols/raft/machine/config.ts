@@ -10,6 +10,7 @@ import { checkLogRequest, serverField, type LogRequest } from '../../../service/
 import { checkElectionTimeouts, clientTimeout, clockDrift, followers } from '../../../service/settings.ts';
 import { nextInteger, nextItem } from '../../../util/random.ts';
 import { LOG_READ, readMode, snapshotSettings } from '../../log-family/machine/settings.ts';
+import { syncMode } from '../../log-family/machine/syncing.ts';
 
 export const raftSettings = defineSettings(
   {
@@ -147,6 +148,25 @@ export const raftSettings = defineSettings(
       draw: oneOf(1, 2, 3, 8, 512),
     },
     ...snapshotSettings('entries'),
+    syncMode: {
+      ...syncMode,
+      help: 'How a slow disk syncs writes: `serial` or `group`.',
+      draw: oneOf('serial', 'group', 'group'),
+    },
+    backendInterval: {
+      ...DURATION,
+      min: 0,
+      sliderMax: 1_000_000,
+      default: 0,
+      since: 7,
+      before: 0,
+      group: 'Slow disks',
+      label: 'Database sync interval',
+      tooltip:
+        'The pause between commits of the database file, as in etcd. Each takes two syncs, and replies wait for it. 0 means that there is no such file.',
+      help: 'Pause between commits of the database file, µs; 0 for none.',
+      draw: oneOf(0, 10_000, 100_000),
+    },
     load: {
       type: 'nested',
       table: loadSettings,

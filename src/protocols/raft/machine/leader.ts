@@ -15,6 +15,7 @@ import type { Out, LeaderState, ServerState } from './state.ts';
 import { stepDown } from './terms.ts';
 import { HEARTBEAT, RETRY } from './timers.ts';
 import { advanceTransfer } from './transfer.ts';
+import { durableIndex } from '../../log-family/machine/syncing.ts';
 
 /**
  * Runs after every input: counts votes, then replicates, saves and commits new entries. Repeats if a commit lets a
@@ -49,7 +50,8 @@ export function finishStep(state: ServerState, out: Out): void {
 function commit(state: ServerState, { followers }: LeaderState, out: Out): void {
   // This runs after every input, and most inputs leave nothing to commit.
   if (state.last <= state.commit) return;
-  const { term, node, saved } = state;
+  const { term, node } = state;
+  const saved = durableIndex(state);
   const has =
     (index: number) =>
     (member: { readonly node: NodeId; readonly epoch: number }): boolean => {

@@ -18,6 +18,8 @@ import { describeSaved, disk, memoryOfServer } from './inspect.ts';
 import { viewServer } from './view.ts';
 import { votes } from './stored-votes.ts';
 import { decode, encode } from './wire.ts';
+import { syncing } from './syncing.ts';
+import { durableView } from '../../log-family/machine/syncing.ts';
 
 export type RaftState = ServerState | LogClientState;
 
@@ -31,13 +33,15 @@ export const raft: Protocol<RaftState, RaftMessage, RaftConfig, RaftRequest> = {
   membership: true,
   ...configuredBy(raftSettings),
   votes,
+  syncing,
+  leaderTimeout: ({ electionMin }) => electionMin,
   caution: ({ heartbeat, electionMin }) =>
     heartbeatCaution(heartbeat, { time: electionMin, name: 'shortest election timeout' }),
   ...serveLog({
     init: initServer,
     fork: forkServer,
     step: stepServer,
-    view: viewServer,
+    view: durableView(viewServer),
     memory: memoryOfServer,
     timers: serverTimers,
   }),

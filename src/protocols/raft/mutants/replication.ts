@@ -14,6 +14,7 @@ import {
   losingFirstEntry,
   messageOf,
   raftMutant,
+  syncMutant,
   alterOutgoing,
   type RaftMutantStep,
   type RaftEffects,
@@ -191,6 +192,12 @@ export const replicationMutants: readonly Mutant[] = [
     (_, input, step) => {
       return messageOf(input, 'append-entries') === null ? step(input) : savingLast(step(input));
     },
+  ),
+  syncMutant(
+    'group-acknowledged-before-sync',
+    'A follower with a slow disk acknowledges entries that still wait for their shared sync.',
+    'group',
+    { awaitsSync: () => false },
   ),
   raftMutant(
     'compacted-entries-appended-again',

@@ -17,6 +17,7 @@ type MessageOf<Type extends RaftMessage['type']> = Extract<RaftMessage, { type: 
 
 export const {
   mutant: raftMutant,
+  syncMutant,
   messageOf,
   alterIncoming,
 } = tampering<ServerState, RaftMessage, RaftRequest>(raft.name);

@@ -8,6 +8,7 @@ import { checkLogRequest, type LogRequest } from '../../../service/log-request.t
 import { clientTimeout, followers } from '../../../service/settings.ts';
 import { nextInteger } from '../../../util/random.ts';
 import { LOG_READ, readMode, snapshotSettings } from '../../log-family/machine/settings.ts';
+import { syncMode } from '../../log-family/machine/syncing.ts';
 
 export const zabSettings = defineSettings(
   {
@@ -106,6 +107,19 @@ export const zabSettings = defineSettings(
     followers,
     clientTimeout: { ...clientTimeout, draw: between(200_000, 1_000_000) },
     ...snapshotSettings('transactions'),
+    syncMode: {
+      ...syncMode,
+      choices: [
+        ...syncMode.choices,
+        {
+          value: 'background',
+          label: 'Background',
+          meaning: 'Writes share syncs, and the server keeps working. Followers can commit without the leader’s disk.',
+        },
+      ],
+      help: 'How a slow disk syncs writes: `serial`, `group` or `background`.',
+      draw: oneOf('serial', 'group', 'background', 'background'),
+    },
     load: {
       type: 'nested',
       table: loadSettings,

@@ -30,6 +30,7 @@ import type { Follower, Out, LeaderState, ServerState } from './state.ts';
 import { setTimer, cancelTimer, LEADER_TIMEOUT, PING } from './timers.ts';
 import { compare, isAhead } from './zxid.ts';
 import { isNonVoting } from '../../../service/members/non-voting.ts';
+import { durableIndex } from '../../log-family/machine/syncing.ts';
 
 /** Creates the leader's state after an election, including any followers that have already sent FOLLOWERINFO. */
 export function becomeLeader(state: ServerState): void {
@@ -252,7 +253,7 @@ function majorityMatch(state: ServerState, leading: LeaderState, { members }: Co
 }
 
 function matchOf(state: ServerState, leading: LeaderState, member: Member): number {
-  if (isSelf(state, member)) return state.saved;
+  if (isSelf(state, member)) return durableIndex(state);
   const follower = followerOf(leading, member);
   return follower?.stage === 'synced' ? follower.match : 0;
 }

@@ -17,6 +17,8 @@ import { describeSaved, disk, memoryOfServer } from './inspect.ts';
 import { viewServer } from './view.ts';
 import { votes } from './stored-votes.ts';
 import { decode, encode } from './wire.ts';
+import { syncing } from './syncing.ts';
+import { durableView } from '../../log-family/machine/syncing.ts';
 
 export type ZabState = ServerState | LogClientState;
 
@@ -30,12 +32,14 @@ export const zab: Protocol<ZabState, ZabMessage, ZabConfig, ZabRequest> = {
   channels: 'ordered',
   ...configuredBy(zabSettings),
   votes,
+  syncing,
+  leaderTimeout: ({ syncLimit }) => syncLimit,
   caution: ({ heartbeat, syncLimit }) => heartbeatCaution(heartbeat, { time: syncLimit, name: 'sync limit' }),
   ...serveLog({
     init: initServer,
     fork: forkServer,
     step: stepServer,
-    view: viewServer,
+    view: durableView(viewServer),
     memory: memoryOfServer,
     timers: () => serverTimers,
   }),

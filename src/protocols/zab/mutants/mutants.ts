@@ -14,6 +14,7 @@ import {
   messageOf,
   alterOutgoing,
   zabMutant,
+  syncMutant,
   type ZabMutantStep,
   type ZabEffects,
 } from './tampering.ts';
@@ -178,6 +179,12 @@ export const zabMutants: readonly Mutant[] = [
     'committed-by-the-leader-alone',
     'A leader commits a transaction as soon as it has saved that itself.',
     commitsAlone,
+  ),
+  syncMutant(
+    'leader-counts-itself-in-mid-sync',
+    'A leader counts its own copy of a transaction while its slow disk still syncs it in the background.',
+    'background',
+    { setDurable() {} },
   ),
   zabMutant(
     'change-decided-by-the-new-members',

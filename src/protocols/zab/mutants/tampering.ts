@@ -13,7 +13,12 @@ export type ZabMutantStep = WrappedStep<ServerState, ZabMessage, ZabRequest>;
 
 type MessageOf<Type extends ZabMessage['type']> = Extract<ZabMessage, { type: Type }>;
 
-export const { mutant: zabMutant, messageOf, alterIncoming } = tampering<ServerState, ZabMessage, ZabRequest>(zab.name);
+export const {
+  mutant: zabMutant,
+  syncMutant,
+  messageOf,
+  alterIncoming,
+} = tampering<ServerState, ZabMessage, ZabRequest>(zab.name);
 
 export function alterOutgoing<Type extends ZabMessage['type']>(
   type: Type,

@@ -15,6 +15,7 @@ import { fateOf, isMembershipChange, rankPhrase, readable, withoutClient } from 
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { campaignOf, electionOf } from './election.ts';
 import { hasOwnRoles } from './roles.ts';
+import { waitsForDisk } from '../../../engine/cluster/scheduler/saves.ts';
 
 /** With more servers than this, only leaders, candidates and proposers are coloured. */
 const COLOURED_MAX = 9;
@@ -158,7 +159,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus): NodeCard {
     leadingOf(world, node.node) !== null || election.stands || (own !== undefined && face.trying(own) !== null);
   const known = showsSlot ? (knownTo(world, node, slot) ?? view?.chosen?.value ?? '') : '';
   const chosen = readable(face, known);
-  const saving = world.saves.waiting.has(node.node);
+  const saving = waitsForDisk(world.saves, node.node);
   const promiseSlot = own?.slot ?? slot;
   const promise = node.view === null || isClient(node.node) ? undefined : face.promised?.(node.view, promiseSlot);
   const rows = rowsOf(

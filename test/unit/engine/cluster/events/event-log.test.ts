@@ -26,7 +26,16 @@ describe('the event log', () => {
   });
 
   it('the event log knows which events begin a step', () => {
-    expect(eventTypes.filter(isStep)).toEqual(['start', 'request', 'deliver', 'timer', 'synced', 'broken']);
+    expect(eventTypes.filter(isStep)).toEqual([
+      'start',
+      'request',
+      'deliver',
+      'timer',
+      'synced',
+      'broken',
+      'syncing',
+      'backendSynced',
+    ]);
   });
 
   it('the event log rounds the progress of a loss to ten-thousandths', () => {

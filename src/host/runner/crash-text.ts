@@ -1,0 +1,10 @@
+import { messageOf, type AnyProtocol, type NodeSetup, type Saved } from '../../kit/protocol.ts';
+
+export function errorText(error: unknown, { engine }: NodeSetup<unknown>): string {
+  const text = messageOf(error, engine);
+  return error instanceof Error && error.name !== '' ? `${error.name}: ${text}` : text;
+}
+
+export function unsavedText(protocol: AnyProtocol, records: readonly Saved[]): string {
+  return `${records.map((record) => protocol.describeSaved(record)).join('; ')} could not be saved`;
+}
