@@ -61,6 +61,9 @@ export const ENGINE_MEASURED = 7;
 /** From this engine version on, the servers of a run with `like` have the real system's connections. */
 export const ENGINE_PEER_CONNECTIONS = 7;
 
+/** From this engine version on, a stalled disk counts towards failovers and the time without a leader. */
+export const ENGINE_STALLED_DISKS = 7;
+
 /** Whether a feature introduced in engine `since` exists in `engine`. A feature without `since` always exists. */
 export function isKnownTo(engine: number, { since }: { readonly since?: number }): boolean {
   return since === undefined || since <= engine;

@@ -7,6 +7,7 @@ import { connected } from '../../engine/network/topology.ts';
 import { hasUnknownDisk } from '../../kit/votes/log-votes.ts';
 import type { NodeId } from '../../kit/protocol.ts';
 import { isQuorumMask } from '../../kit/votes/quorum.ts';
+import type { Stalls } from './stalls.ts';
 
 export interface Leadership {
   /** The latest leader that can exchange messages with a quorum; `null` if there is none. */
@@ -18,8 +19,8 @@ export interface Leadership {
 /** Maps each server with an erased disk to the slot of the last membership change before the erasure. */
 export type ErasedServers = ReadonlyMap<NodeId, number>;
 
-/** Finds the effective leader. A leader that is cut off from a quorum does not count. */
-export function leadershipIn(world: World, erased: ErasedServers): Leadership {
+/** Finds the effective leader. A leader does not count if it is cut off from a quorum, or waits for a stalled disk. */
+export function leadershipIn(world: World, erased: ErasedServers, stalls: Stalls = new Map()): Leadership {
   const reader = readerOf(world.protocol);
   const frozen = new Map([...world.nodes.values()].map((node) => [node.node, frozenUntil(node, world.at)]));
   const until = Math.min(Infinity, ...[...frozen.values()].filter((end) => end > world.at));
@@ -32,10 +33,11 @@ export function leadershipIn(world: World, erased: ErasedServers): Leadership {
     (node) => erased.get(node) !== (world.members?.slot ?? 0) && !(log && hasUnknownDisk(log, node)),
   );
   const able = world.terms.findLast(({ node: leader, until: ended }) => {
-    if (ended !== null || !answers(leader)) return false;
+    if (ended !== null || !answers(leader) || stalls.get(leader) === true) return false;
     if (reader === null) return true;
     let mask = 0;
-    for (const node of voters) if (answers(node) && canReachEachOther(world, leader, node)) mask |= 1 << node;
+    for (const node of voters)
+      if (answers(node) && !stalls.has(node) && canReachEachOther(world, leader, node)) mask |= 1 << node;
     return isQuorumMask(reader.quorums(world.config), 2, members, mask);
   });
   return { leader: able?.node ?? null, until };

@@ -5,6 +5,7 @@ import type { ClientConfig } from '../../service/client/config.ts';
 import { didNotHappen } from '../../service/operation.ts';
 import { faultOf, type ServiceFault } from './faults.ts';
 import { leadershipIn, type ErasedServers, type Leadership } from './leadership.ts';
+import { stallsAfter, type Stalls } from './stalls.ts';
 
 export interface ServiceRequest {
   /** The client or, in a protocol without clients, the server that was asked. */
@@ -40,6 +41,14 @@ export class ServiceLog {
   private waiting = new Map<string, ServiceRequest>();
   private leadership: Leadership = { leader: null, until: Infinity };
   private erased: ErasedServers = new Map();
+  private stalls: Stalls = new Map();
+  /**
+   * The stalls as of the last complete instant. Within an instant, one sync ends before the next starts, and a save
+   * comes before the event that moves its sync to the background.
+   */
+  private settledStalls = this.stalls;
+  /** The leadership that takes over from `at` on, once that instant is complete. */
+  private afterStalls: { readonly at: number; readonly leadership: Leadership } | null = null;
   private chosenCount = 0;
 
   constructor(protocol: AnyProtocol) {
@@ -75,6 +84,10 @@ export class ServiceLog {
    */
   take(event: RunEvent, world: World, chosen: readonly ChosenWorld[]): void {
     const { seq, at } = event;
+    if (this.afterStalls !== null && this.afterStalls.at < at) {
+      this.setLeadership(seq, this.afterStalls.at, this.afterStalls.leadership);
+      [this.settledStalls, this.afterStalls] = [this.stalls, null];
+    }
     if (this.leadership.until <= at) this.findLeader(seq, { ...world, at: this.leadership.until });
     if (world.chosenCount > this.chosenCount) {
       const count = world.chosenCount - this.chosenCount - chosen.filter(({ sort }) => sort !== 'command').length;
@@ -94,6 +107,9 @@ export class ServiceLog {
     // A membership change takes effect once all earlier slots are applied.
     if (ABOUT_LEADERS.has(event.type) || (event.type === 'apply' && event.from <= changedAt))
       this.findLeader(event.seq, world);
+    this.stalls = stallsAfter(this.stalls, event, world, this.protocol);
+    if (this.stalls !== this.settledStalls)
+      this.afterStalls = { at: event.at, leadership: this.servingIn(world, this.stalls) };
   }
 
   private followRequests(event: RunEvent, world: World): void {
@@ -147,12 +163,18 @@ export class ServiceLog {
   }
 
   private findLeader(seq: number, world: World): void {
-    const before = this.leadership.leader;
-    this.leadership = leadershipIn(world, this.erased);
+    this.setLeadership(seq, world.at, this.servingIn(world, this.settledStalls));
+  }
+
+  private servingIn(world: World, stalls: Stalls): Leadership {
+    const leadership = leadershipIn(world, this.erased, stalls);
     // A leader takes no writes while it hands over, so the failover counts from the orderly stop.
-    if (world.nodes.get(this.leadership.leader ?? 0)?.isStopped) this.leadership = { ...this.leadership, leader: null };
-    const { leader } = this.leadership;
-    if (leader !== before) this.add({ type: 'leader', seq, at: world.at, leader });
+    return world.nodes.get(leadership.leader ?? 0)?.isStopped ? { ...leadership, leader: null } : leadership;
+  }
+
+  private setLeadership(seq: number, at: number, leadership: Leadership): void {
+    if (leadership.leader !== this.leadership.leader) this.add({ type: 'leader', seq, at, leader: leadership.leader });
+    this.leadership = leadership;
   }
 
   private add(record: ServiceRecord): void {

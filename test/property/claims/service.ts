@@ -16,6 +16,9 @@ export class ServiceAudit {
   /** The alternating times at which the cluster gained and lost a leader with a quorum. */
   readonly #turns: number[] = [];
   #groups: readonly (readonly NodeId[])[];
+  /** The stalled servers after the last complete instant, and whether each still works. */
+  #stalled = new Map<NodeId, boolean>();
+  #instant: { at: number; stalled: Map<NodeId, boolean>; isLed: boolean } | null = null;
 
   constructor(scene: AuditScene) {
     this.#scene = scene;
@@ -27,8 +30,24 @@ export class ServiceAudit {
     const { protocol, ledger } = this.#scene;
     this.#measures.take(event);
     if ('groups' in event) this.#groups = event.groups;
-    if (!protocol.leaders || ROUTINE.includes(event.type)) return;
-    if (this.#isLed(ledger.groupsAt(0)) !== (this.#turns.length % 2 === 1)) this.#turns.push(event.at);
+    if (!protocol.leaders) return;
+    if (this.#instant !== null && this.#instant.at < event.at) {
+      this.#turn(this.#instant.isLed, this.#instant.at);
+      [this.#stalled, this.#instant] = [this.#instant.stalled, null];
+    }
+    if (!ROUTINE.includes(event.type)) this.#turn(this.#isLed(ledger.groupsAt(0)), event.at);
+    const { electionMin, syncLimit } = this.#scene.world.config as Record<string, number>;
+    const stalled = new Map(
+      [...ledger.servers.values()]
+        .filter(({ unsynced, sync }) => unsynced.length > 0 && sync.us >= (electionMin ?? syncLimit!))
+        .map(({ node, sync }) => [node, sync.background]),
+    );
+    const isSame = String([...stalled]) === String([...this.#stalled]);
+    this.#instant = isSame ? null : { at: event.at, stalled, isLed: this.#isLed(ledger.groupsAt(0), stalled) };
+  }
+
+  #turn(isLed: boolean, at: number): void {
+    if (isLed !== (this.#turns.length % 2 === 1)) this.#turns.push(at);
   }
 
   check(): void {
@@ -86,7 +105,7 @@ export class ServiceAudit {
       scene.equal('service: failover', failover?.us, Math.max(...gaps.slice(1)), times);
   }
 
-  #isLed(voters: DiskHolder[][]): boolean {
+  #isLed(voters: DiskHolder[][], stalled = this.#stalled): boolean {
     const scene = this.#scene;
     const reaches = (from: NodeId, to: NodeId): boolean =>
       from === to ||
@@ -97,9 +116,10 @@ export class ServiceAudit {
     return up.some(
       ({ node, leads }) =>
         leads !== null &&
+        stalled.get(node) !== false &&
         scene.ledger.formQuorum(
           voters,
-          up.filter((other) => reaches(node, other.node) && reaches(other.node, node)),
+          up.filter((other) => !stalled.has(other.node) && reaches(node, other.node) && reaches(other.node, node)),
         ),
     );
   }
