@@ -215,8 +215,8 @@ export class NodeRunner {
     const { queue, held, state } = this;
     const rules = this.rules!;
     if (queue.syncing === 0) {
-      queue.startSync(at + this.conditions.diskDelay);
-      if (queue.blocks || (rules.settings(state).syncMode === 'group' && queue.hasEntries)) this.waitForQueue();
+      queue.startSync(queue.hasEntries ? at + this.conditions.diskDelay : at);
+      if (queue.blocks || rules.settings(state).syncMode !== 'background') this.waitForQueue();
       this.beginStep(STEP_SYNCING, at);
       this.writer.out.uint(queue.syncing);
       this.writer.out.byte(queue.blocks ? 0 : 1);

@@ -27,7 +27,10 @@ export interface SyncRules<State, Message, Effect> {
   steadyState(state: State): readonly unknown[] | null;
   /** Whether a message tells what is on the disk, and so must wait for all earlier saves. */
   awaitsSync(message: Message): boolean;
-  /** Whether a record is a log entry. A sync without any, as for a snapshot, runs in the background in both modes. */
+  /**
+   * Whether a record is a log entry. A shared sync without any holds only snapshots, and takes no time: real servers
+   * write those to other files, without delaying the log.
+   */
   isEntry(record: { readonly key: string; readonly value: Json }): boolean;
   /** Whether a message carries a result of the state machine. */
   isResult(message: Message): boolean;

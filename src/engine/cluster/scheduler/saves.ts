@@ -44,7 +44,6 @@ export function savedBy(saves: PendingSaves, event: RunEvent): readonly Saved[] 
       const known = saves.waiting.get(event.node) ?? [];
       saves.waiting.set(event.node, [...Array.from({ length: event.saves - known.length }, () => []), ...known]);
       if (event.background) saves.background.add(event.node);
-      else saves.background.delete(event.node);
       return null;
     }
     case 'synced': {

@@ -26,6 +26,7 @@ describe('with syncs of 200 ms', () => {
     ['zookeeper', 8, 'snapshotEvery: 3, snapshotKeep: 0', 400],
     ['etcd', 1, '', 500],
     ['etcd', 8, '', 500],
+    ['etcd', 8, 'snapshotEvery: 8', 500],
     ['etcd', 1, 'backendInterval: 0', 200],
     ['etcd', 1, 'backendInterval: 40 ms', 440],
     ['etcd', 8, 'backendInterval: 0, syncMode: serial', 1600],
