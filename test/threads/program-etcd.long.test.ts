@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { buildEtcdNode } from '../etcd/build.ts';
+import { jsonLines, synod } from '../released/released.ts';
 import { FAULTLESS, programsIn, runUnderFaults } from '../support/lock-step-run.ts';
 
 let command: string;
@@ -21,6 +22,12 @@ test.each([3, 5])("etcd's Raft on %i nodes is exact and linearizable under fault
 test("etcd's Raft gives the same run in new processes and in reset ones", () => {
   const programs = programsIn('.', command);
   expect(runUnderFaults(programs, 7).digest).toBe(runUnderFaults(programs, 7).digest);
+});
+
+test("the fuzzer raises no alarm about etcd's Raft with snapshots and ReadIndex reads", async () => {
+  const { code, output } = await synod(['fuzz', '--program', command, '--runs', '60', '--threads', '1', '--json']);
+  expect(jsonLines(output).at(-1)).toMatchObject({ violation: null, runs: 60, warned: 0, liveness: { met: 60 } });
+  expect(code).toBe(0);
 });
 
 test("a program that serves stale reads on top of etcd's Raft is reported as not linearizable", () => {
