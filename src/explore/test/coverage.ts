@@ -1,7 +1,7 @@
 /** Adds up how far the rounds of a test got, and says what they could not show. */
 import { NO_COVERAGE, type Coverage } from '../../protocols/program/checks/facts.ts';
 import { plural } from '../../util/plural.ts';
-import { OPAQUE_TRAFFIC } from '../fuzz/program/paces.ts';
+import { OPAQUE_TRAFFIC } from '../fuzz/program/timing.ts';
 import { doubts, type Recovery } from '../judge/doubts.ts';
 import type { RoundResult } from './test.ts';
 
@@ -11,9 +11,9 @@ export class CoverageTally {
   private readonly recoveries = new Map<Recovery, number>();
 
   /** @param hasFaults whether the round had anything to recover from */
-  add({ coverage = NO_COVERAGE, recovery, paces }: RoundResult, hasFaults: boolean): void {
+  add({ coverage = NO_COVERAGE, recovery, timing }: RoundResult, hasFaults: boolean): void {
     const { total, recoveries } = this;
-    this.isOpaque ||= paces?.traffic.isOpaque === true;
+    this.isOpaque ||= timing?.traffic.isOpaque === true;
     this.total = {
       longestLog: Math.max(total.longestLog, coverage.longestLog),
       snapshots: total.snapshots + coverage.snapshots,

@@ -20,7 +20,7 @@ export function* lockStepRound(
   clock: TestClock,
   round: TestRound,
 ): Generator<JobUpdate, RoundResult> {
-  const { seed, faults, paces, deadline } = round;
+  const { seed, faults, timing, deadline } = round;
   const program = { ...round.request.program, faults };
   const request: FuzzRequest = {
     ...round.request,
@@ -31,11 +31,11 @@ export function* lockStepRound(
     program,
   };
   try {
-    const fuzzed = paces === null ? trialRun(request) : drawProgramRun(request, paces, seed, round.number);
+    const fuzzed = timing === null ? trialRun(request) : drawProgramRun(request, timing, seed, round.number);
     let overtime = 0;
     const recovery = { ...fuzzed.recovery!, onOverdue: () => void (overtime = OVERTIME_MS) };
     const steps =
-      paces === null ? servingEveryKind(fuzzer, fuzzed) : fuzzer.executingSeed({ ...fuzzed, recovery }, seed);
+      timing === null ? servingEveryKind(fuzzer, fuzzed) : fuzzer.executingSeed({ ...fuzzed, recovery }, seed);
     const executed = yield* until(steps, () => clock.now() >= deadline + overtime);
     if (executed === null) return { state: 'late', ...(overtime > 0 && { recovery: 'time' }) };
     const facts = {
@@ -46,7 +46,7 @@ export function* lockStepRound(
       recovery: executed.recovery,
     };
     const { violation } = executed;
-    if (violation !== null && paces !== null) {
+    if (violation !== null && timing !== null) {
       const end = Math.min(deadline, clock.now() + SHRINKING_MS);
       yield* fuzzer.reporting(
         { fuzzed, executed, violation },
@@ -57,17 +57,17 @@ export function* lockStepRound(
       );
       return { state: 'failed', ...facts };
     }
-    const failure = violation ?? (paces === null ? unservedKind(historyOf(executed.events()).calls) : null);
+    const failure = violation ?? (timing === null ? unservedKind(historyOf(executed.events()).calls) : null);
     if (failure !== null) {
       yield findingAsIs(executed, failure, request.seed);
       return { state: 'failed', ...facts };
     }
-    const measured = paces ?? (yield* until(fuzzer.measuring(request, executed), () => clock.now() >= deadline));
+    const measured = timing ?? (yield* until(fuzzer.measuring(request, executed), () => clock.now() >= deadline));
     if (measured === null) return { state: 'late' };
     const isDecided = executed.live === true && executed.history === 'judged';
-    const [rare] = paces === null ? executed.unserved! : [];
+    const [rare] = timing === null ? executed.unserved! : [];
     const text = rare === undefined ? '' : `no ${rare} succeeded, but too few were tried to be sure`;
-    return { state: isDecided ? 'passed' : 'undecided', text, paces: measured, ...facts };
+    return { state: isDecided ? 'passed' : 'undecided', text, timing: measured, ...facts };
   } catch (error) {
     if (error instanceof NotDeterministic) return { state: 'differs', text: error.message };
     throw error;

@@ -1,6 +1,6 @@
 /** Hands out the rounds of a test to threads, stage by stage, until its time is up or a round fails. */
 import { mix } from '../../util/random.ts';
-import type { Paces } from '../fuzz/program/paces.ts';
+import type { MeasuredTiming } from '../fuzz/program/timing.ts';
 import { programFaults } from '../fuzz/program/target.ts';
 import type { JobProgress, JobResult, JobUpdate } from '../job.ts';
 import { TestTally, type StageTally } from './tally.ts';
@@ -19,7 +19,7 @@ export class TestPlan {
   private readonly stages: readonly StageTally[];
   private readonly running = new Map<TestRound, StageTally>();
   private index = 0;
-  private paces: Paces | null = null;
+  private timing: MeasuredTiming | null = null;
   private failing: TestRound | null = null;
 
   /** @param now the `TestClock`'s time */
@@ -32,11 +32,11 @@ export class TestPlan {
   }
 
   next(): TestRound | null {
-    const { request, stages, paces } = this;
+    const { request, stages, timing } = this;
     const deadline = this.begun + request.seconds * 1000;
     const isLockStep = request.mode === 'lock-step';
     // A wall-clock program gets one cluster at a time: several would slow each other down and cause timeouts.
-    if (this.failing !== null || this.now() >= deadline || (this.running.size > 0 && !(isLockStep && paces)))
+    if (this.failing !== null || this.now() >= deadline || (this.running.size > 0 && !(isLockStep && timing)))
       return null;
     while (this.index < stages.length && !this.wantsRound(this.index)) {
       if (stages[this.index]!.passed === 0 && stages[this.index]!.running > 0) return null;
@@ -57,7 +57,7 @@ export class TestPlan {
       seed: mix(request.seed, this.index, stage.started) >>> 0,
       number: stage.started++,
       faults: programFaults.filter((fault) => allowed.includes(fault)),
-      paces,
+      timing,
       stageEnd: this.endOf(this.index),
       deadline,
     };
@@ -78,7 +78,7 @@ export class TestPlan {
     const stage = this.running.get(round)!;
     this.running.delete(round);
     stage.running--;
-    this.paces ??= result.paces ?? null;
+    this.timing ??= result.timing ?? null;
     this.tally.coverage.add(result, round.faults.length > 0);
     if (result.state === 'differs') this.failing ??= round;
     if (this.failing === null || this.failing === round) this.tally.add(stage, round.faults, result);

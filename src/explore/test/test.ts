@@ -2,7 +2,7 @@
 import type { Command } from '../../engine/cluster/commands/commands.ts';
 import type { Coverage } from '../../protocols/program/checks/facts.ts';
 import type { ProgramMode } from '../../protocols/program/config.ts';
-import type { Paces } from '../fuzz/program/paces.ts';
+import type { MeasuredTiming } from '../fuzz/program/timing.ts';
 import type { ProgramFault, ProgramTarget } from '../fuzz/program/target.ts';
 import type { FuzzRequest } from '../job.ts';
 import type { Recovery } from '../judge/doubts.ts';
@@ -29,8 +29,8 @@ export interface TestRound {
   /** Counts the stage's rounds from 0. */
   readonly number: number;
   readonly faults: readonly ProgramFault[];
-  /** Null in the first round, which measures them. */
-  readonly paces: Paces | null;
+  /** Null in the first round, which measures it. */
+  readonly timing: MeasuredTiming | null;
   /** The planned end of the stage, and the end of the test, by the `TestClock`. */
   readonly stageEnd: number;
   readonly deadline: number;
@@ -40,7 +40,7 @@ export interface RoundResult {
   /** `undecided`: a check reached its limit. `late`: the test's time ran out. `differs`: it is not deterministic. */
   readonly state: 'passed' | 'failed' | 'undecided' | 'late' | 'differs';
   readonly text?: string;
-  readonly paces?: Paces;
+  readonly timing?: MeasuredTiming;
   readonly coverage?: Coverage;
   readonly recovery?: Recovery | undefined;
   readonly commands?: readonly Command['type'][];

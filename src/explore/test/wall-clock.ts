@@ -28,20 +28,20 @@ const SECOND = 1_000_000;
 const LOAD = { sessions: 2, pause: 80_000, keys: 5, hot: 20 };
 /** How long a healed cluster may fail to serve. Maelstrom's demos take up to 4 s for each election. */
 const PATIENCE_US = 20 * SECOND;
-/** When the test's time is up, a lack of service counts after this long, or after this many paces if that is longer. */
-const LAST_CHANCE = { us: 8 * SECOND, paces: 4 };
+/** When the test's time is up, a lack of service counts after this long, or after this many times `firstWait` if that is longer. */
+const LAST_CHANCE = { us: 8 * SECOND, waits: 4 };
 /** A longer run is replaced, so that a finding is quick to repeat and fits in a file. */
 const RUN_MAX = { us: 60 * SECOND, size: RECORDING_SIZE_MAX / 4 };
-/** A fault lasts some paces plus a client's timeout, or at times `long`, in case later elections are slower. */
-const DURATION = { paces: [1.5, 3], extra: SECOND, long: 5 * SECOND } as const;
-const PACE_MIN_US = 0.4 * SECOND;
+/** A fault lasts a multiple of `firstWait` plus a client's timeout, or at times `long`, in case later elections are slower. */
+const DURATION = { waits: [1.5, 3], extra: SECOND, long: 5 * SECOND } as const;
+const FIRST_WAIT_MIN_US = 0.4 * SECOND;
 
 export class WallClockTester {
   private readonly programs: Programs;
   private readonly clock: TestClock;
   private run: RealTimeRun | null = null;
   /** The wait from a run's first request to its first success, µs. It usually includes an election. */
-  private pace = PACE_MIN_US;
+  private firstWait = FIRST_WAIT_MIN_US;
   /** Whether healthy followers keep their commit index current. Waiting for lazy ones would use up the test's time. */
   private isPrompt: boolean | undefined;
 
@@ -117,14 +117,14 @@ export class WallClockTester {
     const commands =
       fault === 'crash'
         ? crashed.map((one): Command => ({ type: 'crash', node: one, point: 'now' }))
-        : strikes[fault]({ random, nodes, node, pace: PACE_MIN_US });
-    const [least, most] = DURATION.paces;
-    const usual = DURATION.extra + this.pace * (least + (most - least) * nextFloat(random));
+        : strikes[fault]({ random, nodes, node, pace: FIRST_WAIT_MIN_US });
+    const [least, most] = DURATION.waits;
+    const usual = DURATION.extra + this.firstWait * (least + (most - least) * nextFloat(random));
     const drawn = number % 4 === 2 ? Math.max(usual, DURATION.long) : usual;
     // Loss leaves time for the other faults of its stage.
     const left = ((stageEnd - this.clock.now()) * 1000) / (fault === 'loss' ? 3 : 1);
     // Even in a stage that is late, a fault lasts long enough for the program to notice it.
-    const duration = crashed === nodes ? 0 : Math.max(this.pace, Math.min(drawn, left));
+    const duration = crashed === nodes ? 0 : Math.max(this.firstWait, Math.min(drawn, left));
     for (const command of commands) cluster.command(command);
     for (
       const end = Math.min(deadline, this.clock.now() + LOOK_MS + duration / 1000);
@@ -145,8 +145,8 @@ export class WallClockTester {
     const serves = (yield* until(awaitingService(run, demand), isLate)) === true;
     const { calls } = run;
     const first = calls.find(isSuccess);
-    if (first) this.pace = Math.max(this.pace, first.at!.returned! - calls[0]!.at!.invoked);
-    const patience = Math.min(PATIENCE_US, Math.max(LAST_CHANCE.us, LAST_CHANCE.paces * this.pace));
+    if (first) this.firstWait = Math.max(this.firstWait, first.at!.returned! - calls[0]!.at!.invoked);
+    const patience = Math.min(PATIENCE_US, Math.max(LAST_CHANCE.us, LAST_CHANCE.waits * this.firstWait));
     const failure = (serves ? null : lackOfService(run, { ...demand, patience })) ?? late;
     if (failure) run.report(failure);
     return { serves: serves && !failure, from: demand.from };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readArguments } from '../../../src/cli/arguments.ts';
 import { commandLineOf } from '../../../src/contract/fuzz-command.ts';
 import { sizeOf } from '../../../src/explore/fuzz/finding.ts';
-import { drawProgramRun, pacesOf, trialRun } from '../../../src/explore/fuzz/program/draw.ts';
+import { drawProgramRun, timingOf, trialRun } from '../../../src/explore/fuzz/program/draw.ts';
 import { executingProgram } from '../../../src/explore/fuzz/program/execute.ts';
 import { retryOf } from '../../../src/explore/fuzz/program/retry.ts';
 import { usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
@@ -36,10 +36,10 @@ function requestOf(faults: readonly ProgramFault[] = usualFaults, nodes?: number
 function fuzz(source: string, runs: number, request = requestOf()) {
   const programs = inMemory(source);
   const execute = (fuzzed: FuzzRun) => executingProgram(fuzzed, { programs });
-  const paces = pacesOf(finish(execute(trialRun(request))));
+  const timing = timingOf(finish(execute(trialRun(request))));
   const commands = new Set<string>();
   for (let seed = 1; seed <= runs; seed++) {
-    const fuzzed = drawProgramRun(request, paces, seed);
+    const fuzzed = drawProgramRun(request, timing, seed);
     const executed = finish(execute(fuzzed));
     const { violation, live, history, run } = executed;
     if (violation !== null) return { found: { fuzzed, executed, violation }, execute, commands };

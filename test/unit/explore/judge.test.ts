@@ -5,7 +5,7 @@ import { historyOf } from '../../../src/check/linearizability/history.ts';
 import { parseRunFile, runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
 import type { ExecutedRun } from '../../../src/explore/fuzz/execute.ts';
 import { findingOf } from '../../../src/explore/fuzz/finding.ts';
-import { drawProgramRun, pacesOf, trialRun } from '../../../src/explore/fuzz/program/draw.ts';
+import { drawProgramRun, timingOf, trialRun } from '../../../src/explore/fuzz/program/draw.ts';
 import { executingProgram } from '../../../src/explore/fuzz/program/execute.ts';
 import { explained } from '../../../src/explore/fuzz/program/explain.ts';
 import { ProgramFuzzer } from '../../../src/explore/fuzz/program/fuzzer.ts';
@@ -30,9 +30,9 @@ const trial = (programs: Programs, request = requestOf()) => finish(executingPro
 /** Returns a function that plays a seed. */
 function player(programs: Programs, request = requestOf(), isBrief = !LONG) {
   const fuzzer = new ProgramFuzzer({ reused: programs, fresh: programs, hasHung: () => false });
-  const paces = finish(fuzzer.measuring(request, trial(programs, request)));
+  const timing = finish(fuzzer.measuring(request, trial(programs, request)));
   return (seed: number): ExecutedRun => {
-    const fuzzed = drawProgramRun(request, paces, seed);
+    const fuzzed = drawProgramRun(request, timing, seed);
     return finish(
       executingProgram(
         { ...fuzzed, ...(fuzzed.recovery && { recovery: { ...fuzzed.recovery, isBrief } }) },
@@ -125,7 +125,7 @@ describe('recovery', () => {
       mode: 'lock-step',
       seconds: 1,
     } as const;
-    const paces = { ...pacesOf(trial(programs)), snapshotEvery: 20 };
+    const timing = { ...timingOf(trial(programs)), snapshotEvery: 20 };
     const round = {
       type: 'test-round',
       request,
@@ -133,7 +133,7 @@ describe('recovery', () => {
       seed: 3,
       number: 3,
       faults: usualFaults,
-      paces,
+      timing,
       stageEnd: 1,
       deadline: 1,
     } as const;
@@ -197,7 +197,7 @@ describe('the full plan', () => {
       ['now = time', 'now = time; if (body.raft) body = JSON.parse(atob(body.raft))'],
     ];
     const isOpaque = (edits: Edit[], settings: string) =>
-      pacesOf(trial(snapshotRaft(edits, settings))).traffic.isOpaque;
+      timingOf(trial(snapshotRaft(edits, settings))).traffic.isOpaque;
     expect([isOpaque(wrapped, 'reports=none'), isOpaque(wrapped, ''), isOpaque([], 'reports=none')]).toEqual([
       true,
       false,

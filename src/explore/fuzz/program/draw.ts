@@ -14,7 +14,7 @@ import { drawAimedRun } from './aimed/draw.ts';
 import { drawFocusedRun } from './aimed/focused.ts';
 import { profileOf } from './aimed/traffic.ts';
 import { repairOf, strikes } from './faults.ts';
-import type { Paces } from './paces.ts';
+import type { MeasuredTiming } from './timing.ts';
 
 export const PROGRAM_NODES_DEFAULT = 3;
 const SEED_FUZZ = 0xf023;
@@ -27,7 +27,7 @@ const SECOND = 1_000_000;
  * The time scales from which a program's fault timing is chosen. They are far apart, so that a small edit of the
  * program does not change the run that a seed produces.
  */
-const PACES_US = [0.25, 0.5, 1, 2, 4, 8, 16].map((seconds) => seconds * SECOND);
+const TIME_SCALES_US = [0.25, 0.5, 1, 2, 4, 8, 16].map((seconds) => seconds * SECOND);
 /** Likewise for one round of replication. The shortest is the network's longest round trip. */
 const ROUND_TRIPS_US = [10_000, 30_000, 100_000, 300_000, SECOND];
 
@@ -43,9 +43,9 @@ export function trialRun({ program, nodes = PROGRAM_NODES_DEFAULT, only, plan }:
   };
 }
 
-export function pacesOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): Paces {
-  const paceFor = (us: number): number => PACES_US.find((pace) => 1.5 * pace >= us) ?? PACES_US.at(-1)!;
-  const usual = paceFor(firstSuccessAt);
+export function timingOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): MeasuredTiming {
+  const scaleFor = (us: number): number => TIME_SCALES_US.find((scale) => 1.5 * scale >= us) ?? TIME_SCALES_US.at(-1)!;
+  const usual = scaleFor(firstSuccessAt);
   let slow = 2 * usual;
   for (const { type, after } of messagesToSynod(run))
     if (type === 'set_timer' && typeof after === 'number') slow = Math.max(slow, Math.floor(after) * 1000);
@@ -56,31 +56,31 @@ export function pacesOf({ run, events, firstSuccessAt = 0 }: ExecutedRun): Paces
     .sort((a, b) => a - b);
   const wait = waits[Math.floor(waits.length / 2)] ?? 0;
   const roundTrip = ROUND_TRIPS_US.find((trip) => 2.5 * trip >= wait) ?? ROUND_TRIPS_US.at(-1)!;
-  return { usual, slow: paceFor(slow), roundTrip, traffic: profileOf(all, run.header.nodes.length, firstSuccessAt) };
+  return { usual, slow: scaleFor(slow), roundTrip, traffic: profileOf(all, run.header.nodes.length, firstSuccessAt) };
 }
 
 /** Draws a seed's run. @param turn counts the runs, if their seeds do not */
-export function drawProgramRun(request: FuzzRequest, paces: Paces, seed: number, turn = seed): FuzzRun {
-  const fuzzed = drawFocusedRun(request, paces, seed, turn) ?? drawFaults(request, paces, seed);
+export function drawProgramRun(request: FuzzRequest, timing: MeasuredTiming, seed: number, turn = seed): FuzzRun {
+  const fuzzed = drawFocusedRun(request, timing, seed, turn) ?? drawFaults(request, timing, seed);
   return request.plan === 'full' ? { ...fuzzed, recovery: { faults: request.program!.faults } } : fuzzed;
 }
 
-function drawFaults(request: FuzzRequest, paces: Paces, seed: number): FuzzRun {
+function drawFaults(request: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
   const { plan = 'basic', program } = request;
   const random = createRandom(seed, SEED_AIMED);
   if (plan === 'basic' || program!.faults.length === 0 || nextFloat(random) < BASIC_SHARE)
-    return drawBasicRun(request, paces, seed);
-  const { usual, slow, roundTrip, traffic } = paces;
+    return drawBasicRun(request, timing, seed);
+  const { usual, slow, roundTrip, traffic } = timing;
   // A program whose first leader needs no election shows its timeout only in its timers.
-  const timeout = usual === PACES_US[0] && nextFloat(random) < 0.5 ? slow / 2 : usual;
+  const timeout = usual === TIME_SCALES_US[0] && nextFloat(random) < 0.5 ? slow / 2 : usual;
   return drawAimedRun(random, request, { pace: { timeout, roundTrip }, traffic }, seed);
 }
 
 /** Draws a run with a few, possibly overlapping faults. Its `until` is the end of the last fault. */
-function drawBasicRun({ program, nodes: given, only }: FuzzRequest, paces: Paces, seed: number): FuzzRun {
+function drawBasicRun({ program, nodes: given, only }: FuzzRequest, timing: MeasuredTiming, seed: number): FuzzRun {
   const { command, firstName, faults } = program!;
   const random = createRandom(seed, SEED_FUZZ);
-  const pace = nextFloat(random) < 0.75 ? paces.usual : paces.slow;
+  const pace = nextFloat(random) < 0.75 ? timing.usual : timing.slow;
   const count = nextFloat(random) < 0.8 ? PROGRAM_NODES_DEFAULT : 5;
   const load = { pause: pace / nextItem(random, [2, 5, 10]), keys: nextInteger(random, 1, 3) };
   const header = programHeader({

@@ -12,10 +12,10 @@ import { withProgressUpdates } from '../fuzz-job.ts';
 import type { FuzzRun } from '../run.ts';
 import { FuzzTally } from '../tally.ts';
 import { compactionTrial } from './aimed/focused.ts';
-import { drawProgramRun, PROGRAM_NODES_DEFAULT, pacesOf, trialRun } from './draw.ts';
+import { drawProgramRun, PROGRAM_NODES_DEFAULT, timingOf, trialRun } from './draw.ts';
 import { executingProgram } from './execute.ts';
 import { explained } from './explain.ts';
-import type { Paces } from './paces.ts';
+import type { MeasuredTiming } from './timing.ts';
 
 /** Every tenth run with faults is also checked for determinism, to cover code that a fault-free run never reaches. */
 const TWICE_EVERY = 10;
@@ -28,7 +28,7 @@ export class NotDeterministic extends Refusal {}
 
 export class ProgramFuzzer {
   private readonly programs: JobPrograms;
-  private paces: Paces | null = null;
+  private timing: MeasuredTiming | null = null;
 
   constructor(programs: JobPrograms) {
     this.programs = programs;
@@ -43,12 +43,12 @@ export class ProgramFuzzer {
       const { fuzzed, executed } = yield* withProgressUpdates(this.playing(request, seed), progress);
       const { violation } = executed;
       tally.add(executed);
-      if ((request.plan ?? 'basic') !== 'basic' && this.paces?.traffic.isOpaque) tally.noteOpaqueTraffic();
+      if ((request.plan ?? 'basic') !== 'basic' && this.timing?.traffic.isOpaque) tally.noteOpaqueTraffic();
       if (violation === null) continue;
       yield progress();
       const found = { fuzzed, executed, violation };
       // The fault-free trial run has nothing to shrink, and already ran on new processes.
-      if (this.paces === null) yield { type: 'finding', finding: explainedFinding(found, seed, null) };
+      if (this.timing === null) yield { type: 'finding', finding: explainedFinding(found, seed, null) };
       else yield* this.reporting(found, request, seed, progress);
       break;
     }
@@ -57,13 +57,13 @@ export class ProgramFuzzer {
 
   /** Executes a seed's run. Returns the fault-free trial run instead if that already fails. */
   private *playing(request: FuzzRequest, seed: number): Generator<void, Omit<FailingRun, 'violation'>> {
-    if (this.paces === null) {
+    if (this.timing === null) {
       const fuzzed = trialRun(request);
       const executed = yield* this.executingTrial(fuzzed);
       if (executed.violation !== null) return { fuzzed, executed };
-      this.paces = yield* this.measuring(request, executed);
+      this.timing = yield* this.measuring(request, executed);
     }
-    const fuzzed = drawProgramRun(request, this.paces, seed);
+    const fuzzed = drawProgramRun(request, this.timing, seed);
     return { fuzzed, executed: yield* this.executingSeed(fuzzed, seed) };
   }
 
@@ -76,12 +76,12 @@ export class ProgramFuzzer {
     return executed;
   }
 
-  /** Returns the paces of a trial run that has passed, and finds out when the program compacts its log. */
-  *measuring(request: FuzzRequest, trial: ExecutedRun): Generator<void, Paces> {
-    let paces = pacesOf(trial);
-    const fuzzed = compactionTrial(request, paces, (snapshotEvery) => (paces = { ...paces, snapshotEvery }));
+  /** Returns the timing of a trial run that has passed, and finds out when the program compacts its log. */
+  *measuring(request: FuzzRequest, trial: ExecutedRun): Generator<void, MeasuredTiming> {
+    let timing = timingOf(trial);
+    const fuzzed = compactionTrial(request, timing, (snapshotEvery) => (timing = { ...timing, snapshotEvery }));
     if (fuzzed !== null) yield* this.executing(fuzzed, 'reused', false);
-    return paces;
+    return timing;
   }
 
   executingSeed(fuzzed: FuzzRun, seed: number): Generator<void, ExecutedRun> {

@@ -1,6 +1,6 @@
 import { reportChecks, uncheckedReports } from '../../../protocols/program/checks/unchecked.ts';
 import { requestTypes } from '../../../protocols/program/lin-kv.ts';
-import { OPAQUE_TRAFFIC } from './paces.ts';
+import { OPAQUE_TRAFFIC } from './timing.ts';
 
 /** Faults that every correct program survives. */
 export const usualFaults = ['partition', 'cut', 'crash', 'loss', 'latency'] as const;

@@ -4,7 +4,7 @@ import { nextFloat, nextItem, type Random } from '../../../../util/random.ts';
 import type { FuzzRequest } from '../../../job.ts';
 import type { Pace, Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
-import type { TrafficProfile } from '../paces.ts';
+import type { TrafficProfile } from '../timing.ts';
 import { ProgramDriver } from './driver.ts';
 import { ProgramNemesis } from './nemesis.ts';
 import { playProgramSchedules } from './schedules.ts';

@@ -5,7 +5,7 @@ import { directionKey } from '../../../../engine/network/topology.ts';
 import type { InlineCluster } from '../../../../host/inline.ts';
 import { isClient, type NodeId } from '../../../../kit/protocol.ts';
 import { Driver, type Pace, type SendEvent } from '../../deep/driver.ts';
-import { hasLeaders, type TrafficProfile } from '../paces.ts';
+import { hasLeaders, type TrafficProfile } from '../timing.ts';
 import type { ProgramFault } from '../target.ts';
 import { Compactions } from './compactions.ts';
 import { broadcastIn, messageKind, StepReader, type ServerStep } from './traffic.ts';

@@ -4,7 +4,7 @@ import type { FuzzRequest } from '../../../job.ts';
 import { rulesOf } from '../../../judge/rules.ts';
 import type { Task } from '../../deep/driver.ts';
 import type { FuzzRun } from '../../run.ts';
-import { hasLeaders, type Paces } from '../paces.ts';
+import { hasLeaders, type MeasuredTiming } from '../timing.ts';
 import { divergence, staleConfirmations } from './deposed.ts';
 import { drawAimedRun } from './draw.ts';
 import type { ProgramNemesis } from './nemesis.ts';
@@ -34,12 +34,17 @@ const snapshotSchedules = [
 type Schedule = (nemesis: ProgramNemesis) => Task;
 
 /** Returns null if this turn belongs to the usual schedules. */
-export function drawFocusedRun(request: FuzzRequest, paces: Paces, seed: number, turn: number): FuzzRun | null {
+export function drawFocusedRun(
+  request: FuzzRequest,
+  timing: MeasuredTiming,
+  seed: number,
+  turn: number,
+): FuzzRun | null {
   const { command, faults } = request.program!;
-  if (!canFocus(request, paces) || faults.length === 0) return null;
+  if (!canFocus(request, timing) || faults.length === 0) return null;
   const { agreement, snapshotEvery: known } = rulesOf(command);
-  const period = known === undefined ? paces.snapshotEvery : known;
-  const runOf = (schedule: Schedule) => focusedRun(request, paces, seed, schedule);
+  const period = known === undefined ? timing.snapshotEvery : known;
+  const runOf = (schedule: Schedule) => focusedRun(request, timing, seed, schedule);
   // Short runs get the first chance at a bug, unless a deadline makes slow repair a bug too.
   if (turn % DIVERGENCE.every === (agreement && !period ? 1 : 19)) {
     const entries = nextInteger(createRandom(seed), DIVERGENCE.least, DIVERGENCE.most);
@@ -59,12 +64,12 @@ export function drawFocusedRun(request: FuzzRequest, paces: Paces, seed: number,
  */
 export function compactionTrial(
   request: FuzzRequest,
-  paces: Paces,
+  timing: MeasuredTiming,
   tell: (writes: number | null) => void,
 ): FuzzRun | null {
-  if (!canFocus(request, paces) || rulesOf(request.program!.command).snapshotEvery !== undefined) return null;
+  if (!canFocus(request, timing) || rulesOf(request.program!.command).snapshotEvery !== undefined) return null;
   const healthy = { ...request, nodes: request.nodes ?? SERVERS_MIN, program: { ...request.program!, faults: [] } };
-  return focusedRun(healthy, paces, 1, function* (nemesis) {
+  return focusedRun(healthy, timing, 1, function* (nemesis) {
     for (let writes = MEASURED_BATCH; writes <= MEASURED_MAX; writes += MEASURED_BATCH) {
       // If the program fails now, the runs that aim at snapshots write as much, and report it.
       tell(writes);
@@ -75,13 +80,13 @@ export function compactionTrial(
   });
 }
 
-function canFocus({ plan, nodes = SERVERS_MIN }: FuzzRequest, { traffic }: Paces): boolean {
+function canFocus({ plan, nodes = SERVERS_MIN }: FuzzRequest, { traffic }: MeasuredTiming): boolean {
   return plan === 'full' && nodes >= SERVERS_MIN && hasLeaders(traffic);
 }
 
 function focusedRun(
   request: FuzzRequest,
-  { usual, roundTrip, traffic }: Paces,
+  { usual, roundTrip, traffic }: MeasuredTiming,
   seed: number,
   schedule: Schedule,
 ): FuzzRun {

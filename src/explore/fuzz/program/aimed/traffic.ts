@@ -4,7 +4,7 @@ import { isClient, type NodeId } from '../../../../kit/protocol.ts';
 import { decode, labelOf } from '../../../../protocols/program/messages.ts';
 import { Reader } from '../../../../util/codec.ts';
 import type { SendEvent } from '../../deep/driver.ts';
-import type { TrafficProfile } from '../paces.ts';
+import type { TrafficProfile } from '../timing.ts';
 
 /** A program with no more types than this wraps its real messages, which then differ only by their fields. */
 const ENVELOPE_TYPES = 2;

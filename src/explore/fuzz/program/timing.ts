@@ -1,5 +1,5 @@
 /** What the trial run has shown. `usual` and `slow` are guesses at how long it takes to replace a server, µs. */
-export interface Paces {
+export interface MeasuredTiming {
   /** The time until the first success, which usually includes an election, rounded to one of a few steps. */
   readonly usual: number;
   /** The program's longest timer. */
