@@ -17,7 +17,7 @@ import type { RunEnding, RunReport } from './report.ts';
  */
 const DUPLICATE_SIGNAL_MS = 500;
 
-/** How long a run with an end continues unseen after its output has closed, so that `| head` keeps its verdict. */
+/** How long a run of a correct protocol, without a scenario, continues unseen after its output has closed. */
 export const UNSEEN_MS = 5000;
 
 /**

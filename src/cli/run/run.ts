@@ -39,9 +39,8 @@ export async function run(options: RunOptions): Promise<number> {
   );
   if (unfit !== undefined) throw new UsageError(`${flagOf(unfit)} needs --program`);
   const scenario = read === null ? plainRun(defaultRun(options, seed).header) : scenarioRun(read, seed);
-  const signal = interruptSignal(
-    (options.until ?? scenario.until) === null ? 0 : scenario.expected ? Infinity : UNSEEN_MS,
-  );
+  const mayFail = read !== null || scenario.header.mutant !== undefined;
+  const signal = interruptSignal((options.until ?? scenario.until) === null ? 0 : mayFail ? Infinity : UNSEEN_MS);
   return play(scenario, options, signal, options.host === 'inline' ? driveInline : driveThreads);
 }
 
