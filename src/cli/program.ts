@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline';
 import { removeFolder } from '../host/busy-files.ts';
 import { probeProgram } from '../host/program/probe.ts';
 import type { ProgramOptions } from '../host/program/processes.ts';
+import { anchorPaths } from '../host/program/shell-command.ts';
 import { makeWorkFolder } from '../host/work-folder.ts';
 import type { ProgramMode } from '../protocols/program/config.ts';
 import { Refusal } from '../util/refusal.ts';
@@ -42,9 +43,11 @@ export async function consentedLaunch(
   ]
     .map(printableLine)
     .join('\n');
+  // A path such as `..` also exists in the current folder, where it means something else.
+  const advised = written.includes('..') ? anchorPaths(written, beside, undefined, here) : written;
   if (file === STDIO || !process.stdin.isTTY || !process.stderr.isTTY)
     throw new Refusal(
-      `${request}\nNothing was started. If you trust it, add --program ${printableLine(quoted(written))}`,
+      `${request}\nNothing was started. If you trust it, add --program ${printableLine(quoted(advised))}`,
     );
   process.stderr.write(`${request}\nRun it? [y/N] `);
   if (!/^y(?:es)?$/i.test((await nextLine()).trim())) throw new Refusal('the program was not started.');

@@ -16,10 +16,11 @@ interface FuzzCommandOptions {
 export function commandLineOf(
   { protocol, mutant, plan = 'basic', nodes, only, shrink, program }: FuzzCommandOptions,
   seed: number,
+  windows: boolean,
 ): string {
   const scope = { nodes, only: only?.join(',') };
   const target = program
-    ? { ...optionsOf(program), ...scope, plan: plan === 'basic' ? null : plan }
+    ? { ...optionsOf(program, windows), ...scope, plan: plan === 'basic' ? null : plan }
     : { protocol, mutant, ...scope, plan };
   const options = Object.entries({ ...target, seed, runs: 1 });
   return [
@@ -29,9 +30,9 @@ export function commandLineOf(
   ].join(' ');
 }
 
-function optionsOf({ command, firstName, faults }: ProgramTarget) {
+function optionsOf({ command, firstName, faults }: ProgramTarget, windows: boolean) {
   return {
-    program: shellWord(command),
+    program: shellWord(command, windows),
     'first-name': firstName === 0 ? 'n0' : null,
     without: usualFaults.filter((fault) => !faults.includes(fault)).join(',') || null,
     with: extraFaults.filter((fault) => faults.includes(fault)).join(',') || null,

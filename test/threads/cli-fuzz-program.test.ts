@@ -23,7 +23,7 @@ test('a finding is saved as a run that needs no program, and as a scenario that 
     4, // A write, a crash, a restart and a read.
     violation.seed,
   ]);
-  expect(readFileSync(join(cwd, violation.scenario), 'utf8')).toMatch(/synod-fuzz-\w+[/\\]+node\.mjs/);
+  expect(readFileSync(join(cwd, violation.scenario), 'utf8')).toMatch(/[ "]\.\.[/\\]+node\.mjs/);
   expect(warned).toBe(0);
   expect(operations.share).toBeGreaterThan(0.5);
   expect((await run(`check ${violation.file}`)).code).toBe(6);

@@ -26,6 +26,7 @@ async function open(finding: LabFinding): Promise<void> {
 function name({ violation, seed }: LabFinding): string {
   return `${violation.check}${seed === null ? '' : `, seed ${seed}`}`;
 }
+const isWindows = navigator.platform.startsWith('Win');
 </script>
 
 <template>
@@ -46,7 +47,7 @@ function name({ violation, seed }: LabFinding): string {
         <span class="now">{{ sizeText(finding.size) }}</span>
       </p>
       <p v-if="job.request.type === 'fuzz' && finding.seed !== null" class="command mono selectable">
-        {{ commandLineOf(job.request, finding.seed) }}
+        {{ commandLineOf(job.request, finding.seed, isWindows) }}
       </p>
       <div class="buttons">
         <button

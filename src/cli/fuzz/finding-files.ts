@@ -1,5 +1,6 @@
 /** Saves findings so that none is lost to Ctrl+C, to a kill during shrinking, or to a folder that cannot be written. */
 import { rm } from 'node:fs/promises';
+import { isAbsolute, relative, sep } from 'node:path';
 import { parseDocument } from 'yaml';
 import manifest from '../../../package.json' with { type: 'json' };
 import type { Finding } from '../../explore/job.ts';
@@ -101,14 +102,19 @@ function writeFinding(
   const { digest, marks } = cluster.scheduler.log;
   const title = `${violation.check} violated, seed ${seed}`;
   const file = { title, about, app: manifest.version, run, end, digest, marks: [...marks], expect: null };
-  return saveFinding(folder, name + suffix, file, scenario === null ? null : withFullPaths(scenario, cwd), warn);
+  return saveFinding(folder, name + suffix, file, scenario === null ? null : savedIn(folder, scenario, cwd), warn);
 }
 
-/** Makes the program's paths absolute: they resolve against the scenario's folder, and findings are saved elsewhere. */
-function withFullPaths(scenario: string, cwd: string): string {
+/**
+ * Rewrites the program's paths, which resolve against the scenario's folder. Inside the project they stay relative, so
+ * that the project can be moved or handed in.
+ */
+function savedIn(folder: string, scenario: string, cwd: string): string {
   const document = parseDocument(scenario);
   const command = document.get('program');
   if (typeof command !== 'string') return scenario;
-  document.set('program', anchorPaths(command, cwd));
+  const path = relative(cwd, folder);
+  const isInside = !isAbsolute(path) && path.split(sep)[0] !== '..';
+  document.set('program', anchorPaths(command, cwd, undefined, isInside ? folder : undefined));
   return document.toString({ lineWidth: 0 });
 }

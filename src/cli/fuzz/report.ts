@@ -95,7 +95,7 @@ export function findingLine(
     before,
     file,
     scenario,
-    command: commandLineOf(options, seed!),
+    command: commandLineOf(options, seed!, process.platform === 'win32'),
   };
 }
 

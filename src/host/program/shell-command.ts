@@ -1,6 +1,6 @@
 /** Prepares a user's command to run in a node's folder, although its paths are relative to another folder. */
 import { existsSync } from 'node:fs';
-import { dirname, isAbsolute, resolve } from 'node:path';
+import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { findProgram } from './windows-program.ts';
 
 /** An operator, or a word with its quotes. */
@@ -17,8 +17,18 @@ const OPTION = /^(?:[\w.-]+=|-I(?=.)|@)/;
 const TAKES_LIST = /^(?:-cp|-classpath|--class-path=?|--module-path=?|-p|-I|\w*(?:PATH|LIB)=)$/;
 const CURRENT_FOLDER = /^(?:\$PWD|\$\{PWD\}|%CD%)(?=[\\/].)/;
 
-/** Returns the command with every word that names an existing file or folder in `cwd` made absolute. */
-export function anchorPaths(command: string, cwd: string, windows = process.platform === 'win32'): string {
+/**
+ * Returns the command with every word that names an existing file or folder in `cwd` made absolute.
+ * @param base makes the paths relative to this folder instead
+ */
+export function anchorPaths(
+  command: string,
+  cwd: string,
+  windows = process.platform === 'win32',
+  base?: string,
+): string {
+  const moved = (path: string): string =>
+    base === undefined ? resolve(cwd, path) : relative(base, resolve(cwd, path)).replace(/^(?!\.\.)/, `.${sep}`);
   let previous = '';
   let expectsProgram = true;
   return command.replace(windows ? WINDOWS_TOKEN : TOKEN, (token) => {
@@ -30,16 +40,16 @@ export function anchorPaths(command: string, cwd: string, windows = process.plat
     previous = token;
     const word = token.slice(option.length);
     const path = (windows ? word.replaceAll('"', '') : unquote(word)).replace(CURRENT_FOLDER, '.');
-    if (isList && !kept) return option + (anchoredList(path, cwd, windows) ?? word);
+    if (isList && !kept) return option + (anchoredList(path, cwd, windows, moved) ?? word);
     // A bare program name is looked up on the PATH, even beside a folder called "node".
     if (kept || path === '' || isAbsolute(path) || (isProgram && !/[\\/]/.test(path))) return token;
     // Windows adds the extension: `bin\serve` starts bin\serve.cmd.
     const absolute = (windows && isProgram && findProgram(path, cwd, process.env)) || resolve(cwd, path);
-    if (existsSync(absolute)) return option + quoted(absolute, windows);
+    if (existsSync(absolute)) return option + quoted(moved(absolute), windows);
     // The shell expands a pattern such as target/*.jar. Other patterns may mean the node's own files.
     const isPattern =
       !windows && option === '' && /^[\w./-]*\*[\w*-]*\.(?:jar|go|java)$/.test(word) && existsSync(dirname(absolute));
-    return isPattern ? `${quoted(cwd, false)}/${word}` : token;
+    return isPattern ? `${quoted(moved(cwd), false)}/${word}` : token;
   });
 }
 
@@ -57,14 +67,14 @@ export function surprisingPaths(
 }
 
 /** Anchors each existing entry of a list such as `classes:lib/*`. Returns null if there is none. */
-function anchoredList(list: string, cwd: string, windows: boolean): string | null {
+function anchoredList(list: string, cwd: string, windows: boolean, moved: (path: string) => string): string | null {
   const entries = list.split(windows ? ';' : ':');
   const isLocal = (entry: string): boolean =>
     entry !== '' && !isAbsolute(entry) && existsSync(resolve(cwd, entry.replace(/\*$/, '')));
   if (!entries.some(isLocal)) return null;
-  if (windows) return quoted(entries.map((entry) => (isLocal(entry) ? resolve(cwd, entry) : entry)).join(';'), true);
+  if (windows) return quoted(entries.map((entry) => (isLocal(entry) ? moved(entry) : entry)).join(';'), true);
   // Double quotes let the shell expand variables in the other entries.
-  return entries.map((entry) => (isLocal(entry) ? quoted(resolve(cwd, entry), false) : `"${entry}"`)).join(':');
+  return entries.map((entry) => (isLocal(entry) ? quoted(moved(entry), false) : `"${entry}"`)).join(':');
 }
 
 /**
@@ -82,6 +92,7 @@ export function posixLine(command: string, cwd: string): string {
 }
 
 function quoted(path: string, windows: boolean): string {
+  if (/^\.[\w./-]*$/.test(path)) return path;
   return windows ? `"${path}"` : `'${path.replaceAll("'", String.raw`'\''`)}'`;
 }
 

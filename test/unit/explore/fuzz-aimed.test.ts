@@ -95,7 +95,7 @@ describe('aimed faults', () => {
     const read = (line: string) => readArguments(line.split(' ').slice(1));
     expect(read('synod fuzz --program a')).toMatchObject({ plan: 'full' });
     expect(read('synod fuzz --program a --seed 7')).toMatchObject({ plan: 'basic', runs: 100 });
-    expect(read(commandLineOf(requestOf(), 7))).toMatchObject({ plan: 'full', seed: 7 });
+    expect(read(commandLineOf(requestOf(), 7, false))).toMatchObject({ plan: 'full', seed: 7 });
   });
 });
 

@@ -72,7 +72,7 @@ describe('fuzzing a program', () => {
 
   it('fuzzing a program prints a command that reproduces the same faults', () => {
     const request = requestOf(['partition', 'cut', 'latency', 'clock']);
-    const words = commandLineOf(request, 7).match(/(?<= ")[^"]+|[^\s"]+/g)!;
+    const words = commandLineOf(request, 7, false).match(/(?<= ")[^"]+|[^\s"]+/g)!;
     expect(readArguments(words.slice(1))).toMatchObject({ program: request.program, seed: 7, runs: 1 });
     expect(() => readArguments(['fuzz', '--without', 'crash'])).toThrow('--without needs --program');
     expect(() => readArguments(['fuzz', '--program', 'a', '--resume', 'b'])).toThrow('--resume cannot be used with');

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { surprisingPaths } from '../../../../src/host/program/shell-command.ts';
+import { commandLineOf } from '../../../../src/contract/fuzz-command.ts';
+import { anchorPaths, surprisingPaths } from '../../../../src/host/program/shell-command.ts';
 import { StreamLines } from '../../../../src/host/program/stream-lines.ts';
 
 function quote(text: string): string[] {
@@ -22,6 +23,24 @@ it.each([
 
 it('an error that the program survived does not replace its last lines', () => {
   expect(quote(`Error: retrying\n${'got a message\n'.repeat(20)}giving up\n`).at(-1)).toBe('giving up');
+});
+
+it.each([
+  ['node build/synod.mjs --bug', 'found', 'node ../build/synod.mjs --bug'],
+  ['build/synod.mjs', 'build', './synod.mjs'],
+  ['go-lab .', 'out/found', 'go-lab ../..'],
+  ['java -cp build:test Main', 'found', 'java -cp ../build:../test Main'],
+])('%s is written for a scenario in %s as %s', (command, folder, written) => {
+  expect(anchorPaths(command, process.cwd(), false, folder).replaceAll('\\', '/').replaceAll("'", '')).toBe(written);
+});
+
+it.each([
+  [false, `'python "my node.py"'`],
+  [true, '"python ""my node.py"""'],
+])('the command that repeats a finding is quoted for the system (Windows: %s)', (windows, word) => {
+  const program = { command: 'python "my node.py"', firstName: 1, faults: [] } as const;
+  const line = commandLineOf({ protocol: 'program', mutant: null, shrink: true, program }, 1, windows);
+  expect(line).toContain(`--program ${word} `);
 });
 
 it('only a word that does not look like a path is a surprising path', () => {
