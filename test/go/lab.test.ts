@@ -267,6 +267,16 @@ test('a peer that polls takes few steps, and each of its sleeps keeps its length
   expect(outputsOf('polls.synod').length).toBeLessThan(60);
 });
 
+test('a peer that polls is woken on time while Synod times it', async () => {
+  lab(2023, 'replicates', ['applied := ', 'go func() { for { time.Sleep(5e6) } }(); applied := ']);
+  const request = { type: 'operate', operation: { type: 'put', key: '9', value: '1' } };
+  const commands = [{ at: '0.5 s', type: 'request', node: 'c1', request }];
+  const scenario = { synod: 1, title: 'Timed', program: 'go-lab my lab', nodes: 1, commands, until: '1.5 s' };
+  writeFileSync(join(cwd, 'timed.yaml'), JSON.stringify(scenario));
+  expect((await run('run timed.yaml --only checks --out timed.synod')).text).toContain(EXACT);
+  expect(outputsOf('timed.synod').length).toBeGreaterThan(190);
+});
+
 // The fixed leader is never replaced, so its tests leave out partitions.
 test.each<[string, number, string, Parameters<typeof lab>]>([
   ['only elects', 7, 'passed, failed, not tested, not tested', [2025, 'elects']],

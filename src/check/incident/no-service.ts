@@ -16,6 +16,7 @@ const TRIES_MIN = 5;
 const ANSWERS_MIN = 20;
 
 export const isSuccess = (call: Call): boolean => countAnswers([call]).succeeded > 0;
+export const isWritten = (call: Call): boolean => call.operation.type !== 'get' && isSuccess(call);
 
 /** The kinds of request that never wrote or found a value. `isTried`: often enough for that to mean something. */
 export function unservedKinds(calls: readonly Call[]) {

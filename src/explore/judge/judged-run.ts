@@ -5,7 +5,8 @@ import { checkHistory, LINEARIZABILITY } from '../../check/linearizability/check
 import { watchHistory } from '../../check/linearizability/history-watch.ts';
 import { historyBefore, type Call, type HistoryRecorder } from '../../check/linearizability/history.ts';
 import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
-import type { RunEvent } from '../../engine/cluster/events/events.ts';
+import { eventTypes, type RunEvent } from '../../engine/cluster/events/events.ts';
+import { readEvent } from '../../engine/cluster/events/packed-events.ts';
 import type { RunHeader, RunPlace } from '../../engine/cluster/run.ts';
 import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
 import type { ProgramWarning } from '../../host/program/link.ts';
@@ -13,9 +14,12 @@ import type { Violation } from '../../kit/proofs/checker.ts';
 import type { NodeId } from '../../kit/protocol.ts';
 import { programOf, type ProgramConfig } from '../../protocols/program/config.ts';
 import { partitionPoint } from '../../util/bisect.ts';
+import { Reader } from '../../util/codec.ts';
 import { watchExceptions } from '../fuzz/deep/exceptions.ts';
 import { contradictionIn, type ExecutedRun } from '../fuzz/execute.ts';
-import { repairsOf, usualClients } from './healing.ts';
+import { commandsOf, repairsOf, usualClients } from './healing.ts';
+
+const DELIVER = eventTypes.indexOf('deliver');
 
 interface JudgeOptions extends InlineOptions {
   /** State limit of the linearizability check. */
@@ -35,6 +39,8 @@ export abstract class JudgedRun {
   found: Violation | null = null;
   /** The places at which the run can be cut, with the length of the journal there. */
   readonly places: (RunPlace & { readonly entries: number })[] = [];
+  /** How many packets each node has received. */
+  readonly received = new Map<NodeId, number>();
   private readonly options: JudgeOptions;
   private readonly beginning: LogMark;
   private readonly recorder: HistoryRecorder;
@@ -49,6 +55,12 @@ export abstract class JudgedRun {
     this.beginning = log.mark();
     this.recorder = watchHistory(log);
     watchExceptions(log, (violation) => this.report(violation), 'failed:');
+    log.addReader({
+      take: (bytes, from, to) => {
+        const event = bytes[from] === DELIVER ? readEvent(new Reader(bytes, from, to), 0, 0) : null;
+        if (event?.type === 'deliver') this.received.set(event.node, (this.received.get(event.node) ?? 0) + 1);
+      },
+    });
   }
 
   /** Lets a little time pass, at most `us`. @returns whether the run may continue */
@@ -69,6 +81,18 @@ export abstract class JudgedRun {
 
   get highestCommit(): number {
     return Math.max(this.cluster.reported!.highestCommit, ...this.nodes.map((node) => this.commitOf(node)));
+  }
+
+  /** The servers whose commit index is below `index`, the furthest behind first. */
+  behind(index: number): NodeId[] {
+    return this.nodes.filter((node) => this.commitOf(node) < index).sort((a, b) => this.commitOf(a) - this.commitOf(b));
+  }
+
+  get hasLostData(): boolean {
+    const { scheduler, reported } = this.cluster;
+    return (
+      reported!.damaged.size > 0 || commandsOf(scheduler).some((one) => one.type === 'restart' && one.disk !== 'kept')
+    );
   }
 
   /** Ends every fault, and starts the usual clients. */

@@ -3,7 +3,7 @@
  * others are cut off until a majority needs it. Lagging alone is no failure: a program may be slow or lazy.
  */
 import { secondsText } from '../../check/incident/incident.ts';
-import { isSuccess } from '../../check/incident/no-service.ts';
+import { isWritten } from '../../check/incident/no-service.ts';
 import { isStep } from '../../engine/cluster/events/events.ts';
 import { directionsWhere } from '../../engine/network/topology.ts';
 import type { Violation } from '../../kit/proofs/checker.ts';
@@ -12,10 +12,13 @@ import { createRandom, shuffled } from '../../util/random.ts';
 import { RECOVERY } from '../fuzz/checks.ts';
 import type { ProgramFault } from '../fuzz/program/target.ts';
 import type { Recovery } from './doubts.ts';
-import { commandsOf } from './healing.ts';
 import type { JudgedRun } from './judged-run.ts';
+import { stuckText } from '../../check/incident/laggard.ts';
+import { loopText, Standstills } from './standstills.ts';
 
 const SEED_MAJORITY = 0x4ec0;
+/** A server that stands still for this many messages is tried at once. */
+const MESSAGES_IN_VAIN = 500;
 
 export interface RecoveryDemand {
   /** The faults that may be used to cut servers off. */
@@ -24,6 +27,8 @@ export interface RecoveryDemand {
   readonly patience: number;
   /** Is called while a majority has failed to serve for unusually long. */
   readonly onOverdue?: () => void;
+  /** Ends the wait before `patience` does. */
+  readonly isHopeless?: () => boolean;
 }
 
 /** Long enough for a few elections, µs. */
@@ -33,20 +38,26 @@ export function briefWait({ config }: JudgedRun): number {
 
 /** Returns a server whose commit index stands still for `wait` µs below the others'; null if all catch up. */
 export function* laggardOf(run: JudgedRun, wait: number): Generator<void, NodeId | null | 'time'> {
-  const { cluster, nodes, highestCommit } = run;
-  const moved = new Map<NodeId, { commit: number; at: number }>();
+  const [{ highestCommit }, standstills] = [run, new Standstills(run)];
   for (;;) {
-    const behind = nodes.filter((node) => run.commitOf(node) < highestCommit);
+    const behind = standstills.below(highestCommit);
     if (behind.length === 0) return null;
-    // A lazy server must not hide one that is further behind.
-    for (const node of behind.sort((a, b) => run.commitOf(a) - run.commitOf(b))) {
-      const [commit, last] = [run.commitOf(node), moved.get(node)];
-      if (last === undefined || commit > last.commit) moved.set(node, { commit, at: cluster.now });
-      else if (cluster.now - last.at >= wait) return node;
-    }
+    const laggard = behind.find(({ us, messages }) => us >= wait || messages >= MESSAGES_IN_VAIN);
+    if (laggard) return laggard.node;
     run.restart();
     if (!(yield* run.advance(run.config.load.pause))) return 'time';
   }
+}
+
+/** Reads alone can look like service. Waits for a write from operation `from` on, if one succeeded before it. */
+export function* resumedWrites(run: JudgedRun, from: number, demand: RecoveryDemand): Generator<void, Recovery> {
+  if (!run.calls.slice(0, from).some(isWritten) || run.calls.slice(from).some(isWritten)) return 'recovered';
+  if (run.hasLostData) return 'disk';
+  const writes = yield* writing(run, run.nodes, demand);
+  if (writes !== false) return writes ? 'recovered' : 'time';
+  const span = `${secondsText(run.calls[from]!.at!.invoked)} to ${secondsText(run.cluster.now)}`;
+  const text = `Writes never resumed: from ${span}, after every fault had ended, only reads succeeded.`;
+  return failAt(run, run.places.length, { check: RECOVERY, slot: 0, text, events: [] });
 }
 
 /** Judges a program that reports its commit index. */
@@ -62,13 +73,16 @@ export function* reportedRecovery(run: JudgedRun, demand: RecoveryDemand): Gener
     run.commitOf(one) + (cluster.reported!.servers.get(one)?.role === 'leader' ? highest : 0);
   const others = nodes.filter((one) => one !== node).sort((a, b) => standing(b) - standing(a));
   const majority = [node, ...others].slice(0, quorumOf(nodes));
-  const serves = yield* servingWith(run, majority, demand);
+  const standstills = new Standstills(run);
+  const serves = yield* servingWith(run, majority, { ...demand, isHopeless: () => !!standstills.looping() });
   if (serves === null) return 'time';
   if (serves) return 'recovered';
   if (run.commitOf(node) > commit) return 'needed';
+  const loop = standstills.looping();
   const violation = notRecovered(run, node, [
-    `${nameOf(node)} never caught up: its commit index stayed at ${commit}, while the others reached ${highest}.`,
+    stuckText(node, commit, highest),
     probeText(run, majority, since),
+    ...(loop ? [loopText(loop)] : []),
   ]);
   const end = run.places.length;
   // A program that writes to every server fails with any bare majority.
@@ -108,9 +122,10 @@ export function* unreportedRecovery(run: JudgedRun, demand: RecoveryDemand): Gen
 export function* servingWith(
   run: JudgedRun,
   servers: readonly NodeId[],
-  { faults, patience, onOverdue }: RecoveryDemand,
+  demand: RecoveryDemand,
 ): Generator<void, boolean | null> {
   const { cluster, nodes } = run;
+  const { faults } = demand;
   const rest = nodes.filter((node) => !servers.includes(node));
   if (rest.length === 0) return true;
   const links = directionsWhere(nodes, (from, to) => rest.includes(from) !== rest.includes(to));
@@ -118,16 +133,25 @@ export function* servingWith(
   if (faults.includes('partition')) cluster.command({ type: 'partition', groups: [[...servers], rest] });
   else if (faults.includes('cut')) cluster.command({ type: 'cut', links });
   else for (const node of rest) cluster.command({ type: 'crash', node, point: 'now' });
-  const from = run.calls.length;
-  const overdueAt = cluster.now + briefWait(run);
-  let serves = false;
-  for (const end = cluster.now + patience; !serves && cluster.now < end; run.restart(servers)) {
-    if (!(yield* run.advance(run.config.load.pause))) return null;
-    if (cluster.now >= overdueAt) onOverdue?.();
-    serves = run.calls.slice(from).some((call) => call.operation.type !== 'get' && isSuccess(call));
-  }
-  run.heal();
+  const serves = yield* writing(run, servers, demand);
+  if (serves !== null) run.heal();
   return serves;
+}
+
+/** Keeps these servers running, and returns whether a new write succeeds; null if the run ended first. */
+function* writing(
+  run: JudgedRun,
+  servers: readonly NodeId[],
+  { patience, onOverdue, isHopeless }: RecoveryDemand,
+): Generator<void, boolean | null> {
+  const { cluster } = run;
+  const [from, since] = [run.calls.length, cluster.now];
+  for (; cluster.now < since + patience && !isHopeless?.(); run.restart(servers)) {
+    if (!(yield* run.advance(run.config.load.pause))) return null;
+    if (cluster.now >= since + briefWait(run)) onOverdue?.();
+    if (run.calls.slice(from).some(isWritten)) return true;
+  }
+  return false;
 }
 
 /** The violation names the server's latest step, and the first index that it lacks. */
@@ -147,9 +171,8 @@ function failAt(run: JudgedRun, places: number, violation: Violation): Recovery 
   return 'stuck';
 }
 
-function whyUndecidable({ cluster }: JudgedRun, { faults }: RecoveryDemand): Recovery | null {
-  const isErased = commandsOf(cluster.scheduler).some((one) => one.type === 'restart' && one.disk !== 'kept');
-  if (isErased || cluster.reported!.damaged.size > 0) return 'disk';
+function whyUndecidable(run: JudgedRun, { faults }: RecoveryDemand): Recovery | null {
+  if (run.hasLostData) return 'disk';
   return faults.some((fault) => ['partition', 'cut', 'crash'].includes(fault)) ? null : 'faults';
 }
 

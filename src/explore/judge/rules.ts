@@ -1,9 +1,17 @@
 import { goLabOf } from '../../host/go-lab/command.ts';
 
+/** The time of an `AgreementRule` counts from the first write that the judge sends, this long after healing. */
+export const FIRST_PROBE_US = 1_000_000;
+
+/** Every server must commit a new entry in this time. `source` says whose rule that is. */
+export interface AgreementRule {
+  readonly withinUs: number;
+  readonly source: string;
+}
+
 /** What is known or demanded of a program beyond the protocol. */
 export interface ProgramRules {
-  /** After healing, every server must commit a new entry in this time. `source` says whose rule that is. */
-  readonly agreement?: { readonly withinUs: number; readonly source: string };
+  readonly agreement?: AgreementRule;
   /** The number of entries between two snapshots; null if there are none. @default measured in a fault-free run */
   readonly snapshotEvery?: number | null;
 }

@@ -98,6 +98,10 @@ export class TestTally {
     return this.lab?.completed(report, this.failure?.finding) ?? report;
   }
 
+  private get namesLaggard(): boolean {
+    return this.failure!.finding!.violation.events.length > 0;
+  }
+
   private lineOf(stage: StageTally, current: StageTally | null): StageReport {
     const { name, skipped, started, running, passed: rounds, invoked, answered, doubt } = stage;
     const { failure, stages } = this;
@@ -136,7 +140,8 @@ export class TestTally {
     if (isRunning) return line('waiting');
     if (this.failure?.finding?.violation.check === LIVENESS && faulty.some(({ state }) => state === 'failed'))
       return line('failed', 'service did not return');
-    if (this.failure?.finding?.violation.check === RECOVERY) return line('failed', 'a server did not catch up');
+    if (this.failure?.finding?.violation.check === RECOVERY)
+      return line('failed', this.namesLaggard ? 'a server did not catch up' : 'the cluster did not recover');
     const text = `service returned after ${plural(rounds, 'round')} of faults`;
     if (faulty.every(({ state }) => state === 'passed')) return line('passed', text);
     return rounds === 0 ? line('not run') : line('undecided', `${text}, but not every stage finished`);
@@ -156,7 +161,8 @@ export class TestTally {
     if (this.failure === null)
       return isCancelled ? 'Interrupted: no violation was found so far.' : verdictTexts[verdict];
     const { stage, finding, text = '' } = this.failure;
-    if (finding?.violation.check === RECOVERY) return 'Failed: a server does not catch up.';
+    if (finding?.violation.check === RECOVERY)
+      return this.namesLaggard ? 'Failed: a server does not catch up.' : 'Failed: the cluster does not recover.';
     const needsRestart =
       this.lab === null &&
       stage.name === RESTARTS &&

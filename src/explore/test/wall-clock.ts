@@ -14,7 +14,7 @@ import { PROGRAM_NODES_DEFAULT } from '../fuzz/program/draw.ts';
 import { clientViewOf } from '../fuzz/program/explain.ts';
 import { strikes } from '../fuzz/program/faults.ts';
 import type { JobUpdate } from '../job.ts';
-import { lateAgreement } from '../judge/agreement.ts';
+import { lateAgreement, lateLastEntry } from '../judge/agreement.ts';
 import type { Recovery } from '../judge/doubts.ts';
 import { laggardOf, reportedRecovery } from '../judge/recovery.ts';
 import { rulesOf } from '../judge/rules.ts';
@@ -141,7 +141,7 @@ export class WallClockTester {
     const isLate = (): boolean => this.clock.now() >= deadline;
     const demand = { from: run.calls.length, patience: PATIENCE_US, everyKind: true };
     const { agreement } = rulesOf(run.config.command);
-    const late = agreement && (yield* until(lateAgreement(run, agreement), isLate));
+    const late = agreement && !run.hasLostData && (yield* until(lateAgreement(run, agreement), isLate));
     const serves = (yield* until(awaitingService(run, demand), isLate)) === true;
     const { calls } = run;
     const first = calls.find(isSuccess);
@@ -152,8 +152,13 @@ export class WallClockTester {
     return { serves: serves && !failure, from: demand.from };
   }
 
-  private *recovering(run: RealTimeRun, { request }: TestRound): Generator<void, Recovery> {
-    if (rulesOf(run.config.command).agreement) return 'recovered';
+  private *recovering(run: RealTimeRun, { request, faults }: TestRound): Generator<void, Recovery> {
+    const { agreement } = rulesOf(run.config.command);
+    if (agreement) {
+      const last = faults.length === 0 && (yield* lateLastEntry(run, agreement));
+      if (last) run.report(last);
+      return last ? 'stuck' : run.hasLostData ? 'disk' : 'recovered';
+    }
     this.isPrompt ??= run.highestCommit > 0 && (yield* laggardOf(run, 1.5 * SECOND)) === null;
     if (!this.isPrompt) return 'reports';
     return yield* reportedRecovery(run, { faults: request.program.faults, patience: PATIENCE_US });

@@ -12,6 +12,7 @@ import { ProgramFuzzer } from '../../../src/explore/fuzz/program/fuzzer.ts';
 import { usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
 import type { FuzzRequest } from '../../../src/explore/job.ts';
 import { commandsOf } from '../../../src/explore/judge/healing.ts';
+import { missingIndexIn } from '../../../src/check/incident/laggard.ts';
 import { rulesOf } from '../../../src/explore/judge/rules.ts';
 import { lockStepRound } from '../../../src/explore/test/lock-step.ts';
 import { finish } from '../../../src/host/replay.ts';
@@ -87,7 +88,24 @@ describe('recovery', () => {
       text: expect.stringMatching(account),
     });
     expect(required(executed)).toMatch(/^no write succeeded/);
+    expect(missingIndexIn(executed.violation!.text)).toBe(executed.violation!.slot);
   });
+
+  it('reads alone are no recovery', () => {
+    const deaf: Edit = ["role !== 'leader' || done[id]", "role !== 'leader' || life > 1 || done[id]"];
+    const executed = player(snapshotRaft([deaf]))(9);
+    expect(executed.violation!.text).toMatch(/^Writes never resumed/);
+    expect(required(executed)).toMatch(/^no write succeeded/);
+  });
+
+  if (LONG)
+    it('a loop of refused messages is a finding, and a long repair is not', () => {
+      const eager: Edit = ['if (m.prev === pr.next - 1 && next < pr.next)', 'if (true)'];
+      const refuses: Edit = ['if (m.snap.index > commit) {', "return send(from, 'lack', { hint: 1 }); {"];
+      expect(player(snapshotRaft([eager, refuses]))(3).violation!.text).toMatch(/never caught up.*waiting early/s);
+      const oneByOne = snapshotRaft([eager, ['pr.match + 1, m.hint', 'pr.match + 1, m.prev']], 'snap=9999');
+      expect(player(oneByOne)(19)).toMatchObject({ violation: null, recovery: 'recovered' });
+    });
 
   it.each([
     ['lazy followers', [IDLE_FOLLOWERS], '', usualFaults, 'recovered'],
@@ -148,6 +166,15 @@ describe('recovery', () => {
     expect(idle!.violation!.text).toMatch(/^n\d did not catch up in 10 s: it had applied up to index 0.*course/s);
     expect(required(idle!, 'go-lab .')).toMatch(/did not reach index 1/);
     expect([correct!.violation, required(correct!, 'go-lab .')]).toEqual([null, null]);
+  });
+
+  it('in a lab, the last entry must be applied without a later one', () => {
+    const programs = snapshotRaft([[IDLE_FOLLOWERS[0], `if (m.entries.length) ${IDLE_FOLLOWERS[0]}`]]);
+    const executed = trial(programs, requestOf([], 'go-lab .'));
+    expect(executed.violation!.text).toMatch(/did not catch up in 10 s.*none after it/s);
+    expect(missingIndexIn(executed.violation!.text)).toBe(executed.coverage!.longestLog);
+    expect(required(executed, 'go-lab .')).toMatch(/did not reach/);
+    expect(trial(programs).violation).toBeNull();
   });
 
   it.each(LONG ? [SLOW_BACK_UP] : [])('backing up one entry per heartbeat fails only a lab', (...edits) => {

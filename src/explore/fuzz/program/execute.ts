@@ -3,9 +3,16 @@
  * cluster must answer. Healing is not part of the script, so the shrinker may remove any command.
  */
 import type { InlineOptions } from '../../../host/inline.ts';
-import { lateAgreement } from '../../judge/agreement.ts';
+import { lateAgreement, lateLastEntry } from '../../judge/agreement.ts';
 import { JudgedRun } from '../../judge/judged-run.ts';
-import { briefWait, drawnMajority, reportedRecovery, servingWith, unreportedRecovery } from '../../judge/recovery.ts';
+import {
+  briefWait,
+  drawnMajority,
+  reportedRecovery,
+  resumedWrites,
+  servingWith,
+  unreportedRecovery,
+} from '../../judge/recovery.ts';
 import { rulesOf } from '../../judge/rules.ts';
 import { awaitingService, lackOfService } from '../../judge/service.ts';
 import { withScript } from '../../shrink/commands.ts';
@@ -87,13 +94,20 @@ class LockStepRun extends JudgedRun {
     const from = this.calls.length;
     const patience = Math.max(PATIENCE.us, load.pause * Math.max(PATIENCE.pauses, PATIENCE.pausesPerOperation * from));
     this.heal();
-    const late = recovery && agreement && (yield* lateAgreement(this, agreement));
+    const late =
+      recovery && agreement && !this.hasLostData && (yield* lateAgreement(this, agreement, recovery.onOverdue));
     const live = yield* awaitingService(this, { from, patience });
     if (live === false) this.report(lackOfService(this, { from, patience })!);
     else if (late) this.report(late);
     if (!live || !recovery || late) return { live };
-    if (agreement) return { live, recovery: 'recovered' };
+    if (agreement) {
+      const last = recovery.faults.length === 0 && (yield* lateLastEntry(this, agreement));
+      if (last) this.report(last);
+      return last ? { live } : { live, recovery: this.hasLostData ? 'disk' : 'recovered' };
+    }
     const demand = { ...recovery, patience: recovery.isBrief ? briefWait(this) : patience };
+    const writes = yield* resumedWrites(this, from, demand);
+    if (writes !== 'recovered') return { live, recovery: writes };
     return { live, recovery: yield* (this.highestCommit > 0 ? reportedRecovery : unreportedRecovery)(this, demand) };
   }
 
