@@ -2,6 +2,8 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { FINDING_TITLE } from '../../src/contract/index.ts';
+import { missingIndexIn } from '../../src/check/incident/laggard.ts';
+import { RECOVERY } from '../../src/explore/fuzz/checks.ts';
 import { useChecks } from './checks.ts';
 import { useHistory } from './history.ts';
 import { useLesson } from './lesson.ts';
@@ -30,6 +32,13 @@ export const useColumn = defineStore('column', () => {
     const [title, ...lines] = account.value;
     if (title !== undefined && checks.known.length === 0) return { title, account: lines, seq: seen?.seq };
     return seen && { title: seen.headline, account: seen.steps.map(({ text }) => text), seq: seen.seq };
+  });
+  /** The first entry that the server of a Recovery finding lacks, once another has committed it. */
+  const missingEntry = computed(() => {
+    const slot = missingIndexIn(account.value[0] ?? '');
+    return slot > 0 && (run.past === null || run.world?.chosen.has(slot))
+      ? { check: RECOVERY, slot, seq: 0 }
+      : undefined;
   });
   const card = computed(() => {
     if (lesson.shown) return 'lesson';
@@ -77,5 +86,5 @@ export const useColumn = defineStore('column', () => {
     { flush: 'sync' },
   );
 
-  return { card, account, incident, isIncidentClosed, shown, hasControls, typedValue };
+  return { card, account, incident, missingEntry, isIncidentClosed, shown, hasControls, typedValue };
 });

@@ -1,15 +1,18 @@
 import { afterEach, expect, it } from 'vitest';
+import { shallowRef } from 'vue';
 import { useActions } from '../../renderer/actions.ts';
 import { differingParts } from '../../renderer/dialogs/differing-parts.ts';
 import ExportDialog from '../../renderer/dialogs/ExportDialog.vue';
 import ChecksPanel from '../../renderer/panels/checks/ChecksPanel.vue';
 import HistoryPanel from '../../renderer/panels/history/HistoryPanel.vue';
 import StderrPanel from '../../renderer/panels/program/StderrPanel.vue';
+import { useRowsView } from '../../renderer/panels/rows/use-rows-view.ts';
 import SidePanel from '../../renderer/panels/side/SidePanel.vue';
 import StageHeadline from '../../renderer/stage/StageHeadline.vue';
 import { useLinearizability } from '../../renderer/stores/linearizability.ts';
 import { useDatabase } from '../../renderer/stores/database.ts';
 import { useHistory } from '../../renderer/stores/history.ts';
+import { stuckText } from '../../src/check/incident/laggard.ts';
 import { clear, one, scene, show, advanceClock } from './mounting.ts';
 import { memoryPrograms, type Line } from '../support/memory-programs.ts';
 import { opened } from './program-scene.ts';
@@ -139,6 +142,15 @@ it.each([
   show(SidePanel);
   await advanceClock(100);
   expect([...document.querySelectorAll('.exercise h2, .account li')].map((line) => line.textContent)).toEqual(lines);
+});
+
+it.each([
+  ['Recovery violated, seed 1', [{ slot: 2, text: 'Recovery fails here' }]],
+  ['Retry of the Recovery finding', []],
+])('the rows of “%s” mark %j', async (title, notes) => {
+  const report = { commit: 2, log: [{ value: 'a' }, { value: 'b' }] };
+  await opened('lock-step', report, undefined, 0, { title, about: stuckText(2, 1, 2) });
+  expect(useRowsView(shallowRef({ width: 800, height: 200 })).table.value!.notes).toMatchObject(notes);
 });
 
 it('a finding without clients shows standard error, and awaits no verdict on a history', async () => {

@@ -4,6 +4,7 @@ import { leaderOf } from '../../../src/view/model/leader.ts';
 import { clamp } from '../../../src/view/stage/layout/geometry.ts';
 import { NAMES_WIDTH, rowsTable } from '../../../src/view/stage/rows/table.ts';
 import { useChecks } from '../../stores/checks.ts';
+import { useColumn } from '../../stores/column.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
@@ -22,6 +23,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
   const selection = useSelection();
   const lesson = useLesson();
   const checks = useChecks();
+  const column = useColumn();
   const own = useOwnValue();
   /** The last slot in sight, or `null` to follow the end. It is fractional, so that small wheel movements add up. */
   const last = shallowRef<number | null>(null);
@@ -46,7 +48,7 @@ export function useRowsView(size: Readonly<Ref<ElementSize>>) {
         (lesson.shown && lesson.view!.kind === 'predict') || run.withholds || run.session?.header.given !== undefined,
       selected: selection.slot,
       own: own.current,
-      violation: checks.undismissed[0],
+      violation: checks.undismissed[0] ?? column.missingEntry,
       last: last.value && Math.round(last.value),
       zoom: scale.value,
       showsMarks: selection.node === leaderOf(world)?.node || (lesson.shown && lesson.view!.point.includes('logs')),

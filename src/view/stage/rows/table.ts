@@ -36,7 +36,7 @@ export interface RowsRequest {
   readonly selected?: number | null;
   readonly own?: { readonly slot: number | null; readonly text: string } | null;
   /** The violation to mark, once it has happened. @default the first that concerns a slot */
-  readonly violation?: ViolationWorld | undefined;
+  readonly violation?: Pick<ViolationWorld, 'check' | 'slot' | 'seq'> | undefined;
   /** The last slot in sight, if the user has scrolled back. */
   readonly last?: number | null;
   /** Scales the columns. At 0, they are as narrow as their numbers, and long logs fold term by term. @default 1 */
