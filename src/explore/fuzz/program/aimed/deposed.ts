@@ -1,10 +1,11 @@
 /** Schedules around a leader that does not know that it has been replaced. */
-import { isClient } from '../../../../kit/protocol.ts';
+import { isClient, type NodeId } from '../../../../kit/protocol.ts';
 import type { SendEvent, Task } from '../../deep/driver.ts';
 import { split } from '../../deep/schedules.ts';
 import type { ProgramNemesis } from './nemesis.ts';
 
 const BATCH = 20;
+const ELECTION_WAITS = 4;
 
 /** Both sides of a partition append many entries. A third leader must then search for the index where they agree. */
 export function* divergence(nemesis: ProgramNemesis, entries: number): Task {
@@ -13,13 +14,20 @@ export function* divergence(nemesis: ProgramNemesis, entries: number): Task {
   let mend = nemesis.isolate(minority);
   for (let left = entries; left > 0; left -= BATCH) yield* nemesis.fill(leader, Math.min(left, BATCH), false);
   const hasRival = nemesis.leader !== leader;
-  const rival = hasRival ? nemesis.leader : ((yield* nemesis.election(nemesis.others(...minority))) ?? leader);
+  const rival = hasRival ? nemesis.leader : ((yield* longElection(nemesis, minority)) ?? leader);
   for (let left = entries; left > 0; left -= BATCH) if (!(yield* nemesis.fill(rival, Math.min(left, BATCH)))) break;
   yield* nemesis.commit(rival);
   mend();
   mend = nemesis.isolate([rival]);
-  yield* nemesis.election(nemesis.others(rival));
+  yield* longElection(nemesis, [rival]);
   mend();
+}
+
+/** A server with a stale log can spoil several elections, and the long logs would then be built in vain. */
+function* longElection(nemesis: ProgramNemesis, absent: readonly NodeId[]): Task<NodeId | null> {
+  let winner: NodeId | null = null;
+  for (let left = ELECTION_WAITS; left > 0; left--) winner ??= yield* nemesis.election(nemesis.others(...absent));
+  return winner;
 }
 
 /** The packets of an earlier read reach a deposed leader around a new one, and must not confirm that it still leads. */

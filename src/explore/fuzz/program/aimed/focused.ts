@@ -46,10 +46,13 @@ export function drawFocusedRun(
   const period = known === undefined ? timing.snapshotEvery : known;
   const runOf = (schedule: Schedule) => focusedRun(request, timing, seed, schedule);
   // Short runs get the first chance at a bug, unless a deadline makes slow repair a bug too.
-  if (turn % DIVERGENCE.every === (agreement && !period ? 1 : 19)) {
+  // The stage of crashes then has little to add, and needs its time for restarts.
+  const isEarly = agreement && !period && !faults.includes('crash');
+  if (turn % DIVERGENCE.every === (isEarly ? 1 : 19)) {
     const entries = nextInteger(createRandom(seed), DIVERGENCE.least, DIVERGENCE.most);
-    const { aim } = runOf((nemesis) => divergence(nemesis, DIVERGENCE.shrunk));
-    return { ...runOf((nemesis) => divergence(nemesis, entries)), cheaperAim: aim! };
+    const small = { ...request, nodes: request.nodes ?? SERVERS_MIN };
+    const diverging = (length: number) => focusedRun(small, timing, seed, (nemesis) => divergence(nemesis, length));
+    return { ...diverging(entries), cheaperAim: diverging(DIVERGENCE.shrunk).aim! };
   }
   if (turn % 12 === 10 && faults.includes('latency')) return runOf(audited(staleConfirmations));
   const every = known ? 2 : period && period <= PERIOD_SHORT ? 3 : 6;
