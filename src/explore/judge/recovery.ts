@@ -146,7 +146,8 @@ function* writing(
 ): Generator<void, boolean | null> {
   const { cluster } = run;
   const [from, since] = [run.calls.length, cluster.now];
-  for (; cluster.now < since + patience && !isHopeless?.(); run.restart(servers)) {
+  for (; cluster.now < since + patience; run.restart(servers)) {
+    if (isHopeless?.()) break;
     if (!(yield* run.advance(run.config.load.pause))) return null;
     if (cluster.now >= since + briefWait(run)) onOverdue?.();
     if (run.calls.slice(from).some(isWritten)) return true;

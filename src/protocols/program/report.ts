@@ -160,7 +160,8 @@ export function settleReport(report: ProgramReport, facts: ReportFacts, out: Pro
   if (base === last && commit === last && changes!.from > last) dropThrough(report, last);
   else announce(report, disputed, out, () => false);
   const [own, known] = [getPaged(report.log, disputed), getPaged(facts.committed, disputed)];
-  return disputed <= base && base <= commit && changes!.from <= last && !!own && !!known && own.value !== known.value;
+  const isOlder = disputed <= base && disputed < changes!.from;
+  return isOlder && base <= commit && changes!.from <= last && !!own && !!known && own.value !== known.value;
 }
 
 /** Removes the entries that a snapshot up to `index` covers. */

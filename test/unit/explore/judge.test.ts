@@ -56,6 +56,7 @@ const SLOW_BACK_UP: Edit[] = [
   ['pr.match + 1, m.hint', 'pr.match + 1, pr.next - 1'],
   ['pr.next = next;', 'pr.next = next; return;'],
 ];
+const EAGER_RETRIES: Edit = ['if (m.prev === pr.next - 1 && next < pr.next)', 'if (true)'];
 const stuck = snapshotRaftBugs['snapshot never installed'];
 
 describe('a finding', () => {
@@ -64,7 +65,7 @@ describe('a finding', () => {
     ['vote after compaction', 3, /^n1 led term 3 .* index 3.*n2 deleted 20 records.*made n1 leader, on n2.*"index":2.*before .*last entry 20.*stderr term 3: votes for n1/s],
     ['sessions not in snapshot', 9, /wrong reply.*n2 → n1, n3 → n1 cut.*n2, n3 restarted.*"c1.1 write 1 1002" was committed at indexes 3, 22/s],
     ['old snapshot installed', 57, /n2’s image to n3, sent at 0.854 s, was held until 1.165 s.*sent 0.311 s earlier.*commit 63.*after .*commit 20/s],
-    ['old heartbeat confirms a read', 10, /have to n\d, sent at .* held until.*100 % loss on.*sent the wrong reply.*"type":"have","term":1/s],
+    ['old heartbeat confirms a read', 10, /have to n\d, sent at .* held until.*100 % loss on.*sent the wrong reply.*"type":"have","term":1.*cause .*"type":"extend"/s],
     ['commit past batch', 4, /^At index 13, n1 decided "no-op" \(an entry of term 16\), but n2 .* term 14\).*failed, on n2.*"prev":11.*after .*commit 13/s],
   ] as const, 0, 2, 3))('tells the faults and the step that went wrong: %s', (bug, seed, account) => {
     const executed = player(snapshotRaft(snapshotRaftBugs[bug]))(seed);
@@ -98,14 +99,15 @@ describe('recovery', () => {
     expect(required(executed)).toMatch(/^no write succeeded/);
   });
 
-  if (LONG)
-    it('a loop of refused messages is a finding, and a long repair is not', () => {
-      const eager: Edit = ['if (m.prev === pr.next - 1 && next < pr.next)', 'if (true)'];
+  it.each(LONG ? [EAGER_RETRIES] : [])(
+    'a loop of refused messages is a finding, and a long repair is not',
+    (...eager) => {
       const refuses: Edit = ['if (m.snap.index > commit) {', "return send(from, 'lack', { hint: 1 }); {"];
       expect(player(snapshotRaft([eager, refuses]))(3).violation!.text).toMatch(/never caught up.*waiting early/s);
       const oneByOne = snapshotRaft([eager, ['pr.match + 1, m.hint', 'pr.match + 1, m.prev']], 'snap=9999');
       expect(player(oneByOne)(19)).toMatchObject({ violation: null, recovery: 'recovered' });
-    });
+    },
+  );
 
   it.each([
     ['lazy followers', [IDLE_FOLLOWERS], '', usualFaults, 'recovered'],
@@ -180,7 +182,7 @@ describe('recovery', () => {
   it.each(LONG ? [SLOW_BACK_UP] : [])('backing up one entry per heartbeat fails only a lab', (...edits) => {
     const slow = snapshotRaft(edits, 'snap=9999 forward=0');
     expect(player(slow)(19)).toMatchObject({ violation: null, recovery: 'recovered' });
-    expect(player(slow, requestOf(usualFaults, 'go-lab . --no-snapshots'))(1).violation?.check).toBe('Recovery');
+    expect(player(slow, requestOf(['partition'], 'go-lab . --no-snapshots'))(1).violation?.check).toBe('Recovery');
   });
 });
 

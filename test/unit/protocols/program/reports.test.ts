@@ -161,3 +161,19 @@ it.each([
   judge.reportChecks = cluster.checked;
   expect(judge.states()).toMatchObject([{ state }]);
 });
+
+it.each<[string, Step[], number]>([
+  [
+    'an entry of an earlier step',
+    [
+      [2, log('x1', 0)],
+      [2, log('b2', 1, 2)],
+    ],
+    1,
+  ],
+  ['a new entry', [[2, log('x1', 1), log('b2', 2, 2)]], 0],
+])('an unreported snapshot is suggested only if it could explain a disagreement: %s', (_, steps, hints) => {
+  const { cluster, found } = play([[1, log('a2', 1)], ...steps]);
+  expect(found).toEqual([expect.stringMatching(/^Agreement/)]);
+  expect(cluster.warnings.filter(({ mistake }) => mistake === 'snapshot')).toHaveLength(hints);
+});

@@ -1,6 +1,8 @@
 /** Tells what the servers of a finding's run reported, and quotes single steps. */
 import { secondsText, type IncidentStep } from '../../../../check/incident/incident.ts';
-import { nameOf } from '../../../../kit/protocol.ts';
+import type { Run } from '../../../../engine/cluster/run.ts';
+import { goLabOf } from '../../../../host/go-lab/command.ts';
+import { isClient, nameOf } from '../../../../kit/protocol.ts';
 import type { ReportedState } from '../../../../protocols/program/checks/facts.ts';
 import { programOf } from '../../../../protocols/program/config.ts';
 import { excerpt } from '../../../../protocols/program/json-text.ts';
@@ -47,7 +49,7 @@ export function reportSteps({ steps, run }: FindingRecording): IncidentStep[] {
       );
     }),
     ...latest(({ event }) => event.type === 'start').map((step) =>
-      told(step, `went down as (${stateText(step.before!)}) and came back as (${stateText(step.after!)})`),
+      told(step, `went down as (${stateText(step.before!, run)}) and came back as (${stateText(step.after!, run)})`),
     ),
   ];
 }
@@ -77,9 +79,10 @@ export function stepLines(
   const saved = saves.flatMap(({ records }) =>
     records.map(({ key, value }) => (value === null ? `${key} deleted` : `${key} = ${withoutBinary(value as string)}`)),
   );
-  const [was, is] = [before && stateText(before), after && stateText(after)];
+  const [was, is] = [before && stateText(before, run), after && stateText(after, run)];
   const rows = [
     ['input', cause && `${isLockStep ? '' : '(the latest) '}${inputText(cause)}`],
+    ['cause', isLockStep ? causeText(step) : ''],
     ['before', was],
     ['after', is && is === was ? 'the same' : is],
     ['saved', abridged(saved.join(', '))],
@@ -113,7 +116,17 @@ function inputText({ event, input }: RecordedStep): string {
       : 'its disk finished a save';
 }
 
-function stateText({ role, term, commit, snapshot, last, lastTerm }: ReportedState): string {
+/** A reply says little without the message that it answers. */
+function causeText({ node, input }: RecordedStep): string {
+  const call = input?.step.input;
+  if (call?.step.node !== node || isClient(input!.step.node)) return '';
+  return `its own message of ${secondsText(call.step.event.at)}: ${bodyText(call)}`;
+}
+
+function stateText({ role, term, commit, snapshot, last, lastTerm }: ReportedState, { header }: Run): string {
+  // A lab shows only what it has applied. Its log may be longer, and its commit index higher.
+  if (goLabOf(programOf(header)!.command))
+    return `${role === 'leader' ? role : 'not leader'}, term ${term}, applied up to ${commit}${snapshot > 0 ? `, snapshot to ${snapshot}` : ''}`;
   return [
     role,
     term > 0 && `term ${term}`,
