@@ -20,6 +20,9 @@ const DUPLICATE_SIGNAL_MS = 500;
 /** How long a run of a correct protocol, without a scenario, continues unseen after its output has closed. */
 export const UNSEEN_MS = 5000;
 
+/** Removes the signal handlers of the previous command, where one process runs several. */
+let removeHandlers = (): void => {};
+
 /**
  * Returns a signal that the first Ctrl+C aborts, so the command can save and summarise. A second Ctrl+C exits.
  * @param unseenMs how long after standard output has closed the signal aborts too; Infinity for never
@@ -33,9 +36,11 @@ export function interruptSignal(unseenMs = 0): AbortSignal {
     else if (now - first >= DUPLICATE_SIGNAL_MS) process.exit(EXIT_INTERRUPTED);
     controller.abort();
   };
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, stop);
   // SIGHUP means that the terminal was closed.
-  if (!isHangupIgnored()) process.on('SIGHUP', stop);
+  const signals = ['SIGINT', 'SIGTERM', ...(isHangupIgnored() ? [] : ['SIGHUP'])];
+  for (const signal of signals) process.on(signal, stop);
+  removeHandlers();
+  removeHandlers = () => signals.forEach((signal) => process.off(signal, stop));
   const abort = (): void => controller.abort();
   if (unseenMs < Infinity) onOutputEnd(unseenMs === 0 ? abort : () => setTimeout(abort, unseenMs).unref());
   return controller.signal;
