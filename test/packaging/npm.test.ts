@@ -1,5 +1,14 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
@@ -56,6 +65,9 @@ describe('the library, installed from the tarball into a project', () => {
       const out = [...text.matchAll(/; \/\/ (.*\n)/g)].map((match) => match[1]).join('');
       expect(await node(`example${i}.mjs`), text).toEqual({ code: 0, out, error: '' });
     }
+    // The finding's scenario must find the program from its own folder.
+    const scenario = readdirSync(join(project, 'found')).find((name) => name.endsWith('.yaml'))!;
+    expect(readFileSync(join(project, 'found', scenario), 'utf8')).toContain(join('project', 'alice', 'node.mjs'));
   });
 
   it('import and require give the same five values', async () => {

@@ -3,12 +3,13 @@ import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { mutantsOf, protocols } from '../../src/protocols/kits.ts';
+import { breadth } from '../support/breadth.ts';
 
 function errorsIn(protocol: string, mutant: string | null, seed: number): string[] {
   const { header, until } = drawFuzzRun({ protocol, mutant }, seed);
   const run = new InlineCluster(header);
   const mark = run.scheduler.log.mark();
-  run.runUntil(until);
+  while (run.scheduler.log.seq < breadth(3000, Infinity) && run.window(until));
   return [...readEvents(run.scheduler.log.since(mark)!)].flatMap((event) =>
     event.type === 'crash' && event.error !== '' ? [event.error] : [],
   );

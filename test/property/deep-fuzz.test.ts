@@ -7,16 +7,22 @@ import { InlineCluster } from '../../src/host/inline.ts';
 import { finish, replayTo } from '../../src/host/replay.ts';
 import { mutants, protocolNamed } from '../../src/protocols/kits.ts';
 import { fuzzable } from '../../src/protocols/proofs.ts';
-import { breadth, sample } from '../support/breadth.ts';
+import { breadth, sample, searchSeeds } from '../support/breadth.ts';
 import { runJobInline } from '../support/jobs.ts';
 import { plantedBugs } from '../support/planted-bugs.ts';
 import { outcome, played, runOf } from '../support/scenarios.ts';
 
-function* runsOf(protocol: string, count: number, mutant = null) {
-  for (let seed = 1; seed <= count; seed++) yield drawFuzzRun({ protocol, mutant, plan: 'deep' }, seed);
+function* runsOf(protocol: string, count: number, mutant = null, recorded = 1) {
+  for (const seed of searchSeeds(count, recorded)) yield drawFuzzRun({ protocol, mutant, plan: 'deep' }, seed);
 }
 
-const steadyRunsOf = (protocol: string) => [...runsOf(protocol, 1000)].filter(({ until }) => until === Infinity);
+function* steadyRunsOf(protocol: string, recorded = 1) {
+  for (const run of runsOf(protocol, 1000, null, recorded)) if (run.until === Infinity) yield run;
+}
+
+function* underEngine4(runs, check: string) {
+  for (const run of runs) yield { ...run, only: [check], header: { ...run.header, engine: 4 } };
+}
 
 function firstViolation(runs, options = {}) {
   for (const run of runs) {
@@ -59,26 +65,22 @@ test.each(
 });
 
 test.each(sample(Object.entries(plantedBugs), 3))('the deep fuzz plan finds the planted bug: %s', (_, protocol) => {
-  expect(firstViolation(runsOf(protocol.name, 600), { protocol })?.check).toMatch(
+  expect(firstViolation(runsOf(protocol.name, 600, null, 324), { protocol })?.check).toMatch(
     /CommittedByMajority|BecomeLeader|Linearizability|Phase2a|ChosenStays/,
   );
 });
 
 test.each([
-  ['raft', 'MessageCost'],
-  ['raft', 'JoinTime'],
-  ['zab', 'JoinTime'],
-])('%s with the rules of engine 4 violates the check %s', (protocol, check) => {
-  const runs = steadyRunsOf(protocol).map((run) => ({ ...run, only: [check], header: { ...run.header, engine: 4 } }));
+  ['raft', 'MessageCost', 101],
+  ['raft', 'JoinTime', 407],
+  ['zab', 'JoinTime', 48],
+])('%s with the rules of engine 4 violates the check %s', (protocol, check, seed) => {
+  const runs = underEngine4(steadyRunsOf(protocol, seed), check);
   expect(firstViolation(runs)?.check).toBe(check);
 });
 
 test('ZAB with the rules of engine 4 lets a client miss its own write', () => {
-  const runs = [...runsOf('zab', 300)].map((run) => ({
-    ...run,
-    only: ['Linearizability'],
-    header: { ...run.header, engine: 4 },
-  }));
+  const runs = underEngine4(runsOf('zab', 300, null, 14), 'Linearizability');
   expect(firstViolation(runs)?.text).toContain('get own');
 });
 

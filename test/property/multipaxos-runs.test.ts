@@ -7,7 +7,7 @@ import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts
 import { checkRun, type CheckedLogRun } from '../support/log-check.ts';
 import { logRun } from '../support/log-run.ts';
 import { randomRun, type RandomRun } from '../support/random-run.ts';
-import { breadth } from '../support/breadth.ts';
+import { breadth, searchSeeds } from '../support/breadth.ts';
 
 const SEEDS_PER_TEST = 50;
 const SECONDS = 8;
@@ -102,8 +102,9 @@ describe('in random Multi-Paxos runs', () => {
 
 describe('the linearizability check', () => {
   it('the linearizability check catches local reads in random runs', () => {
-    const runs = Array.from({ length: 100 }, (_, i) => logRun(i + 1, SECONDS, { reads: ['local'] }));
-    expect(runs.some((run) => checkRun(run, false).linearizable === false)).toBe(true);
+    const isCaught = (seed: number) =>
+      checkRun(logRun(seed, SECONDS, { reads: ['local'] }), false).linearizable === false;
+    expect(searchSeeds(100, 92).some(isCaught)).toBe(true);
   });
 
   const partitionedLeader = (reads: string, rate: number) => checkRun(partitionedLeaderRun(reads, rate), false);

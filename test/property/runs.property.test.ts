@@ -7,7 +7,7 @@ import type { RestartDisk } from '../../src/engine/cluster/events/events.ts';
 import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
 import { eventsOf } from '../support/events.ts';
 import { randomRun } from '../support/random-run.ts';
-import { breadth } from '../support/breadth.ts';
+import { breadth, LONG, searchSeeds } from '../support/breadth.ts';
 
 const SEEDS = breadth(100, 400);
 const SEEDS_PER_TEST = 50;
@@ -40,12 +40,13 @@ describe('in random Paxos runs', () => {
 });
 
 function countViolations(
-  seeds: number,
+  seeds: readonly number[],
   rounds: number,
   commands: (node: NodeId, random: Random) => readonly Command[],
+  isEnough = (_found: Map<string, number>) => false,
 ): Map<string, number> {
   const found = new Map<string, number>();
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of seeds) {
     const { header, script, until } = randomRun(seed, SECONDS);
     const random = createRandom(seed, 9);
     const more: TimedCommand[] = [];
@@ -57,13 +58,14 @@ function countViolations(
     cluster.runUntil(until);
     const names = cluster.scheduler.violations.map(({ check }) => check);
     for (const name of new Set(names)) found.set(name, (found.get(name) ?? 0) + 1);
+    if (!LONG && isEnough(found)) break;
   }
   return found;
 }
 
 describe('with slow disks and crashes before a sync', () => {
   it('no invariant is broken, because unsynced state is never announced', () => {
-    const found = countViolations(200, 20, (node, random) => [
+    const found = countViolations(searchSeeds(breadth(50, 200)), 20, (node, random) => [
       { type: 'fault', node, fault: 'slow-disk', settings: { sync: nextInteger(random, 1000, 400_000) } },
       ...(nextInteger(random, 0, 1) === 0
         ? []
@@ -83,12 +85,22 @@ describe('with disks that lose synced data', () => {
     ['tear the last save', [crash, restart('last-torn')]],
     ['are erased', [crash, restart('erased')]],
   ])('forgotten promises are detected when disks %s', (_, commands) => {
-    const found = countViolations(100, 12, (node) => commands.map((command) => command(node)));
+    const found = countViolations(
+      searchSeeds(100),
+      12,
+      (node) => commands.map((command) => command(node)),
+      (counts) => counts.get('PromisedNeverFalls')! > 20,
+    );
     expect(found.get('PromisedNeverFalls')).toBeGreaterThan(20);
   });
 
   it('some runs with erased disks violate Agreement', () => {
-    const found = countViolations(300, 12, (node) => [crash(node), restart('erased')(node)]);
+    const found = countViolations(
+      searchSeeds(300, 45),
+      12,
+      (node) => [crash(node), restart('erased')(node)],
+      (counts) => counts.has('Agreement'),
+    );
     expect(found.get('Agreement')).toBeGreaterThan(0);
   });
 });

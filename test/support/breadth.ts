@@ -12,3 +12,12 @@ export function sample<T>(all: readonly T[], ...positions: number[]): readonly T
     throw new Error('a sample needs cases that exist');
   return LONG ? all : positions.map((at) => all[at]!);
 }
+
+/**
+ * Returns the seeds from 1 to `count` for a search that stops at its first hit. `npm test` starts with the seed that is
+ * known to hit, and searches only if that one no longer does.
+ */
+export function searchSeeds(count: number, recorded = 1): number[] {
+  const all = Array.from({ length: count }, (_, i) => i + 1);
+  return LONG ? all : [...all.slice(recorded - 1), ...all.slice(0, recorded - 1)];
+}

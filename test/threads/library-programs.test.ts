@@ -1,21 +1,17 @@
 /** The built library with real processes, in a script of its own, so that any output or leftover handle shows. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { root } from '../../build/setup/paths.mjs';
 import { breadth } from '../support/breadth.ts';
 import { EXAMPLES } from '../support/program-bugs.ts';
 
 const cwd = resolve(EXAMPLES, 'javascript');
-const out = mkdtempSync(join(tmpdir(), 'synod-library-'));
-afterAll(() => rmSync(out, { recursive: true, force: true }));
 
 async function evaluate(expression: string) {
   const script = `import { runScenario, testProgram } from 'synod';
-    const [cwd, out] = ${JSON.stringify([cwd, out])};
+    const cwd = ${JSON.stringify(cwd)};
     const value = await ${expression};
     console.log(JSON.stringify({ value, handlers: process.listenerCount('SIGINT') }));`;
   const { stdout, stderr } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], {
@@ -36,14 +32,6 @@ test('a scenario runs a program from another folder, and a program that does not
     { exitCode: 8, program: { failures: [{ node: 1 }] } },
     { exitCode: 8, verdict: 'program-failed' },
   ]);
-});
-
-test("a finding's scenario names the program by its full path", async () => {
-  const result = await evaluate(
-    `testProgram('node node.mjs --bug', { cwd, out, without: ['partition', 'cut'], threads: 1 })`,
-  );
-  expect(result).toMatchObject({ exitCode: 6, verdict: 'violation' });
-  expect(readFileSync(result.finding.scenario, 'utf8')).toContain(join(cwd, 'node.mjs'));
 });
 
 test('a cancelled test rejects, and lets the script end', async () => {

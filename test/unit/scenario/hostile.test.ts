@@ -4,7 +4,7 @@ import { scenarioRun } from '../../../src/scenario/start.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '../../../src/util/random.ts';
 import { breadth } from '../../support/breadth.ts';
 
-const FILES = breadth(600, 4000);
+const FILES = breadth(150, 4000);
 
 const validScenario = {
   synod: 1,
@@ -99,7 +99,8 @@ test('a duplicate field is found even among 60,000 fields', () => {
   const fields = Array.from({ length: 60_000 }, (_, index) => `k${index}: 1\n`).join('');
   expect(refusalOf(`${fields}k7: 1\n`, 'many.yaml')).toBe('"k7" appears twice');
   expect(refusalOf(`{"synod":1,"1":2,"1":3}`, 'a.yaml')).toBe('"1" appears twice');
-  expect(refusalOf(fields, 'many.yaml')).not.toBe('');
+  const distinct = breadth(fields.slice(0, fields.indexOf('k2000:')), fields);
+  expect(refusalOf(distinct, 'many.yaml')).not.toBe('');
 });
 
 test.each([

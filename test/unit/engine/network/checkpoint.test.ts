@@ -5,6 +5,7 @@ import { PacketError } from '../../../../src/engine/network/packet.ts';
 import { Router } from '../../../../src/engine/network/router.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '../../../../src/util/random.ts';
 import { randomNetwork } from '../../../../src/explore/fuzz/draw-network.ts';
+import { breadth } from '../../../support/breadth.ts';
 
 const nodes = [1, 2, 3, 4, 5];
 const SEED = 77;
@@ -83,7 +84,7 @@ function randomActions(net: Router, random: Random, from: number, count: number)
 
 describe('a saved router', () => {
   it('a saved router resumes identically, cloned or not, and its saved state stays unchanged', () => {
-    for (let seed = 0; seed < 60; seed++) {
+    for (let seed = 0; seed < breadth(15, 60); seed++) {
       const random = createRandom(seed, 0x5a);
       const net = new Router(nodes, SEED, randomNetwork(random));
       randomActions(net, random, 0, 150);
@@ -113,7 +114,7 @@ describe('a saved router', () => {
   });
 
   it('a saved router never schedules a packet in the past, after any action', () => {
-    for (let seed = 0; seed < 60; seed++) {
+    for (let seed = 0; seed < breadth(15, 60); seed++) {
       const random = createRandom(seed, 0x6b);
       const net = new Router(nodes, SEED, randomNetwork(random));
       for (let i = 0; i < 300; i++) {

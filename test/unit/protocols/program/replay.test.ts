@@ -13,6 +13,7 @@ import {
   proxyTo,
   type MemoryProgram,
 } from '../../../support/memory-programs.ts';
+import { breadth } from '../../../support/breadth.ts';
 
 const END = 100_000;
 const faults: readonly Command[] = [
@@ -66,11 +67,11 @@ describe.each([
     },
   );
 
-  it('a run forks after every step, on fresh processes', () => {
+  it('a run forks after any step, on fresh processes', () => {
     const { cluster, header } = faultyRun('lock-step', program);
     expect(cluster.scheduler.refused.filter(({ command }) => command.type === 'fault')).toEqual([]);
     const history = historyOf(cluster);
-    for (let seq = 0; seq < history.seq; seq++) {
+    for (let seq = 0; seq < history.seq; seq += breadth(13, 1)) {
       const { end } = history.checkpointAt(seq);
       seq = end.seq;
       // This replay also consumes the journaled answer for the step after its end.

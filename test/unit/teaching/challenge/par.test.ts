@@ -10,6 +10,7 @@ import { crashPoints } from '../../../../src/engine/cluster/events/events.ts';
 import { finish } from '../../../../src/host/replay.ts';
 import { parProofs } from '../../../../src/protocols/challenges.ts';
 import { challengeNamed, Player } from '../../../support/challenges.ts';
+import { LONG } from '../../../support/breadth.ts';
 
 /** Lets the run continue without further moves until the judge has decided. */
 function outcomeOf(header: ChallengeHeader, player: Player): string {
@@ -31,6 +32,8 @@ test('fewest-cuts: the par equals the smallest number of cuts that stops the clu
   let fewest = Infinity;
   for (let set = 1; set < 2 ** links.length; set++) {
     const cut = links.filter((_, bit) => (set >> bit) & 1);
+    // Only the long suite tries the sets that are far from par.
+    if (!LONG && ![0, 1].includes(header.challenge.par - cut.length)) continue;
     const outcome = outcomeOf(header, new Player(header).cut(...cut));
     // Independent check: the cluster stops exactly when no node keeps two links.
     const ends = links.filter((link) => !cut.includes(link)).join('');
