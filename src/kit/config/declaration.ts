@@ -86,14 +86,12 @@ export type Declarations = { readonly [name: string]: Declaration };
 
 /**
  * Orderings of a protocol's settings that must not change, because released versions depend on them. New protocols and
- * new settings need no entry. A setting that is missing from `stored`, `manual` or `listed` comes after the named ones.
+ * new settings need no entry. A setting that is missing from `stored` or `listed` comes after the named ones.
  * A setting that is missing from `drawn` is not randomised by the `basic` and `deep` fuzz plans.
  */
 export interface Released<Name extends string> {
   /** The order of keys in headers and events, which digests depend on. @default the table's order */
   readonly stored?: readonly Name[];
-  /** The order of rows in the manual. @default the table's order */
-  readonly manual?: readonly Name[];
   /** The order of names in the error about an unknown setting. @default the stored order */
   readonly listed?: readonly Name[];
   /**

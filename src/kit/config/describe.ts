@@ -1,7 +1,7 @@
 import type { NodeId } from '../actors.ts';
 import type { Setting, SettingGroup } from '../settings.ts';
 import type { ScalarDeclaration } from './declaration.ts';
-import { ordered, type SettingTable } from './table.ts';
+import type { SettingTable } from './table.ts';
 
 /** Derives a `Protocol`'s settings-related members from its table of settings. */
 export function configuredBy<Config>(table: SettingTable<Config>) {
@@ -33,10 +33,9 @@ function controlOf(declaration: ScalarDeclaration, label: string): Setting {
 }
 
 /** Returns each setting's help by its path, such as `load.keys`. */
-function helpOf({ declarations, released }: SettingTable): { readonly [path: string]: string } {
+function helpOf({ declarations }: SettingTable): { readonly [path: string]: string } {
   return Object.fromEntries(
-    ordered(Object.keys(declarations), released.manual).flatMap((name) => {
-      const declaration = declarations[name]!;
+    Object.entries(declarations).flatMap(([name, declaration]) => {
       if (declaration.type !== 'nested') return [[name, declaration.help]];
       return Object.entries(helpOf(declaration.table)).map(([inner, help]) => [`${name}.${inner}`, help]);
     }),

@@ -39,7 +39,7 @@ export function defineSettings<const Ds extends Declarations>(
   return { declarations, released, names, check };
 }
 
-export function ordered(names: readonly string[], first: readonly string[] = []): readonly string[] {
+function ordered(names: readonly string[], first: readonly string[] = []): readonly string[] {
   return [...new Set([...first, ...names])];
 }
 

@@ -173,8 +173,6 @@ export const multipaxosSettings = defineSettings(
       stored: ['quorum', 'window', 'heartbeat', 'electionMin', 'electionMax', 'retryAfter', 'tellAtOnce', 'followers',
         'reads', 'lease', 'clockDrift', 'snapshotEvery', 'snapshotKeep', 'clientTimeout', 'load', 'checkQuorum',
         'preVote'],
-      manual: ['quorum', 'window', 'heartbeat', 'electionMin', 'electionMax', 'checkQuorum', 'preVote', 'retryAfter',
-        'tellAtOnce', 'followers', 'reads', 'lease', 'clockDrift', 'snapshotEvery', 'snapshotKeep', 'clientTimeout'],
       listed: ['quorum', 'load'],
       drawn: {
         first: ['reads', 'electionMin', 'checkQuorum'],

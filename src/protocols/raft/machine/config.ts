@@ -179,8 +179,6 @@ export const raftSettings = defineSettings(
     released: {
       stored: ['reads', 'heartbeat', 'electionMin', 'electionMax', 'preVote', 'checkQuorum', 'retryAfter', 'changes',
         'followers', 'clockDrift', 'snapshotEvery', 'snapshotKeep', 'clientTimeout', 'load'],
-      manual: ['heartbeat', 'electionMin', 'electionMax', 'preVote', 'checkQuorum', 'retryAfter', 'changes', 'reads',
-        'clockDrift', 'followers', 'snapshotEvery', 'snapshotKeep', 'clientTimeout'],
       listed: ['load'],
       drawn: {
         first: ['reads', 'electionMin'],

@@ -137,8 +137,6 @@ export const zabSettings = defineSettings(
     released: {
       stored: ['reads', 'heartbeat', 'syncLimit', 'initLimit', 'electionWait', 'voteAgain', 'followers',
         'snapshotEvery', 'snapshotKeep', 'clientTimeout', 'load'],
-      manual: ['heartbeat', 'syncLimit', 'initLimit', 'electionWait', 'voteAgain', 'reads', 'followers',
-        'snapshotEvery', 'snapshotKeep', 'clientTimeout'],
       listed: ['load'],
       drawn: {
         first: ['syncLimit'],
