@@ -1,6 +1,7 @@
 import { FIGURES, figureText } from './table.ts';
 import type { Reality } from './verdict.ts';
 import { plural } from '../../util/plural.ts';
+import { capital } from '../../util/format.ts';
 
 const NAMED_MAX = 5;
 
@@ -29,7 +30,7 @@ export function realityLines({ system, unmeasured, differences, cases }: Reality
 }
 
 export function realitySentences(reality: Reality): string[] {
-  return realityLines(reality).map((line) => `${line[0]!.toUpperCase()}${line.slice(1)}.`);
+  return realityLines(reality).map((line) => `${capital(line)}.`);
 }
 
 /** Returns the sentences about one of several clusters. */

@@ -26,7 +26,7 @@ export interface Reality {
 
 const NEAR = 0.1;
 const FAULTS_NAMED_MAX = 6;
-/** No client's timeout decides when servers elect. */
+/** Figures of elections. The clients' timeout does not matter to them, and a lighter load counts as measured. */
 const ABOUT_SERVERS: readonly MeasuredCase['figure'][] = ['failover', 'recovery', 'leaders'];
 
 /** A live view asks on every frame, but an exposure rarely changes. */
@@ -58,7 +58,18 @@ export function mergedReality(runs: readonly (Reality | undefined)[]): Reality |
 
 /** Whether a column of a comparison was measured for this run. A run without `like` claims nothing about a system. */
 export function vouchesFor(reality: Reality | undefined, column: string): boolean {
-  return reality?.cases.some(({ figure }) => FIGURES[figure].columns.some((id) => id === column)) ?? true;
+  return reality === undefined || casesFor(reality, column).length > 0;
+}
+
+/** Returns the least and greatest factor by which the real figure of a column has differed from its prediction. */
+export function errorFactors(reality: Reality | undefined, column: string): [low: number, high: number] {
+  const cases = reality === undefined ? [] : casesFor(reality, column);
+  const factors = cases.map(({ real, predicted }) => (real === predicted ? 1 : real / predicted));
+  return [Math.min(1, ...factors), Math.max(1, ...factors)];
+}
+
+function casesFor({ cases }: Reality, column: string): Reality['cases'] {
+  return cases.filter(({ figure }) => FIGURES[figure].columns.some((id) => id === column));
 }
 
 function verdict(system: string, unmeasured: string[], differences: string[], cases: Reality['cases']): Reality {
@@ -108,17 +119,19 @@ function gapsTo(
   hasTimedOut: boolean,
 ): string[] {
   const { figure, traits: measured } = kind[0]!;
+  const isAboutServers = ABOUT_SERVERS.includes(figure);
   const extra = traits.filter((one) => !measured.includes(one));
   const lacking = measured.filter((one) => !traits.includes(one));
+  if (!isAboutServers && !quantities.some(({ name }) => name === CLIENT_TIMEOUT)) lacking.push('load');
   const outside = quantities.flatMap((quantity) => {
     const { name, value, unit } = quantity;
-    if (name === CLIENT_TIMEOUT && (!hasTimedOut || ABOUT_SERVERS.includes(figure))) return [];
+    if (name === CLIENT_TIMEOUT && (!hasTimedOut || isAboutServers)) return [];
     const values = kind.flatMap((one) => one.values[name] ?? []);
     // The amount of an extra trait needs no mention of its own.
     if (values.length === 0) return extra.length > 0 ? [] : `${name} ${amountText(value, unit)} (measured without)`;
     const [low, high] = [Math.min(...values), Math.max(...values)];
     const range = [...new Set([low, high])].map((one) => amountText(one, unit)).join(' to ');
-    return isCovered(quantity, low, high)
+    return isCovered(quantity, low, high, isAboutServers)
       ? []
       : `${unit === 'count' ? `${value} ${value === 1 ? name.replace(/s$/, '') : name}` : `${name} ${amountText(value, unit)}`} (measured: ${range})`;
   });
@@ -130,12 +143,12 @@ function gapsTo(
   ];
 }
 
-function isCovered({ value, covers }: Quantity, low: number, high: number): boolean {
+function isCovered({ value, covers }: Quantity, low: number, high: number, coversLighter: boolean): boolean {
   switch (covers) {
     case 'less':
-      return value <= high;
+      return value <= high && (coversLighter || value >= low);
     case 'more':
-      return value >= low;
+      return value >= low && (coversLighter || value <= high);
     case 'near':
       return value >= low * (1 - NEAR) && value <= high * (1 + NEAR);
     case 'local':

@@ -3,7 +3,7 @@ import { columns, type TitledMeasurement } from './columns.ts';
 import { unchosenSettings, unfairness, type TitledHeader } from './fairness.ts';
 import { modelLine, setupNotes } from './model-notes.ts';
 import { spreadsOf, winnerOf, type SeedResult, type Spreads } from './spread.ts';
-import { mergedReality, realityOf, vouchesFor, type Reality } from '../../check/reality/verdict.ts';
+import { mergedReality, realityOf, vouchesFor, type Reality, errorFactors } from '../../check/reality/verdict.ts';
 import { realityNotes } from '../../check/reality/text.ts';
 
 /** The outcome of a comparison over many seeds, as every table, picture and file shows it. */
@@ -33,10 +33,11 @@ export function summariseRepeats(clusters: readonly TitledHeader[], results: rea
   const reality = verdicts.map(mergedReality);
   // Beating an unmeasured figure proves as little as winning with one.
   const vouched = columns.filter(({ id }) => verdicts.every((seeds) => seeds.every((one) => vouchesFor(one, id))));
+  const widened = spreads.map((own, i) => withErrors(own, reality[i]));
   const contested = unfair.length === 0 ? vouched : [];
   return {
     spreads,
-    wins: clusters.map((_, i) => contested.filter((column) => winnerOf(column, spreads) === i).map(({ id }) => id)),
+    wins: clusters.map((_, i) => contested.filter((column) => winnerOf(column, widened) === i).map(({ id }) => id)),
     unfair,
     reality,
     isContested: contested.length > 0,
@@ -47,7 +48,7 @@ export function summariseRepeats(clusters: readonly TitledHeader[], results: rea
       ...(unfair.length > 0 || vouched.length === columns.length
         ? []
         : [
-            `${vouched.length === 0 ? 'No winner is named: only' : 'Only'} figures that were compared with real servers can win.`,
+            `${vouched.length === 0 ? 'No winner is named: only' : 'Only'} figures that were compared with real servers can win, and only by more than their error.`,
           ]),
       ...repeatNotes(
         results,
@@ -57,6 +58,16 @@ export function summariseRepeats(clusters: readonly TitledHeader[], results: rea
       modelLine(clusters),
     ],
   };
+}
+
+/** Widens each middle half by the errors on the bench, so that a lead within those errors wins nothing. */
+function withErrors(spreads: Spreads, reality: Reality | undefined): Spreads {
+  return Object.fromEntries(
+    Object.entries(spreads).map(([id, spread]) => {
+      const [low, high] = errorFactors(reality, id);
+      return [id, spread && { ...spread, p25: low * spread.p25, p75: high * spread.p75 }];
+    }),
+  );
 }
 
 /** Says for each cluster with `like` whether its run has been measured. */

@@ -56,6 +56,8 @@ test.each([
 
 test.each([
   [{ nodes: 7 }, '7 servers (measured: 3'],
+  [{ nodes: 5, network: { latency: '40 ms' }, commands: [] }, 'load.pause 500 ms'],
+  [{ nodes: 5, network: { latency: '40 ms' }, commands: [], clients: 0 }, 'without load'],
   [{ nodes: 4 }, 'an even number'],
   [{ clients: 8 }, '8 clients'],
   [{ network: { latency: '60 ms' } }, 'latency 60 ms'],
@@ -190,6 +192,11 @@ describe('stars', () => {
 
   test('only the measured figure gets a star', () => {
     expect(summaryWith(loser.reality).wins.map((ids) => ids.toSorted())).toEqual([[], ['failover', 'leaderless']]);
+  });
+
+  test('a lead within the error on the bench gets no star', () => {
+    const cases = [{ ...loser.reality.cases[0], name: 'far off', real: 0.1, predicted: 1 }];
+    expect(summaryWith({ ...loser.reality, cases }).wins).toEqual([[], []]);
   });
 
   test.each([
