@@ -62,7 +62,6 @@ export const zookeeper: RealSystem<ZabConfig> = {
     }
     if (config.heartbeat !== real.heartbeat) add('heartbeat', 'takes its tick (two pings) in whole milliseconds');
     if (config.electionWait !== FINALIZE_WAIT_US) add('electionWait', 'always waits 200 ms for a better vote');
-    if (config.election === 'prompt') add('election', 'has only its own election');
     if (config.reads !== 'local') add('reads', 'always answers reads locally');
     if (config.followers !== 'forward') add('followers', 'always forwards writes to the leader');
     return found;
