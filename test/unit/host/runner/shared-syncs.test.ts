@@ -4,6 +4,9 @@ import type { ScenarioRun } from '../../../../src/scenario/start.ts';
 import { eventsOf } from '../../../support/events.ts';
 import { played } from '../../../support/scenarios.ts';
 import { ALL_SLOW, slowDisk, writersRun } from '../../../support/shared-syncs.ts';
+import { Trace } from '../../../../src/picture/diagram/trace.ts';
+import { faceOf } from '../../../../src/protocols/kits.ts';
+import { Reader } from '../../../../src/util/codec.ts';
 
 function measure(run: ScenarioRun) {
   const { scheduler } = played(run);
@@ -100,4 +103,14 @@ it.each(['etcd', 'zookeeper'])('healthy disks give %s the same events in every m
     measure(writersRun(like, [], { config, until: '2.1 s' })).events.map(({ type, at }) => [type, at]),
   );
   expect(shared).toEqual(serial);
+});
+
+it('the diagram ties each acknowledgement of a shared sync to its own proposal', () => {
+  const { protocol, log } = played(writersRun('zookeeper', ALL_SLOW, { writers: 8, until: '3 s' })).scheduler;
+  const trace = new Trace(protocol, faceOf(protocol));
+  for (const event of eventsOf(log)) trace.take(event, null);
+  const read = ({ kind, body }: Trace['flights'][number]) => protocol.decode(kind, new Reader(body));
+  const acks = trace.flights.filter((one) => one.sentAt > 2_000_000 && read(one).type === 'ack');
+  expect(acks.length).toBeGreaterThan(16);
+  expect(acks.map((ack) => read(ack.sentBy!.took!).index)).toEqual(acks.map((ack) => read(ack).upTo));
 });
