@@ -32,7 +32,7 @@ export function configWithNative({ like, native, config = {} }: WithNative): Pla
     if (name === undefined)
       throw new ProtocolError(
         `native.${key}`,
-        `is not imitated; there are ${validNamesText(Object.keys(values), key)}`,
+        `cannot be set here; there are ${validNamesText(Object.keys(values), key)}. Other settings go under "config", by Synod's names`,
       );
     values[name] = nativeValue(`native.${key}`, system.native[name]!, value);
   }

@@ -39,6 +39,8 @@ export interface Profile {
   readonly traits: readonly string[];
   /** A name occurs once for each value that it had, in order. */
   readonly quantities: readonly Quantity[];
+  /** Whether a fault, such as a slow disk, shows only under load. */
+  readonly needsLoad: boolean;
 }
 
 type Feature = string | Quantity;
@@ -82,6 +84,7 @@ export function profileOf(system: KnownSystem, header: RunHeader, exposure: Expo
   ];
   return {
     faults,
+    needsLoad: disturbances.some(({ fault }) => fault !== undefined && !nodeFaultNamed(fault.name)!.freeze),
     traits: [...new Set(features.filter((one) => typeof one === 'string'))].sort(),
     quantities: features.filter((one) => typeof one !== 'string'),
   };
@@ -154,8 +157,10 @@ function loadFeatures({ clients }: RunHeader, { load, clientTimeout }: ClientCon
     { name: 'clients', value: clients * sessions, unit: 'count', covers: 'less' },
     { name: 'load.pause', value: pause, unit: 'µs', covers: 'more' },
     { name: CLIENT_TIMEOUT, value: clientTimeout, unit: 'µs' },
-    ...(reads > 0 ? (['load.reads', { name: 'load.reads', value: reads / 100, unit: 'share' }] as const) : []),
-    ...Object.entries(others).flatMap(([name, value]) => (value ? `load.${name}` : [])),
+    ...(reads > 0 ? (['load.reads above 0', { name: 'load.reads', value: reads / 100, unit: 'share' }] as const) : []),
+    ...Object.entries(others).flatMap(([name, value]) =>
+      value ? `load.${name}${value === true ? '' : ' above 0'}` : [],
+    ),
   ];
 }
 

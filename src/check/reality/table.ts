@@ -8,8 +8,8 @@ export const FIGURES = {
   leaders: { label: 'new leaders', unit: '', columns: ['elections'] },
   outage: { label: 'outage', unit: ' s', columns: ['outage'] },
   latency: { label: 'write latency', unit: ' ms', columns: ['latency'] },
-  writes: { label: 'writes', unit: '', columns: ['decisions', 'answered'] },
-  operations: { label: 'operations', unit: '', columns: ['answered'] },
+  writes: { label: 'throughput', unit: '', columns: ['decisions', 'answered'] },
+  operations: { label: 'throughput', unit: '', columns: ['answered'] },
 } as const;
 
 export interface MeasuredCase {

@@ -13,20 +13,21 @@ export function statusText({ status, cases: [first] }: Reality): string {
 }
 
 /** Returns the verdict as clauses in lower case, the gravest first. */
-export function realityLines({ system, unmeasured, differences, cases }: Reality): string[] {
+export function realityLines({ system, unmeasured, differences, cases, interpolated }: Reality): string[] {
   const lines = differences.map((text) => `known difference: ${text}`);
   if (unmeasured.length > 0) {
     const more = unmeasured.length > NAMED_MAX ? [`and ${unmeasured.length - NAMED_MAX} more`] : [];
     lines.push(`not compared with a real ${system}: ${[...unmeasured.slice(0, NAMED_MAX), ...more].join('; ')}`);
   }
   if (cases.length === 0) return lines;
+  const between = interpolated ? ', with shorter and longer faults than this one' : '';
   const versions = [...new Set(cases.map(({ version }) => version))].join(' and ');
   const figures = [...new Set(cases.map(({ figure }) => figure))].map((figure) => {
     const own = cases.filter((one) => one.figure === figure).sort((a, b) => errorOf(a) - errorOf(b));
     const range = [...new Set([own[0]!, own.at(-1)!].map(errorText))].join(' to ');
     return `${FIGURES[figure].label} (error ${range} in ${plural(own.length, 'case')})`;
   });
-  return [`compared with a real ${system} ${versions}: only ${figures.join(' and ')}`];
+  return [`compared with a real ${system} ${versions}: only ${figures.join(' and ')}${between}`];
 }
 
 export function realitySentences(reality: Reality): string[] {

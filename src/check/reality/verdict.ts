@@ -20,6 +20,8 @@ export interface Reality {
   readonly unmeasured: readonly string[];
   /** What the real system is known to do instead, as sentences without their full stops. */
   readonly differences: readonly string[];
+  /** Set if a fault's length lies between those measured. TCP's backoff makes figures jump between lengths. */
+  readonly interpolated?: true;
   /** The cases that cover the run; empty unless it is measured. */
   readonly cases: readonly Pick<MeasuredCase, 'name' | 'version' | 'figure' | 'real' | 'predicted'>[];
 }
@@ -53,6 +55,7 @@ export function mergedReality(runs: readonly (Reality | undefined)[]): Reality |
     all.flatMap((one) => one.unmeasured),
     all.flatMap((one) => one.differences),
     [...cases.values()],
+    all.some((one) => one.interpolated),
   );
 }
 
@@ -72,7 +75,13 @@ function casesFor({ cases }: Reality, column: string): Reality['cases'] {
   return cases.filter(({ figure }) => FIGURES[figure].columns.some((id) => id === column));
 }
 
-function verdict(system: string, unmeasured: string[], differences: string[], cases: Reality['cases']): Reality {
+function verdict(
+  system: string,
+  unmeasured: string[],
+  differences: string[],
+  cases: Reality['cases'],
+  isInterpolated = false,
+): Reality {
   const status = differences.length > 0 ? 'differs' : unmeasured.length > 0 ? 'unmeasured' : 'measured';
   return {
     system,
@@ -80,6 +89,7 @@ function verdict(system: string, unmeasured: string[], differences: string[], ca
     unmeasured: [...new Set(unmeasured)],
     differences: [...new Set(differences)],
     cases: status === 'measured' ? cases : [],
+    ...(status === 'measured' && isInterpolated && { interpolated: true }),
   };
 }
 
@@ -99,7 +109,10 @@ function judge(system: KnownSystem, header: RunHeader, exposure: Exposure): Real
   const cases = kinds
     .flatMap((kind) => (kind.gaps.length === 0 ? kind.cases : []))
     .map(({ name, version, figure, real, predicted }) => ({ name, version, figure, real, predicted }));
-  return verdict(system.title, unmeasured, differences, cases);
+  const isNearCase = (time: Quantity) =>
+    kinds[0]?.cases.some(({ values }) => isCovered(time, values[time.name]!, values[time.name]!, false));
+  const isInterpolated = profile.quantities.some((one) => one.covers === 'near' && !isNearCase(one));
+  return verdict(system.title, unmeasured, differences, cases, isInterpolated);
 }
 
 function kindsOf(cases: readonly MeasuredCase[]): MeasuredCase[][] {
@@ -115,14 +128,15 @@ function faultsText(faults: readonly string[]): string {
 /** Returns what keeps a run out of a kind that has the same faults. */
 function gapsTo(
   kind: readonly MeasuredCase[],
-  { faults, traits, quantities }: Profile,
+  { faults, traits, quantities, needsLoad }: Profile,
   hasTimedOut: boolean,
 ): string[] {
   const { figure, traits: measured } = kind[0]!;
   const isAboutServers = ABOUT_SERVERS.includes(figure);
+  const coversLighter = isAboutServers && !needsLoad;
   const extra = traits.filter((one) => !measured.includes(one));
   const lacking = measured.filter((one) => !traits.includes(one));
-  if (!isAboutServers && !quantities.some(({ name }) => name === CLIENT_TIMEOUT)) lacking.push('load');
+  if (!coversLighter && !quantities.some(({ name }) => name === CLIENT_TIMEOUT)) lacking.push('load');
   const outside = quantities.flatMap((quantity) => {
     const { name, value, unit } = quantity;
     if (name === CLIENT_TIMEOUT && (!hasTimedOut || isAboutServers)) return [];
@@ -131,7 +145,7 @@ function gapsTo(
     if (values.length === 0) return extra.length > 0 ? [] : `${name} ${amountText(value, unit)} (measured without)`;
     const [low, high] = [Math.min(...values), Math.max(...values)];
     const range = [...new Set([low, high])].map((one) => amountText(one, unit)).join(' to ');
-    return isCovered(quantity, low, high, isAboutServers)
+    return isCovered(quantity, low, high, coversLighter)
       ? []
       : `${unit === 'count' ? `${value} ${value === 1 ? name.replace(/s$/, '') : name}` : `${name} ${amountText(value, unit)}`} (measured: ${range})`;
   });

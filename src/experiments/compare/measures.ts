@@ -49,7 +49,7 @@ export class Measures {
   take(event: RunEvent): void {
     const { world, counts } = this;
     if (this.protocol.clients > 0) this.reads.take(world, event);
-    if (event.type === 'crash') this.beforeCrash(event.node);
+    if (event.type === 'crash') this.beforeCrash(event.node, event.point === 'orderly');
     this.service.take(event, world, applyEvent(world, event));
     this.needless.take(world, event);
     if (event.type === 'lead' && event.on) counts.elections++;
@@ -99,11 +99,11 @@ export class Measures {
     return this.tally;
   }
 
-  private beforeCrash(node: NodeId): void {
+  private beforeCrash(node: NodeId, isOrderly: boolean): void {
     const { nodes, terms } = this.world;
     if (isClient(node) && ![...nodes.values()].some((other) => isClient(other.node) && other.node !== node && other.up))
       this.biases.add('clients-down');
-    if (nodes.get(node)?.isUnpowered) return;
+    if (isOrderly || nodes.get(node)?.isUnpowered) return;
     if (this.protocol.channels === 'ordered' && terms.some((term) => term.node === node && term.until === null))
       this.biases.add('closed-connections');
   }

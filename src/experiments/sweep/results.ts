@@ -152,10 +152,12 @@ export class SweepResults {
           hits[cluster]!.push({ text: 'faults aimed at the leader', region });
       });
     }
+    const realities = this.#realities();
+    const differences = realities.flatMap((one) => one?.differences ?? []);
     const biases = masks.map((mask) => BIASES.filter((_, i) => (mask >> i) & 1));
     return [
-      ...pointRealityNotes(this.sweep, this.#realities()),
-      ...warnings,
+      ...pointRealityNotes(this.sweep, realities),
+      ...warnings.filter((text) => !differences.some((one) => text.includes(one))),
       ...biasNotes(clusters, biases),
       ...regionNotes(clusters, hits),
       ...this.#setupNotes,

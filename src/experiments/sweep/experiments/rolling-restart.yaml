@@ -23,5 +23,5 @@ sweep:
   vary:
     latency: [1 ms, 10 ms, 40 ms]
   seeds: 20
-  measure: failover
-  beside: answered
+  measure: answered
+  beside: failover

@@ -58,6 +58,10 @@ test.each([
   [{ nodes: 7 }, '7 servers (measured: 3'],
   [{ nodes: 5, network: { latency: '40 ms' }, commands: [] }, 'load.pause 500 ms'],
   [{ nodes: 5, network: { latency: '40 ms' }, commands: [], clients: 0 }, 'without load'],
+  [
+    { clients: 0, commands: [at(3, 'fault', { node: 'leader', fault: 'slow-disk', settings: { sync: '30 s' } })] },
+    'without load',
+  ],
   [{ nodes: 4 }, 'an even number'],
   [{ clients: 8 }, '8 clients'],
   [{ network: { latency: '60 ms' } }, 'latency 60 ms'],
@@ -118,9 +122,24 @@ test('unknown events, settings and header fields, and earlier engines, are unmea
   ];
   expect(verdicts.flatMap(({ unmeasured }) => unmeasured)).toEqual([
     'leader killed with "flood" events',
-    'leader killed with load.bursts',
+    'leader killed with load.bursts above 0',
     'leader killed with "mutant"',
     'the model of an earlier Synod',
+  ]);
+});
+
+test.each([
+  [20, false],
+  [24, true],
+])('a partition of %i s is interpolated: %s', (seconds, isInterpolated) => {
+  const commands = [
+    at(1, 'partition', { groups: [[1], [2], [3]] }),
+    at(1 + seconds, 'partition', { groups: [[1, 2, 3]] }),
+  ];
+  const { reality } = play({ clients: 0, commands }, seconds + 2).measured();
+  expect([reality.status, realityLines(reality)[0].includes('shorter and longer')]).toEqual([
+    'measured',
+    isInterpolated,
   ]);
 });
 
