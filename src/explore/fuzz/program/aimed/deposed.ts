@@ -14,7 +14,8 @@ export function* divergence(nemesis: ProgramNemesis, entries: number): Task {
   let mend = nemesis.isolate(minority);
   for (let left = entries; left > 0; left -= BATCH) yield* nemesis.fill(leader, Math.min(left, BATCH), false);
   const hasRival = nemesis.leader !== leader;
-  const rival = hasRival ? nemesis.leader : ((yield* longElection(nemesis, minority)) ?? leader);
+  const rival = hasRival ? nemesis.leader : yield* longElection(nemesis, minority);
+  if (rival === null) return mend();
   for (let left = entries; left > 0; left -= BATCH) if (!(yield* nemesis.fill(rival, Math.min(left, BATCH)))) break;
   yield* nemesis.commit(rival);
   mend();
