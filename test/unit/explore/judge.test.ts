@@ -100,12 +100,12 @@ describe('recovery', () => {
   });
 
   it.each(LONG ? [EAGER_RETRIES] : [])(
-    'a loop of refused messages is a finding, and a long repair is not',
+    'a loop of refused messages is a finding, but a long repair that hits the step limit is undecided',
     (...eager) => {
       const refuses: Edit = ['if (m.snap.index > commit) {', "return send(from, 'lack', { hint: 1 }); {"];
       expect(player(snapshotRaft([eager, refuses]))(3).violation!.text).toMatch(/never caught up.*waiting early/s);
       const oneByOne = snapshotRaft([eager, ['pr.match + 1, m.hint', 'pr.match + 1, m.prev']], 'snap=9999');
-      expect(player(oneByOne)(19)).toMatchObject({ violation: null, recovery: 'recovered' });
+      expect(player(oneByOne)(19)).toMatchObject({ violation: null, recovery: 'time' });
     },
   );
 
