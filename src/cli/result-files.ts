@@ -60,11 +60,14 @@ export async function saveFinding(
   return { run: paths[0]!, scenario: paths[1] ?? null };
 }
 
+/** The same run, saved by another version of Synod, differs only in this field. */
+const withoutWriter = (text: string): string => text.replace(/^ {2}"app": ".*",$/m, '');
+
 async function stateOf(path: string, text: string): Promise<'free' | 'same' | 'other'> {
   try {
     const found = await lstat(path);
-    const isSame = found.isFile() && found.size === Buffer.byteLength(text) && (await readFile(path, 'utf8')) === text;
-    return isSame ? 'same' : 'other';
+    if (!found.isFile() || found.size > 2 * Buffer.byteLength(text)) return 'other';
+    return withoutWriter(await readFile(path, 'utf8')) === withoutWriter(text) ? 'same' : 'other';
   } catch (error) {
     if (systemCode(error) === 'ENOENT') return 'free';
     throw error;

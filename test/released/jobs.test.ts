@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
 import { ENGINE_VERSION } from '../../src/kit/engine.ts';
 import { sample } from '../support/breadth.ts';
 import { folderContents } from '../support/folder-contents.ts';
@@ -30,8 +31,17 @@ afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
 const run = (line: string) => synod(line.split(' '), { cwd });
 const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
+/** Results name the version that wrote them. */
+const asReleased = (text: string) =>
+  text.replace(new RegExp(`("app": ?"|"Synod )${manifest.version}`), (_, key) => `${key}0.1.0`);
 /** Parses a shard's last line, ignoring timings and the engine version, which the released fuzzer did not print. */
-const resultIn = (text: string) => ({ ...jsonLines(text).at(-1), seconds: 0, perSecond: 0, resumed: 0, engine: 0 });
+const resultIn = (text: string) => ({
+  ...jsonLines(asReleased(text)).at(-1),
+  seconds: 0,
+  perSecond: 0,
+  resumed: 0,
+  engine: 0,
+});
 
 it.each([
   ['sweep', '--csv', 'sweep-merged.csv'],
@@ -40,7 +50,7 @@ it.each([
   ['atlas', '--json', 'poster/atlas.json'],
 ])('%s shards merge to the released result', async (command, format, expected) => {
   const merged = await run(`${command} --merge ${command}-shard-2.json ${command}-shard-1.json ${format}`);
-  expect(merged).toMatchObject({ code: 0, output: read(expected) });
+  expect([merged.code, asReleased(merged.output)]).toEqual([0, read(expected)]);
 });
 
 it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 5', async (command, job) => {
@@ -73,6 +83,7 @@ it('a sweep folder reuses its results, and keeps its runs', async () => {
 it('a half-finished atlas is completed with the same cells and runs as in the release', async () => {
   expect((await run(`${ATLAS} --out half-atlas`)).code).toBe(0);
   const [made, released] = ['half-atlas', 'poster'].map((name) => folderContents(join(cwd, name)));
+  for (const name of Object.keys(made)) made[name] = asReleased(made[name]);
   expect(made).toEqual({ ...released, 'atlas-directed.svg': expect.any(String) });
 });
 
