@@ -17,7 +17,7 @@ function copy(): string {
   return folder;
 }
 
-it.each(sample(['tcp-cut', 'given-multipaxos', 'pipelining', 'like-etcd', 'power-cut'], 0, 1, 2))(
+it.each(sample(['tcp-cut', 'given-multipaxos', 'pipelining', 'like-etcd'], 0, 1, 2))(
   'the scenario %s gives its released result',
   async (name) => {
     const { code, output } = await inProcess('run', join(ENGINE_6, `${name}.yaml`));
@@ -25,6 +25,14 @@ it.each(sample(['tcp-cut', 'given-multipaxos', 'pipelining', 'like-etcd', 'power
     expect([code, jsonLines(output).at(-1)]).toMatchObject([0, { chosen, violation, expectations }]);
   },
 );
+
+// ZooKeeper's election is imitated more closely than in engine 6, which shifts every later time.
+it('the scenario power-cut meets its released expectations', async () => {
+  const { code, output } = await inProcess('run', join(ENGINE_6, 'power-cut.yaml'));
+  const [{ violation, expectations }] = jsonLines(read('power-cut.json'));
+  const states = expectations.map(({ text, state }) => ({ text, state }));
+  expect([code, jsonLines(output).at(-1)]).toMatchObject([0, { violation, expectations: states }]);
+});
 
 it.each(['lesson-12', 'practice-paxos-seed-7', 'practice-multipaxos-seed-7', 'practice-raft-seed-7'])(
   'a teacher’s copy of %s plays to its end',

@@ -175,7 +175,7 @@ test.each([
 test('SIGINT stops the search and prints the counts so far', async () => {
   const before = process.listeners('SIGINT');
   const going = runExplore('--json');
-  while (process.listeners('SIGINT').length === before.length) await new Promise(setImmediate);
+  while (process.listeners('SIGINT').at(-1) === before.at(-1)) await new Promise(setImmediate);
   process.listeners('SIGINT').at(-1)!('SIGINT');
   const { code, text } = await going;
   expect(code).toBe(EXIT_INTERRUPTED);
