@@ -2,8 +2,10 @@
 import { secondsText } from '../../check/incident/incident.ts';
 import { isWritten } from '../../check/incident/no-service.ts';
 import { clientsOf } from '../../engine/cluster/run.ts';
+import { longestRoundTrip } from '../../engine/cluster/timer-presets.ts';
 import type { Violation } from '../../kit/proofs/checker.ts';
 import { nameOf, type NodeId } from '../../kit/protocol.ts';
+import { latencyText } from '../../util/format.ts';
 import { commandsOf } from './healing.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { lateText } from '../../check/incident/laggard.ts';
@@ -47,7 +49,8 @@ export function* lateAgreement(
     for (const server of nodes) probe(run, server);
   }
   const loop = looping();
-  const circumstances = `There was no fault from ${secondsText(since)} on.`;
+  const trip = latencyText(longestRoundTrip(cluster.scheduler.header.network));
+  const circumstances = `There was no fault from ${secondsText(since)} on. A round trip took about ${trip}.`;
   return lateServer(run, wanted, since, [circumstances, ...(loop ? [loopText(loop)] : []), source]);
 }
 

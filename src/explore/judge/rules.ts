@@ -7,6 +7,8 @@ export const FIRST_PROBE_US = 1_000_000;
 export interface AgreementRule {
   readonly withinUs: number;
   readonly source: string;
+  /** The longest round trip at which the rule must still hold, µs. */
+  readonly roundTripUs: number;
 }
 
 /** What is known or demanded of a program beyond the protocol. */
@@ -20,5 +22,7 @@ export function rulesOf(command: string): ProgramRules {
   const lab = goLabOf(command);
   if (lab === null) return {};
   const source = 'The course gives every peer 10 s to apply a new command. The protocol itself sets no limit.';
-  return { agreement: { withinUs: 10_000_000, source }, snapshotEvery: lab.takesSnapshots ? 10 : null };
+  // The course's unreliable network delays each call by up to 26 ms.
+  const agreement = { withinUs: 10_000_000, source, roundTripUs: 26_000 };
+  return { agreement, snapshotEvery: lab.takesSnapshots ? 10 : null };
 }

@@ -184,6 +184,20 @@ describe('recovery', () => {
     expect(player(slow)(19)).toMatchObject({ violation: null, recovery: 'recovered' });
     expect(player(slow, requestOf(['partition'], 'go-lab . --no-snapshots'))(1).violation?.check).toBe('Recovery');
   });
+
+  it.each(LONG ? [SLOW_BACK_UP[0]!] : [])(
+    'a repair of one entry per call fails a lab with delayed calls',
+    (...edit) => {
+      const [fast, slow] = [
+        snapshotRaft([], 'snap=9999 forward=0'),
+        snapshotRaft([edit], 'snap=9999 forward=0 batch=1'),
+      ];
+      const labWith = (...faults: ProgramFault[]) => requestOf(faults, 'go-lab . --no-snapshots');
+      expect(player(slow, labWith('partition', 'latency'))(1).violation?.text).toMatch(/round trip took about 26 ms/);
+      expect(player(slow, labWith('partition'))(1).violation).toBeNull();
+      expect(player(fast, labWith('partition', 'latency'))(1).violation).toBeNull();
+    },
+  );
 });
 
 describe('the full plan', () => {

@@ -1,4 +1,5 @@
 /** The runs of the `full` plan that set up one hard situation. They come at fixed turns, so a short test has some. */
+import { completeNetwork } from '../../../../engine/network/settings.ts';
 import { createRandom, nextInteger } from '../../../../util/random.ts';
 import type { FuzzRequest } from '../../../job.ts';
 import { rulesOf } from '../../../judge/rules.ts';
@@ -52,7 +53,9 @@ export function drawFocusedRun(
     const entries = nextInteger(createRandom(seed), DIVERGENCE.least, DIVERGENCE.most);
     const small = { ...request, nodes: request.nodes ?? SERVERS_MIN };
     const diverging = (length: number) => focusedRun(small, timing, seed, (nemesis) => divergence(nemesis, length));
-    return { ...diverging(entries), cheaperAim: diverging(DIVERGENCE.shrunk).aim! };
+    const run = { ...diverging(entries), cheaperAim: diverging(DIVERGENCE.shrunk).aim! };
+    // On a fast network, even a repair with one call per entry meets the deadline.
+    return agreement && faults.includes('latency') ? withRoundTrip(run, agreement.roundTripUs) : run;
   }
   if (turn % 12 === 10 && faults.includes('latency')) return runOf(audited(staleConfirmations));
   const every = known ? 2 : period && period <= PERIOD_SHORT ? 3 : 6;
@@ -101,6 +104,11 @@ function focusedRun(
     yield* schedule(nemesis);
     nemesis.driver.isFinished = true;
   });
+}
+
+function withRoundTrip(run: FuzzRun, time: number): FuzzRun {
+  const network = completeNetwork({ latency: { distribution: 'constant', min: time / 2 } });
+  return { ...run, header: { ...run.header, network } };
 }
 
 function audited(schedule: Schedule): Schedule {
