@@ -4,7 +4,7 @@ import { ProtocolError } from '../kit/protocol.ts';
 import type { NativeSetting } from '../kit/system.ts';
 import { protocolNamed } from '../protocols/kits.ts';
 import { systemNamed, type KnownSystem } from '../protocols/systems.ts';
-import { matchName } from '../util/spelling.ts';
+import { matchName, parseSwitch } from '../util/spelling.ts';
 import type { Plain } from './units.ts';
 import { validNamesText } from '../util/listed.ts';
 
@@ -45,7 +45,8 @@ export function configWithNative({ like, native, config = {} }: WithNative): Pla
 /** @throws ProtocolError if the value does not suit the setting */
 function nativeValue(field: string, { unit }: NativeSetting, given: unknown): number | boolean {
   const text = typeof given === 'object' ? '' : String(given);
-  if (unit === undefined && /^(?:true|false)$/.test(text)) return text === 'true';
+  const isOn = parseSwitch(text);
+  if (unit === undefined && isOn !== null) return isOn;
   if (unit !== undefined && /^[1-9]\d{0,8}$/.test(text)) return Number(text);
   const expected = unit === undefined ? 'true or false' : `a whole number of ${unit} above 0, without a unit`;
   throw new ProtocolError(field, `must be ${expected}, not ${JSON.stringify(given)}`);

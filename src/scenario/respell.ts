@@ -9,7 +9,7 @@ import { alternatives, configShapes, rootShape } from './shapes.ts';
 import type { SchemaShape } from './shorthands.ts';
 import { TEXT_FIELDS } from './source-text.ts';
 
-/** Fields left unchanged: free text, and sentences with their own parser. */
+/** Fields left unchanged: free text, sentences with their own parser, and another system's names. */
 const VERBATIM = new Set([
   ...TEXT_FIELDS,
   'answers',
@@ -20,6 +20,7 @@ const VERBATIM = new Set([
   'measure',
   'goal',
   'explanation',
+  'native',
 ]);
 
 /**

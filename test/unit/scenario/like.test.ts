@@ -67,8 +67,8 @@ test.each([
 
 test.each([
   ['like: zookeeper\nconfig: { tickTime: 500 }', /write "native: { tickTime: 500 }"/],
-  ['like: zookeeper\nnative: { syncLimit: 4 s }', /whole number of ticks/],
-  ['like: etcd\nnative: { tickTime: 500 }', /cannot be set here.*heartbeat-interval/],
+  ['like: zookeeper\nnative: { syncLimit: 4 s }', /native\.syncLimit.*whole number of ticks/],
+  ['like: etcd\nnative: { tickTime: 500 }', /native\.tickTime.*cannot be set here.*heartbeat-interval/],
   ['like: etcd\nnative: { pre-vote: false }\nconfig: { heartbeat: 50 ms }', /set heartbeat-interval there/],
   ['protocol: raft\nnative: { pre-vote: false }', /needs "like"/],
   ['like: consul', /^[^\n]*like.*etcd.*zookeeper[^\n]*$/],
