@@ -1,11 +1,10 @@
-import { specNames, mutantsOf as specMutantsOf } from '../../src/protocols/specifications.ts';
 import { checksOf } from '../../src/protocols/proofs.ts';
 import { fileCommandSchema } from '../../src/scenario/file-commands.ts';
 import { eventTypes } from '../../src/engine/cluster/events/events.ts';
 import type { CutFault, Fault, FaultField } from '../../src/engine/network/faults/fault.ts';
 import { faults, linkFaults } from '../../src/engine/network/faults/registry.ts';
 import { presets, type NetworkSettings } from '../../src/engine/network/settings.ts';
-import { protocolNamed } from '../../src/protocols/kits.ts';
+import { protocolNamed, protocols } from '../../src/protocols/kits.ts';
 import { configDefaults, scenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { commandMeanings, conditionMeanings, fieldMeanings, timingMeanings } from '../../src/scenario/meanings.ts';
 import { exercises } from '../../src/scenario/exercises.ts';
@@ -19,9 +18,8 @@ import { givenKitOf } from '../../src/engine/cluster/given.ts';
 /** Each generator takes the argument after its name in the marker and returns Markdown. */
 export const sections: { readonly [name: string]: (about: string) => string } = {
   checks: (protocol) =>
-    table(
-      ['Check', 'What must hold'],
-      checksOf(protocol).map(({ name, meaning, group }) => [
+    rulesText(['Check', 'What must hold'], protocol, (one) =>
+      checksOf(one).map(({ name, meaning, group }) => [
         group === 'conformance' ? `${code(name)} (conformance)` : code(name),
         meaning,
       ]),
@@ -55,9 +53,8 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
       Object.entries(fieldMeanings).map(([field, meaning]) => [code(field), requirement(field), meaning]),
     ),
   given: (protocol) =>
-    table(
-      ['Rule', 'What it says'],
-      givenKitOf(protocol).rules.map(({ name, meaning }) => [name, meaning]),
+    rulesText(['Rule', 'What it says'], protocol, (one) =>
+      givenKitOf(one).rules.map(({ name, meaning }) => [name, meaning]),
     ),
   lessons: () =>
     table(
@@ -81,11 +78,6 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
       presets.map(({ name, meaning, network }) => [code(name), meaning, settingsText(network)]),
     ),
   'twophase-rules': () => `\`\`\`ts\n${rulesSource()}\n\`\`\``,
-  'spec-mutants': () =>
-    table(
-      ['Specification', 'Mutant', 'What is wrong'],
-      specNames.flatMap((name) => specMutantsOf(name).map((mutant) => [code(name), code(mutant.name), mutant.meaning])),
-    ),
   steps: () =>
     table(
       ['Field', 'Meaning'],
@@ -97,6 +89,15 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
       Object.entries(timingMeanings).map(([field, meaning]) => [code(field), meaning]),
     ),
 };
+
+/** A rule that an earlier protocol has too is only named. */
+function rulesText(heads: string[], protocol: string, rowsOf: (protocol: string) => string[][]): string {
+  const names = protocols.map(({ name }) => name);
+  const known = new Set(names.slice(0, names.indexOf(protocol)).flatMap(rowsOf).map(String));
+  const own = rowsOf(protocol).filter((row) => !known.has(String(row)));
+  const shared = rowsOf(protocol).flatMap((row) => (known.has(String(row)) ? row[0]!.split(' ')[0]! : []));
+  return `${table(heads, own)}\n\n${shared.length === 0 ? '' : `Also, as above: ${shared.join(', ')}.`}`;
+}
 
 function settingsText(network: NetworkSettings): string {
   const acting = linkFaults.filter((fault) => network[fault.name] !== undefined && fault.active(network[fault.name]!));
@@ -147,13 +148,10 @@ function defaultOf(config: unknown, path: string): string {
 
 function faultText(fault: Fault): string {
   const around = fault.kind === 'cut' ? `\n\n${picksText(fault.picks)}` : '';
-  const rows = Object.entries(fault.fields).map(([name, field]) => [
-    code(name),
-    rangeOf(field),
-    defaultText(field),
-    field.meaning,
-  ]);
-  return `${fault.meaning}${around}${rows.length === 0 ? '' : `\n\n${table(['Setting', 'Range', 'Default', 'Meaning'], rows)}`}`;
+  const settings = Object.entries(fault.fields).map(
+    ([name, field]) => `- ${code(name)} (${rangeOf(field)}; default ${defaultText(field)}): ${field.meaning}`,
+  );
+  return `${fault.meaning}${around}\n\n${settings.join('\n')}`;
 }
 
 function picksText({ min, max, cluster }: CutFault['picks']): string {

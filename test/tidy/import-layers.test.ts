@@ -174,7 +174,7 @@ describe('import layers', () => {
   });
 
   it('the rules follow the order of the folder table in the architecture page', () => {
-    const [table] = read('docs/internals/architecture.md').split('| Subfolder |');
+    const table = read('docs/internals/architecture.md');
     const groups: string[] = table.match(/(?<=^\| `)(?:src\/\w+|electron|renderer)(?=`)/gm) ?? [];
     const rowOf = (path: string) => groups.findIndex((group) => `${path}/`.startsWith(`${group}/`));
     const wrong = Object.entries(allowedImports).flatMap(([layer, allowed]) =>

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { specKitOf, specOf } from '../../protocols/specifications.ts';
+import { mutantsOf, specKitOf, specOf } from '../../protocols/specifications.ts';
 import { SpecSearch, type SpecSearchOutcome, type SpecSearchProgress } from '../../check/spec/search.ts';
 import type { Inspected, Specification } from '../../kit/spec/specification.ts';
 import { interruptSignal, searchExitCode } from '../command.ts';
@@ -58,7 +58,8 @@ function headline({ name, scope, system, symmetry, mutant }: SpecOptions): strin
     ...(symmetry ? ['states that differ only in names count as one'] : []),
     ...(mutant === null ? [] : [`broken: ${mutant}`]),
   ];
-  return `${name}: ${parts.join(', ')}`;
+  const broken = mutantsOf(name).find((one) => one.name === mutant);
+  return `${name}: ${parts.join(', ')}${broken ? `\n${broken.meaning}` : ''}`;
 }
 
 function describeProgress({ distinct, generated, depth, frontier }: SpecSearchProgress): string {

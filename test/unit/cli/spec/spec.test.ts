@@ -211,6 +211,11 @@ describe('synod spec', () => {
     expect((await run(name, '--states', '1')).text).toContain(first),
   );
 
+  test('synod spec says what is wrong with a mutant', async () =>
+    expect((await run('paxos', '--mutant', 'vote-not-stored', '--states', '1')).text).toContain(
+      'broken: vote-not-stored\nAn acceptor forgets its vote.\n',
+    ));
+
   test('synod spec stops on SIGINT and prints the partial result', async () => {
     const running = run('paxos', '--max-ballot', '5', '--json');
     process.listeners('SIGINT').at(-1)!('SIGINT');
