@@ -159,7 +159,7 @@ test('a violation in one cluster pauses all, and becomes the headline @long', as
   await dialog.getByRole('textbox', { name: 'Seed' }).fill('11');
   await dialog.getByRole('combobox', { name: 'Variant 3' }).click();
   await page.getByRole('option', { name: 'Broken: committed-by-the-leader-alone' }).click();
-  await dialog.getByRole('button', { name: 'Start' }).click();
+  await dialog.getByRole('button', { name: 'Start', exact: true }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await expect(comparison).toBeVisible();
   await app.request('compare:playback', { speed: 'max' });
