@@ -9,7 +9,7 @@ import { jobPrograms } from '../host/jobs/job-programs.ts';
 import { startInline } from '../experiments/atlas/inline-host.ts';
 import type { JobPrograms } from '../kit/programs.ts';
 import { electionRound } from '../explore/test/election.ts';
-import { ELECTION } from '../explore/test/lab.ts';
+import { ELECTION } from '../explore/test/go-lab.ts';
 import { lockStepRound } from '../explore/test/lock-step.ts';
 import type { TestRound } from '../explore/test/test.ts';
 import { WallClockTester } from '../explore/test/wall-clock.ts';

@@ -8,7 +8,7 @@ import { LIVENESS } from '../fuzz/checks.ts';
 import { differenceText } from '../fuzz/program/fuzzer.ts';
 import { ELECTION_PATIENCE_S } from '../fuzz/program/retry.ts';
 import type { JobUpdate } from '../job.ts';
-import { callsIn, termsIn } from './lab-output.ts';
+import { callsIn, termsIn } from './go-lab-output.ts';
 import { RealTimeRun } from './real-time-run.ts';
 import { ALIVE, factsOf, findingAsIs } from './round.ts';
 import type { RoundResult, TestClock, TestRound } from './test.ts';

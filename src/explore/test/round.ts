@@ -4,7 +4,7 @@ import type { ExecutedRun } from '../fuzz/execute.ts';
 import { findingOf } from '../fuzz/finding.ts';
 import { explained } from '../fuzz/program/explain.ts';
 import type { JobUpdate } from '../job.ts';
-import { labWarningsIn, milestonesIn } from './lab-output.ts';
+import { labWarningsIn, milestonesIn } from './go-lab-output.ts';
 import type { RoundResult } from './test.ts';
 
 /** A round only signals that it is running. The plan knows the progress. */

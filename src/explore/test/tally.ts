@@ -5,7 +5,7 @@ import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../fuzz/checks.ts';
 import { programFaults, usualFaults, type ProgramFault } from '../fuzz/program/target.ts';
 import type { Finding } from '../job.ts';
 import { CoverageTally } from './coverage.ts';
-import { LabTally } from './lab.ts';
+import { LabTally } from './go-lab.ts';
 import { HEALING, HEALTHY, PARTITIONS, RESTARTS, testStages, wallClockFaults, type TestStage } from './stages.ts';
 import type { StageReport, TestReport, TestVerdict } from './report.ts';
 import type { RoundResult, TestRequest } from './test.ts';

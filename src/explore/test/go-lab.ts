@@ -3,7 +3,7 @@ import { commandOf, goLabOf, type GoLab } from '../../host/go-lab/command.ts';
 import { COURSE_RULE, LENIENT_ORDER, uncheckedDemands } from '../../host/go-lab/course.ts';
 import { NO_EXCEPTION } from '../fuzz/checks.ts';
 import type { Finding } from '../job.ts';
-import { milestonesIn } from './lab-output.ts';
+import { milestonesIn } from './go-lab-output.ts';
 import type { PartReport, StageReport, TestReport } from './report.ts';
 import { RESTARTS, testStages, type TestStage } from './stages.ts';
 import type { RoundResult } from './test.ts';
