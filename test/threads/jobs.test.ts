@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fuzzJob } from '../../src/explore/fuzz/fuzz-job.ts';
+import { countIn } from '../../src/explore/fuzz/tally.ts';
 import type { Finding, FuzzRequest, JobProgress, JobResult } from '../../src/explore/job.ts';
 import { planOf } from '../../src/explore/plan.ts';
 import { runJob, type JobPlan } from '../../src/host/jobs/run-job.ts';
@@ -41,6 +42,26 @@ describe('the fuzzer', () => {
     expect(three.findings).toEqual(here.findings);
     expect(one.result).toEqual(here.result);
     expect(three.result).toEqual(here.result);
+  });
+
+  it.each([
+    ['within a piece', 'violations', 1],
+    ['after a piece', 'runs', 50],
+  ])('a job cancelled %s keeps its findings, and calls nothing unseen', async (_, counter, least) => {
+    const [controller, findings] = [new AbortController(), [] as Finding[]];
+    const given = { ...request, runs: 5000 };
+    const { sometimes, complete } = await runJob(planOf(given), {
+      worker: jobWorker,
+      threads: 1,
+      signal: controller.signal,
+      onNews(news) {
+        if (news.type !== 'progress') findings.push(news.finding);
+        else if (countIn(news.progress, counter) >= least) controller.abort();
+      },
+    });
+    const { findings: unshrunk } = runJobInline(fuzzJob({ ...given, runs: findings.at(-1)!.seed!, shrink: false }));
+    expect(findings).toEqual(unshrunk);
+    expect([complete, sometimes.filter(({ seen }) => !seen)]).toEqual([false, []]);
   });
 
   it('progress rises steadily to 100 %', async () => {

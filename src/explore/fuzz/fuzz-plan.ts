@@ -16,6 +16,7 @@ interface PendingPiece {
 
 interface QueuedFinding {
   readonly request: FuzzRequest;
+  readonly unshrunk: Finding;
   finding: Finding | null;
   begun: boolean;
 }
@@ -90,6 +91,15 @@ export class FuzzJobPlan implements ExplorePlan {
     return this.request.program !== undefined && this.queuedFindings.length > 0;
   }
 
+  withheld(): JobUpdate[] {
+    // A program's finding has gone out as a draft.
+    if (this.request.program) return [];
+    const findings = this.queuedFindings.map(({ finding, unshrunk }) => finding ?? unshrunk);
+    for (const finding of [...this.pendingPieces.values()].flatMap((piece) => piece.findings))
+      if (findings.every(({ violation }) => violation.check !== finding.violation.check)) findings.push(finding);
+    return findings.slice(this.reported).map((finding) => ({ type: 'finding', finding }));
+  }
+
   result(): JobResult {
     // Ignore seeds after the finding, because their progress depends on thread timing.
     if (this.isOver()) return { ...this.total, complete: true };
@@ -97,7 +107,8 @@ export class FuzzJobPlan implements ExplorePlan {
     return {
       progress: this.progress(),
       complete: this.pieces.result() && this.reported === this.queuedFindings.length,
-      sometimes: mergedSometimes([this.total, ...results]),
+      // An unfinished piece has not said what it saw, so nothing is known to be missing.
+      sometimes: mergedSometimes([this.total, ...results]).filter(({ seen }) => seen || this.pieces.result()),
     };
   }
 
@@ -121,7 +132,7 @@ export class FuzzJobPlan implements ExplorePlan {
       if (this.seen.has(check)) continue;
       this.seen.add(check);
       const request = { ...this.request, runs: 1, seed: finding.seed! };
-      this.queuedFindings.push({ request, finding: shrink ? null : finding, begun: !shrink });
+      this.queuedFindings.push({ request, unshrunk: finding, finding: shrink ? null : finding, begun: !shrink });
     }
   }
 

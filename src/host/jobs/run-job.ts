@@ -9,6 +9,8 @@ export interface JobPlan<Piece, News, Result, Outcome = Result> {
   end(piece: Piece, result: Result): readonly News[];
   /** Whether the pieces that are still running are no longer needed. @default false */
   isOver?(): boolean;
+  /** Returns the updates that were waiting for unfinished pieces, when the job is cancelled. */
+  withheld?(): readonly News[];
   result(): Outcome;
 }
 
@@ -111,5 +113,6 @@ export async function runJob<Piece, News, Result, Outcome>(
   } finally {
     await Promise.all(pool.map(({ worker }) => worker.terminate()));
   }
+  if (signal?.aborted) for (const news of plan.withheld?.() ?? []) onNews(news);
   return plan.result();
 }
