@@ -55,8 +55,17 @@ export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
   const config: unknown = protocol.config(scenario.config, founders);
   const caution = protocol.caution?.(config) ?? null;
   if (caution !== null) found.push({ path: ['config', caution.field], message: caution.text });
-  found.push(...systemRemarks(scenario, config as Plain), ...givenRemarks(scenario));
+  found.push(...systemRemarks(scenario, config as Plain), ...givenRemarks(scenario), ...absentNodes(scenario));
   return found;
+}
+
+/** A user can add servers by hand, so this is no error. But "never n9 leads" would pass unnoticed. */
+function absentNodes({ expect, nodes, commands }: Scenario): Remark[] {
+  if (commands.some(({ command }) => command.type === 'add')) return [];
+  return expect.flatMap(({ text }, index) => {
+    const absent = text.match(/\bn\d+\b/gi)?.find((name) => Number(name.slice(1)) > nodes);
+    return absent ? { path: ['expect', index], message: `there is no ${absent}, and no command adds it` } : [];
+  });
 }
 
 /** Warns about settings that the real system cannot have, at the start or after a `configure`. */
