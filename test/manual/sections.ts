@@ -58,13 +58,12 @@ export const sections: { readonly [name: string]: (about: string) => string } = 
     ),
   lessons: () =>
     table(
-      ['Lesson', 'Title', 'Subject'],
+      ['Lesson', 'Title'],
       exercises()
         .filter(({ kind }) => kind === 'lesson')
-        .map(({ name, protocol, title, description }) => [
+        .map(({ name, protocol, title }) => [
           `[${code(name)}](../../src/protocols/${protocol}/lessons/${name}.yaml)`,
           title,
-          description,
         ]),
     ),
   messages: (protocol) =>
