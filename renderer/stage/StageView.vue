@@ -133,6 +133,7 @@ const hasRun = computed<boolean>((before) => before === true || isReady.value);
 const held = computed(() => heldCount(run.world));
 /** Keeps the template from depending on the world, which changes on every frame. */
 const hasWorld = computed(() => run.world !== null);
+const hasCuts = computed(() => Boolean(run.world?.cuts.size));
 const pointing = computed(() => scene.tip.value !== null || scene.linkTip.value !== null);
 const isParted = computed(() => shown.value.length > 1);
 const cast = computed(() => {
@@ -462,7 +463,7 @@ function showMenuFor(event: MouseEvent): void {
         <p v-else-if="knife.isOut.value" class="preview" :class="{ cuts: knife.isDrawing.value }">
           {{ knife.text.value }}
         </p>
-        <p v-else-if="cast !== '' && isReady && !run.holding" class="cast">{{ cast }}</p>
+        <p v-else-if="cast !== '' && isReady && !run.holding" class="cast" :class="{ narrow: hasCuts }">{{ cast }}</p>
         <StageTip
           :packet="scene.tip.value"
           :link="scene.linkTip.value"
