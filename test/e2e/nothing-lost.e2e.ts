@@ -17,7 +17,7 @@ test('a comparison survives a kill and a quit, with its notes and single-cluster
   await dialog.getByRole('textbox', { name: 'Seed' }).fill('11');
   await dialog.getByRole('button', { name: 'Settings 1' }).click();
   await page.getByRole('switch').first().click();
-  await dialog.getByRole('button', { name: 'Start' }).click();
+  await dialog.getByRole('button', { name: 'Start', exact: true }).click();
   const comparison = page.getByRole('main', { name: 'Comparison' });
   await expect(comparison.getByRole('region', { name: /^Multi-Paxos, Check quorum off$/ })).toBeVisible();
   await synod.advance(1, 'compare');

@@ -32,7 +32,7 @@ for (const name of ['journal-paxos-two-branches', 'journal-multipaxos-scripted']
     await app.chooseFile(path);
     await app.request('run:save', { as: true });
     const saved = JSON.parse(readFileSync(path, 'utf8')) as Record<string, unknown>;
-    const { version: _version, ...then } = readJson(`${name}-restored.synod`) as Record<string, unknown>;
+    const { version: _version, app: _writer, ...then } = readJson(`${name}-restored.synod`) as Record<string, unknown>;
     expect(saved).toMatchObject(then);
     expect(((saved.branches as unknown[] | undefined) ?? []).length).toBe(branches.length - 1);
   });
