@@ -160,5 +160,6 @@ function instanceCell(source: CellSource, row: ServerRow, slot: number, heading:
   const rank = held.rank === null ? '' : face.rank(held.rank).text;
   const after = (rank && ` in ${rank}`) + (promise === rank || promise === '' ? '' : `, ${said!.what} ${promise}`);
   const phrases = [`${face.words.held} `, ''].map((before) => [before, after] as const);
-  return { ...colourOf(held.rank), state: 'held', isDashed: held.rank === null, rank, label: held.value, phrases };
+  const state = source.withholds ? 'stored' : 'held';
+  return { ...colourOf(held.rank), state, isDashed: held.rank === null, rank, label: held.value, phrases };
 }
