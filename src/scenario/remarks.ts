@@ -59,7 +59,7 @@ export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
   return found;
 }
 
-/** A user can add servers by hand, so this is no error. But "never n9 leads" would pass unnoticed. */
+/** Warns of an expectation about a server that no command adds. It is no error, since the user may add one by hand. */
 function absentNodes({ expect, nodes, commands }: Scenario): Remark[] {
   if (commands.some(({ command }) => command.type === 'add')) return [];
   return expect.flatMap(({ text }, index) => {

@@ -92,7 +92,7 @@ export class FuzzJobPlan implements ExplorePlan {
   }
 
   withheld(): JobUpdate[] {
-    // A program's finding has gone out as a draft.
+    // For a user's program, `take` has already sent the finding in a `draft` update.
     if (this.request.program) return [];
     const findings = this.queuedFindings.map(({ finding, unshrunk }) => finding ?? unshrunk);
     for (const finding of [...this.pendingPieces.values()].flatMap((piece) => piece.findings))
@@ -107,7 +107,7 @@ export class FuzzJobPlan implements ExplorePlan {
     return {
       progress: this.progress(),
       complete: this.pieces.result() && this.reported === this.queuedFindings.length,
-      // An unfinished piece has not said what it saw, so nothing is known to be missing.
+      // A piece reports its kinds of event only when it ends, so a cancelled job cannot say that one never happened.
       sometimes: mergedSometimes([this.total, ...results]).filter(({ seen }) => seen || this.pieces.result()),
     };
   }
