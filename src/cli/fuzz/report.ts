@@ -196,6 +196,7 @@ export function describeSummary(summary: FuzzSummary): string {
       : [
           `Linearizability was checked in ${runsText(linearizability.checked)}; the search gave up on ${count(linearizability.unknown)}.`,
         ]),
+    ...(program && !complete ? ['Fuzzing ended early, so some checks may not have run.'] : []),
     ...(program && complete
       ? uncheckedInJob((name) => violations > 0 || (summary.sometimes[name] ?? name === TRAFFIC_READ))
       : Object.entries(summary.sometimes).flatMap(([name, seen]) =>

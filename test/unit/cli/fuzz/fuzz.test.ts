@@ -198,5 +198,7 @@ describe('shards', () => {
     );
     expect(describeSummary({ ...summary, violations: 0 })).toContain('No check has failed.');
     expect(describeSummary({ ...summary, complete: false })).toContain(', of 70 asked for,');
+    const program = { command: './node', firstName: 1, faults: [] };
+    expect(describeSummary({ ...summary, program, complete: false })).toContain('some checks may not have run');
   });
 });
