@@ -69,6 +69,17 @@ export function isAboutLinearizability({ subject }: Expectation): boolean {
   return subject.type === 'occurs' && subject.pattern.type === 'violated' && subject.pattern.check === LINEARIZABILITY;
 }
 
+/** Returns the servers and clients that an expectation waits for. */
+export function nodesNamedIn({ subject, after }: Expectation): NodeId[] {
+  const named = (pattern: Pattern): (NodeId | null)[] => [
+    'node' in pattern ? pattern.node : null,
+    'from' in pattern ? pattern.from : null,
+    'to' in pattern ? pattern.to : null,
+  ];
+  const own = subject.type === 'occurs' ? named(subject.pattern) : (subject.nodes ?? []);
+  return [...own, ...(after === null ? [] : named(after.pattern))].filter((node) => node !== null);
+}
+
 function readBounds(
   text: string,
   vocabulary: ConditionVocabulary,

@@ -1,6 +1,6 @@
 import type { Command } from '../engine/cluster/commands/commands.ts';
 import { isRole } from '../engine/cluster/script/leader.ts';
-import { nameOf } from '../kit/protocol.ts';
+import { isClient, nameOf } from '../kit/actors.ts';
 import { isShown } from '../kit/settings.ts';
 import { protocolNamed } from '../protocols/kits.ts';
 import { nodeFaultNamed } from '../engine/network/faults/conditions.ts';
@@ -11,6 +11,7 @@ import { timeText } from './quantity.ts';
 import { nodesOf, type Scenario } from './schema.ts';
 import { fromUnits, isPlain, expandFaultShorthands, type Plain } from './units.ts';
 import { foundersOf } from '../engine/cluster/deployment.ts';
+import { nodesNamedIn } from './expectations.ts';
 import { givenRemarks } from './given-remarks.ts';
 import { systemOf } from '../protocols/systems.ts';
 import { applyPresets } from '../engine/cluster/presets.ts';
@@ -61,10 +62,16 @@ export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
 
 /** Warns of an expectation about a server that no command adds. It is no error, since the user may add one by hand. */
 function absentNodes({ expect, nodes, commands }: Scenario): Remark[] {
-  if (commands.some(({ command }) => command.type === 'add')) return [];
-  return expect.flatMap(({ text }, index) => {
-    const absent = text.match(/\bn\d+\b/gi)?.find((name) => Number(name.slice(1)) > nodes);
-    return absent ? { path: ['expect', index], message: `there is no ${absent}, and no command adds it` } : [];
+  const present = new Set(nodesOf(nodes));
+  for (const { command } of commands) {
+    if (command.type === 'add' && command.node !== undefined) present.add(command.node);
+    // The run picks these IDs, so any server may appear.
+    else if (command.type === 'add' || (command.type === 'retire' && command.replace)) return [];
+  }
+  return expect.flatMap((expectation, index) => {
+    const absent = nodesNamedIn(expectation).find((node) => !isClient(node) && !present.has(node));
+    if (absent === undefined) return [];
+    return { path: ['expect', index], message: `there is no ${nameOf(absent)}, and no command adds it` };
   });
 }
 
