@@ -40,8 +40,8 @@ interface SavedVote {
 /** A given disk replaces the specification's initial state. Each given vote implies a 2a. */
 export function onGiven(log: LogConformance, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   const server = serverOf(log, node);
-  const { votes, promised, epoch } = readSave(records);
-  useDisk(server, node, epoch!);
+  const { votes, promised, epoch: diskId } = readSave(records);
+  useDisk(server, node, diskId!);
   const { acceptor, quorum } = server;
   let violation: Violation | null = null;
   // An acceptor casts its votes in the order of their ballots.
@@ -58,15 +58,15 @@ export function onGiven(log: LogConformance, seq: number, node: NodeId, records:
 
 /**
  * A restart must be a stuttering step: the disk is unchanged. A server with a different disk is a new acceptor. On an
- * empty disk, the first save sets the epoch.
+ * empty disk, the first save sets the ID.
  */
 export function onStart(log: LogConformance, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
   const server = serverOf(log, node);
   const votes = new Map<number, Ballot>();
-  const before = server.epoch;
+  const before = server.diskId;
   let promised = NONE;
   server.quorum = log.quorum;
-  server.epoch = 0;
+  server.diskId = 0;
   server.edge = 0;
   for (const record of stored) {
     const fact = readRecord(record);
@@ -75,12 +75,12 @@ export function onStart(log: LogConformance, seq: number, node: NodeId, stored: 
     else if (fact?.type === 'snapshot') server.edge = fact.snapshot.upTo;
     else if (fact?.type === 'vote') votes.set(fact.slot, fact.vote.ballot);
   }
-  return server.epoch === 0 || server.epoch !== before ? null : compareDisk(log, seq, server, promised, votes);
+  return server.diskId === 0 || server.diskId !== before ? null : compareDisk(log, seq, server, promised, votes);
 }
 
-function useDisk(server: MultiPaxosConformanceServer, node: NodeId, epoch: number): void {
-  server.epoch = epoch;
-  server.acceptor = acceptorOf(node, epoch);
+function useDisk(server: MultiPaxosConformanceServer, node: NodeId, diskId: number): void {
+  server.diskId = diskId;
+  server.acceptor = acceptorOf(node, diskId);
 }
 
 function compareDisk(
@@ -135,7 +135,7 @@ interface DecodedSave {
 const readSave = readOnce((records: readonly Saved[]): DecodedSave => {
   const votes: SavedVote[] = [];
   const gone: number[] = [];
-  let [promised, epoch, edge]: [number | null, number | null, number] = [null, null, 0];
+  let [promised, diskId, edge]: [number | null, number | null, number] = [null, null, 0];
   for (const record of records) {
     const slot = record.value === null ? slotOfRecord(record) : 0;
     if (slot > 0) gone.push(slot);
@@ -144,16 +144,16 @@ const readSave = readOnce((records: readonly Saved[]): DecodedSave => {
       votes.push({ slot: fact.slot, ballot: numberOf(fact.vote.ballot), command: fact.vote.command });
     else if (fact?.type === 'ballot') promised = numberOf(fact.ballot);
     else if (fact?.type === 'snapshot') edge = fact.snapshot.upTo;
-    else if (fact?.type === 'born') ({ epoch } = fact);
+    else if (fact?.type === 'born') ({ epoch: diskId } = fact);
   }
-  return { votes, gone, promised, epoch, edge };
+  return { votes, gone, promised, epoch: diskId, edge };
 });
 
 /** Checks a save. A promise and each vote are actions of the specification; other records are stutters. */
 export function onSave(log: LogConformance, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {
   const server = serverOf(log, node);
-  const { votes, gone, promised, epoch, edge } = readSave(records);
-  if (epoch !== null && epoch !== server.epoch) useDisk(server, node, epoch);
+  const { votes, gone, promised, epoch: diskId, edge } = readSave(records);
+  if (diskId !== null && diskId !== server.diskId) useDisk(server, node, diskId);
   if (edge > server.edge) server.edge = edge;
   let violation = promised === null ? null : onBallotSaved(log, seq, node, server, promised, votes);
   const onDisk = promised ?? maxBalOf(log.phase1, server.acceptor).ballot;

@@ -17,8 +17,8 @@ import type { Phase1, Phase2 } from '../../paxos-family/conformance/state.ts';
 
 /** Number of slots remembered. Older slots are no longer checked. */
 const SLOTS_MAX = 2_000;
-/** The disk epoch with which every founding server starts. */
-const FIRST_EPOCH = 1;
+/** The disk ID with which every founding server starts. */
+const FIRST_DISK_ID = 1;
 
 export const language: ValueFormat<LogCommand> = {
   same: isSameCommand,
@@ -47,8 +47,8 @@ export interface OwnedPhase2 {
 
 export interface MultiPaxosConformanceServer {
   quorum: QuorumSystem;
-  /** The disk's epoch; 0 until a new disk's first save. */
-  epoch: number;
+  /** The disk's ID; 0 until a new disk's first save. */
+  diskId: number;
   acceptor: number;
   /** The last slot of the snapshot on disk. Votes up to this slot may be deleted. */
   edge: number;
@@ -85,7 +85,7 @@ export function createLogConformance(nodes: readonly NodeId[], { quorum, window 
     members: [
       membersFrom(
         1,
-        nodes.map((node) => ({ node, epoch: FIRST_EPOCH })),
+        nodes.map((node) => ({ node, epoch: FIRST_DISK_ID })),
       ),
     ],
     window,
@@ -107,7 +107,7 @@ function membersFrom(from: number, members: readonly Member[]): ElectorateFrom {
   return {
     from,
     nodes: members.map(({ node }) => node),
-    acceptors: members.map(({ node, epoch }) => acceptorOf(node, epoch)),
+    acceptors: members.map(({ node, epoch: diskId }) => acceptorOf(node, diskId)),
   };
 }
 
@@ -121,7 +121,7 @@ export function membersAt({ members }: LogConformance, slot: number): Electorate
 export function serverOf(log: LogConformance, node: NodeId): MultiPaxosConformanceServer {
   let server = log.servers.get(node);
   if (server === undefined) {
-    server = { quorum: log.quorum, epoch: 0, acceptor: acceptorOf(node, 0), edge: 0 };
+    server = { quorum: log.quorum, diskId: 0, acceptor: acceptorOf(node, 0), edge: 0 };
     log.servers.set(node, server);
   }
   return server;

@@ -130,8 +130,8 @@ function onAccepted(
   log: LogConformance,
   seq: number,
   node: NodeId,
-  { ballot, slot, epoch }: Accepted,
+  { ballot, slot, epoch: diskId }: Accepted,
 ): Violation | null {
   const phase2 = slotOf(log, slot);
-  return phase2 === null ? null : sent2b(language, phase2, slot, acceptorOf(node, epoch), numberOf(ballot), null, seq);
+  return phase2 === null ? null : sent2b(language, phase2, slot, acceptorOf(node, diskId), numberOf(ballot), null, seq);
 }

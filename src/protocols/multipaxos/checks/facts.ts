@@ -42,7 +42,7 @@ export interface MultiPaxosServerFacts {
   incarnation: number;
   startSeq: number;
   /** The incarnation in which the current disk was created. */
-  epoch: number;
+  diskId: number;
   /** The promised ballot on disk. `round` is the highest round on disk. */
   saved: Ballot;
   savedSeq: number;
@@ -104,8 +104,8 @@ interface Reference {
   configs: readonly MembershipFact[];
 }
 
-/** For one ballot, the incarnation in which its proposer prepared it, once per disk epoch. */
-type Preparations = readonly { readonly epoch: number; readonly incarnation: number; readonly seq: number }[];
+/** For one ballot, the incarnation in which its proposer prepared it, once per disk ID. */
+type Preparations = readonly { readonly diskId: number; readonly incarnation: number; readonly seq: number }[];
 
 export interface MultiPaxosFacts extends ClientFacts {
   readonly engine: number;
@@ -158,7 +158,7 @@ export function serverOf(facts: MultiPaxosFacts, node: NodeId): MultiPaxosServer
     config: facts.config,
     incarnation: 0,
     startSeq: NO_EVENT,
-    epoch: 1,
+    diskId: 1,
     saved: NO_BALLOT,
     savedSeq: NO_EVENT,
     round: 0,
@@ -243,8 +243,8 @@ export function configAt({ reference }: MultiPaxosFacts, slot: number): Membersh
   return configs[0]!;
 }
 
-export function isMember({ members }: MembershipFact, node: NodeId, epoch: number): boolean {
-  for (const member of members) if (member.node === node) return member.epoch === epoch;
+export function isMember({ members }: MembershipFact, node: NodeId, diskId: number): boolean {
+  for (const member of members) if (member.node === node) return member.epoch === diskId;
   return false;
 }
 

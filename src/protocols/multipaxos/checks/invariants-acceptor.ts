@@ -32,7 +32,7 @@ export function onGiven(
   // The disk counts as an earlier start, so that a server whose first start finds it erased is a new acceptor.
   server.incarnation = 1;
   const markUsed = (ballot: Ballot): void =>
-    void setBounded(facts.prepared, ballotKey(ballot), [{ epoch: server.epoch, incarnation: 0, seq }], NAMES_MAX);
+    void setBounded(facts.prepared, ballotKey(ballot), [{ diskId: server.diskId, incarnation: 0, seq }], NAMES_MAX);
   let violation: Violation | null = null;
   for (const { fact, text } of records.map(readStored)) {
     if (fact?.type === 'ballot') {
@@ -44,7 +44,7 @@ export function onGiven(
       markUsed(ballot);
       if (proposalAt(record, ballot) === null) record.proposals.push({ ...vote, command });
       announceVote(server, fact.slot, vote);
-      violation = firstOf(violation, countVote(facts, seq, node, server.epoch, fact.slot, record, vote));
+      violation = firstOf(violation, countVote(facts, seq, node, server.diskId, fact.slot, record, vote));
     }
   }
   return violation;
@@ -60,20 +60,20 @@ export function onStart(facts: MultiPaxosFacts, seq: number, node: NodeId, store
   server.savedSeq = server.roundSeq = seq;
   server.round = 0;
   clearPaged(server.cast);
-  let epoch = server.incarnation;
+  let diskId = server.incarnation;
   let edge = 0;
   for (const record of stored) {
     const read = readStored(record);
     const { fact } = read;
-    if (fact?.type === 'born') epoch = fact.epoch;
+    if (fact?.type === 'born') diskId = fact.epoch;
     else if (fact?.type === 'snapshot') edge = fact.snapshot.upTo;
     else recordOnDisk(server, seq, read);
   }
   // The server applies its snapshot again.
   server.applied = 0;
   server.appliedSeq = seq;
-  if (epoch === server.epoch) return checkDisk(node, server, seq, edge);
-  server.epoch = epoch;
+  if (diskId === server.diskId) return checkDisk(node, server, seq, edge);
+  server.diskId = diskId;
   server.told = NO_BALLOT;
   server.toldSeq = NO_EVENT;
   clearPaged(server.toldVotes);
@@ -160,7 +160,7 @@ export function onSave(facts: MultiPaxosFacts, seq: number, node: NodeId, record
       if (fact.ballot.node === node) promiseItself(server, seq, node, fact.ballot);
     } else if (fact?.type === 'born' && !legacy(facts)?.countsOnlyStarts) {
       // A server can crash before its first step, so its own incarnation count may be higher than the checker's.
-      server.epoch = fact.epoch;
+      server.diskId = fact.epoch;
       server.incarnation = Math.max(server.incarnation, fact.epoch);
     } else if (fact?.type === 'snapshot') {
       const found = checkSnapshot(facts, seq, node, fact.snapshot);
@@ -183,18 +183,18 @@ function onVoteSaved(
   if (ballot.node !== node) {
     const known = facts.engine < ENGINE_VOTES ? undefined : getPaged(facts.slots, slot);
     if (known === undefined || proposalAt(known, ballot) === null) return violation;
-    return firstOf(violation, countVote(facts, seq, node, server.epoch, slot, slotOf(facts, slot), vote));
+    return firstOf(violation, countVote(facts, seq, node, server.diskId, slot, slotOf(facts, slot), vote));
   }
   announceVote(server, slot, vote);
   const proposed = onProposal(facts, seq, node, slot, ballot, command);
-  return firstOf(violation, proposed, countVote(facts, seq, node, server.epoch, slot, slotOf(facts, slot), vote));
+  return firstOf(violation, proposed, countVote(facts, seq, node, server.diskId, slot, slotOf(facts, slot), vote));
 }
 
 /** Records a candidate's promise to itself, which reports its votes in every slot. */
 function promiseItself(server: MultiPaxosServerFacts, seq: number, node: NodeId, ballot: Ballot): void {
   raiseTold(server, ballot, seq);
   if (sameBallot(ballot, server.candidacy.ballot)) return;
-  const own = { node, epoch: server.epoch, from: 1, next: 0, edge: 0, votes: forkPaged(server.cast), seq };
+  const own = { node, epoch: server.diskId, from: 1, next: 0, edge: 0, votes: forkPaged(server.cast), seq };
   server.candidacy = { ballot, promises: [own] };
 }
 
@@ -230,18 +230,18 @@ function promiseFell(node: NodeId, from: Ballot, what: string, events: readonly 
   return violationOf('PromisedNeverFalls', 0, text(what), events, text(ofEngine3));
 }
 
-/** Checks OnlyMembersVote: a message must carry the epoch of the sender's current disk. */
+/** Checks OnlyMembersVote: a message must carry the ID of the sender's current disk. */
 function checkEpoch(
   seq: number,
   node: NodeId,
-  { epoch, startSeq }: MultiPaxosServerFacts,
+  { diskId, startSeq }: MultiPaxosServerFacts,
   said: number,
   slot: number,
   what: () => string,
   ofEngine3 = what,
 ): Violation | null {
-  if (said === epoch) return null;
-  const [disk, as] = [epoch, said].map((one) => textOfMember({ node, epoch: one }));
+  if (said === diskId) return null;
+  const [disk, as] = [diskId, said].map((one) => textOfMember({ node, epoch: one }));
   const text = `${nameOf(node)} ${what()} as ${as}, but its disk is that of ${disk}`;
   const before = `${nameOf(node)} ${ofEngine3()} as ${as}, but the disk it has is that of ${disk}`;
   return violationOf('OnlyMembersVote', slot, text, [startSeq, seq], before);
@@ -249,7 +249,7 @@ function checkEpoch(
 
 export function onPromise(facts: MultiPaxosFacts, seq: number, node: NodeId, message: Promised): Violation | null {
   const server = serverOf(facts, node);
-  const { ballot, epoch } = message;
+  const { ballot, epoch: diskId } = message;
   const { told, toldSeq, saved, savedSeq } = server;
   const name = `promised ${formatBallot(ballot)}`;
   if (compareBallots(ballot, told) > 0) {
@@ -261,7 +261,7 @@ export function onPromise(facts: MultiPaxosFacts, seq: number, node: NodeId, mes
     const text = `${nameOf(node)} ${name}, but the promise on its disk is ${formatBallot(saved)}`;
     return violationOf('PromiseTruthful', 0, text, [savedSeq, seq]);
   }
-  return checkEpoch(seq, node, server, epoch, 0, () => name) ?? checkReports(seq, node, server, message);
+  return checkEpoch(seq, node, server, diskId, 0, () => name) ?? checkReports(seq, node, server, message);
 }
 
 /** Checks PromiseTruthful: a promise reports the last vote in each slot that it covers, and invents none. */
@@ -289,7 +289,7 @@ function checkReports(seq: number, node: NodeId, server: MultiPaxosServerFacts, 
 
 /** Checks P1a, VoteDurable and OnlyMembersVote, counts the vote, and checks Agreement if it completes a quorum. */
 export function onAccepted(facts: MultiPaxosFacts, seq: number, node: NodeId, message: Accepted): Violation | null {
-  const { ballot, slot, epoch } = message;
+  const { ballot, slot, epoch: diskId } = message;
   const server = serverOf(facts, node);
   const { saved, savedSeq, told, toldSeq } = server;
   const known = getPaged(facts.slots, slot);
@@ -319,8 +319,8 @@ export function onAccepted(facts: MultiPaxosFacts, seq: number, node: NodeId, me
   return firstOf(
     violation,
     durable ? null : wrong('which it had not saved', cast?.seq ?? NO_EVENT),
-    checkEpoch(seq, node, server, epoch, slot, () => `voted in slot ${slot}`),
-    countVote(facts, seq, node, epoch, slot, slotOf(facts, slot), vote),
+    checkEpoch(seq, node, server, diskId, slot, () => `voted in slot ${slot}`),
+    countVote(facts, seq, node, diskId, slot, slotOf(facts, slot), vote),
   );
 }
 
@@ -328,14 +328,14 @@ function countVote(
   facts: MultiPaxosFacts,
   seq: number,
   node: NodeId,
-  epoch: number,
+  diskId: number,
   slot: number,
   record: MultiPaxosSlotFacts,
   vote: CommandVote,
 ): Violation | null {
   const { voters } = tallyFor(facts, record, vote);
-  for (const voter of voters) if (voter.node === node && voter.epoch === epoch) return null;
-  voters.push({ node, epoch, seq });
+  for (const voter of voters) if (voter.node === node && voter.epoch === diskId) return null;
+  voters.push({ node, epoch: diskId, seq });
   if (record.chosen?.text === vote.text) return null;
   const config = configAt(facts, slot);
   const counted: NodeId[] = [];
@@ -345,11 +345,16 @@ function countVote(
 }
 
 /** Checks PromisedNeverFalls: a follower must not have promised a higher ballot than its leader's. */
-export function onAlive(facts: MultiPaxosFacts, seq: number, node: NodeId, { ballot, epoch }: Alive): Violation | null {
+export function onAlive(
+  facts: MultiPaxosFacts,
+  seq: number,
+  node: NodeId,
+  { ballot, epoch: diskId }: Alive,
+): Violation | null {
   const server = serverOf(facts, node);
   const what = (): string => `followed ${formatBallot(ballot)}`;
   const ofEngine3 = (): string => `went along with ${formatBallot(ballot)}`;
   if (compareBallots(ballot, server.told) < 0)
     return promiseFell(node, server.told, what(), [server.toldSeq, seq], ofEngine3());
-  return checkEpoch(seq, node, server, epoch, 0, what, ofEngine3);
+  return checkEpoch(seq, node, server, diskId, 0, what, ofEngine3);
 }

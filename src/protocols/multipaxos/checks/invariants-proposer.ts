@@ -21,7 +21,7 @@ import type { Prepare, Promised } from '../machine/messages.ts';
  */
 export function onPrepare(facts: MultiPaxosFacts, seq: number, node: NodeId, { ballot }: Prepare): Violation | null {
   const name = formatBallot(ballot);
-  const { incarnation, epoch, round, roundSeq } = serverOf(facts, node);
+  const { incarnation, diskId, round, roundSeq } = serverOf(facts, node);
   const not = (why: string, event: number, ofEngine3 = why): Violation => {
     const done = `${nameOf(node)} prepared ${name}`;
     return violationOf('BallotsUnique', 0, done + why, [event, seq], done + ofEngine3);
@@ -29,8 +29,8 @@ export function onPrepare(facts: MultiPaxosFacts, seq: number, node: NodeId, { b
   if (ballot.node !== node) return not(`, which is a ballot of ${nameOf(ballot.node)}`, seq);
   const key = ballotKey(ballot);
   const known = getBounded(facts.prepared, key) ?? [];
-  const earlier = known.find((one) => one.epoch === epoch);
-  if (earlier === undefined) setBounded(facts.prepared, key, [...known, { epoch, incarnation, seq }], NAMES_MAX);
+  const earlier = known.find((one) => one.diskId === diskId);
+  if (earlier === undefined) setBounded(facts.prepared, key, [...known, { diskId, incarnation, seq }], NAMES_MAX);
   else if (earlier.incarnation !== incarnation) {
     return not(
       ' again: it had used that ballot before it restarted',
@@ -44,14 +44,14 @@ export function onPrepare(facts: MultiPaxosFacts, seq: number, node: NodeId, { b
 
 export function onPromised(facts: MultiPaxosFacts, seq: number, node: NodeId, from: NodeId, message: Promised): void {
   const server = serverOf(facts, node);
-  const { ballot, epoch, items, next, edge } = message;
+  const { ballot, epoch: diskId, items, next, edge } = message;
   if (ballot.node !== node || compareBallots(ballot, server.candidacy.ballot) < 0) return;
   const promises = sameBallot(ballot, server.candidacy.ballot) ? server.candidacy.promises : [];
   const votes = createPaged<CommandVote>();
   for (const item of items) setPaged(votes, item.slot, { ballot: item.ballot, text: textOf(item.command), seq });
   server.candidacy = {
     ballot,
-    promises: [...promises, { node: from, epoch, from: message.from, next, edge, votes, seq }],
+    promises: [...promises, { node: from, epoch: diskId, from: message.from, next, edge, votes, seq }],
   };
 }
 

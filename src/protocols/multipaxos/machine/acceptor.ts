@@ -60,8 +60,8 @@ function promise(state: ServerState, to: NodeId, ballot: Ballot, from: number, o
     }
     items.push({ slot, ballot: vote.ballot, command: vote.command });
   }
-  const { epoch, compactedUpTo: edge, applied: upTo } = state;
-  send(to, { type: 'promise', ballot, epoch, from, items, next, edge, upTo }, out);
+  const { diskId, compactedUpTo: edge, applied: upTo } = state;
+  send(to, { type: 'promise', ballot, epoch: diskId, from, items, next, edge, upTo }, out);
 }
 
 /** Phase 2b. Votes unless a higher ballot was promised (P1a). Saves the vote and promise before replying. */
@@ -81,7 +81,7 @@ export function onAccept(state: ServerState, from: NodeId, message: Accept, out:
     if (slot <= state.compactedUpTo || mayPredateDisk(state, slot)) sendChosen(state, from, slot, out);
     else {
       vote(state, message, order > 0, out);
-      send(from, { type: 'accepted', ballot, slot, epoch: state.epoch }, out);
+      send(from, { type: 'accepted', ballot, slot, epoch: state.diskId }, out);
     }
   }
   learnUpTo(state, from, ballot, upTo, out);
@@ -89,7 +89,7 @@ export function onAccept(state: ServerState, from: NodeId, message: Accept, out:
 
 /** Whether the slot's acceptor may be this server's former self, whose promises were lost with its disk. */
 function mayPredateDisk(state: ServerState, slot: number): boolean {
-  return legacy(state)?.mayPredateDisk ?? (state.epoch > 1 && slot <= state.applied);
+  return legacy(state)?.mayPredateDisk ?? (state.diskId > 1 && slot <= state.applied);
 }
 
 function vote(state: ServerState, { ballot, slot, command }: Accept, higher: boolean, out: Out): void {
@@ -118,7 +118,7 @@ export function onHeartbeat(state: ServerState, from: NodeId, message: Heartbeat
     followLeader(state, ballot, out);
     rearmElection(state, out);
     if (isAcceptor(state) && (lease === 0 || grantLease(state, from, lease, out))) {
-      send(from, { type: 'alive', ballot, epoch: state.epoch, round }, out);
+      send(from, { type: 'alive', ballot, epoch: state.diskId, round }, out);
     }
   }
   learnUpTo(state, from, ballot, upTo, out);

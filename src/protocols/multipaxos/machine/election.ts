@@ -4,7 +4,7 @@
  * phase 1 once for infinitely many instances).
  *
  * A ballot is never reused in a slot, even after a disk is lost. The round is saved before the prepare is sent, and a
- * server proposes only in slots whose membership includes its current disk epoch. Each slot lists at most one epoch per
+ * server proposes only in slots whose membership includes its current disk ID. Each slot lists at most one disk per
  * server, so a server never proposes in the same slot with two different disks.
  */
 import { assert } from '../../../util/assert.ts';
@@ -74,23 +74,23 @@ export function campaign(state: ServerState, out: Out): void {
   out.push({ type: 'save', records: [roundRecord(round), ballotRecord(ballot)] });
   for (const [slot, { ballot: at, command }] of pagedEntries(state.votes, first))
     recordVote(term, { slot, ballot: at, command });
-  term.answers.set(state.node, { epoch: state.epoch, cursor: 0, above: first - 1 });
+  term.answers.set(state.node, { diskId: state.diskId, cursor: 0, above: first - 1 });
   askForPromises(state, term, out);
   out.push({ type: 'setTimer', name: RETRY, after: state.config.retryAfter });
 }
 
 /**
  * Sends a prepare to each member of any known configuration whose promise is missing or incomplete. If a server appears
- * with two disk epochs, only the newer one can answer.
+ * with two disk IDs, only the newer one can answer.
  */
 export function askForPromises(state: ServerState, term: Term, out: Out): void {
   const asked: NodeId[] = [state.node];
   for (const { members } of state.configs.toReversed()) {
-    for (const { node, epoch } of members) {
+    for (const { node, epoch: diskId } of members) {
       if (asked.includes(node)) continue;
       asked.push(node);
       const before = term.answers.get(node);
-      const answer = before?.epoch === epoch ? before : { epoch, cursor: state.applied + 1, above: state.applied };
+      const answer = before?.diskId === diskId ? before : { diskId, cursor: state.applied + 1, above: state.applied };
       if (answer.cursor === 0) continue;
       term.answers.set(node, answer);
       send(node, { type: 'prepare', ballot: term.ballot, from: answer.cursor }, out);
@@ -104,14 +104,14 @@ export function onPromise(state: ServerState, from: NodeId, message: Promised, o
   if (term === null || !sameBallot(message.ballot, term.ballot)) return;
   const answer = term.answers.get(from);
   // Ignore a repeated part of a promise, or one sent with a different disk than the acceptor joined with.
-  if (answer === undefined || answer.cursor !== message.from || answer.epoch !== message.epoch) return;
+  if (answer === undefined || answer.cursor !== message.from || answer.diskId !== message.epoch) return;
   // Do not time out the campaign while acceptors are responding.
   if (state.config.preVote) state.heardSinceTimer = true;
   for (const item of message.items) recordVote(term, item);
   const last = message.items.at(-1)?.slot ?? 0;
   if (last > state.highest) state.highest = last;
   const above = Math.max(answer.above, message.edge);
-  term.answers.set(from, { epoch: answer.epoch, cursor: message.next, above });
+  term.answers.set(from, { diskId: answer.diskId, cursor: message.next, above });
   if (message.next === 0) catchUpTo(state, from, message.upTo, out);
   else send(from, { type: 'prepare', ballot: term.ballot, from: message.next }, out);
 }
@@ -130,8 +130,8 @@ export function isPhase1Complete(state: ServerState, term: Term, config: MemberC
   const { covered } = term;
   if (covered !== null && covered.config === config && slot >= covered.from) return true;
   const present: NodeId[] = [];
-  for (const [node, { epoch, cursor, above }] of term.answers) {
-    if (cursor === 0 && above < slot && hasMember(config, node, epoch)) present.push(node);
+  for (const [node, { diskId, cursor, above }] of term.answers) {
+    if (cursor === 0 && above < slot && hasMember(config, node, diskId)) present.push(node);
   }
   if (!isQuorumOf(state, 1, config, present)) return false;
   term.covered = { config, from: slot };

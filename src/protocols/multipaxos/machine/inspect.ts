@@ -24,7 +24,7 @@ export function memoryOfServer(state: ServerState): Json {
   const votes: Tree = {};
   for (const slot of latestPaged(state.votes, TREE_SLOTS_MAX)) votes[slot] = voteTree(getPaged(state.votes, slot)!);
   return {
-    born: { epoch: state.epoch, member: state.wasMember },
+    born: { epoch: state.diskId, member: state.wasMember },
     round: state.round,
     promised: formatBallot(state.promised),
     votes,

@@ -2,7 +2,7 @@
  * How a new server, or one that lost its disk, becomes a voting member.
  *
  * A server that restarts with an empty disk has forgotten its promises and votes, so voting under its old identity
- * could break them (*Paxos Made Live*, section 5.1). It therefore joins as a *new acceptor*, identified by the epoch of
+ * could break them (*Paxos Made Live*, section 5.1). It therefore joins as a *new acceptor*, identified by the ID of
  * its new disk, through a membership change that is chosen without its vote. In slots before the change, the old
  * identity remains a member that never responds. In later slots, only the new identity counts. No quorum depends on the
  * lost data, so this is as safe as replacing the server.
@@ -24,9 +24,9 @@ export function onJoinTimer(state: ServerState, out: Out): void {
   const standing = standingOf(state);
   if (standing !== 'joining' && standing !== 'rebuilding') return;
   out.push({ type: 'setTimer', name: JOIN, after: state.config.retryAfter });
-  const { node, epoch } = state;
+  const { node, diskId } = state;
   for (const peer of state.leader === null ? peersOf(state) : [state.leader.node]) {
-    send(peer, { type: 'join', node, epoch, hops: 0 }, out);
+    send(peer, { type: 'join', node, epoch: diskId, hops: 0 }, out);
     send(peer, { type: 'query', from: state.applied + 1 }, out);
   }
 }
@@ -49,7 +49,7 @@ export function becomeMember(state: ServerState, out: Out): Saved[] {
   if (state.wasMember) return [];
   state.wasMember = true;
   note(sentencesOf(state).isMember, out);
-  return [bornRecord(state.epoch, true)];
+  return [bornRecord(state.diskId, true)];
 }
 
 function peersOf(state: ServerState): NodeId[] {

@@ -100,7 +100,7 @@ function propose(state: ServerState, term: Term, out: Out): boolean {
     const slot = term.next;
     if (slot > state.applied + state.config.window) break;
     const config = configAt(state, slot);
-    if (!hasMember(config, state.node, state.epoch) || !isPhase1Complete(state, term, config, slot)) break;
+    if (!hasMember(config, state.node, state.diskId) || !isPhase1Complete(state, term, config, slot)) break;
     const command = commandFor(state, term, slot, out);
     if (command === null) break;
     const proposal: Proposal = { slot, command, voters: [], recent: true };

@@ -26,8 +26,8 @@ export function latestConfig(state: ServerState): MemberConfig {
   return state.configs.at(-1)!;
 }
 
-export function hasMember({ members }: MemberConfig, node: NodeId, epoch: number): boolean {
-  for (const member of members) if (member.node === node) return member.epoch === epoch;
+export function hasMember({ members }: MemberConfig, node: NodeId, diskId: number): boolean {
+  for (const member of members) if (member.node === node) return member.epoch === diskId;
   return false;
 }
 
@@ -65,21 +65,21 @@ export function isQuorumOf(
 
 /** Whether this server, with the disk it has, is an acceptor in any slot that is not applied. */
 export function isAcceptor(state: ServerState): boolean {
-  return state.configs.some((config) => hasMember(config, state.node, state.epoch));
+  return state.configs.some((config) => hasMember(config, state.node, state.diskId));
 }
 
 /** Whether this server is an acceptor for the next slot, and so may lead. */
 export function mayLead(state: ServerState): boolean {
-  return hasMember(state.configs[0]!, state.node, state.epoch);
+  return hasMember(state.configs[0]!, state.node, state.diskId);
 }
 
 /**
  * Whether this server may vote in a slot. Beyond the window the membership is unknown, but voting is safe: the vote
- * carries the disk epoch, and the leader counts only members.
+ * carries the disk ID, and the leader counts only members.
  */
 export function mayVote(state: ServerState, slot: number): boolean {
   if (slot > state.applied && slot <= state.applied + state.config.window) {
-    return hasMember(configAt(state, slot), state.node, state.epoch);
+    return hasMember(configAt(state, slot), state.node, state.diskId);
   }
   return isAcceptor(state);
 }
@@ -89,6 +89,6 @@ export function standingOf(state: ServerState): MemberStatus {
   if (mayLead(state)) return 'member';
   if (isNonVoting(state)) return 'non-voting';
   if (isAcceptor(state)) return state.founders.includes(state.node) ? 'rebuilding' : 'joining';
-  if (state.wasMember || wasAdmitted(state.database, state)) return 'removed';
+  if (state.wasMember || wasAdmitted(state.database, { node: state.node, epoch: state.diskId })) return 'removed';
   return state.founders.includes(state.node) ? 'rebuilding' : 'joining';
 }

@@ -60,10 +60,10 @@ function onCandidateTimeout(state: ServerState, out: Out): void {
 
 /** Starts a PreVote round, and sets the timer to retry unless a leader appears. */
 function startPreVote(state: ServerState, out: Out): void {
-  const { node, epoch } = state;
+  const { node, diskId } = state;
   const ballot = nextBallot(state);
   waitForLeader(state, true, out);
-  const preVoteRound: PreVote = { ballot, answers: new Map([[node, { epoch, granted: true }]]) };
+  const preVoteRound: PreVote = { ballot, answers: new Map([[node, { diskId: diskId, granted: true }]]) };
   state.preVoteRound = preVoteRound;
   for (const { node: member } of state.configs[0]!.members) {
     if (member !== node) send(member, { type: 'prevote', ballot, from: state.applied + 1 }, out);
@@ -77,14 +77,14 @@ export function onPrevote(state: ServerState, from: NodeId, { ballot, from: firs
     compareLogs(state, from, first, out);
     return;
   }
-  const { epoch, promised, applied: upTo } = state;
+  const { diskId, promised, applied: upTo } = state;
   const isFree = state.leaseHolder === null || state.leaseHolder === from;
   const granted = state.mode === 'follower' && state.leaderTimedOut && !state.heardSinceTimer && isFree;
-  send(from, { type: 'prevoted', ballot, epoch, granted, promised, upTo }, out);
+  send(from, { type: 'prevoted', ballot, epoch: diskId, granted, promised, upTo }, out);
 }
 
 export function onPrevoted(state: ServerState, from: NodeId, message: Prevoted, out: Out): void {
-  const { ballot, epoch, granted, promised, upTo } = message;
+  const { ballot, epoch: diskId, granted, promised, upTo } = message;
   state.highestRoundSeen = Math.max(state.highestRoundSeen, promised.round);
   // PreVote replies let a server catch up even when it cannot reach the leader.
   catchUpTo(state, from, upTo, out);
@@ -92,7 +92,7 @@ export function onPrevoted(state: ServerState, from: NodeId, message: Prevoted, 
   if (preVoteRound === null || state.heardSinceTimer || !sameBallot(ballot, preVoteRound.ballot)) return;
   // The server may have learned of its own removal since it asked.
   if (!mayLead(state) && !legacy(state)?.campaignsAfterRemoval) return;
-  preVoteRound.answers.set(from, { epoch, granted });
+  preVoteRound.answers.set(from, { diskId, granted });
   campaignIfGranted(state, preVoteRound, out);
 }
 
@@ -100,8 +100,8 @@ function campaignIfGranted(state: ServerState, { answers }: PreVote, out: Out): 
   const config = state.configs[0]!;
   const answered: NodeId[] = [];
   const grantedBy: NodeId[] = [];
-  for (const [node, { epoch, granted }] of answers) {
-    if (!hasMember(config, node, epoch)) continue;
+  for (const [node, { diskId, granted }] of answers) {
+    if (!hasMember(config, node, diskId)) continue;
     answered.push(node);
     if (granted) grantedBy.push(node);
   }

@@ -49,19 +49,19 @@ export function sendHeartbeats(state: ServerState, term: Term, out: Out): void {
     out.push({ type: 'setTimer', name: LEASE + round, after: Math.max(1, Math.floor(length * (1 - clockDrift))) });
   }
   if (lease === 0 || grantLease(state, state.node, lease, out))
-    acknowledge(state, term, state.node, state.epoch, round, out);
+    acknowledge(state, term, state.node, state.diskId, round, out);
 }
 
 /** Handles an acceptor's reply to a heartbeat. */
-export function onAlive(state: ServerState, from: NodeId, { ballot, epoch, round }: Alive, out: Out): void {
+export function onAlive(state: ServerState, from: NodeId, { ballot, epoch: diskId, round }: Alive, out: Out): void {
   const { term } = state;
   if (state.mode !== 'leader' || term === null || compareBallots(ballot, term.ballot) !== 0) return;
-  acknowledge(state, term, from, epoch, round, out);
+  acknowledge(state, term, from, diskId, round, out);
 }
 
-function acknowledge(state: ServerState, term: Term, from: NodeId, epoch: number, round: number, out: Out): void {
+function acknowledge(state: ServerState, term: Term, from: NodeId, diskId: number, round: number, out: Out): void {
   const config = state.configs[0]!;
-  if (round <= (term.alive.get(from) ?? 0) || !hasMember(config, from, epoch)) return;
+  if (round <= (term.alive.get(from) ?? 0) || !hasMember(config, from, diskId)) return;
   term.alive.set(from, round);
   // Acknowledging a heartbeat round also acknowledges all earlier rounds.
   for (const candidate of new Set(term.alive.values())) {

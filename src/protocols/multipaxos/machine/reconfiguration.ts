@@ -63,14 +63,16 @@ function considerChange(state: ServerState, term: Term, change: ChangeRequest, o
 }
 
 /** Handles a join request at the leader. A server that lost its disk replaces its old identity as a member. */
-export function considerJoin(state: ServerState, { node, epoch }: Join, out: Out): void {
+export function considerJoin(state: ServerState, { node, epoch: diskId }: Join, out: Out): void {
   const { term } = state;
   const { members: before } = latestConfig(state);
   const old = before.find((member) => member.node === node);
-  if (term === null || (old !== undefined && old.epoch >= epoch)) return;
+  if (term === null || (old !== undefined && old.epoch >= diskId)) return;
   // The server was removed. Only the operator can add it again.
-  if (wasAdmitted(state.database, { node, epoch })) return;
-  const members = [...before.filter((member) => member.node !== node), { node, epoch }].sort((a, b) => a.node - b.node);
+  if (wasAdmitted(state.database, { node, epoch: diskId })) return;
+  const members = [...before.filter((member) => member.node !== node), { node, epoch: diskId }].sort(
+    (a, b) => a.node - b.node,
+  );
   // A rejected join needs no reply, because the server retries.
   if (changeRefusal(state, term, members) === null) start(state, term, members, null, out);
 }
@@ -128,7 +130,9 @@ export function refuseChange(state: ServerState, term: Term, text: string, out: 
 }
 
 function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
-  return a.length === b.length && a.every(({ node, epoch }, i) => b[i]!.node === node && b[i]!.epoch === epoch);
+  return (
+    a.length === b.length && a.every(({ node, epoch: diskId }, i) => b[i]!.node === node && b[i]!.epoch === diskId)
+  );
 }
 
 function namesOf(members: readonly Member[]): string {

@@ -1,4 +1,4 @@
-/** A server's disk records: its promise, highest round, votes, snapshot and disk epoch. */
+/** A server's disk records: its promise, highest round, votes, snapshot and disk ID. */
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { damagedRecord } from '../../../kit/protocol.ts';
 import type { Json, Saved } from '../../../kit/protocol.ts';
@@ -22,8 +22,8 @@ const SNAPSHOT = 'snapshot';
 export const LOG = 'log.';
 
 /** Builds the record of the disk's ID, and of whether the server has been a member with this disk. */
-export function bornRecord(epoch: number, member: boolean): Saved {
-  return { key: BORN, value: { epoch, member } };
+export function bornRecord(diskId: number, member: boolean): Saved {
+  return { key: BORN, value: { epoch: diskId, member } };
 }
 
 /** Builds the record of the highest promised ballot, which covers all slots. */
@@ -74,8 +74,8 @@ export function readRecord(record: Saved): StoredFact | null {
   if (value === null) return null;
   switch (key) {
     case BORN: {
-      const { epoch, member } = fieldsOf(key, value);
-      return { type: 'born', epoch: count(key, epoch), member: member === true };
+      const { epoch: diskId, member } = fieldsOf(key, value);
+      return { type: 'born', epoch: count(key, diskId), member: member === true };
     }
     case BALLOT:
       return { type: 'ballot', ballot: readBallot(key, value) };

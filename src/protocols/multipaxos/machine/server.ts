@@ -168,7 +168,7 @@ function onStart(state: ServerState, stored: readonly Saved[], out: Out): void {
   if (isNew) {
     state.wasMember = state.incarnation === 1 && state.founders.includes(state.node);
     for (const { key } of stored) records.push({ key, value: null });
-    records.push(bornRecord(state.epoch, state.wasMember));
+    records.push(bornRecord(state.diskId, state.wasMember));
   } else {
     // Delete the votes that the snapshot covers.
     for (const record of stored) {
@@ -198,7 +198,7 @@ function load(state: ServerState, stored: readonly Saved[]): boolean {
   const facts = stored.map(readRecord);
   const born = facts.find((fact) => fact?.type === 'born');
   if (born?.type !== 'born') return false;
-  state.epoch = born.epoch;
+  state.diskId = born.epoch;
   state.wasMember = born.member;
   for (const fact of facts) {
     if (fact === null) continue;

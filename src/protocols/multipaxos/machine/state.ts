@@ -37,7 +37,7 @@ export interface Proposal {
 
 /** The progress of one acceptor's promise, which may arrive in several pages. */
 interface PromiseAnswer {
-  readonly epoch: number;
+  readonly diskId: number;
   /** The first slot of the next page of votes; 0 once the promise is complete. */
   readonly cursor: number;
   /** The promise covers only slots above this one. Earlier slots were not requested, or are compacted. */
@@ -57,7 +57,7 @@ export interface PreVote {
   /** The ballot that this server would campaign with. */
   readonly ballot: Ballot;
   /** The PreVote replies so far, by acceptor. */
-  readonly answers: Map<NodeId, { readonly epoch: number; readonly granted: boolean }>;
+  readonly answers: Map<NodeId, { readonly diskId: number; readonly granted: boolean }>;
 }
 
 /** A read that waits for a quorum to confirm the leader (reads.ts). */
@@ -130,7 +130,7 @@ export interface ServerState {
   config: MultiPaxosConfig;
   readonly random: Random;
   /** Identifies the disk: the server's incarnation (start count) when the disk was created. */
-  epoch: number;
+  diskId: number;
   /** Whether this server knows that it has been a member with its current disk. Durable. */
   wasMember: boolean;
 
@@ -197,7 +197,7 @@ export function initServer(setup: NodeSetup<MultiPaxosConfig>): ServerState {
     incarnation: setup.incarnation,
     config: setup.config,
     random: createRandom(setup.seed),
-    epoch: setup.incarnation,
+    diskId: setup.incarnation,
     wasMember: false,
     mode: 'follower',
     leader: null,

@@ -60,7 +60,7 @@ function replicaOf(state: ServerState): PaxosReplica {
 function candidacyOf(state: ServerState, { ballot, answers, next }: Term): NonNullable<PaxosReplica['candidacy']> {
   const config = configAt(state, next);
   const promises = [...answers]
-    .filter(([node, { epoch, cursor }]) => cursor === 0 && hasMember(config, node, epoch))
+    .filter(([node, { diskId, cursor }]) => cursor === 0 && hasMember(config, node, diskId))
     .map(([node]) => node);
   const missing = missingFor(state.config.quorum, 1, nodesOf(config.members), promises);
   return { ballot, promises, goal: missing === null ? 0 : promises.length + missing.length };

@@ -106,9 +106,9 @@ export function decode(kind: number, reader: Reader): MultiPaxosMessage {
     case KIND.prepare:
       return { type: 'prepare', ballot: readBallot(reader), from: reader.uint() };
     case KIND.promise: {
-      const [ballot, epoch, from] = [readBallot(reader), reader.uint(), reader.uint()];
+      const [ballot, diskId, from] = [readBallot(reader), reader.uint(), reader.uint()];
       const [next, edge, upTo] = [reader.uint(), reader.uint(), reader.uint()];
-      return { type: 'promise', ballot, epoch, from, next, edge, upTo, items: readItems(reader) };
+      return { type: 'promise', ballot, epoch: diskId, from, next, edge, upTo, items: readItems(reader) };
     }
     case KIND.accept: {
       const [ballot, slot, upTo] = [readBallot(reader), reader.uint(), reader.uint()];
@@ -143,8 +143,8 @@ export function decode(kind: number, reader: Reader): MultiPaxosMessage {
     case KIND.prevote:
       return { type: 'prevote', ballot: readBallot(reader), from: reader.uint() };
     case KIND.prevoted: {
-      const [ballot, epoch, granted] = [readBallot(reader), reader.uint(), reader.byte() !== 0];
-      return { type: 'prevoted', ballot, epoch, granted, promised: readBallot(reader), upTo: reader.uint() };
+      const [ballot, diskId, granted] = [readBallot(reader), reader.uint(), reader.byte() !== 0];
+      return { type: 'prevoted', ballot, epoch: diskId, granted, promised: readBallot(reader), upTo: reader.uint() };
     }
     default:
       return decodeOther(kind, reader);

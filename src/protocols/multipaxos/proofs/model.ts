@@ -37,6 +37,7 @@ export const words: FieldClasses = {
     'nonVoting',
     'peers',
     'incarnation',
+    'diskId',
     'epoch',
     'wasMember',
     'covered',

@@ -24,7 +24,7 @@ interface TermState {
 export interface RaftConformanceServer {
   /** The member's name: `n2`, or `n2@2` after it has lost a disk. */
   name: string;
-  epoch: number;
+  diskId: number;
   term: number;
   vote: string;
   /** The term of each saved entry, by index. The snapshot covers the entries up to `compacted`. */
@@ -80,11 +80,11 @@ export function serverOf(all: RaftConformance, node: NodeId): RaftConformanceSer
   return server;
 }
 
-export function emptyServer({ founders }: RaftConformance, node: NodeId, epoch: number): RaftConformanceServer {
+export function emptyServer({ founders }: RaftConformance, node: NodeId, diskId: number): RaftConformanceServer {
   const members = founders.map((founder): Member => ({ node: founder, epoch: 1 }));
   return {
-    name: textOfMember({ node, epoch }),
-    epoch,
+    name: textOfMember({ node, epoch: diskId }),
+    diskId,
     term: 0,
     vote: '',
     log: createPaged(),

@@ -132,7 +132,7 @@ function onStart(all: RaftConformance, seq: number, node: NodeId, stored: readon
   const facts = stored.map((record) => readStored(record).fact);
   const born = facts.find((fact) => fact?.type === 'born');
   if (born?.type !== 'born') {
-    all.servers.set(node, emptyServer(all, node, before.seq === NO_EVENT ? 1 : before.epoch + 1));
+    all.servers.set(node, emptyServer(all, node, before.seq === NO_EVENT ? 1 : before.diskId + 1));
     return null;
   }
   const term = facts.find((fact) => fact?.type === 'term');
@@ -174,7 +174,8 @@ function onSave(all: RaftConformance, seq: number, node: NodeId, records: readon
     if (fact === null) {
       if (index > 0) gone.push(index);
     } else if (fact.type === 'born') {
-      if (fact.epoch !== server.epoch) all.servers.set(node, Object.assign(server, emptyServer(all, node, fact.epoch)));
+      if (fact.epoch !== server.diskId)
+        all.servers.set(node, Object.assign(server, emptyServer(all, node, fact.epoch)));
     } else if (fact.type === 'term')
       violation ??= onTermSaved(all, server, node, fact.term, fact.vote === null ? '' : textOfMember(fact.vote), seq);
     else if (fact.type === 'snapshot')

@@ -37,14 +37,14 @@ export function onGiven(facts: RaftFacts, seq: number, node: NodeId, records: re
 /** Checks that a restarted server still has the state it announced, unless it has a new disk. */
 export function onStart(facts: RaftFacts, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
   const server = serverOf(facts, node);
-  const { epoch, announced, announcedSeq, acknowledged } = server;
+  const { diskId, announced, announcedSeq, acknowledged } = server;
   server.incarnation++;
-  server.epoch = server.incarnation;
+  server.diskId = server.incarnation;
   [server.term, server.vote, server.termSeq] = [0, '', seq];
   resetServer(server, seq);
   for (const record of stored) {
     const { fact, text } = readStored(record);
-    if (fact?.type === 'born') server.epoch = fact.epoch;
+    if (fact?.type === 'born') server.diskId = fact.epoch;
     else if (fact?.type === 'term') [server.term, server.vote] = [fact.term, voteText(fact.vote)];
     else if (fact?.type === 'snapshot') server.compacted = fact.snapshot.upTo;
     else if (fact?.type === 'entry') setPaged(server.log, fact.index, { term: fact.entry.term, text, seq });
@@ -52,7 +52,7 @@ export function onStart(facts: RaftFacts, seq: number, node: NodeId, stored: rea
   while (getPaged(server.log, Math.max(server.compacted, server.last) + 1) !== undefined)
     server.last = Math.max(server.compacted, server.last) + 1;
   server.last = Math.max(server.compacted, server.last);
-  if (server.epoch !== epoch) {
+  if (server.diskId !== diskId) {
     [server.announced, server.announcedSeq, server.acknowledged] = [0, NO_EVENT, NOTHING_ACKNOWLEDGED];
     return null;
   }
@@ -96,7 +96,7 @@ export function onSave(facts: RaftFacts, seq: number, node: NodeId, records: rea
       violation ??= checkTerm(server, node, fact.term, voteText(fact.vote), seq);
       [server.term, server.vote, server.termSeq] = [fact.term, voteText(fact.vote), seq];
     } else if (fact.type === 'born') {
-      server.epoch = fact.epoch;
+      server.diskId = fact.epoch;
       // A crash before the first step hides a start from the checker, so trust the incarnation on the disk.
       if (!legacy(facts)?.ignoresNewDisks) server.incarnation = Math.max(server.incarnation, fact.epoch);
       affectsVotes ||= !legacy(facts)?.ignoresNewDisks;

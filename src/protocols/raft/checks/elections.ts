@@ -24,9 +24,9 @@ export function onTerm(facts: RaftFacts, seq: number, node: NodeId, term: number
 
 /** OneVotePerTerm: a vote must be saved before it is sent, and be the server's only vote in the term. */
 export function onVoteGiven(facts: RaftFacts, seq: number, node: NodeId, to: NodeId, term: number): Violation | null {
-  const { term: saved, vote, termSeq, epoch } = serverOf(facts, node);
+  const { term: saved, vote, termSeq, diskId } = serverOf(facts, node);
   const name = `${nameOf(node)} voted for ${nameOf(to)} in term ${term}`;
-  const key = voterKey(term, node, epoch);
+  const key = voterKey(term, node, diskId);
   const before = getBounded(facts.votesSent, key);
   if (before === undefined) setBounded(facts.votesSent, key, { candidate: nameOf(to), seq }, TERMS_MAX);
   else if (before.candidate !== nameOf(to)) {

@@ -21,7 +21,7 @@ export type EntryFact = SavedEntry<EntryId>;
 export interface RaftServerFacts extends LogServerFacts<EntryId> {
   incarnation: number;
   /** ID of the server's disk: the incarnation in which the disk was first used. */
-  epoch: number;
+  diskId: number;
   /** The saved term and vote, and the event that saved them. */
   term: number;
   vote: string;
@@ -65,11 +65,11 @@ export function forkFacts(facts: RaftFacts): RaftFacts {
 }
 
 /** Maximum number of disk IDs per server that `voterKey` distinguishes. */
-const EPOCHS = 1_024;
+const DISK_IDS = 1_024;
 
 /** Packs a term, a server and its disk ID into one map key. */
-export function voterKey(term: number, node: NodeId, epoch: number): number {
-  return (term * EPOCHS + (epoch % EPOCHS)) * 32 + node;
+export function voterKey(term: number, node: NodeId, diskId: number): number {
+  return (term * DISK_IDS + (diskId % DISK_IDS)) * 32 + node;
 }
 
 export function serverOf(facts: RaftFacts, node: NodeId): RaftServerFacts {
@@ -78,7 +78,7 @@ export function serverOf(facts: RaftFacts, node: NodeId): RaftServerFacts {
   const fresh: RaftServerFacts = {
     ...createServerFacts(),
     incarnation: 0,
-    epoch: 1,
+    diskId: 1,
     term: 0,
     vote: '',
     termSeq: NO_EVENT,

@@ -14,9 +14,9 @@ import { CONTACT, ELECTION } from './timers.ts';
  * be the only server that can win (thesis, section 4.2.2).
  */
 export function mayCampaign(state: ServerState): boolean {
-  const { configs, commit, node, epoch } = state;
+  const { configs, commit, node, diskId } = state;
   // Use the second-latest configuration, not the applied one, which can be much older after a restart.
-  const isLeaving = latestConfig(state).index > commit && hasMember(configs.at(-2) ?? configs[0]!, node, epoch);
+  const isLeaving = latestConfig(state).index > commit && hasMember(configs.at(-2) ?? configs[0]!, node, diskId);
   return isVoter(state) || (legacy(state)?.isLeaving(state) ?? isLeaving);
 }
 

@@ -27,7 +27,7 @@ export function onElectionTimer(state: ServerState, out: Out): void {
 /** Asks the other servers whether they would vote for this server, without changing any term. */
 function startPreVote(state: ServerState, out: Out): void {
   state.mode = 'follower';
-  state.election = { isPreVote: true, votes: new Map([[state.node, state.epoch]]) };
+  state.election = { isPreVote: true, votes: new Map([[state.node, state.diskId]]) };
   resetElectionTimer(state, out);
   requestVotes(state, { type: 'pre-vote', ...candidacyOf(state, state.term + 1) }, out);
 }
@@ -35,18 +35,18 @@ function startPreVote(state: ServerState, out: Out): void {
 /** Becomes a candidate: increments the term, votes for itself and sends RequestVote to the other members. */
 export function campaign(state: ServerState, transfer: boolean, out: Out): void {
   state.term++;
-  state.vote = { node: state.node, epoch: state.epoch };
+  state.vote = { node: state.node, epoch: state.diskId };
   state.termDirty = true;
   state.mode = 'candidate';
   state.leader = null;
-  state.election = { isPreVote: false, votes: new Map([[state.node, state.epoch]]) };
+  state.election = { isPreVote: false, votes: new Map([[state.node, state.diskId]]) };
   save(state, out);
   resetElectionTimer(state, out);
   requestVotes(state, { type: 'request-vote', ...candidacyOf(state, state.term), transfer }, out);
 }
 
 function candidacyOf(state: ServerState, term: number): Pick<PreVote, 'term' | 'epoch' | 'lastIndex' | 'lastTerm'> {
-  return { term, epoch: state.epoch, lastIndex: state.last, lastTerm: termAt(state, state.last)! };
+  return { term, epoch: state.diskId, lastIndex: state.last, lastTerm: termAt(state, state.last)! };
 }
 
 function requestVotes(state: ServerState, message: PreVote | RequestVote, out: Out): void {
@@ -66,44 +66,47 @@ export function onPreVote(state: ServerState, from: NodeId, message: PreVote, ou
   const { term } = message;
   const canVote = term > state.term || (term === state.term && canVoteFor(state, from, message.epoch));
   const granted = canVote && !state.heardFromLeader && state.mode !== 'leader' && isUpToDate(state, message);
-  send(from, { type: 'pre-voted', term, epoch: state.epoch, granted, own: state.term }, out);
+  send(from, { type: 'pre-voted', term, epoch: state.diskId, granted, own: state.term }, out);
 }
 
-function canVoteFor({ vote }: ServerState, node: NodeId, epoch: number): boolean {
-  return vote === null || (vote.node === node && vote.epoch === epoch);
+function canVoteFor({ vote }: ServerState, node: NodeId, diskId: number): boolean {
+  return vote === null || (vote.node === node && vote.epoch === diskId);
 }
 
-export function onPreVoted(state: ServerState, from: NodeId, { term, epoch, granted }: PreVoted): void {
-  if (granted && state.election?.isPreVote === true && term === state.term + 1) state.election.votes.set(from, epoch);
+export function onPreVoted(state: ServerState, from: NodeId, { term, epoch: diskId, granted }: PreVoted): void {
+  if (granted && state.election?.isPreVote === true && term === state.term + 1) state.election.votes.set(from, diskId);
 }
 
 /** Grants one vote per term, to the first candidate with an up-to-date log. Saves the vote before replying. */
 export function onRequestVote(state: ServerState, from: NodeId, message: RequestVote, out: Out): void {
-  const { term, epoch } = message;
+  const { term, epoch: diskId } = message;
   const why =
-    term < state.term ? 'term' : !canVoteFor(state, from, epoch) ? 'voted' : isUpToDate(state, message) ? null : 'log';
+    term < state.term ? 'term' : !canVoteFor(state, from, diskId) ? 'voted' : isUpToDate(state, message) ? null : 'log';
   if (why !== null) {
     save(state, out);
     send(from, { type: 'refuse', term: state.term, why }, out);
     return;
   }
   if (state.vote === null) {
-    state.vote = { node: from, epoch };
+    state.vote = { node: from, epoch: diskId };
     state.termDirty = true;
   }
   save(state, out);
-  send(from, { type: 'vote', term, epoch: state.epoch }, out);
+  send(from, { type: 'vote', term, epoch: state.diskId }, out);
   resetElectionTimer(state, out);
 }
 
-export function onVote(state: ServerState, from: NodeId, { term, epoch }: Voted): void {
-  if (state.election?.isPreVote === false && term === state.term) state.election.votes.set(from, epoch);
+export function onVote(state: ServerState, from: NodeId, { term, epoch: diskId }: Voted): void {
+  if (state.election?.isPreVote === false && term === state.term) state.election.votes.set(from, diskId);
 }
 
 /** A majority of pre-votes starts the election, and a majority of votes wins it. Returns true if either happened. */
 export function countVotes(state: ServerState, out: Out): boolean {
   const { election } = state;
-  if (election === null || !isMajority(latestConfig(state), ({ node, epoch }) => election.votes.get(node) === epoch))
+  if (
+    election === null ||
+    !isMajority(latestConfig(state), ({ node, epoch: diskId }) => election.votes.get(node) === diskId)
+  )
     return false;
   if (election.isPreVote) campaign(state, false, out);
   else becomeLeader(state, out);

@@ -11,10 +11,10 @@ import type { LeaderState, SavedSnapshot, ServerState } from './state.ts';
 
 /** Returns a server's memory as a tree. Durable fields have the same keys as in the disk's tree, for comparison. */
 export function memoryOfServer(state: ServerState): Json {
-  const { epoch, wasMember, term, vote, mode, leader, heardFromLeader, election, leading } = state;
+  const { diskId, wasMember, term, vote, mode, leader, heardFromLeader, election, leading } = state;
   const { log, snapshot, commit, last, compacted, configs, pending, database } = state;
   return {
-    born: { start: epoch, member: wasMember },
+    born: { start: diskId, member: wasMember },
     term,
     vote: voteText(vote),
     log: logTree(log, entryText),

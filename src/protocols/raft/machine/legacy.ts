@@ -8,7 +8,7 @@ import { hasMember, isVoter, latestConfig } from './members.ts';
 import type { LeaderState, ServerState } from './state.ts';
 
 function isLeaving(state: ServerState): boolean {
-  return latestConfig(state).index > state.commit && hasMember(state.configs[0]!, state.node, state.epoch);
+  return latestConfig(state).index > state.commit && hasMember(state.configs[0]!, state.node, state.diskId);
 }
 
 const RULES = {

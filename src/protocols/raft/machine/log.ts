@@ -48,9 +48,12 @@ export function save(state: ServerState, out: Out, others: readonly Saved[] = []
   state.termDirty = false;
   for (let at = state.saved + 1; at <= state.last; at++)
     records.push(entryRecord(at, getPaged(state.log, at)!, state.term));
-  if (!state.wasMember && (legacy(state)?.hasJoined(state) ?? wasAdmitted(state.database, state))) {
+  if (
+    !state.wasMember &&
+    (legacy(state)?.hasJoined(state) ?? wasAdmitted(state.database, { node: state.node, epoch: state.diskId }))
+  ) {
     state.wasMember = true;
-    records.push(diskRecord(state.epoch, true));
+    records.push(diskRecord(state.diskId, true));
   }
   state.saved = state.last;
   if (records.length > 0) out.push({ type: 'save', records: lastPerKey(records) });

@@ -23,8 +23,8 @@ export function configAt({ configs }: ServerState, index: number): Config {
   return configs[at]!;
 }
 
-export function hasMember({ members, old }: Config, node: NodeId, epoch: number): boolean {
-  const isOne = (member: Member): boolean => member.node === node && member.epoch === epoch;
+export function hasMember({ members, old }: Config, node: NodeId, diskId: number): boolean {
+  const isOne = (member: Member): boolean => member.node === node && member.epoch === diskId;
   return members.some(isOne) || (old?.some(isOne) ?? false);
 }
 
@@ -47,7 +47,7 @@ export function groupsOf({ members, old }: Config): NodeId[][] {
 
 /** Whether the latest configuration includes this server with its current disk. */
 export function isVoter(state: ServerState): boolean {
-  return hasMember(latestConfig(state), state.node, state.epoch);
+  return hasMember(latestConfig(state), state.node, state.diskId);
 }
 
 /** Returns this server's membership status according to its own log. */

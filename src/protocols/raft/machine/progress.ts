@@ -5,9 +5,9 @@ import type { Member } from '../../../service/command.ts';
 import type { Progress, LeaderState, ServerState } from './state.ts';
 
 /** Returns a follower's initial progress: nothing is known to match, and sending starts after index `last`. */
-export function newProgress(epoch: number, last: number): Progress {
+export function newProgress(diskId: number, last: number): Progress {
   return {
-    epoch,
+    diskId,
     next: last + 1,
     match: 0,
     appendInFlight: false,
@@ -23,33 +23,33 @@ export function newProgress(epoch: number, last: number): Progress {
   };
 }
 
-export function hasProgress({ followers }: LeaderState, { node, epoch }: Member): boolean {
-  return followers.get(node)?.epoch === epoch;
+export function hasProgress({ followers }: LeaderState, { node, epoch: diskId }: Member): boolean {
+  return followers.get(node)?.diskId === diskId;
 }
 
 /** Starts replicating to a non-voting server. Sending the last entry first reveals where its log ends. */
-export function addLearner({ last }: ServerState, { followers }: LeaderState, { node, epoch }: Member): void {
-  followers.set(node, { ...newProgress(epoch, last - 1), isJoining: true });
+export function addLearner({ last }: ServerState, { followers }: LeaderState, { node, epoch: diskId }: Member): void {
+  followers.set(node, { ...newProgress(diskId, last - 1), isJoining: true });
 }
 
 /** Restarts replication to a joining server that reports a new disk, and updates the pending membership change. */
-function onLearnerDiskChanged(state: ServerState, leading: LeaderState, node: NodeId, epoch: number): void {
-  addLearner(state, leading, { node, epoch });
+function onLearnerDiskChanged(state: ServerState, leading: LeaderState, node: NodeId, diskId: number): void {
+  addLearner(state, leading, { node, epoch: diskId });
   const { change } = leading;
   if (change !== null)
     leading.change = {
       ...change,
-      members: change.members.map((member) => (member.node === node ? { node, epoch } : member)),
+      members: change.members.map((member) => (member.node === node ? { node, epoch: diskId } : member)),
     };
 }
 
 /** Notes that a follower has responded and returns its progress; `null` if the server or its disk is unknown. */
-export function progressOf(state: ServerState, node: NodeId, epoch: number): Progress | null {
+export function progressOf(state: ServerState, node: NodeId, diskId: number): Progress | null {
   const { leading } = state;
   const progress = leading?.followers.get(node);
   if (leading === null || progress === undefined) return null;
-  if (progress.epoch !== epoch) {
-    if (progress.isJoining && epoch > progress.epoch) onLearnerDiskChanged(state, leading, node, epoch);
+  if (progress.diskId !== diskId) {
+    if (progress.isJoining && diskId > progress.diskId) onLearnerDiskChanged(state, leading, node, diskId);
     return null;
   }
   progress.missedRetries = 0;

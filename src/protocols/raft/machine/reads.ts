@@ -53,8 +53,8 @@ export function broadcastHeartbeat(state: ServerState, leading: LeaderState, out
   updateConfirmedRound(state, leading);
 }
 
-export function onAlive(state: ServerState, from: NodeId, { epoch, round }: Alive): void {
-  const progress = progressOf(state, from, epoch);
+export function onAlive(state: ServerState, from: NodeId, { epoch: diskId, round }: Alive): void {
+  const progress = progressOf(state, from, diskId);
   if (progress === null || progress.round >= round) return;
   progress.round = round;
   updateConfirmedRound(state, state.leading!);
@@ -71,9 +71,9 @@ function updateConfirmedRound(state: ServerState, leading: LeaderState): void {
 
 /** Whether a majority has answered this round of heartbeats, or a later one. */
 function isRoundConfirmed(state: ServerState, leading: LeaderState, round: number): boolean {
-  return isMajority(latestConfig(state), ({ node, epoch }) => {
-    const known = node === state.node ? { epoch: state.epoch, round: leading.round } : leading.followers.get(node);
-    return known?.epoch === epoch && known.round >= round;
+  return isMajority(latestConfig(state), ({ node, epoch: diskId }) => {
+    const known = node === state.node ? { diskId: state.diskId, round: leading.round } : leading.followers.get(node);
+    return known?.diskId === diskId && known.round >= round;
   });
 }
 

@@ -52,7 +52,7 @@ export function onChange(state: ServerState, change: ChangeRequest, out: Out): v
 
 function considerChange(state: ServerState, leading: LeaderState, change: ChangeRequest, out: Out): void {
   const { index, members: before } = latestConfig(state);
-  const members = membersAfter(before, change, (node) => leading.followers.get(node)?.epoch ?? 1);
+  const members = membersAfter(before, change, (node) => leading.followers.get(node)?.diskId ?? 1);
   const asker = { server: change.server, id: change.id };
   if (leading.change !== null) sendChangeReply(state, change, CHANGE_IN_PROGRESS, out);
   else if (members.length === 0) sendChangeReply(state, change, NO_MEMBERS_LEFT, out);
@@ -82,11 +82,11 @@ export function onJoin(state: ServerState, message: Join, out: Out): void {
       send(leader, { ...message, hops: message.hops + 1 }, out);
     return;
   }
-  const { node, epoch } = message;
+  const { node, epoch: diskId } = message;
   const { members } = latestConfig(state);
-  if (members.some((member) => member.node === node && member.epoch >= epoch)) return;
+  if (members.some((member) => member.node === node && member.epoch >= diskId)) return;
   // This server has already joined and been removed. Send it the log so that it finds out.
-  if (wasAdmitted(state.database, message)) return notifyRemoved(state, node, epoch);
+  if (wasAdmitted(state.database, message)) return notifyRemoved(state, node, diskId);
   if (!hasProgress(leading, message)) addLearner(state, leading, message);
   if (leading.change !== null || !hasCaughtUp(state, leading, message)) return;
   // Wait for the first commit of this term: until then, the leader may not know that the server joined before.
@@ -94,16 +94,17 @@ export function onJoin(state: ServerState, message: Join, out: Out): void {
   // If the server is still a member with its lost disk, remove that identity. The server keeps asking to join.
   const others = members.filter((member) => member.node !== node);
   const isOld = others.length < members.length;
-  const wanted = isOld && state.config.changes === 'single' ? others : sortMembers([...others, { node, epoch }]);
+  const wanted =
+    isOld && state.config.changes === 'single' ? others : sortMembers([...others, { node, epoch: diskId }]);
   if (wanted.length > 0) startChange(state, leading, { members: wanted, asker: null, ticksLeft: CATCH_UP_TICKS }, out);
 }
 
 /** Whether a joining server has every committed entry, or lags by less than an election timeout. */
 function hasCaughtUp(state: ServerState, { followers }: LeaderState, member: Member): boolean {
-  const { commit, node, epoch, config } = state;
-  if (member.node === node) return member.epoch === epoch;
+  const { commit, node, diskId, config } = state;
+  if (member.node === node) return member.epoch === diskId;
   const progress = followers.get(member.node);
-  if (progress?.epoch !== member.epoch) return false;
+  if (progress?.diskId !== member.epoch) return false;
   return progress.match >= commit || (legacy(state)?.keepsUp ?? keepsUp(progress.catchUp, config.electionMin));
 }
 
@@ -161,7 +162,7 @@ export function leaveJointConfig(state: ServerState, leading: LeaderState): void
  */
 export function onConfigCommitted(state: ServerState, config: Config, out: Out): void {
   const { leading, term } = state;
-  if (config.old !== null || hasMember(config, state.node, state.epoch)) return;
+  if (config.old !== null || hasMember(config, state.node, state.diskId)) return;
   if (leading === null) {
     if (!needsElectionTimer(state)) out.push({ type: 'cancelTimer', name: ELECTION });
     return;
@@ -171,7 +172,7 @@ export function onConfigCommitted(state: ServerState, config: Config, out: Out):
   if (leading.change !== null && sameMembers(config.members, leading.change.members))
     endChange(state, leading, config, out);
   note('is no longer a member, and stops leading', out);
-  const voters = [...leading.followers].filter(([node, { epoch }]) => hasMember(config, node, epoch));
+  const voters = [...leading.followers].filter(([node, { diskId }]) => hasMember(config, node, diskId));
   for (const [node, { match }] of leading.followers) sendCommit(state, leading, node, match, out);
   const best = voters.toSorted(([, a], [, b]) => b.match - a.match)[0];
   if (best !== undefined) send(best[0], { type: 'timeout-now', term }, out);
@@ -193,7 +194,7 @@ export function dropRemovedFollowers(state: ServerState, leading: LeaderState, o
   const config = latestConfig(state);
   if (config.index > state.commit) return;
   for (const [node, progress] of leading.followers) {
-    if (hasMember(config, node, progress.epoch) || progress.isJoining || progress.match < config.index) continue;
+    if (hasMember(config, node, progress.diskId) || progress.isJoining || progress.match < config.index) continue;
     sendCommit(state, leading, node, progress.match, out);
     leading.followers.delete(node);
   }
@@ -202,9 +203,9 @@ export function dropRemovedFollowers(state: ServerState, leading: LeaderState, o
 /** On each retry tick, drops unresponsive non-members and abandons a change whose new servers are too slow. */
 export function expireStragglers(state: ServerState, leading: LeaderState, out: Out): void {
   const config = latestConfig(state);
-  for (const [node, { epoch, missedRetries }] of [...leading.followers]) {
+  for (const [node, { diskId, missedRetries }] of [...leading.followers]) {
     if (isNonVoting(state, node)) continue;
-    if (missedRetries > CATCH_UP_TICKS && !hasMember(config, node, epoch)) leading.followers.delete(node);
+    if (missedRetries > CATCH_UP_TICKS && !hasMember(config, node, diskId)) leading.followers.delete(node);
   }
   const { change } = leading;
   if (change === null || --change.ticksLeft > 0) return;
@@ -223,7 +224,7 @@ export function expireStragglers(state: ServerState, leading: LeaderState, out: 
 }
 
 /** Resumes replication to a removed server that is unaware of its removal, so that it learns of it from the log. */
-export function notifyRemoved(state: ServerState, node: NodeId, epoch: number): void {
+export function notifyRemoved(state: ServerState, node: NodeId, diskId: number): void {
   const { leading, last } = state;
   if (
     leading === null ||
@@ -231,7 +232,7 @@ export function notifyRemoved(state: ServerState, node: NodeId, epoch: number): 
     votersOf(latestConfig(state)).some((member) => member.node === node)
   )
     return;
-  leading.followers.set(node, newProgress(epoch, last - 1));
+  leading.followers.set(node, newProgress(diskId, last - 1));
 }
 
 /**
@@ -252,10 +253,11 @@ export function dropsRemoved(state: ServerState, node: NodeId): boolean {
 export function onJoinTimer(state: ServerState, out: Out): void {
   if (isNonVoting(state) || !(legacy(state)?.asksToJoin(state) ?? !state.wasMember)) return;
   out.push({ type: 'setTimer', name: JOIN, after: state.config.retryAfter });
-  const { node, epoch } = state;
+  const { node, diskId } = state;
   // Ask all servers if the leader is silent: it may have a successor that does not know about this server.
   const leader = (legacy(state)?.hearsLeader ?? state.heardFromLeader) ? state.leader : null;
   const known = new Set([...state.peers, ...nodesOf(votersOf(latestConfig(state)))]);
   const others = [...known].filter((peer) => peer !== node).sort((a, b) => a - b);
-  for (const peer of leader === null ? others : [leader]) send(peer, { type: 'join', node, epoch, hops: 0 }, out);
+  for (const peer of leader === null ? others : [leader])
+    send(peer, { type: 'join', node, epoch: diskId, hops: 0 }, out);
 }

@@ -17,8 +17,8 @@ import type { SavedSnapshot } from './state.ts';
 export const TERM = 'term';
 
 /** Returns the record that holds the disk's ID and whether the server has been a member with this disk. */
-export function diskRecord(epoch: number, member: boolean): Saved {
-  return { key: DISK_ID, value: { epoch, member } };
+export function diskRecord(diskId: number, member: boolean): Saved {
+  return { key: DISK_ID, value: { epoch: diskId, member } };
 }
 
 /** Term and vote share one record: if only one survived a crash, the server could vote twice in a term. */

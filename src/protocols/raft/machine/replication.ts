@@ -57,8 +57,8 @@ function sendEntries(state: ServerState, to: NodeId, progress: Progress, out: Ou
   send(to, { type: 'append-entries', term, prevIndex, prevTerm: prevTerm ?? 0, entries, commit }, out);
 }
 
-export function onAppended(state: ServerState, from: NodeId, { epoch, upTo }: Appended): void {
-  const progress = progressOf(state, from, epoch);
+export function onAppended(state: ServerState, from: NodeId, { epoch: diskId, upTo }: Appended): void {
+  const progress = progressOf(state, from, diskId);
   if (progress === null) return;
   progress.match = Math.max(progress.match, upTo);
   progress.next = Math.max(progress.next, progress.match + 1);
@@ -71,8 +71,8 @@ export function onAppended(state: ServerState, from: NodeId, { epoch, upTo }: Ap
 }
 
 /** Moves a follower's next index back after the follower has failed the log consistency check. */
-export function onMismatch(state: ServerState, from: NodeId, { epoch, prevIndex, hint }: Mismatch): void {
-  const progress = progressOf(state, from, epoch);
+export function onMismatch(state: ServerState, from: NodeId, { epoch: diskId, prevIndex, hint }: Mismatch): void {
+  const progress = progressOf(state, from, diskId);
   if (progress === null || !progress.appendInFlight) return;
   if (progress.pipeline !== null) {
     // A message was lost or overtaken, unless the follower has acknowledged later entries since.

@@ -186,7 +186,7 @@ function onStart(state: ServerState, stored: readonly Saved[], out: Out): void {
   const isNew = !load(state, stored);
   if (isNew) {
     state.wasMember = state.incarnation === 1 && state.founders.includes(state.node);
-    save(state, out, [...stored.map(({ key }) => ({ key, value: null })), diskRecord(state.epoch, state.wasMember)]);
+    save(state, out, [...stored.map(({ key }) => ({ key, value: null })), diskRecord(state.diskId, state.wasMember)]);
   } else {
     save(state, out, staleEntryDeletions(state, stored));
   }
@@ -211,7 +211,7 @@ function load(state: ServerState, stored: readonly Saved[]): boolean {
   const facts = stored.map(readRecord);
   const born = facts.find((fact) => fact?.type === 'born');
   if (born?.type !== 'born') return false;
-  state.epoch = born.epoch;
+  state.diskId = born.epoch;
   state.wasMember = born.member;
   for (const fact of facts) {
     if (fact?.type === 'term') [state.term, state.vote] = [fact.term, fact.vote];

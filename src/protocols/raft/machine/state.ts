@@ -16,7 +16,7 @@ export type Out = Effect<RaftMessage>[];
 /** The leader's replication state for one follower, voting or not. */
 export interface Progress {
   /** ID of the follower's disk. A server with a new disk counts as a new member. */
-  readonly epoch: number;
+  readonly diskId: number;
   /** Index of the next entry to send (the paper's nextIndex). */
   next: number;
   /** Highest index known to be replicated on the follower (the paper's matchIndex). */
@@ -73,7 +73,7 @@ export interface SavedSnapshot {
 export interface ServerState extends LogState<Entry> {
   config: RaftConfig;
   /** ID of this server's disk: the incarnation in which the disk was first used. Durable. */
-  epoch: number;
+  diskId: number;
   /** The latest term that this server has seen (the paper's currentTerm). Durable. */
   term: number;
   /** The candidate that this server voted for in the current term (the paper's votedFor). Durable. */
@@ -102,7 +102,7 @@ export function initServer(setup: NodeSetup<RaftConfig>): ServerState {
   return {
     ...initLogState(setup),
     config: setup.config,
-    epoch: setup.incarnation,
+    diskId: setup.incarnation,
     term: 0,
     vote: null,
     termDirty: false,

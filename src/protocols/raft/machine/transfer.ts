@@ -19,7 +19,7 @@ export function onTransferRequest(state: ServerState, id: number, to: NodeId, ou
   const progress = leading?.followers.get(to);
   if (leading === null) reply(id, 'retry', `${nameOf(node)} does not lead, and can hand nothing over`, out);
   else if (to === node) reply(id, 'done', `${nameOf(node)} already leads`, out);
-  else if (progress === undefined || !hasMember(latestConfig(state), to, progress.epoch))
+  else if (progress === undefined || !hasMember(latestConfig(state), to, progress.diskId))
     reply(id, 'refused', `${nameOf(to)} is not a member, and cannot lead`, out);
   else if (leading.transfer !== null)
     reply(id, 'retry', `${nameOf(node)} is already handing over to ${nameOf(leading.transfer.to)}`, out);

@@ -97,8 +97,8 @@ export function decode(kind: number, reader: Reader): RaftMessage {
     case 'pre-vote':
       return { type, term: reader.uint(), epoch: reader.uint(), lastIndex: reader.uint(), lastTerm: reader.uint() };
     case 'request-vote': {
-      const [term, epoch, lastIndex, lastTerm] = [reader.uint(), reader.uint(), reader.uint(), reader.uint()];
-      return { type, term, epoch, lastIndex, lastTerm, transfer: readFlag(reader) };
+      const [term, diskId, lastIndex, lastTerm] = [reader.uint(), reader.uint(), reader.uint(), reader.uint()];
+      return { type, term, epoch: diskId, lastIndex, lastTerm, transfer: readFlag(reader) };
     }
     case 'pre-voted':
       return { type, term: reader.uint(), epoch: reader.uint(), granted: readFlag(reader), own: reader.uint() };

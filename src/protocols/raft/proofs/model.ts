@@ -34,6 +34,7 @@ export const words = ignoring(
   'nonVoting',
   'peers',
   'incarnation',
+  'diskId',
   'epoch',
   'wasMember',
   'changes',
