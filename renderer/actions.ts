@@ -19,7 +19,7 @@ import { windowActions } from './actions/window-actions.ts';
 import { useBranches } from './stores/branches.ts';
 import { useDatabase } from './stores/database.ts';
 import { useFiles } from './stores/files.ts';
-import { useHistory } from './stores/history.ts';
+import { useTimeline } from './stores/timeline.ts';
 import { useHold } from './stores/hold.ts';
 import { useLab } from './stores/lab.ts';
 import { useMembers } from './stores/members.ts';
@@ -69,7 +69,7 @@ export function useActions() {
   const members = useMembers();
   const quorums = useQuorums();
   const stage = useStage();
-  const history = useHistory();
+  const timeline = useTimeline();
   const branches = useBranches();
   const files = useFiles();
   const database = useDatabase();
@@ -86,7 +86,7 @@ export function useActions() {
       members,
       quorums,
       stage,
-      history,
+      timeline,
       branches,
       files,
       database,

@@ -5,7 +5,7 @@ import { createApp } from 'vue';
 import App from './App.vue';
 import { useBranches } from './stores/branches.ts';
 import { useFiles } from './stores/files.ts';
-import { useHistory } from './stores/history.ts';
+import { useTimeline } from './stores/timeline.ts';
 import { useRun } from './stores/run.ts';
 import './design/index.css';
 
@@ -18,7 +18,7 @@ const begun = initialSession.then((answer) => {
 const app = createApp(App, { begun, onBuilt: () => void run.attach() }).use(pinia);
 const run = useRun(pinia);
 // Create these stores now, so their listeners exist before the main process sends anything.
-useHistory(pinia);
+useTimeline(pinia);
 useBranches(pinia);
 useFiles(pinia);
 // Mount while the main process is loading, so only the nodes are left to draw when it replies.

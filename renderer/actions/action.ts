@@ -5,7 +5,7 @@ import type { Chord } from '../keys.ts';
 import type { useBranches } from '../stores/branches.ts';
 import type { useDatabase } from '../stores/database.ts';
 import type { useFiles } from '../stores/files.ts';
-import type { useHistory } from '../stores/history.ts';
+import type { useTimeline } from '../stores/timeline.ts';
 import type { useHold } from '../stores/hold.ts';
 import type { useLab } from '../stores/lab.ts';
 import type { useMembers } from '../stores/members.ts';
@@ -28,7 +28,7 @@ export interface ActionContext {
   readonly members: ReturnType<typeof useMembers>;
   readonly quorums: ReturnType<typeof useQuorums>;
   readonly stage: ReturnType<typeof useStage>;
-  readonly history: ReturnType<typeof useHistory>;
+  readonly timeline: ReturnType<typeof useTimeline>;
   readonly branches: ReturnType<typeof useBranches>;
   readonly files: ReturnType<typeof useFiles>;
   readonly database: ReturnType<typeof useDatabase>;

@@ -19,14 +19,14 @@ export const playbackActions: readonly Action[] = [
   {
     id: 'play-pause',
     group: 'Playback',
-    title: ({ run, history }) => (run.playing || history.replaying ? 'Pause' : 'Play'),
+    title: ({ run, timeline }) => (run.playing || timeline.replaying ? 'Pause' : 'Play'),
     meaning: 'Starts or pauses virtual time. In the past, replays the run from that moment.',
     icon: CirclePlay,
     chords: ['Space'],
-    blocked: (context) => (context.history.isPast ? null : (readOnly(context) ?? context.run.whyNot('pause'))),
-    perform: ({ run, history }) => {
-      if (history.replaying) return history.halt();
-      return run.past === null ? run.setPlayback({ playing: !run.playing }) : history.replay();
+    blocked: (context) => (context.timeline.isPast ? null : (readOnly(context) ?? context.run.whyNot('pause'))),
+    perform: ({ run, timeline }) => {
+      if (timeline.replaying) return timeline.halt();
+      return run.past === null ? run.setPlayback({ playing: !run.playing }) : timeline.replay();
     },
   },
   {
@@ -37,8 +37,8 @@ export const playbackActions: readonly Action[] = [
     icon: StepForward,
     chords: ['.'],
     repeats: true,
-    blocked: (context) => (context.history.isPast ? null : (readOnly(context) ?? context.run.whyNot('step'))),
-    perform: ({ run, history }) => (history.isPast ? history.seek(history.position + 1) : run.step()),
+    blocked: (context) => (context.timeline.isPast ? null : (readOnly(context) ?? context.run.whyNot('step'))),
+    perform: ({ run, timeline }) => (timeline.isPast ? timeline.seek(timeline.position + 1) : run.step()),
   },
   {
     id: 'slower',
@@ -82,10 +82,10 @@ export const playbackActions: readonly Action[] = [
     icon: CirclePause,
     chords: ['Escape'],
     looks: true,
-    perform: ({ history, selection, stage, ui, why }) => {
+    perform: ({ timeline, selection, stage, ui, why }) => {
       if (stage.link !== null) return (stage.link = null);
       if (ui.isPresentation) return why.question === null ? ui.present(false) : why.close();
-      if (history.isPast) return history.goLive();
+      if (timeline.isPast) return timeline.goLive();
       selection.selectNode(null);
       why.close();
       if (!ui.compared && ui.tab === 'node') ui.tab = 'story';

@@ -5,15 +5,15 @@ import type { Action, ActionContext } from './action.ts';
 /** Verification trails a playing run, so a lag of fewer events than this counts as caught up. */
 const LAG_EVENTS_MAX = 5000;
 
-export function exactnessOf({ run, history }: Pick<ActionContext, 'run' | 'history'>) {
-  const { state, checked } = history.exactness;
+export function exactnessOf({ run, timeline }: Pick<ActionContext, 'run' | 'timeline'>) {
+  const { state, checked } = timeline.exactness;
   if (state === 'diverged' || state === 'differs') return 'not exact';
   if (state !== 'checking') return state;
   if (run.isWallClock) return 'recorded';
-  return checked > 0 && history.total - checked < LAG_EVENTS_MAX ? 'exact' : 'being checked';
+  return checked > 0 && timeline.total - checked < LAG_EVENTS_MAX ? 'exact' : 'being checked';
 }
 
-export function expectationsText({ expectations }: ActionContext['history']): string {
+export function expectationsText({ expectations }: ActionContext['timeline']): string {
   const count = (wanted: string): number => expectations.filter(({ state }) => state === wanted).length;
   if (expectations.length === 0) return 'none';
   if (count('broken') > 0) return `${count('broken')} broken`;
@@ -42,10 +42,10 @@ export const statusActions: readonly Action[] = [
   {
     id: 'expectations',
     group: 'Run',
-    title: ({ history }) => `Expectations: ${expectationsText(history)}`,
+    title: ({ timeline }) => `Expectations: ${expectationsText(timeline)}`,
     meaning: 'Shows what the scenario expects, and what has come true.',
     icon: ListChecks,
-    blocked: ({ history }) => (history.expectations.length === 0 ? 'This run has no expectations.' : null),
+    blocked: ({ timeline }) => (timeline.expectations.length === 0 ? 'This run has no expectations.' : null),
     perform: ({ ui }) => ui.open({ name: 'expectations' }),
   },
 ];

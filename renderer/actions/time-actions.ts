@@ -6,17 +6,17 @@ function undoTitle(verb: string, action = ''): string {
 }
 
 /** Returns the event count at the previous mark or note, or `null` if there is none. */
-function stopBefore({ history, notes }: ActionContext): number | null {
-  const mark = history.markBefore();
-  const stops = [...(mark === null ? [] : [mark.seq + 1]), ...notes.moments().filter((seq) => seq < history.position)];
+function stopBefore({ timeline, notes }: ActionContext): number | null {
+  const mark = timeline.markBefore();
+  const stops = [...(mark === null ? [] : [mark.seq + 1]), ...notes.moments().filter((seq) => seq < timeline.position)];
   return stops.length === 0 ? null : Math.max(...stops);
 }
 
-function stopAfter({ history, notes }: ActionContext): number | null {
-  const mark = history.markAfter();
+function stopAfter({ timeline, notes }: ActionContext): number | null {
+  const mark = timeline.markAfter();
   const stops = [
     ...(mark === null ? [] : [mark.seq + 1]),
-    ...notes.moments().filter((seq) => seq > history.position && seq < history.total),
+    ...notes.moments().filter((seq) => seq > timeline.position && seq < timeline.total),
   ];
   return stops.length === 0 ? null : Math.min(...stops);
 }
@@ -30,8 +30,8 @@ export const timeActions: readonly Action[] = [
     icon: StepBack,
     chords: [','],
     repeats: true,
-    blocked: ({ history }) => (history.position === 0 ? 'This is the beginning of the run.' : null),
-    perform: ({ history }) => history.seek(history.position - 1),
+    blocked: ({ timeline }) => (timeline.position === 0 ? 'This is the beginning of the run.' : null),
+    perform: ({ timeline }) => timeline.seek(timeline.position - 1),
   },
   {
     id: 'previous-mark',
@@ -42,7 +42,7 @@ export const timeActions: readonly Action[] = [
     chords: ['<'],
     repeats: true,
     blocked: (context) => (stopBefore(context) === null ? 'There is no earlier mark.' : null),
-    perform: (context) => context.history.seek(stopBefore(context)!),
+    perform: (context) => context.timeline.seek(stopBefore(context)!),
   },
   {
     id: 'next-mark',
@@ -53,7 +53,7 @@ export const timeActions: readonly Action[] = [
     chords: ['>'],
     repeats: true,
     blocked: (context) => (stopAfter(context) === null ? 'There is no later mark.' : null),
-    perform: (context) => context.history.seek(stopAfter(context)!),
+    perform: (context) => context.timeline.seek(stopAfter(context)!),
   },
   {
     id: 'go-live',
@@ -62,8 +62,8 @@ export const timeActions: readonly Action[] = [
     meaning: 'Leaves the past and shows the run as it is now.',
     icon: ChevronsRight,
     chords: ['End'],
-    blocked: ({ history }) => (history.isPast ? null : 'You are already live.'),
-    perform: ({ history }) => history.goLive(),
+    blocked: ({ timeline }) => (timeline.isPast ? null : 'You are already live.'),
+    perform: ({ timeline }) => timeline.goLive(),
   },
   {
     id: 'fork',
@@ -75,7 +75,7 @@ export const timeActions: readonly Action[] = [
     chords: ['F'],
     blocked: ({ run }) => ((run.session?.readOnly ?? '') === '' ? null : run.locked),
     // The target of a pending seek takes precedence over the moment on screen.
-    perform: ({ run, history }) => run.fork(history.seekTarget ?? undefined),
+    perform: ({ run, timeline }) => run.fork(timeline.seekTarget ?? undefined),
   },
   {
     id: 'undo',

@@ -4,12 +4,12 @@ import { computed } from 'vue';
 import { nameOf } from '../../src/kit/protocol.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { countText } from '../../src/view/model/moment-text.ts';
-import { useHistory } from '../stores/history.ts';
+import { useTimeline } from '../stores/timeline.ts';
 import { useRun } from '../stores/run.ts';
 import { differingParts } from './differing-parts.ts';
 
 const emit = defineEmits<{ close: [] }>();
-const history = useHistory();
+const timeline = useTimeline();
 const run = useRun();
 
 const texts = {
@@ -39,8 +39,8 @@ const texts = {
   },
 };
 
-const divergence = computed(() => history.exactness.divergence);
-const difference = computed(() => (divergence.value === null ? history.exactness.difference : undefined));
+const divergence = computed(() => timeline.exactness.divergence);
+const difference = computed(() => (divergence.value === null ? timeline.exactness.difference : undefined));
 const state = computed(() => {
   if (divergence.value !== null) return 'diverged';
   if (difference.value !== undefined) return 'differs';
@@ -49,7 +49,7 @@ const state = computed(() => {
 const seq = computed(() => (divergence.value ?? difference.value)?.seq);
 
 function seekToDifference(): void {
-  if (seq.value !== undefined) history.seek(seq.value);
+  if (seq.value !== undefined) timeline.seek(seq.value);
   emit('close');
 }
 </script>
@@ -69,7 +69,7 @@ function seekToDifference(): void {
         </section>
       </div>
     </template>
-    <p v-else class="checked">{{ countText(history.exactness.checked) }} events compared; all are identical.</p>
+    <p v-else class="checked">{{ countText(timeline.exactness.checked) }} events compared; all are identical.</p>
     <template v-if="divergence !== null">
       <p class="first">The first event that differs is event {{ countText(divergence.seq + 1) }}:</p>
       <div class="sides">

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX } from '@lucide/vue';
 import UiDialog from '../components/UiDialog.vue';
-import { useHistory } from '../stores/history.ts';
+import { useTimeline } from '../stores/timeline.ts';
 
-const history = useHistory();
+const timeline = useTimeline();
 const looks = {
   met: { icon: CircleCheck, label: 'met' },
   broken: { icon: CircleX, label: 'broken' },
@@ -15,7 +15,7 @@ const looks = {
 <template>
   <UiDialog title="Expectations of the scenario">
     <ul>
-      <li v-for="expectation in history.expectations" :key="expectation.text" :class="expectation.state">
+      <li v-for="expectation in timeline.expectations" :key="expectation.text" :class="expectation.state">
         <component :is="looks[expectation.state].icon" class="icon" aria-hidden="true" />
         <div>
           <p><span class="sr-only">{{ looks[expectation.state].label }}: </span>{{ expectation.text }}</p>

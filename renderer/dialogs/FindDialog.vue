@@ -7,7 +7,7 @@ import { useActions } from '../actions.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
 import { useFiles } from '../stores/files.ts';
-import { useHistory } from '../stores/history.ts';
+import { useTimeline } from '../stores/timeline.ts';
 import { useLesson } from '../stores/lesson.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { useRun } from '../stores/run.ts';
@@ -24,7 +24,7 @@ const run = useRun();
 const ui = useUi();
 const files = useFiles();
 const kinds = usePacketKinds();
-const history = useHistory();
+const timeline = useTimeline();
 const lesson = useLesson();
 const selection = useSelection();
 const actions = useActions();
@@ -51,8 +51,8 @@ const all = computed(() =>
 const sentences = shallowRef<readonly PaletteEntry[] | null>(null);
 const shown = computed(() =>
   [
-    ...timeEntries(query.value, run, history),
-    ...searchPalette([...all.value, ...momentEntries(history, sentences.value ?? [])], query.value),
+    ...timeEntries(query.value, run, timeline),
+    ...searchPalette([...all.value, ...momentEntries(timeline, sentences.value ?? [])], query.value),
   ].slice(0, SHOWN_MAX),
 );
 
@@ -74,7 +74,7 @@ function onKeydown(event: KeyboardEvent): void {
 
 watch(query, ({ length }) => {
   at.value = 0;
-  if (length >= SENTENCE_QUERY_LENGTH_MIN) sentences.value ??= sentenceEntries(run, history, lesson.shown);
+  if (length >= SENTENCE_QUERY_LENGTH_MIN) sentences.value ??= sentenceEntries(run, timeline, lesson.shown);
 });
 onMounted(async () => {
   field.value?.focus();

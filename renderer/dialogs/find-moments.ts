@@ -5,20 +5,20 @@ import { preciseTime } from '../../src/view/model/moment-text.ts';
 import { slotWord, withoutClient } from '../../src/view/model/words.ts';
 import { withoutVerdicts } from '../panels/story/entries.ts';
 import { Story } from '../panels/story/story.ts';
-import type { useHistory } from '../stores/history.ts';
+import type { useTimeline } from '../stores/timeline.ts';
 import type { useRun } from '../stores/run.ts';
 import type { PaletteEntry } from './find.ts';
 
 type RunStore = ReturnType<typeof useRun>;
-type HistoryStore = ReturnType<typeof useHistory>;
+type TimelineStore = ReturnType<typeof useTimeline>;
 
 const MARKS_MAX = 200;
 /** Matches `3`, `3.5 s`, `0:05` and `01:02.300`. */
 const TIME = /^(?:(\d+):)?(\d+(?:[.,]\d+)?) ?s?$/;
 
-function markEntries(history: HistoryStore): PaletteEntry[] {
+function markEntries(timeline: TimelineStore): PaletteEntry[] {
   const titleOf = ({ text }: TimelineMark): string => (/^[nc]\d/.test(text) ? text : capital(text));
-  return history
+  return timeline
     .marks()
     .slice(-MARKS_MAX)
     .reverse()
@@ -26,12 +26,12 @@ function markEntries(history: HistoryStore): PaletteEntry[] {
       id: `moment ${mark.seq} ${mark.kind}`,
       title: titleOf(mark),
       kind: preciseTime(mark.at),
-      perform: () => history.seek(mark.seq + 1),
+      perform: () => timeline.seek(mark.seq + 1),
     }));
 }
 
 /** Returns the story's sentences, newest first. Scans every cached log row. */
-export function sentenceEntries(run: RunStore, history: HistoryStore, isLesson: boolean): PaletteEntry[] {
+export function sentenceEntries(run: RunStore, timeline: TimelineStore, isLesson: boolean): PaletteEntry[] {
   const { rows, session, world } = run;
   if (session === null || world === null) return [];
   const story = new Story(run.protocol, session, isLesson);
@@ -50,29 +50,29 @@ export function sentenceEntries(run: RunStore, history: HistoryStore, isLesson: 
       id: `sentence ${i}`,
       title: detail ? `${title}: ${detail}` : title,
       kind: preciseTime(at),
-      perform: () => history.seek(seq + 1),
+      perform: () => timeline.seek(seq + 1),
     }));
 }
 
-export function timeEntries(typed: string, run: RunStore, history: HistoryStore): PaletteEntry[] {
+export function timeEntries(typed: string, run: RunStore, timeline: TimelineStore): PaletteEntry[] {
   const [, minutes = '0', seconds] = TIME.exec(typed.trim()) ?? [];
   if (seconds === undefined) return [];
   const at = Math.round((60 * Number(minutes) + Number(seconds.replace(',', '.'))) * 1_000_000);
   const blocked =
-    at > Math.max(run.frameNow, history.scale().at(history.total)) ? 'The run has not reached this time yet.' : null;
+    at > Math.max(run.frameNow, timeline.scale().at(timeline.total)) ? 'The run has not reached this time yet.' : null;
   return [
     {
       id: 'time',
       title: `Go to ${preciseTime(at)}`,
       kind: 'Moment',
       blocked,
-      perform: () => blocked ?? history.seekTime(at),
+      perform: () => blocked ?? timeline.seekTime(at),
     },
   ];
 }
 
-export function momentEntries(history: HistoryStore, sentences: readonly PaletteEntry[]): PaletteEntry[] {
-  const marks = markEntries(history);
+export function momentEntries(timeline: TimelineStore, sentences: readonly PaletteEntry[]): PaletteEntry[] {
+  const marks = markEntries(timeline);
   const marked = new Set(marks.map(({ title, kind }) => `${kind} ${title}`));
   return [...marks, ...sentences.filter(({ title, kind }) => !marked.has(`${kind} ${title}`))];
 }

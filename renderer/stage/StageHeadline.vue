@@ -9,7 +9,7 @@ import { detailOf, HEADLINE_MAX } from '../../src/view/model/situation.ts';
 import { questionHeadline } from '../../src/view/model/withheld.ts';
 import { onDemand } from '../on-demand.ts';
 import { useChecks } from '../stores/checks.ts';
-import { useHistory } from '../stores/history.ts';
+import { useTimeline } from '../stores/timeline.ts';
 import { useRun } from '../stores/run.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useUi } from '../stores/ui.ts';
@@ -30,13 +30,13 @@ const props = defineProps<{
 
 const run = useRun();
 const checks = useChecks();
-const history = useHistory();
+const timeline = useTimeline();
 const selection = useSelection();
 const ui = useUi();
 const why = useWhy();
 const box = ref<HTMLElement | null>(null);
 const size = useSize(box);
-const isMoving = computed(() => run.playing || history.replaying);
+const isMoving = computed(() => run.playing || timeline.replaying);
 const situation = useSituation(isMoving);
 
 const failure = computed(() => {
@@ -51,7 +51,7 @@ const failure = computed(() => {
     const facts = first.at < violation.at ? [`Earlier, ${withoutCheckName(first.text)}.`] : [];
     return { title: breachText(world, session.proven, violation), facts };
   }
-  const incident = run.playing ? null : history.shownIncident;
+  const incident = run.playing ? null : timeline.shownIncident;
   if (incident === null) return null;
   const { headline, steps } = incident;
   const title = headline.length < HEADLINE_MAX ? headline : headline.split(': ')[0];

@@ -5,7 +5,7 @@ import { CLIENT_FIRST, type NodeId } from '../../src/kit/protocol.ts';
 import type { Phase } from '../../src/kit/votes/quorum.ts';
 import { ownersOf } from '../../src/picture/owners.ts';
 import { useCone } from '../stores/cone.ts';
-import { useHistory } from '../stores/history.ts';
+import { useTimeline } from '../stores/timeline.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { useRun } from '../stores/run.ts';
 import { useTrace } from '../stores/trace.ts';
@@ -58,7 +58,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
   const run = useRun();
   const ui = useUi();
   const kinds = usePacketKinds();
-  const history = useHistory();
+  const timeline = useTimeline();
   const cone = useCone();
   const trace = useTrace();
   const tip = shallowRef<PacketTip | null>(null);
@@ -199,7 +199,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
 
   /** Returns the flight time (µs) below which a packet is too fast to follow. */
   function legible(): number {
-    if (!(run.playing || history.replaying)) return 0;
+    if (!(run.playing || timeline.replaying)) return 0;
     return run.speed === 'max' ? Infinity : BRIEF_MS * US_PER_MS * run.speed;
   }
 

@@ -5,7 +5,7 @@ import { FINDING_TITLE } from '../../src/contract/index.ts';
 import { missingIndexIn } from '../../src/check/incident/laggard.ts';
 import { RECOVERY } from '../../src/explore/fuzz/checks.ts';
 import { useChecks } from './checks.ts';
-import { useHistory } from './history.ts';
+import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
@@ -16,7 +16,7 @@ export const useColumn = defineStore('column', () => {
   const ui = useUi();
   const lesson = useLesson();
   const checks = useChecks();
-  const history = useHistory();
+  const timeline = useTimeline();
   const why = useWhy();
 
   const isIncidentClosed = shallowRef(false);
@@ -28,7 +28,7 @@ export const useColumn = defineStore('column', () => {
   /** A program's failure that no live check reports. It may yet recover, so only a paused run is interrupted. */
   const incident = computed(() => {
     if (isIncidentClosed.value || run.playing) return null;
-    const seen = history.incident;
+    const seen = timeline.incident;
     const [title, ...lines] = account.value;
     if (title !== undefined && checks.known.length === 0) return { title, account: lines, seq: seen?.seq };
     return seen && { title: seen.headline, account: seen.steps.map(({ text }) => text), seq: seen.seq };

@@ -11,7 +11,7 @@ import type { Linearization } from '../../src/check/linearizability/linearizatio
 import { layOut, type HistoryPicture } from '../../src/check/linearizability/picture/layout.ts';
 import type { IpcResult } from '../../src/contract/index.ts';
 import { useBridge } from '../bridge.ts';
-import { useHistory } from './history.ts';
+import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
@@ -40,7 +40,7 @@ export interface VerdictAtMoment {
 
 export const useLinearizability = defineStore('linearizability', () => {
   const run = useRun();
-  const history = useHistory();
+  const timeline = useTimeline();
   const lesson = useLesson();
   const ui = useUi();
   const bridge = useBridge();
@@ -85,7 +85,7 @@ export const useLinearizability = defineStore('linearizability', () => {
     { flush: 'sync' },
   );
   watch(
-    [() => run.session?.run, () => history.position, () => history.total, shown, states, hasClients],
+    [() => run.session?.run, () => timeline.position, () => timeline.total, shown, states, hasClients],
     scheduleCheck,
     {
       immediate: true,
@@ -107,7 +107,7 @@ export const useLinearizability = defineStore('linearizability', () => {
     // A program's failure is presented after the first check, even without clients.
     const isWanted = hasClients.value || (run.program !== null && isJustOpened);
     if (!isWanted || run.session === null || requestKey() === asked) return;
-    const live = !history.isPast;
+    const live = !timeline.isPast;
     // In the past, a new check replaces the scheduled one. In a live run, the scheduled check stays, unless the panel
     // has just opened and is still empty.
     if (live && (asking || (timer !== null && !(shown.value && picture.value === null)))) return;
@@ -126,7 +126,7 @@ export const useLinearizability = defineStore('linearizability', () => {
   }
 
   function requestKey(): string {
-    return JSON.stringify([run.session?.run, history.position, history.total, shown.value, states.value]);
+    return JSON.stringify([run.session?.run, timeline.position, timeline.total, shown.value, states.value]);
   }
 
   async function requestCheck(): Promise<void> {
@@ -138,7 +138,7 @@ export const useLinearizability = defineStore('linearizability', () => {
     askedAt = performance.now();
     const argument = {
       run: run.session.run,
-      seq: history.position,
+      seq: timeline.position,
       since: shown.value ? head : null,
       states: states.value,
     };
@@ -167,7 +167,7 @@ export const useLinearizability = defineStore('linearizability', () => {
       head = told.head;
       picture.value = markRaw(layOut({ calls }, faults, told.at));
     }
-    history.incident = told.incident ?? null;
+    timeline.incident = told.incident ?? null;
     if (seq > 0) presentFailure();
     if (alarm.value) reportViolation();
   }
@@ -179,10 +179,10 @@ export const useLinearizability = defineStore('linearizability', () => {
     isJustOpened = false;
     if (run.program === null || run.playing) return;
     const hasExited = [...world.nodes.values()].some(({ error }) => error !== null);
-    if (hasExited || world.violations.length > 0 || history.incident !== null)
+    if (hasExited || world.violations.length > 0 || timeline.incident !== null)
       ui.showBelow(run.hasLogs && !hasExited ? 'rows' : 'stderr');
     // The headline already names the wrong reply.
-    alarmed ||= history.incident?.kind === 'wrong-reply';
+    alarmed ||= timeline.incident?.kind === 'wrong-reply';
   }
 
   watch(shown, (now) => now && dismiss());
@@ -203,8 +203,8 @@ export const useLinearizability = defineStore('linearizability', () => {
       aboutRun: true,
       title: ALARM,
       detail:
-        history.incident?.kind === 'wrong-reply'
-          ? `${history.incident.headline}.`
+        timeline.incident?.kind === 'wrong-reply'
+          ? `${timeline.incident.headline}.`
           : 'No order of the operations explains every reply.',
       action: { label: 'Show the history', perform: show },
     });

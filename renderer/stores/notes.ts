@@ -5,7 +5,7 @@ import type { RunNote } from '../../src/engine/cluster/run-file/notes.ts';
 import { useBridge } from '../bridge.ts';
 import { noteReached } from '../../src/view/model/notes.ts';
 import { eventsUpTo } from '../past.ts';
-import { useHistory } from './history.ts';
+import { useTimeline } from './timeline.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useFuture } from './future.ts';
@@ -29,7 +29,7 @@ export const useNotes = defineStore('notes', () => {
   const run = useRun();
   const bridge = useBridge();
   const ui = useUi();
-  const history = useHistory();
+  const timeline = useTimeline();
   /** The notes, sorted by time. */
   const list = shallowRef<readonly RunNote[]>([]);
   const draft = shallowRef<NoteDraft | null>(null);
@@ -41,10 +41,10 @@ export const useNotes = defineStore('notes', () => {
 
   // Hide later events while a question is open or a replay is approaching one, since they would reveal the answer.
   useFuture().askWhile(() => isAsking.value);
-  useFuture().hideWhile(() => history.replaying && history.stops.some((at) => at > run.frameNow));
+  useFuture().hideWhile(() => timeline.replaying && timeline.stops.some((at) => at > run.frameNow));
 
   function write(): void {
-    const seq = history.position;
+    const seq = timeline.position;
     // Round down, because a replay can stop at a fractional microsecond.
     draft.value = { at: Math.floor(run.now()), seq, of: null };
     ui.open({ name: 'note' });
@@ -61,7 +61,7 @@ export const useNotes = defineStore('notes', () => {
     const note: RunNote = { at, seq, text, ...(answers.length >= 2 && { answers: [...answers] }) };
     const isRead = of !== null && shown.value === of;
     const isSaved = await saveNotes([...list.value.filter((one) => one !== of), note]);
-    const isNow = of === null && !run.playing && history.position === seq;
+    const isNow = of === null && !run.playing && timeline.position === seq;
     if ((isRead || isNow) && list.value.includes(note)) show(note);
     return isSaved;
   }
@@ -113,10 +113,10 @@ export const useNotes = defineStore('notes', () => {
     const question = shown.value;
     show(null);
     if (past === null) return void run.setPlayback({ playing: true });
-    if (question === null || question.at <= past.at || momentOf(question) !== past.seq) return history.replay();
+    if (question === null || question.at <= past.at || momentOf(question) !== past.seq) return timeline.replay();
     // Move to the question's exact time, because a replay from the preceding event would ask it again.
     run.showPast({ ...past, at: question.at });
-    void nextTick(history.replay);
+    void nextTick(timeline.replay);
   }
 
   watch(
@@ -138,12 +138,12 @@ export const useNotes = defineStore('notes', () => {
 
   /** Returns the event count at which the note appears. */
   function momentOf({ seq, at }: RunNote): number {
-    // Depend on `liveSeq`, because the rows are not reactive and can arrive after the history has reported their count.
+    // Depend on `liveSeq`, because the rows are not reactive and can arrive after the replayer has reported their count.
     void run.liveSeq;
-    return seq > 0 ? seq : (eventsUpTo(run.liveRows(), at) ?? history.scale().seqAt(at));
+    return seq > 0 ? seq : (eventsUpTo(run.liveRows(), at) ?? timeline.scale().seqAt(at));
   }
 
-  watch(list, (notes) => (history.stops = notes.filter(({ answers }) => answers !== undefined).map(({ at }) => at)), {
+  watch(list, (notes) => (timeline.stops = notes.filter(({ answers }) => answers !== undefined).map(({ at }) => at)), {
     immediate: true,
   });
   watch(
@@ -162,8 +162,8 @@ export const useNotes = defineStore('notes', () => {
     const isStep = live === wasLive && !isAsking.value;
     // A replay that has just caught up with the live run still counts as playing, so that the last notes it passed are
     // shown.
-    const isOn = run.past === null ? run.playing || replayed || isStep : history.replaying;
-    replayed = history.replaying;
+    const isOn = run.past === null ? run.playing || replayed || isStep : timeline.replaying;
+    replayed = timeline.replaying;
     if (!isOn || now < before) return;
     if (
       shown.value !== null &&
@@ -176,13 +176,13 @@ export const useNotes = defineStore('notes', () => {
     show(reached);
     if (reached.answers === undefined) return;
     if (run.past === null) void run.setPlayback({ playing: false });
-    else history.halt();
+    else timeline.halt();
   });
-  watch([() => run.playing, () => history.replaying], ([playing, replaying]) => (playing || replaying) && show(null));
+  watch([() => run.playing, () => timeline.replaying], ([playing, replaying]) => (playing || replaying) && show(null));
   // A seek to a note's moment shows it. A single step keeps the current note, or shows the next.
   watch([() => run.past?.seq, () => run.frameNow], ([seq, now], [seqBefore, before]) => {
-    if (history.replaying || seq === seqBefore) return;
-    const isStep = Math.abs((seq ?? history.total) - (seqBefore ?? history.total)) === 1;
+    if (timeline.replaying || seq === seqBefore) return;
+    const isStep = Math.abs((seq ?? timeline.total) - (seqBefore ?? timeline.total)) === 1;
     const kept = shown.value !== null && shown.value.at <= now && !isAsking.value ? shown.value : null;
     const here = seq === undefined ? undefined : list.value.find((note) => note.at === now || momentOf(note) === seq);
     const next = here ?? (isStep ? (noteReached(list.value, before, now) ?? kept) : null);

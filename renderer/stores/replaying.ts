@@ -73,7 +73,7 @@ export function createReplaying(
     asking = true;
     const answer = await run.withErrorToast(
       'Play',
-      bridge.request('history:seek', { run: session.run, seq, ...AROUND }),
+      bridge.request('timeline:seek', { run: session.run, seq, ...AROUND }),
     );
     asking = false;
     if (!replaying.value || run.session?.run !== session.run) return;

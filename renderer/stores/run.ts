@@ -352,7 +352,7 @@ export const useRun = defineStore('run', () => {
     const request =
       moment === null || shown === null
         ? bridge.request('node:inspect', { node })
-        : bridge.request('history:inspect', { run: shown.run, seq: moment.seq, node });
+        : bridge.request('timeline:inspect', { run: shown.run, seq: moment.seq, node });
     await Promise.allSettled([request]);
     // Discard the reply if another moment or run is shown by now.
     if (moment?.seq !== past.value?.seq || shown?.run !== session.value?.run) return null;

@@ -15,7 +15,7 @@ const AROUND_MAX = 4000;
 /** The time per frame for reading events, wall ms, and the number of events between checks of the clock. */
 const BUDGET_MS = 12;
 const CHUNK = 256;
-/** The minimum interval between history requests while the user scrolls, wall ms. */
+/** The minimum interval between replayer requests while the user scrolls, wall ms. */
 const LOAD_THROTTLE_MS = 80;
 
 export const useTrace = defineStore('trace', () => {
@@ -26,7 +26,7 @@ export const useTrace = defineStore('trace', () => {
   const version = shallowRef(0);
   /** Event counts over time for the whole run; `null` until requested. */
   const overview = shallowRef<Overview | null>(null);
-  /** The trace of an older time range, reloaded from the history. */
+  /** The trace of an older time range, reloaded from the replayer. */
   const earlier = shallowRef<{ readonly trace: Trace; readonly from: number; readonly until: number } | null>(null);
   /** Whether the first reading of the events is unfinished, so that the trace ends too early to explain anything. */
   const isLoading = shallowRef(false);
@@ -89,7 +89,7 @@ export const useTrace = defineStore('trace', () => {
       const first = trace.value?.from ?? null;
       if (session === null || first === null || from >= first || asking) return;
       asking = true;
-      const answer = await bridge.request('history:overview', { run: session.run });
+      const answer = await bridge.request('timeline:overview', { run: session.run });
       if (answer.ok && run.session?.run === session.run) overview.value = answer.value;
       const { stretches = [] } = overview.value ?? {};
       const rebuild =
@@ -98,14 +98,14 @@ export const useTrace = defineStore('trace', () => {
           stretches.findLastIndex(({ at }) => at <= from),
         ) * STRETCH_EVENTS;
       const end = (stretches.findIndex(({ at }) => at > until) + 1 || stretches.length) * STRETCH_EVENTS;
-      // Load events only while paused, because the history thread is busy while the run plays.
+      // Load events only while paused, because the replayer thread is busy while the run plays.
       if (
         !run.playing &&
         end - rebuild <= 2 * AROUND_MAX &&
         !(earlier.value !== null && earlier.value.from <= from && earlier.value.until >= until)
       ) {
         const seq = Math.min(session.run === run.session?.run ? run.liveSeq : 0, Math.round((rebuild + end) / 2));
-        const moment = await bridge.request('history:seek', {
+        const moment = await bridge.request('timeline:seek', {
           run: session.run,
           seq,
           before: AROUND_MAX,

@@ -14,7 +14,7 @@ import { whyWaiting } from '../../src/view/model/why/waiting.ts';
 import { ANSWER_FIRST } from '../../src/view/model/withheld.ts';
 import { useCone } from './cone.ts';
 import { useFuture } from './future.ts';
-import { useHistory } from './history.ts';
+import { useTimeline } from './timeline.ts';
 import { useRun } from './run.ts';
 import { useSelection } from './selection.ts';
 import { useTrace } from './trace.ts';
@@ -46,7 +46,7 @@ export const useWhy = defineStore('why', () => {
   const bridge = useBridge();
   const host = useComparisonHost();
   const ui = useUi();
-  const history = useHistory();
+  const timeline = useTimeline();
   const kept = useTrace();
   const cone = useCone();
   const selection = useSelection();
@@ -158,7 +158,7 @@ export const useWhy = defineStore('why', () => {
    * @param from the event count to start at; by default the shown moment
    * @param cluster the compared cluster to branch from
    */
-  async function play(value: string, from = history.position, cluster?: number): Promise<void> {
+  async function play(value: string, from = timeline.position, cluster?: number): Promise<void> {
     if (host !== null) return host.play(value, from);
     const slot = future.value?.answer?.outcomes.some(({ id }) => id === value) ? future.value.slot : null;
     if (
@@ -176,19 +176,19 @@ export const useWhy = defineStore('why', () => {
     for (const [i, seq] of marks.entries()) {
       if (i % every !== 0) continue;
       if (run.session?.run !== opened) return;
-      history.seek(seq);
+      timeline.seek(seq);
       await new Promise((resolve) => setTimeout(resolve, STEP_MS));
     }
-    if (run.session?.run === opened) history.goLive();
+    if (run.session?.run === opened) timeline.goLive();
   }
 
   /** Waits for a newly opened run to load, then returns evenly spaced event counts starting at `from`. */
   async function stepsToShow(from: number): Promise<number[]> {
-    for (let i = 0; i < 20 && history.total <= from; i++) await new Promise((resolve) => setTimeout(resolve, 50));
-    const answer = await bridge.request('history:seek', { run: run.session!.run, seq: from, before: 0, after: 4000 });
+    for (let i = 0; i < 20 && timeline.total <= from; i++) await new Promise((resolve) => setTimeout(resolve, 50));
+    const answer = await bridge.request('timeline:seek', { run: run.session!.run, seq: from, before: 0, after: 4000 });
     if (!answer.ok) return [];
     const steps = Math.max(1, Math.floor(answer.value.ahead.count / STEPS_SHOWN));
-    return Array.from({ length: STEPS_SHOWN }, (_, i) => from + i * steps).filter((seq) => seq < history.total);
+    return Array.from({ length: STEPS_SHOWN }, (_, i) => from + i * steps).filter((seq) => seq < timeline.total);
   }
 
   /** Searches for the harm that a violation can lead to. Returns `null` if none is known. */

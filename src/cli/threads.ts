@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { removeFolder } from '../host/busy-files.ts';
 import type { RunHeader } from '../engine/cluster/run.ts';
-import type { FollowBatch, FollowCredit } from '../host/history/messages.ts';
+import type { FollowBatch, FollowCredit } from '../host/replayer/messages.ts';
 import type { RunMark } from '../host/thread/messages.ts';
 import { ThreadCluster } from '../host/thread/thread-cluster.ts';
 import { makeWorkFolder } from '../host/work-folder.ts';
@@ -30,7 +30,7 @@ class WatchedCluster {
   #turn = TURN_US;
   readonly #listener: DriveListener;
 
-  /** @param feed the port on which the router sends event batches, as it does to the history thread */
+  /** @param feed the port on which the router sends event batches, as it does to the replayer thread */
   constructor(cluster: ThreadCluster, feed: MessagePort, listener: DriveListener) {
     this.cluster = cluster;
     this.#listener = listener;
@@ -109,7 +109,7 @@ export async function withThreadCluster<T>(
     workers,
     playback,
     observe: false,
-    history: port2,
+    replayer: port2,
   });
   try {
     return await use(new WatchedCluster(cluster, port1, listener));

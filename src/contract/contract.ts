@@ -122,16 +122,16 @@ export const windowRequests = {
    * Returns the run's state after `seq` events, with up to `before` earlier and `after` later events. Pauses the run
    * unless `pause` is false, which keeps a background read from racing with Play.
    */
-  'history:seek': z.strictObject({
+  'timeline:seek': z.strictObject({
     ...place,
     before: z.int().min(0).max(4000),
     after: z.int().min(0).max(4000),
     pause: z.literal(false).optional(),
   }),
   /** Returns event counts over the whole run, without pausing it. */
-  'history:overview': z.strictObject({ run: z.int().min(0) }),
-  'history:service': z.strictObject({ run: z.int().min(0), seq: z.int().min(0), at: z.int().min(0) }),
-  'history:inspect': z.strictObject({ ...place, node }),
+  'timeline:overview': z.strictObject({ run: z.int().min(0) }),
+  'timeline:service': z.strictObject({ run: z.int().min(0), seq: z.int().min(0), at: z.int().min(0) }),
+  'timeline:inspect': z.strictObject({ ...place, node }),
   /**
    * Checks the client history up to `seq` for linearizability. Also returns the operations that changed since event
    * `since` (none if null). The search gives up after `states` states, plus one per operation. A new request cancels
@@ -248,10 +248,10 @@ export interface WindowResults extends CompareResults, ExperimentResults, LearnR
   /** `null`: the run is not a challenge. */
   'challenge:status': ChallengeStatus | null;
   'node:inspect': NodeInspection;
-  'history:seek': TimelineMoment;
-  'history:overview': Overview;
-  'history:service': ServiceSeries;
-  'history:inspect': NodeInspection;
+  'timeline:seek': TimelineMoment;
+  'timeline:overview': Overview;
+  'timeline:service': ServiceSeries;
+  'timeline:inspect': NodeInspection;
   'history:linearize': Linearization;
   /** The file name; `null` if the user cancelled. */
   'history:export': string | null;

@@ -13,7 +13,7 @@ import { logRow } from '../../src/contract/log.ts';
 import { OUTLOOK_STATES_MAX } from '../../src/explore/can-change.ts';
 import type { RunPrefix } from '../../src/explore/job.ts';
 import { jobOf } from '../../src/explore/plan.ts';
-import { History } from '../../src/host/history/history.ts';
+import { Replayer } from '../../src/host/replayer/replayer.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish } from '../../src/host/replay.ts';
 import { drawDiagram, flightsIn } from '../../src/picture/diagram/draw.ts';
@@ -50,11 +50,11 @@ function measure(events: number): void {
   const cluster = new InlineCluster(header, { checks: false });
   cluster.runEvents(events);
   const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
-  const history = new History({ protocolOf });
-  finish(history.load(cluster.run(), end, 1, null));
-  const overview = history.overview();
+  const replayer = new Replayer({ protocolOf });
+  finish(replayer.load(cluster.run(), end, 1, null));
+  const overview = replayer.overview();
   const protocol = protocolOf(header);
-  const moment = history.seek(end.seq, Math.min(4000, end.seq), 0);
+  const moment = replayer.seek(end.seq, Math.min(4000, end.seq), 0);
   const kept = tracedOf(header, Math.min(KEPT, events));
   for (const count of LANES) {
     const lanes = Array.from({ length: count }, (_, i) => (i % 9) + 1);
@@ -95,7 +95,7 @@ function measure(events: number): void {
     Array.from({ length: TURNS }, (_, i) =>
       timed(() => {
         const seq = Math.floor((end.seq * (i + 1)) / (TURNS + 1));
-        const found = history.seek(seq, 1000, 1000);
+        const found = replayer.seek(seq, 1000, 1000);
         return read(protocol.name, found);
       }),
     ),
@@ -104,7 +104,7 @@ function measure(events: number): void {
   if (moment.events.count === 0) throw new Error('nothing happened');
 }
 
-function read(name: string, { world, events, ahead }: ReturnType<History['seek']>): Trace {
+function read(name: string, { world, events, ahead }: ReturnType<Replayer['seek']>): Trace {
   const protocol = protocolNamed(name);
   const trace = new Trace(protocol, faceOf(protocol));
   for (const packed of [events, ahead]) {
@@ -170,9 +170,9 @@ async function measureAnswers(): Promise<void> {
   const header = cluster.scheduler.header;
   const run = cluster.run();
   const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
-  const history = new History({ protocolOf });
-  finish(history.load(run, end, 1, null));
-  const moment = history.seek(end.seq, end.seq, 0);
+  const replayer = new Replayer({ protocolOf });
+  finish(replayer.load(run, end, 1, null));
+  const moment = replayer.seek(end.seq, end.seq, 0);
   const trace = read('paxos', moment);
   const chosen = moment.world.chosen.get(1)!;
   const answer = median(

@@ -1,11 +1,11 @@
-/** Measures seek latency through the history thread, and the history's memory, by run size. */
+/** Measures seek latency through the replayer thread, and the replayer's memory, by run size. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { isMainThread, parentPort } from 'node:worker_threads';
 import { createHeader, type RunPlace, type Run } from '../../src/engine/cluster/run.ts';
-import { HistoryClient } from '../../src/host/history/history-client.ts';
-import { serveHistory } from '../../src/host/history/history-server.ts';
-import { History } from '../../src/host/history/history.ts';
+import { ReplayerClient } from '../../src/host/replayer/replayer-client.ts';
+import { serveReplayer } from '../../src/host/replayer/replayer-server.ts';
+import { Replayer } from '../../src/host/replayer/replayer.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish } from '../../src/host/replay.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
@@ -21,7 +21,7 @@ const WARM_UP = 50;
 const BEFORE = 400;
 const AFTER = 50;
 
-if (!isMainThread) serveHistory(parentPort!, { protocolOf });
+if (!isMainThread) serveReplayer(parentPort!, { protocolOf });
 
 const FAULTS = {
   loss: { probability: 0.05 },
@@ -56,18 +56,18 @@ function logOf(events: number): { readonly run: Run; readonly end: RunPlace } {
 }
 
 /** Returns the wall ms of random seeks, ascending. */
-async function seekTimes(history: HistoryClient, end: number): Promise<number[]> {
+async function seekTimes(replayer: ReplayerClient, end: number): Promise<number[]> {
   const random = createRandom(7);
   const times: number[] = [];
   for (let i = -WARM_UP; i < SEEKS; i++) {
     const begin = performance.now();
-    await history.seek(nextInteger(random, 0, end), BEFORE, AFTER);
+    await replayer.seek(nextInteger(random, 0, end), BEFORE, AFTER);
     if (i >= 0) times.push(performance.now() - begin);
   }
   return times.sort((a, b) => a - b);
 }
 
-/** Returns the heap and buffer bytes that a history retains for a run. */
+/** Returns the heap and buffer bytes that a replayer retains for a run. */
 function bytesKept(run: Run, end: RunPlace): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
@@ -77,22 +77,22 @@ function bytesKept(run: Run, end: RunPlace): number {
     return heapUsed + arrayBuffers;
   };
   const before = used();
-  const history = new History({ protocolOf });
-  finish(history.load(run, end, 1, null));
+  const replayer = new Replayer({ protocolOf });
+  finish(replayer.load(run, end, 1, null));
   const kept = used() - before;
-  return history.seq === end.seq ? kept : NaN;
+  return replayer.seq === end.seq ? kept : NaN;
 }
 
 async function run(): Promise<BenchRow[]> {
   const rows: BenchRow[] = [];
-  const history = HistoryClient.start({ worker: __filename });
+  const replayer = ReplayerClient.start({ worker: __filename });
   let runs = 0;
   for (const sort of ['', ', faults', ', Multi-Paxos']) {
     for (const size of SIZES) {
       const name = `${size.toLocaleString('en')} events${sort}`;
       const { run: held, end } = sort === ', Multi-Paxos' ? logOf(size) : runOf(size, sort !== '');
-      await history.load(held, end, { run: ++runs });
-      const times = await seekTimes(history, end.seq);
+      await replayer.load(held, end, { run: ++runs });
+      const times = await seekTimes(replayer, end.seq);
       const at = (share: number): number => times[Math.min(times.length - 1, Math.floor(times.length * share))]!;
       rows.push({ bench: 'scrub', metric: `seek p50, ${name}`, value: at(0.5), unit: 'ms' });
       rows.push({ bench: 'scrub', metric: `seek p99, ${name}`, value: at(0.99), unit: 'ms', aim: '<= 50' });
@@ -107,7 +107,7 @@ async function run(): Promise<BenchRow[]> {
       }
     }
   }
-  await history.close();
+  await replayer.close();
   return rows;
 }
 

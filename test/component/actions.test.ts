@@ -165,9 +165,9 @@ describe('keyboard', () => {
     await settled();
     const frames = vi.spyOn(on.bridge, 'emit').mockImplementation(() => {});
     await on.run.setPlayback({ playing: false });
-    on.history.seek(0);
+    on.timeline.seek(0);
     await eventually(() => expect(on.run.past).not.toBeNull());
-    on.history.goLive();
+    on.timeline.goLive();
     frames.mockRestore();
     expect([on.run.past, on.run.playing]).toEqual([null, false]);
   });

@@ -10,7 +10,7 @@ let on: TestScene;
 
 /** Forks after event `seq` and runs the new branch for `us`. */
 async function forkAt(seq: number, us = 5 * SECOND): Promise<void> {
-  on.history.seek(seq);
+  on.timeline.seek(seq);
   await settled();
   await on.run.fork();
   await play(on, us);

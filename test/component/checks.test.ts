@@ -89,16 +89,16 @@ describe('the Checks panel', () => {
 
   it("at a past moment, the Checks panel shows that moment's state and mentions later violations", async () => {
     const { on, violation } = await violated();
-    on.history.seek(violation.events[0]!);
+    on.timeline.seek(violation.events[0]!);
     await settled();
     expect(stateOf('Agreement')).toBe('holds here');
     expect(row('Agreement').querySelector('.since')!.textContent).toContain('violated at');
     expect(one('.figure').textContent).toMatch(/All \d+ checks hold.*Later in this run/);
     expect(document.querySelector('.alert-dot')).toBeNull();
-    on.history.seek(violation.seq + 1);
+    on.timeline.seek(violation.seq + 1);
     await settled();
     expect(stateOf('Agreement')).toBe('violated');
-    on.history.goLive();
+    on.timeline.goLive();
     await settled();
     expect(stateOf('Agreement')).toBe('violated');
   });
@@ -115,12 +115,12 @@ describe('the Checks panel', () => {
     expect(violation.events.length).toBeGreaterThan(1);
     events()[0]!.click();
     await settled();
-    expect(on.history.position).toBe(violation.events[0]! + 1);
+    expect(on.timeline.position).toBe(violation.events[0]! + 1);
     expect(events()[0]!.getAttribute('aria-current')).toBe('true');
     expect(on.selection.node).not.toBeNull();
     button('Show the moment').click();
     await settled();
-    expect(on.history.position).toBe(violation.seq + 1);
+    expect(on.timeline.position).toBe(violation.seq + 1);
     head('Agreement').click();
     await settled();
     expect(events()).toHaveLength(0);
@@ -131,7 +131,7 @@ describe('the Checks panel', () => {
     useChecks().close();
     await on.run.setPlayback({ playing: true });
     await settled();
-    // Simulates a long run whose log has dropped these rows. They are loaded from the history only while paused.
+    // Simulates a long run whose log has dropped these rows. They are loaded from the replayer only while paused.
     on.run.liveRows().clear();
     head('Agreement').click();
     await settled();
@@ -194,13 +194,13 @@ describe('the violation card', () => {
     await settled();
     button('Show the moment').click();
     await settled();
-    expect(on.history.position).toBe(violation.seq + 1);
+    expect(on.timeline.position).toBe(violation.seq + 1);
     button('Events that led to it').click();
     await settled();
     expect(events()).toHaveLength(violation.events.length);
     events()[0]!.click();
     await settled();
-    expect(on.history.position).toBe(violation.events[0]! + 1);
+    expect(on.timeline.position).toBe(violation.events[0]! + 1);
     expect(card()).not.toBeNull();
     button('Save this run').click();
     await settled();
@@ -219,9 +219,9 @@ describe('the violation card', () => {
     expect(on.bridge.playback.playing).toBe(true);
     expect(card()).toBeNull();
     await play(on, SECOND);
-    on.history.seek(10);
+    on.timeline.seek(10);
     await settled();
-    on.history.goLive();
+    on.timeline.goLive();
     await settled();
     expect(card()).toBeNull();
     for (const [node, value] of [
@@ -243,7 +243,7 @@ describe('the violation card', () => {
     await settled();
     expect(stateOf('Agreement')).toBe('violated');
     expect(card()).toBeNull();
-    on.history.seek(violation.events[0]!);
+    on.timeline.seek(violation.events[0]!);
     await settled();
     await on.run.fork();
     await settled();
@@ -282,16 +282,16 @@ describe('outside the Checks panel', () => {
     const { on, violation } = await violated();
     on.bridge.flushTimeline();
     await settled();
-    const alarms = on.history
+    const alarms = on.timeline
       .marks()
       .filter(({ kind, at }) => (kind === 'violation' || kind === 'conflict') && at === violation.at);
     expect(alarms.every(({ kind }) => kind === 'violation')).toBe(true);
     // The violations of one step form one alarm at any zoom.
-    const clusters = clusterMarks(on.history.marks(), on.history.total, 20_000);
+    const clusters = clusterMarks(on.timeline.marks(), on.timeline.total, 20_000);
     expect(clusters.filter(({ kind }) => kind === 'violation').map(({ count }) => count)).toEqual([alarms.length]);
-    on.history.seek(violation.seq);
+    on.timeline.seek(violation.seq);
     await settled();
-    expect(on.history.markAfter()).toMatchObject({ kind: 'violation', seq: violation.seq });
+    expect(on.timeline.markAfter()).toMatchObject({ kind: 'violation', seq: violation.seq });
   });
 
   it('a mutant is labelled as broken on purpose', async () => {

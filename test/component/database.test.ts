@@ -225,7 +225,7 @@ describe('database panel', () => {
     await database.operate({ type: 'put', key: 'x', value: '1' });
     await play(on, 10 * SECOND);
     expect(cells(1)['x']).toBeDefined();
-    on.history.seek(before);
+    on.timeline.seek(before);
     await advanceClock(100);
     expect(on.run.past).not.toBeNull();
     expect(cells(1)['x']).toBeUndefined();

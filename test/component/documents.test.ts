@@ -105,7 +105,7 @@ describe('saving a run', () => {
   });
 
   it('a save includes a command given in the past, which first forks a branch', async () => {
-    on.history.seek(3);
+    on.timeline.seek(3);
     await settled();
     const done = Promise.all([on.run.command({ type: 'crash', node: 1 }), on.files.save(false)]);
     await settled();

@@ -169,7 +169,7 @@ describe('feed', () => {
     played(SECOND);
     commit();
     const newer = feed.state.rows.length;
-    const answer = await bridge.request('history:seek', { run: 1, seq, before: 100, after: 0 });
+    const answer = await bridge.request('timeline:seek', { run: 1, seq, before: 100, after: 0 });
     if (answer.ok) feed.backfill(answer.value);
     const { rows } = feed.state;
     expect(rows.length).toBe(newer + 100);

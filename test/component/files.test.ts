@@ -120,10 +120,10 @@ describe('library', () => {
     await settled();
     await play(on, 5 * SECOND);
     on.bridge.flushTimeline();
-    expect(on.history.expectations.length).toBeGreaterThan(0);
+    expect(on.timeline.expectations.length).toBeGreaterThan(0);
     show(ExpectationsDialog);
     await settled();
-    expect(document.querySelectorAll('[role="dialog"] li')).toHaveLength(on.history.expectations.length);
+    expect(document.querySelectorAll('[role="dialog"] li')).toHaveLength(on.timeline.expectations.length);
   });
 });
 

@@ -138,7 +138,7 @@ it('seeking by time works before the oldest retained row', async () => {
   ).length;
   expect(events).toBeGreaterThan(1000);
   rows.clear();
-  await on.history.seekTime(60 * SECOND);
+  await on.timeline.seekTime(60 * SECOND);
   await eventually(() => expect(on.run.past?.seq).toBe(events));
 });
 

@@ -1,6 +1,6 @@
 /**
  * The window's bridge to the real request handlers of the main process. Only threads and Electron are replaced: the
- * cluster, its history and jobs run in this thread, and file dialogs choose files in a temporary folder.
+ * cluster, its replayer and jobs run in this thread, and file dialogs choose files in a temporary folder.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -202,7 +202,7 @@ export class InlineBridge implements SynodBridge {
     return this.live.nextFrame(snapshot);
   }
 
-  /** Brings the history up to date, as the router does at every request and a few times a second. */
+  /** Brings the replayer up to date, as the router does at every request and a few times a second. */
   flushTimeline(): void {
     this.live.publish();
   }

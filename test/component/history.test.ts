@@ -18,7 +18,7 @@ afterEach(clear);
 /** Waits for the verdict on the current moment. */
 async function judged(on: TestScene): Promise<ReturnType<typeof useLinearizability>> {
   const store = useLinearizability();
-  await eventually(() => expect(store.judged?.seq).toBe(on.history.position));
+  await eventually(() => expect(store.judged?.seq).toBe(on.timeline.position));
   await settled();
   return store;
 }

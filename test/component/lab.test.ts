@@ -197,7 +197,7 @@ describe('the search', () => {
   });
 
   it('the exhaustive search cannot start from the past, or for a protocol without a model', async () => {
-    await on.history.seek(5);
+    await on.timeline.seek(5);
     await settled();
     expect(useActions().bind('explore-here').blocked).toContain('This is the past');
     clear();

@@ -235,10 +235,10 @@ it('a settings change lists no differences when the previous settings are unknow
 it('expectations show their earlier state at a past moment', async () => {
   const on = await playedTo('zab-minority', 19);
   const states = () =>
-    on.history.expectations.filter(({ text }) => /^(n4 leads|c1 answered)/.test(text)).map(({ state }) => state);
+    on.timeline.expectations.filter(({ text }) => /^(n4 leads|c1 answered)/.test(text)).map(({ state }) => state);
   on.bridge.flushTimeline();
   expect(states()).toEqual(['met', 'met']);
-  on.history.seek(20);
+  on.timeline.seek(20);
   await eventually(() => expect(states()).toEqual(['open', 'open']));
 });
 

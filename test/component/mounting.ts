@@ -6,7 +6,7 @@ import { vi } from 'vitest';
 import { h, nextTick, type Component } from 'vue';
 import { useBranches } from '../../renderer/stores/branches.ts';
 import { useFiles } from '../../renderer/stores/files.ts';
-import { useHistory } from '../../renderer/stores/history.ts';
+import { useTimeline } from '../../renderer/stores/timeline.ts';
 import { useRun } from '../../renderer/stores/run.ts';
 import { useSelection } from '../../renderer/stores/selection.ts';
 import { useUi } from '../../renderer/stores/ui.ts';
@@ -17,7 +17,7 @@ export interface TestScene {
   readonly run: ReturnType<typeof useRun>;
   readonly selection: ReturnType<typeof useSelection>;
   readonly ui: ReturnType<typeof useUi>;
-  readonly history: ReturnType<typeof useHistory>;
+  readonly timeline: ReturnType<typeof useTimeline>;
   readonly branches: ReturnType<typeof useBranches>;
   readonly files: ReturnType<typeof useFiles>;
 }
@@ -53,7 +53,7 @@ export async function scene(options: BridgeOptions & { readonly us?: number } = 
     run: useRun(),
     selection: useSelection(),
     ui: useUi(),
-    history: useHistory(),
+    timeline: useTimeline(),
     branches: useBranches(),
     files: useFiles(),
   };

@@ -6,8 +6,8 @@ import { clear, one, scene, settled, show } from './mounting.ts';
 afterEach(clear);
 
 it('a note at a fractional past time is saved, and its dialog stays open until the save succeeds', async () => {
-  const { run, history, bridge } = await scene({ us: 5_000_000 });
-  history.seek(20);
+  const { run, timeline, bridge } = await scene({ us: 5_000_000 });
+  timeline.seek(20);
   await settled();
   const { at } = run.past;
   run.showPast({ ...run.past, at: at + 0.4 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { useHistory } from '../../renderer/stores/history.ts';
+import { useTimeline } from '../../renderer/stores/timeline.ts';
 import { useLesson } from '../../renderer/stores/lesson.ts';
 import { useOwnValue } from '../../renderer/stores/own-value.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
@@ -24,7 +24,7 @@ describe("the user's own value", () => {
     await on.run.command({ type: 'propose', node: 2, value: 'plum', slot: 1 });
     await play(on, SECOND);
     expect(own.current).toMatchObject({ fate: 'lost', sentence: 'Plum lost instance 1 to kiwi' });
-    useHistory().seek(asked);
+    useTimeline().seek(asked);
     await eventually(() => expect(own.current).toMatchObject({ text: 'kiwi', slot: 1, fate: 'open' }));
   });
 

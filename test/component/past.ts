@@ -1,4 +1,4 @@
-/** Plain replay without checkpoints, as a reference for the history's results. */
+/** Plain replay without checkpoints, as a reference for the replayer's results. */
 import type { PackedEvents } from '../../src/engine/cluster/events/event-log.ts';
 import type { Run } from '../../src/engine/cluster/run.ts';
 import { InlineCluster } from '../../src/host/inline.ts';

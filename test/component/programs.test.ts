@@ -11,7 +11,7 @@ import SidePanel from '../../renderer/panels/side/SidePanel.vue';
 import StageHeadline from '../../renderer/stage/StageHeadline.vue';
 import { useLinearizability } from '../../renderer/stores/linearizability.ts';
 import { useDatabase } from '../../renderer/stores/database.ts';
-import { useHistory } from '../../renderer/stores/history.ts';
+import { useTimeline } from '../../renderer/stores/timeline.ts';
 import { stuckText } from '../../src/check/incident/laggard.ts';
 import { clear, one, scene, show, advanceClock } from './mounting.ts';
 import { memoryPrograms, type Line } from '../support/memory-programs.ts';
@@ -54,23 +54,23 @@ it('a recording can be exported although it is read-only', async () => {
 });
 
 it('standard error is shown as plain text, also for a crashed node', async () => {
-  const { history } = await opened('wall-clock');
+  const { timeline } = await opened('wall-clock');
   const panel = show(StderrPanel, { shown: true });
   const lines = () => panel.findAll('.text').map((line) => line.text());
   await advanceClock(500);
   expect(lines()).toEqual(['<b>hello 1', '<b>hello 2']);
   await panel.get('input').setValue('O 2');
   expect(lines()).toEqual(['<b>hello 2']);
-  history.seek(0);
+  timeline.seek(0);
   await advanceClock(1000);
   expect(lines()).toEqual([]);
 });
 
 it('the logs of a reporting program stay available at the start of the run', async () => {
-  const { run, history, ui } = await opened('lock-step', { term: 1, commit: 1, log: [{ term: 1, value: 7 }] });
+  const { run, timeline, ui } = await opened('lock-step', { term: 1, commit: 1, log: [{ term: 1, value: 7 }] });
   show(ChecksPanel);
   expect(one('h2').textContent).toMatch(/checks hold$/);
-  history.seek(0);
+  timeline.seek(0);
   await advanceClock(500);
   expect([run.hasLeaders, run.hasLogs]).toEqual([false, true]);
   expect(ui.panels).toContain('chosen');
@@ -89,7 +89,7 @@ it('a run of a lock-step program can be forked, but blocks searches and accepts 
 
 it("opening another run closes the old run's errors, and keeps those of the app", async () => {
   const { ui, files } = await opened('lock-step');
-  useHistory();
+  useTimeline();
   ui.problem({ title: 'The program failed on n1', detail: '', aboutRun: true });
   ui.problem({ title: 'The disk is full', detail: '' });
   await files.open();
@@ -123,15 +123,15 @@ it('a run opens at its wrong reply with a headline, a mark and standard error; e
   const { ui } = await opened('lock-step', undefined, invents);
   show(StageHeadline, { slotNumber: 0 });
   useLinearizability();
-  const history = useHistory();
+  const timeline = useTimeline();
   await advanceClock(1500);
   expect(one('.headline .now').textContent).toMatch(/^n\d gave c\d a wrong reply: key \d is -1/);
   expect(ui.lowerTab).toBe('stderr');
-  const mark = history.marks().find(({ label }) => label === 'wrong reply')!;
-  history.seek(mark.seq);
+  const mark = timeline.marks().find(({ label }) => label === 'wrong reply')!;
+  timeline.seek(mark.seq);
   await advanceClock(1500);
   expect(one('.headline .now').textContent).not.toContain('wrong reply');
-  expect(history.markAfter()).toEqual(mark);
+  expect(timeline.markAfter()).toEqual(mark);
 });
 
 it.each([

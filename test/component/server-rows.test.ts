@@ -75,7 +75,7 @@ it('the logs show markup as text, and follow a seek into the past', async () => 
   await play(on, 10 * SECOND);
   await flushThrottled();
   expect(commandsOf(2)[1]).toContain('<b>&');
-  on.history.seek(before);
+  on.timeline.seek(before);
   await flushThrottled();
   expect(commandsOf(2)).toEqual(['no-op']);
 });

@@ -196,7 +196,7 @@ describe('panel of slots', () => {
     await settled();
     const label = () => document.querySelector('.server')!.getAttribute('aria-label');
     const now = label();
-    on.history.seek(Math.floor(on.history.total / 2));
+    on.timeline.seek(Math.floor(on.timeline.total / 2));
     await settled();
     const row = serverRows(on.run.past!.world)[0]!;
     expect(label()).not.toBe(now);

@@ -90,7 +90,7 @@ describe('the story', () => {
     await play(on, 2 * SECOND);
     on.bridge.flushTimeline();
     await eventually(() => expect(next()).toEqual([expect.stringMatching(/^Restart of n1/)]));
-    on.history.seek(8);
+    on.timeline.seek(8);
     await eventually(() => expect(next()).toContainEqual(expect.stringMatching(/^Crash of n1/)));
   });
 });
@@ -129,7 +129,7 @@ describe('the headline', () => {
 
   it('the headline does not report starting nodes as down', async () => {
     const on = await scene({ seed: 7, us: SECOND });
-    on.history.seek(1);
+    on.timeline.seek(1);
     await eventually(() => expect(on.run.past?.seq).toBe(1));
     expect(fullHeadline(on)).toBe('The nodes are starting. So far: 1 of 5.');
   });
@@ -161,7 +161,7 @@ describe('the headline', () => {
 it('a past moment includes every packet that was lost at that moment', async () => {
   const on = await opened('adopted-value');
   await play(on, 3 * SECOND);
-  await on.history.seekTime(1.7 * SECOND);
+  await on.timeline.seekTime(1.7 * SECOND);
   await eventually(() => expect(on.run.past?.losses.map(({ packet }) => packet.to)).toEqual([3, 4, 5, 3, 4, 5]));
 });
 

@@ -117,12 +117,12 @@ describe('leader terms', () => {
   it('Next mark stops at leader terms', async () => {
     const on = await busy(30 * SECOND);
     on.bridge.flushTimeline();
-    on.history.seek(0);
+    on.timeline.seek(0);
     await settled();
     const kinds = new Set<string>();
-    for (let mark = on.history.markAfter(); mark !== null; mark = on.history.markAfter()) {
+    for (let mark = on.timeline.markAfter(); mark !== null; mark = on.timeline.markAfter()) {
       kinds.add(mark.kind);
-      on.history.seek(mark.seq + 1);
+      on.timeline.seek(mark.seq + 1);
       await settled();
       if (on.run.past === null) break;
     }

@@ -33,7 +33,7 @@ function worldAt({ bridge }: TestScene, seq: number): World {
 
 function seekRequests({ bridge }: TestScene): number[] {
   return bridge.requests
-    .filter(({ channel }) => channel === 'history:seek')
+    .filter(({ channel }) => channel === 'timeline:seek')
     .map(({ argument }) => (argument as { seq: number }).seq);
 }
 
@@ -45,7 +45,7 @@ afterEach(clear);
 describe('a past moment', () => {
   it('a past moment shows the world as it was, including packets in flight', async () => {
     const seq = 300;
-    on.history.seek(seq);
+    on.timeline.seek(seq);
     await settled();
     expect(on.run.past!.seq).toBe(seq);
     expect(on.run.world).toEqual(worldAt(on, seq));
@@ -56,11 +56,11 @@ describe('a past moment', () => {
 
   it('seeking to the past pauses the run, and going live resumes it', async () => {
     expect(on.run.playing).toBe(true);
-    on.history.seek(200);
+    on.timeline.seek(200);
     await settled();
     expect(on.run.playing).toBe(false);
     expect(on.bridge.playback.playing).toBe(false);
-    on.history.goLive();
+    on.timeline.goLive();
     await settled();
     expect(on.run.past).toBeNull();
     expect(on.run.playing).toBe(true);
@@ -68,7 +68,7 @@ describe('a past moment', () => {
   });
 
   it('the user can go live while a past moment is still loading', async () => {
-    on.history.seek(200);
+    on.timeline.seek(200);
     expect(on.run.past).toBeNull();
     expect(useActions().bind('go-live').blocked).toBeNull();
     useActions().perform('go-live');
@@ -79,7 +79,7 @@ describe('a past moment', () => {
 
   it('a past moment can be forked while it is still loading', async () => {
     const requested = vi.spyOn(on.bridge, 'request');
-    on.history.seek(200);
+    on.timeline.seek(200);
     useActions().perform('fork');
     await settled();
     expect(requested).toHaveBeenCalledWith('branch:fork', expect.objectContaining({ seq: 200 }));
@@ -91,29 +91,29 @@ describe('a past moment', () => {
     const ask = bridge.request.bind(bridge);
     vi.spyOn(bridge, 'request').mockImplementation(async (channel, argument) => {
       const answer = await ask(channel, argument);
-      if (channel === 'history:seek') await settled();
+      if (channel === 'timeline:seek') await settled();
       return answer;
     });
-    on.history.seek(200);
+    on.timeline.seek(200);
     await advanceClock(100);
     expect(on.run.past).not.toBeNull();
-    on.history.goLive();
+    on.timeline.goLive();
     await settled();
     expect(on.run.playing).toBe(true);
   });
 
   it('going live leaves a paused run paused', async () => {
     await on.run.setPlayback({ playing: false });
-    on.history.seek(200);
+    on.timeline.seek(200);
     await settled();
-    on.history.goLive();
+    on.timeline.goLive();
     await settled();
     expect(on.run.playing).toBe(false);
   });
 
   it('playing from a past moment replays up to the present', async () => {
-    const { total } = on.history;
-    on.history.seek(total - 30);
+    const { total } = on.timeline;
+    on.timeline.seek(total - 30);
     await settled();
     const { at } = on.run.past!;
     useActions().perform('play-pause');
@@ -121,7 +121,7 @@ describe('a past moment', () => {
     expect(on.run.past!.at).toBeGreaterThan(at);
     useActions().perform('play-pause');
     await settled();
-    expect([on.history.replaying, on.run.playing]).toEqual([false, false]);
+    expect([on.timeline.replaying, on.run.playing]).toEqual([false, false]);
     await on.run.setPlayback({ speed: 'max' });
     useActions().perform('play-pause');
     await eventually(() => expect(on.run.past).toBeNull());
@@ -130,7 +130,7 @@ describe('a past moment', () => {
   });
 
   it('a past moment stays on screen while the live run advances', async () => {
-    on.history.seek(200);
+    on.timeline.seek(200);
     await settled();
     const { world } = on.run;
     await play(on, SECOND);
@@ -141,7 +141,7 @@ describe('a past moment', () => {
   it("a past moment shows each node's memory and disk at that time", async () => {
     on.selection.selectNode(2);
     show(NodePanel);
-    on.history.seek(250);
+    on.timeline.seek(250);
     await settled();
     expect(await on.run.inspect(2)).toEqual(clusterAt({ run: on.bridge.cluster.run() }, 250).inspect(2));
   });
@@ -150,7 +150,7 @@ describe('a past moment', () => {
     await on.run.command({ type: 'network', settings: { loss: { probability: 0.5 } } });
     await play(on, 20 * SECOND);
     const lost = [...readEvents(eventsOf(on.bridge.cluster))].find(({ type }) => type === 'lost')!;
-    on.history.seek(lost.seq + 1);
+    on.timeline.seek(lost.seq + 1);
     await settled();
     expect(on.run.losses).toHaveLength(1);
     const { losses } = on.run;
@@ -163,11 +163,11 @@ describe('a past moment', () => {
 describe('seeking', () => {
   it('seeking sends one request at a time, and skips to the latest target', async () => {
     let release = (): void => {};
-    on.bridge.delays.set('history:seek', new Promise((done) => (release = done)));
-    for (const seq of [100, 110, 120, 130, 140]) on.history.seek(seq);
+    on.bridge.delays.set('timeline:seek', new Promise((done) => (release = done)));
+    for (const seq of [100, 110, 120, 130, 140]) on.timeline.seek(seq);
     expect(seekRequests(on)).toEqual([100]);
-    expect(on.history.position).toBe(140);
-    on.bridge.delays.delete('history:seek');
+    expect(on.timeline.position).toBe(140);
+    on.bridge.delays.delete('timeline:seek');
     release();
     await settled();
     expect(seekRequests(on)).toEqual([100, 140]);
@@ -176,9 +176,9 @@ describe('seeking', () => {
 
   it('seeking ignores a reply that arrives after the user has gone live', async () => {
     let release = (): void => {};
-    on.bridge.delays.set('history:seek', new Promise((done) => (release = done)));
-    on.history.seek(100);
-    on.history.goLive();
+    on.bridge.delays.set('timeline:seek', new Promise((done) => (release = done)));
+    on.timeline.seek(100);
+    on.timeline.goLive();
     release();
     await settled();
     expect(on.run.past).toBeNull();
@@ -186,12 +186,12 @@ describe('seeking', () => {
 
   it('seeking ignores a reply for a previous run', async () => {
     let release = (): void => {};
-    on.bridge.delays.set('history:seek', new Promise((done) => (release = done)));
-    on.history.seek(100);
+    on.bridge.delays.set('timeline:seek', new Promise((done) => (release = done)));
+    on.timeline.seek(100);
     await on.run.newRun({ nodes: 3, seed: 9 });
-    on.bridge.delays.delete('history:seek');
+    on.bridge.delays.delete('timeline:seek');
     await play(on, SECOND);
-    on.history.seek(10);
+    on.timeline.seek(10);
     await settled();
     expect(on.run.past!.seq).toBe(10);
     release();
@@ -202,10 +202,10 @@ describe('seeking', () => {
 
   it('seeking shows an error for a moment that does not exist', async () => {
     on.bridge.emit('timeline', { ...news(on), seq: 1_000_000 });
-    on.history.seek(999_999);
+    on.timeline.seek(999_999);
     await settled();
     expect(on.run.past).toBeNull();
-    expect(on.history.seekTarget).toBeNull();
+    expect(on.timeline.seekTarget).toBeNull();
     expect(on.ui.toasts.at(-1)!.detail).toContain('Event 999999 has not');
   });
 
@@ -213,7 +213,7 @@ describe('seeking', () => {
     const { perform } = useActions();
     await on.run.setPlayback({ playing: false });
     await settled();
-    const { total } = on.history;
+    const { total } = on.timeline;
     perform('step-back');
     perform('step-back');
     await settled();
@@ -224,12 +224,12 @@ describe('seeking', () => {
     perform('step');
     await settled();
     expect(on.run.past).toBeNull();
-    expect(on.history.position).toBe(total);
+    expect(on.timeline.position).toBe(total);
   });
 
   it('seeking moves from one timeline mark to the next', async () => {
     const { perform, bind } = useActions();
-    const marks = on.history.marks();
+    const marks = on.timeline.marks();
     expect(marks.some(({ kind }) => kind === 'chosen')).toBe(true);
     perform('previous-mark');
     await settled();
@@ -246,7 +246,7 @@ describe('seeking', () => {
 
 describe('acting in the past', () => {
   it('a command in the past forks a branch and applies there', async () => {
-    on.history.seek(300);
+    on.timeline.seek(300);
     await settled();
     expect(useActions().bind('crash', 2).blocked).toBeNull();
     // The second command is given before the fork completes, and must go to the same branch.
@@ -262,7 +262,7 @@ describe('acting in the past', () => {
   });
 
   it('a fork from the past keeps the old world on screen until the branch is ready', async () => {
-    on.history.seek(300);
+    on.timeline.seek(300);
     await settled();
     const { world } = on.run;
     const forking = on.run.fork();
@@ -278,7 +278,7 @@ describe('acting in the past', () => {
     await settled();
     const { bind } = useActions();
     for (const name of ['play-pause', 'step', 'fork', 'heal']) expect(bind(name).blocked).toContain('newer Synod');
-    on.history.seek(100);
+    on.timeline.seek(100);
     await settled();
     expect(on.run.past!.seq).toBe(100);
     expect(await on.run.command({ type: 'crash', node: 1 })).toBeNull();
@@ -292,7 +292,7 @@ describe('timeline', () => {
   it('the timeline is a keyboard-operable slider over the whole run', async () => {
     show(TimelineStrip);
     await settled();
-    const { total } = on.history;
+    const { total } = on.timeline;
     expect(slider().getAttribute('aria-valuemax')).toBe(String(total));
     expect(slider().getAttribute('aria-valuetext')).toContain('Live');
     slider().focus();
@@ -314,7 +314,7 @@ describe('timeline', () => {
 
   it('the timeline labels a past moment, and has a button to go live', async () => {
     show(TimelineStrip);
-    on.history.seek(300);
+    on.timeline.seek(300);
     await settled();
     expect(one('.where').textContent).toMatch(/The past: event 300 of [\d,]+/);
     one('[data-action="go-live"]').click();
@@ -335,13 +335,13 @@ describe('log in the past', () => {
     show(LogPanel);
     await settled();
     // The log normally hides disk writes such as the deciding vote, but shows the one that the user seeks to.
-    const chosen = on.history.marks().find(({ kind }) => kind === 'chosen')!;
-    on.history.seek(chosen.seq + 1);
+    const chosen = on.timeline.marks().find(({ kind }) => kind === 'chosen')!;
+    on.timeline.seek(chosen.seq + 1);
     await settled();
     expect(one('.row.moment').textContent).toMatch(/saved promised .* accepted/);
     expect(document.querySelectorAll('.place.ahead').length).toBeGreaterThan(0);
     expect(document.querySelectorAll('.place.edge')).toHaveLength(1);
-    on.history.goLive();
+    on.timeline.goLive();
     await settled();
     expect(document.querySelector('.place.ahead, .row.moment')).toBeNull();
   });
@@ -357,7 +357,7 @@ describe('log in the past', () => {
   });
 });
 
-function news({ bridge, history }: TestScene) {
+function news({ bridge, timeline }: TestScene) {
   const { seq, at } = bridge.cluster.scheduler.log;
   return {
     run: bridge.run,
@@ -365,7 +365,7 @@ function news({ bridge, history }: TestScene) {
     at,
     marks: [],
     reset: false,
-    exactness: history.exactness,
+    exactness: timeline.exactness,
     expectations: [],
     conditioned: [],
   };

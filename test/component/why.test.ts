@@ -93,7 +93,7 @@ describe('the point of decision', () => {
       otherwise: 'blue',
       free: false,
     });
-    show(DecisionMarks, { total: on.history.total, width: 500 });
+    show(DecisionMarks, { total: on.timeline.total, width: 500 });
     show(WhyPanel);
     expect(document.querySelector('.decision')).toBeNull();
     useWhy().ask({ type: 'slot', slot: 1 });
@@ -110,7 +110,7 @@ describe('the point of decision', () => {
 
   it('other outcomes are ruled out only from the deciding vote on', async () => {
     decide({ seq: chosen().seq + 1, at: chosen().at, exact: true, otherwise: 'blue', free: false });
-    show(DecisionMarks, { total: on.history.total, width: 500 });
+    show(DecisionMarks, { total: on.timeline.total, width: 500 });
     useWhy().ask({ type: 'slot', slot: 1 });
     await on.run.setPlayback({ playing: false });
     const mark = await eventually(() => one<HTMLButtonElement>('.decision'));
@@ -119,7 +119,7 @@ describe('the point of decision', () => {
 
   it('the point of decision has no mark when there are too many schedules to search', async () => {
     decide({ seq: chosen().seq + 1, at: chosen().at, exact: false, otherwise: '', free: false });
-    show(DecisionMarks, { total: on.history.total, width: 500 });
+    show(DecisionMarks, { total: on.timeline.total, width: 500 });
     show(WhyPanel);
     useWhy().ask({ type: 'slot', slot: 1 });
     await on.run.setPlayback({ playing: false });
@@ -198,9 +198,9 @@ describe('notes', () => {
     await on.run.setPlayback({ playing: false });
     await ask();
     expect((await on.bridge.service.info()).notes).toEqual([
-      { at: expect.any(Number) as number, seq: on.history.total, text: 'Who wins?', answers: ['red', 'blue'] },
+      { at: expect.any(Number) as number, seq: on.timeline.total, text: 'Who wins?', answers: ['red', 'blue'] },
     ]);
-    show(NoteMarks, { total: on.history.total, places: [488] });
+    show(NoteMarks, { total: on.timeline.total, places: [488] });
     show(NoteCard);
     await settled();
     // A note at the current moment is shown at once.
@@ -249,9 +249,9 @@ describe('notes', () => {
     }
     const times = eventsOf(on.bridge.cluster.scheduler.log).map(({ at }) => at);
     expect(notes.moments()).toEqual(notes.list.map((note) => times.filter((at) => at <= note.at).length));
-    expect(on.history.scale().at(times.length)).toBeGreaterThanOrEqual(times.at(-1)!);
+    expect(on.timeline.scale().at(times.length)).toBeGreaterThanOrEqual(times.at(-1)!);
     for (const by of [-1, -1, 1, 1]) {
-      on.history.seek(on.history.position + by);
+      on.timeline.seek(on.timeline.position + by);
       await settled();
       expect(notes.shown?.text).toBe('Second');
     }
@@ -282,13 +282,13 @@ describe('notes', () => {
 describe('a question in the past', () => {
   it('a question pauses a replay, which then continues to the present', async () => {
     await on.run.setPlayback({ playing: false });
-    const total = on.history.total;
-    on.history.seek(total - 60);
+    const total = on.timeline.total;
+    on.timeline.seek(total - 60);
     await settled();
     const { at } = on.run.past!;
     useNotes().write();
     await useNotes().save('And now?', ['yes', 'no']);
-    on.history.seek(total - 120);
+    on.timeline.seek(total - 120);
     await settled();
     expect(on.run.past!.at).toBeLessThan(at);
     await on.run.setPlayback({ speed: 16 });
@@ -296,10 +296,10 @@ describe('a question in the past', () => {
     expect(useActions().bind('play-pause').title).toBe('Pause');
     await eventually(() => expect(useNotes().shown?.text).toBe('And now?'));
     expect(on.run.past!.at).toBeGreaterThanOrEqual(at);
-    expect([on.run.playing, on.history.replaying]).toEqual([false, false]);
+    expect([on.run.playing, on.timeline.replaying]).toEqual([false, false]);
     useNotes().playOn();
     await eventually(() => expect(on.run.past).toBeNull());
-    expect([on.run.past, on.run.playing, on.history.total]).toEqual([null, false, total]);
+    expect([on.run.past, on.run.playing, on.timeline.total]).toEqual([null, false, total]);
   });
 });
 

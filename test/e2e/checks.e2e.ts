@@ -55,7 +55,7 @@ test('a violation pauses the run; its card covers no node, and leads to the even
     (await behind.last().locator('.sentence').textContent())!,
   );
   const last = await moment(page);
-  // Marks come from the history thread, which can lag behind the stage.
+  // Marks come from the replayer thread, which can lag behind the stage.
   await expect(page.getByRole('button', { name: 'Next mark' })).toBeEnabled();
   await page.keyboard.press('>');
   await expect.poll(() => moment(page)).toBeGreaterThan(last);

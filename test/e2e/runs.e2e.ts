@@ -118,7 +118,7 @@ test('a run file that was edited by hand opens read-only, with the reason @long'
   expect(await app.ask('session:command', { type: 'crash', node: 1 })).toEqual({ ok: false, error: info!.readOnly });
   expect(await app.ask('branch:fork', { run: info!.run, seq: 5 })).toMatchObject({ ok: false });
   expect(await app.ask('run:save', { as: true })).toMatchObject({ ok: false });
-  const moment = await app.request('history:seek', { run: info!.run, seq: 5, before: 5, after: 5 });
+  const moment = await app.request('timeline:seek', { run: info!.run, seq: 5, before: 5, after: 5 });
   expect(moment).toMatchObject({ run: info!.run, seq: 5, events: { count: 5 }, ahead: { count: 5 } });
 });
 
@@ -186,15 +186,15 @@ test('a past moment can be forked, the branches switched and compared, and every
   await expect
     .poll(async () => (await latestMessage<TimelineUpdate>(synod, 'timeline'))?.seq ?? 0)
     .toBeGreaterThan(place.seq + 30);
-  const moment = await synod.request('history:seek', { run, seq: place.seq, before: 10, after: 10 });
+  const moment = await synod.request('timeline:seek', { run, seq: place.seq, before: 10, after: 10 });
   expect(moment).toMatchObject({ run, seq: place.seq });
   expect((await session(synod)).playback.playing).toBe(false);
-  expect((await synod.request('history:inspect', { run, seq: place.seq, node: 2 })).up).toBe(true);
+  expect((await synod.request('timeline:inspect', { run, seq: place.seq, node: 2 })).up).toBe(true);
 
   const forked = await synod.request('branch:fork', { run, seq: place.seq });
   expect(forked).toMatchObject({ run: run + 1, branch: 2, playback: { playing: false } });
   expect((await synod.request('node:inspect', { node: 2 })).up).toBe(true);
-  expect(await synod.ask('history:seek', { run, seq: 1, before: 0, after: 0 })).toMatchObject({ ok: false });
+  expect(await synod.ask('timeline:seek', { run, seq: 1, before: 0, after: 0 })).toMatchObject({ ok: false });
   await crash(synod, 4);
   await synod.advance(5);
   await waitForExact(synod, forked.run);

@@ -11,7 +11,9 @@ import { fonts, NOTICES } from '../../build/notices.mjs';
 import { RUN_EXTENSION } from '../../electron/main/files/save-dialog.ts';
 import { archive, archiveFiles, distribution, licenceFolder, resources, unpacked } from './distribution.ts';
 
-const WORKERS = ['compare', 'router', 'node', 'history', 'job', 'program'].map((name) => `out/main/${name}-worker.cjs`);
+const WORKERS = ['compare', 'router', 'node', 'replayer', 'job', 'program'].map(
+  (name) => `out/main/${name}-worker.cjs`,
+);
 const CLI_CHUNKS = readdirSync(new URL('../../out/cli', import.meta.url)).filter((name) => name.endsWith('.cjs'));
 /** Bundles that are loaded as plain files, and so must be outside the asar archive. */
 const LOADED = [...WORKERS, ...CLI_CHUNKS.map((name) => `out/cli/${name}`)];

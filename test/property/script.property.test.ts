@@ -1,5 +1,5 @@
 /**
- * A scripted run continues byte for byte from a checkpoint, a moment in its history, a run file or an autosave journal.
+ * A scripted run continues byte for byte from a checkpoint, a moment in its replayer, a run file or an autosave journal.
  */
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
@@ -7,7 +7,7 @@ import { sessionText } from '../../src/engine/cluster/run-file/journal.ts';
 import { parseSession } from '../../src/engine/cluster/run-file/read-journal.ts';
 import { parseRunFile, runFileText } from '../../src/engine/cluster/run-file/run-file.ts';
 import type { RunPlace, Run } from '../../src/engine/cluster/run.ts';
-import { History } from '../../src/host/history/history.ts';
+import { Replayer } from '../../src/host/replayer/replayer.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish, replayTo } from '../../src/host/replay.ts';
 import { createRandom, nextInteger } from '../../src/util/random.ts';
@@ -108,16 +108,16 @@ describe('resuming a scripted run', () => {
   );
 
   it.each(shares(breadth(SEEDS_PER_TEST, 100)))(
-    'a scripted run resumes exactly from any moment of its history (seeds from %i)',
+    'a scripted run resumes exactly from any moment of its replayer (seeds from %i)',
     (from) => {
       everySeed(from, (seed) => {
         const whole = undisturbed(seed);
-        const history = new History({ protocolOf });
-        expect(finish(history.load(whole.run(), endOf(whole), 1, null)).divergence).toBeNull();
+        const replayer = new Replayer({ protocolOf });
+        expect(finish(replayer.load(whole.run(), endOf(whole), 1, null)).divergence).toBeNull();
         const random = createRandom(seed, 8);
         for (let i = 0; i < 5; i++) {
           const seq = nextInteger(random, 0, endOf(whole).seq);
-          const place = history.checkpointAt(seq);
+          const place = replayer.checkpointAt(seq);
           expectSameEnding(InlineCluster.resume(place.run, place.checkpoint), whole, `seed ${seed} from event ${seq}`);
           expectSameEnding(replayedCluster(place.run, place.end), whole, `seed ${seed} from event ${seq}, loaded`);
         }

@@ -6,7 +6,7 @@ import { nodeBundle } from '../../build/vite.node.mjs';
 import { testEntries, testEntry } from './workers.ts';
 
 export default async function setup(): Promise<void> {
-  await build([...CLI_TARGETS, 'history', 'library']);
+  await build([...CLI_TARGETS, 'replayer', 'library']);
   for (const entry of testEntries) {
     await bundle(nodeBundle(join(root, 'test', 'support', `${entry}.ts`), testEntry(entry)));
   }

@@ -7,7 +7,7 @@ export const testEntries = [
   'broken-router',
   'dicey-node',
   'reading-node',
-  'dicey-history',
+  'dicey-replayer',
   'journal-child',
   'puppet-job',
   'program-owner',
@@ -22,7 +22,7 @@ export const realWorkers = {
   node: join(outDir, 'main', 'node-worker.cjs'),
 };
 
-export const historyWorker = join(outDir, 'main', 'history-worker.cjs');
+export const replayerWorker = join(outDir, 'main', 'replayer-worker.cjs');
 
 export const jobWorker = join(outDir, 'main', 'job-worker.cjs');
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../src/engine/cluster/commands/commands.ts';
 import { createHeader, type RunPlace, type Run } from '../../src/engine/cluster/run.ts';
 import { createWorld } from '../../src/engine/cluster/world/world.ts';
-import { History } from '../../src/host/history/history.ts';
+import { Replayer } from '../../src/host/replayer/replayer.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish, replay, replayTo } from '../../src/host/replay.ts';
 import { protocolNamed, protocolOf } from '../../src/protocols/kits.ts';
@@ -152,40 +152,43 @@ describe('on threads', () => {
   });
 });
 
-describe('the history', () => {
+describe('the replayer', () => {
   const whole = inline();
-  const history = new History({ protocolOf });
-  finish(history.load(whole.run(), endOf(whole), 1, null));
+  const replayer = new Replayer({ protocolOf });
+  finish(replayer.load(whole.run(), endOf(whole), 1, null));
   const { journal } = whole.scheduler;
   const [add, , remove] = journal;
 
-  it('the history shows the members at each moment', () => {
-    const there = (seq: number): number[] => [...history.checkpointAt(seq).world.nodes.keys()].sort((a, b) => a - b);
+  it('the replayer shows the members at each moment', () => {
+    const there = (seq: number): number[] => [...replayer.checkpointAt(seq).world.nodes.keys()].sort((a, b) => a - b);
     expect(there(add!.seq)).toEqual([1, 2, 3, 16, 17]);
     expect(there(add!.seq + 1)).toEqual([1, 2, 3, 4, 16, 17]);
     expect(there(remove!.seq + 2)).toEqual([1, 3, 4, 16, 17]);
     expect(there(whole.scheduler.log.seq)).toEqual([1, 2, 3, 16, 17]);
   });
 
-  it('the history shows the disk of an added server that was down, and refuses an absent server', () => {
-    const down = history.inspect(remove!.seq, 4);
+  it('the replayer shows the disk of an added server that was down, and refuses an absent server', () => {
+    const down = replayer.inspect(remove!.seq, 4);
     expect(down).toMatchObject({ up: false, memory: null });
     expect(down.disk).not.toEqual(protocolNamed('multipaxos').disk([]));
-    expect(() => history.inspect(add!.seq, 4)).toThrow('there is no n4');
-    expect(() => history.inspect(add!.seq, 9)).toThrow('there is no n9');
+    expect(() => replayer.inspect(add!.seq, 4)).toThrow('there is no n4');
+    expect(() => replayer.inspect(add!.seq, 9)).toThrow('there is no n9');
   });
 
   it('a fork before an addition lacks that server, and can add another', () => {
-    const { run, checkpoint, end } = history.checkpointAt(add!.seq);
+    const { run, checkpoint, end } = replayer.checkpointAt(add!.seq);
     expect(run.journal).toEqual([]);
     const fork = InlineCluster.resume(run, checkpoint);
     expect(fork.scheduler.servers).toEqual([1, 2, 3]);
     fork.command({ type: 'add', node: 7 });
     fork.runUntil(END);
     const branch: Run = fork.run();
-    expect(finish(history.load(branch, endOf(fork), 2, null))).toMatchObject({ digest: fork.digest, divergence: null });
-    expect([...history.checkpointAt(end.seq + 1).world.nodes.keys()]).toContain(7);
-    expect(finish(history.load(whole.run(), endOf(whole), 3, null))).toMatchObject({
+    expect(finish(replayer.load(branch, endOf(fork), 2, null))).toMatchObject({
+      digest: fork.digest,
+      divergence: null,
+    });
+    expect([...replayer.checkpointAt(end.seq + 1).world.nodes.keys()]).toContain(7);
+    expect(finish(replayer.load(whole.run(), endOf(whole), 3, null))).toMatchObject({
       digest: whole.digest,
       divergence: null,
     });
@@ -193,7 +196,7 @@ describe('the history', () => {
   });
 
   it('a fork after an addition can remove the added server', () => {
-    const { run, checkpoint } = history.checkpointAt(remove!.seq);
+    const { run, checkpoint } = replayer.checkpointAt(remove!.seq);
     const fork = InlineCluster.resume(run, structuredClone(checkpoint));
     fork.command({ type: 'remove', node: 4 });
     fork.command({ type: 'add' });

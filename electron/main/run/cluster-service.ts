@@ -218,7 +218,7 @@ export class ClusterService {
     await (await this.#current()).cluster.pauseAt(at);
   }
 
-  /** Returns the current branch and its position. Unlike `snapshot`, does not wait for the history. */
+  /** Returns the current branch and its position. Unlike `snapshot`, does not wait for the replayer. */
   async position(run?: number): Promise<RunSoFar> {
     return (await this.#current(run)).snapshot();
   }
@@ -247,10 +247,10 @@ export class ClusterService {
   }
 
   /** Returns a past moment, and pauses the run unless `pause` is false. */
-  async seek({ run, seq, before, after, pause }: WindowArgument<'history:seek'>): Promise<TimelineMoment> {
+  async seek({ run, seq, before, after, pause }: WindowArgument<'timeline:seek'>): Promise<TimelineMoment> {
     const session = await this.#current(run);
     const read = (): Promise<TimelineMoment> =>
-      session.queryHistory(seq, (history) => history.seek(seq, before, after));
+      session.queryReplayer(seq, (replayer) => replayer.seek(seq, before, after));
     if (pause === false) return read();
     const { playback } = session;
     await session.pause();
@@ -263,17 +263,17 @@ export class ClusterService {
   }
 
   async overview(run: number) {
-    return (await this.#current(run)).queryHistory(0, (history) => history.overview());
+    return (await this.#current(run)).queryReplayer(0, (replayer) => replayer.overview());
   }
 
-  async serviceUpTo({ run, ...place }: WindowArgument<'history:service'>) {
-    return (await this.#current(run)).queryHistory(place.seq, (history) => history.service(place));
+  async serviceUpTo({ run, ...place }: WindowArgument<'timeline:service'>) {
+    return (await this.#current(run)).queryReplayer(place.seq, (replayer) => replayer.service(place));
   }
 
-  async inspectPast({ run, seq, node }: WindowArgument<'history:inspect'>): Promise<NodeInspection> {
+  async inspectPast({ run, seq, node }: WindowArgument<'timeline:inspect'>): Promise<NodeInspection> {
     const session = await this.#current(run);
     session.assertHasNode(node);
-    return session.queryHistory(seq, (history) => history.inspect(seq, node));
+    return session.queryReplayer(seq, (replayer) => replayer.inspect(seq, node));
   }
 
   async linearize({ run, ...question }: WindowArgument<'history:linearize'>): Promise<Linearization> {

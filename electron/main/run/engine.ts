@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { removeFolder } from '../../../src/host/busy-files.ts';
 import { planOf } from '../../../src/explore/plan.ts';
 import { sentence } from '../../../src/contract/log.ts';
-import { HistoryClient, type DescribeEvent } from '../../../src/host/history/history-client.ts';
+import { ReplayerClient, type DescribeEvent } from '../../../src/host/replayer/replayer-client.ts';
 import { runJob } from '../../../src/host/jobs/run-job.ts';
 import { probeProgram } from '../../../src/host/program/probe.ts';
 import { SessionJournal } from '../../../src/host/session-journal.ts';
@@ -40,8 +40,8 @@ export function realEngine(folder: string, { journals, seen, ...parts }: RealEng
         observe: true,
         ...(seen && { after: seen }),
       }),
-    startHistory: (soon) =>
-      HistoryClient.start({ worker: worker('history'), describe, ...(!soon && { after: parts.settled }) }),
+    startReplayer: (soon) =>
+      ReplayerClient.start({ worker: worker('replayer'), describe, ...(!soon && { after: parts.settled }) }),
     startJournal: (options) => new SessionJournal({ folder: journals, ...options }),
     discard: removeFolder,
   };

@@ -7,8 +7,8 @@ import type { Frame, Playback } from '../../../src/engine/cluster/events/frames.
 import type { Overview } from '../../../src/engine/cluster/events/overview.ts';
 import type { NodeInspection, RunPlace, Run, RunHeader } from '../../../src/engine/cluster/run.ts';
 import type { Comparison, TimelineMoment, TimelineUpdate } from '../../../src/engine/cluster/timeline.ts';
-import type { LinearizeQuery } from '../../../src/host/history/clients.ts';
-import type { BranchRun, LoadResult, Resumption } from '../../../src/host/history/messages.ts';
+import type { LinearizeQuery } from '../../../src/host/replayer/clients.ts';
+import type { BranchRun, LoadResult, Resumption } from '../../../src/host/replayer/messages.ts';
 import type { AllowedLaunch, RunMark } from '../../../src/host/thread/messages.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
 import type { StartJournal } from '../files/autosave.ts';
@@ -46,16 +46,16 @@ export interface ClusterHandle {
   snapshot(): Promise<SessionSnapshot>;
   /** Cheaper than `snapshot`, which copies the journal. */
   status(): Promise<{ readonly events: number }>;
-  follow(history: MessagePort): void;
+  follow(replayer: MessagePort): void;
   allow(launch: AllowedLaunch): void;
   stop(): Promise<void>;
   close(): Promise<void>;
 }
 
-export interface HistoryHandle {
+export interface ReplayerHandle {
   onNews: (news: TimelineUpdate) => void;
   onProblem: (problem: MainProblem) => void;
-  load(run: Run, end: RunPlace | null, options: HistoryHandleLoadOptions): Promise<LoadResult>;
+  load(run: Run, end: RunPlace | null, options: ReplayerHandleLoadOptions): Promise<LoadResult>;
   port(): MessagePort;
   flush(): void;
   seek(seq: number, before: number, after: number): Promise<TimelineMoment>;
@@ -63,16 +63,16 @@ export interface HistoryHandle {
   checkpointAt(seq: number): Promise<Resumption>;
   overview(): Promise<Overview>;
   service(place: RunPlace): Promise<ServiceSeries>;
-  linearize(question: LinearizeQuery, options: Pick<HistoryHandleLoadOptions, 'signal'>): Promise<Linearization>;
+  linearize(question: LinearizeQuery, options: Pick<ReplayerHandleLoadOptions, 'signal'>): Promise<Linearization>;
   compare(
     a: BranchRun,
     b: BranchRun,
-    options: Pick<HistoryHandleLoadOptions, 'onProgress' | 'signal'>,
+    options: Pick<ReplayerHandleLoadOptions, 'onProgress' | 'signal'>,
   ): Promise<Comparison>;
   close(): Promise<void>;
 }
 
-export interface HistoryHandleLoadOptions {
+export interface ReplayerHandleLoadOptions {
   readonly run: number;
   readonly expectations?: unknown;
   readonly onProgress?: (share: number) => void;
@@ -85,7 +85,7 @@ export interface ClusterStartOptions {
   readonly directory: string;
   readonly playback: Playback;
   readonly headStart: number;
-  readonly history: MessagePort;
+  readonly replayer: MessagePort;
   /** The checkpoint to resume from; `null` for a new run. */
   readonly resume: Resumption | null;
   /** The allowed program command, or `null` if no process may start. */
@@ -95,7 +95,7 @@ export interface ClusterStartOptions {
 export interface Engine {
   startCluster(start: ClusterStartOptions): Promise<ClusterHandle>;
   /** @param soon whether it is needed at once; otherwise it may start after `settled` */
-  startHistory(soon: boolean): HistoryHandle;
+  startReplayer(soon: boolean): ReplayerHandle;
   readonly startJournal: StartJournal;
   /** Resolves once the window has drawn the run. Deferrable work waits for this. */
   readonly settled: Promise<void>;

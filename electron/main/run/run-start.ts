@@ -1,7 +1,7 @@
 import type { BranchTree } from '../../../src/engine/cluster/run-file/branches.ts';
 import type { RunFile } from '../../../src/engine/cluster/run-file/run-file.ts';
 import type { RunHeader } from '../../../src/engine/cluster/run.ts';
-import type { LoadResult } from '../../../src/host/history/messages.ts';
+import type { LoadResult } from '../../../src/host/replayer/messages.ts';
 import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
 import type { RehearsedStep } from '../../../src/teaching/lesson/rehearsal.ts';
 import type { Expected } from '../../../src/scenario/expect.ts';

@@ -79,7 +79,7 @@ export class RunTree {
     session.assertExact(seq);
     const from = branches.current.id;
     await tasks.run('Forking', async (control) => {
-      const place = await session.queryHistory(seq, (history) => history.checkpointAt(seq));
+      const place = await session.queryReplayer(seq, (replayer) => replayer.checkpointAt(seq));
       await this.#openBranch({ run: place.run, end: place.end, digest: null }, EXACT, control, () => {
         this.#undo.push({ type: 'fork', from, to: branches.fork(place.run, place.end).id });
       });
@@ -104,7 +104,7 @@ export class RunTree {
     this.#undo.push({ type: 'delete', deleted: this.#branches.delete(id) });
   }
 
-  /** @throws CommandError if a branch is unknown; HistoryRequestError */
+  /** @throws CommandError if a branch is unknown; ReplayerRequestError */
   async compare(a: number, b: number): Promise<Comparison> {
     const [session, { tasks }] = [this.#host.session(), this.#host];
     const branches = this.#branches;
@@ -115,7 +115,7 @@ export class RunTree {
       return { id, run, end };
     };
     return tasks.run('Comparing branches', ({ progress, signal }) =>
-      session.history.compare(side(a), side(b), { onProgress: progress, signal }),
+      session.replayer.compare(side(a), side(b), { onProgress: progress, signal }),
     );
   }
 

@@ -8,7 +8,7 @@ import { kindOf } from '../../../src/engine/cluster/run-file/kind.ts';
 import { isRunFile } from '../../../src/engine/cluster/run-file/run-file.ts';
 import { parseComparisonFile } from '../../../src/experiments/compare/run/file.ts';
 import { comparisonStartOf, startOfSaved, type ComparisonStart } from '../../../src/experiments/compare/run/start.ts';
-import type { LoadResult } from '../../../src/host/history/messages.ts';
+import type { LoadResult } from '../../../src/host/replayer/messages.ts';
 import type { RecoveredSession } from '../../../src/host/recent-runs.ts';
 import { readRunText } from '../../../src/host/run-file.ts';
 import { completeNetwork } from '../../../src/engine/network/settings.ts';

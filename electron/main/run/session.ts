@@ -1,5 +1,5 @@
 /**
- * One open branch of a run, with its own threads. Branches of one tree share the history thread, which caches their
+ * One open branch of a run, with its own threads. Branches of one tree share the replayer thread, which caches their
  * common prefix.
  */
 import type { CommandPlace, MainProblem } from '../../../src/contract/contract.ts';
@@ -11,18 +11,18 @@ import type { RunFile } from '../../../src/engine/cluster/run-file/run-file.ts';
 import { canNodeExist, noNodeText } from '../../../src/engine/cluster/run-file/schema.ts';
 import type { ProgressMark } from '../../../src/engine/cluster/run-file/journal.ts';
 import type { RunPlace, RunHeader } from '../../../src/engine/cluster/run.ts';
-import type { LinearizeQuery } from '../../../src/host/history/clients.ts';
-import { HistoryRequestError } from '../../../src/host/history/history-client.ts';
+import type { LinearizeQuery } from '../../../src/host/replayer/clients.ts';
+import { ReplayerRequestError } from '../../../src/host/replayer/replayer-client.ts';
 import type { SessionProgress } from '../../../src/host/session-journal.ts';
 import { proofSummaryOf } from '../../../src/protocols/proofs.ts';
-import type { LoadResult } from '../../../src/host/history/messages.ts';
+import type { LoadResult } from '../../../src/host/replayer/messages.ts';
 import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
 import type { Expected } from '../../../src/scenario/expect.ts';
 import { programOf } from '../../../src/protocols/program/config.ts';
 import { TimelineBuffer } from './timeline-buffer.ts';
 import { assertSupported, Recording } from '../own/recording.ts';
-import type { ClusterHandle, Engine, HistoryHandle, RunSoFar, SessionSnapshot } from './handles.ts';
+import type { ClusterHandle, Engine, ReplayerHandle, RunSoFar, SessionSnapshot } from './handles.ts';
 import type { TaskControl } from '../tasks.ts';
 
 export interface RunSessionOptions {
@@ -54,7 +54,7 @@ const LATEST_POSITION_TIMEOUT_MS = 1000;
 export const EXACT: ReplayVerdict = { readOnly: '', exactUpTo: 0 };
 
 interface RunSessionParts {
-  readonly history: HistoryHandle;
+  readonly replayer: ReplayerHandle;
   readonly timeline: TimelineBuffer;
   readonly cluster: ClusterHandle;
   readonly begun: RunSoFar;
@@ -67,7 +67,7 @@ export class RunSession {
   readonly title: string;
   readonly header: RunHeader;
   readonly cluster: ClusterHandle;
-  readonly history: HistoryHandle;
+  readonly replayer: ReplayerHandle;
   readonly timeline: TimelineBuffer;
   readonly expected: Expected | null;
   /** The position at which the session was opened. */
@@ -88,7 +88,7 @@ export class RunSession {
   onJournal: (news: SessionProgress) => void = () => {};
   readonly #engine: Engine;
   readonly #directory: string;
-  #historyLost = false;
+  #replayerLost = false;
   #hasEnded = false;
   #linearizeController = new AbortController();
   #onProblem: ((problem: MainProblem) => void) | null = null;
@@ -107,7 +107,7 @@ export class RunSession {
     this.journal = [...parts.begun.run.journal];
     this.readOnly = parts.verdict.readOnly;
     this.exactUpTo = parts.verdict.exactUpTo;
-    this.history = parts.history;
+    this.replayer = parts.replayer;
     this.timeline = parts.timeline;
     this.cluster = parts.cluster;
     this.recording = programOf(this.header) && new Recording(this, start.launch ?? null, parts.isResumed === true);
@@ -126,8 +126,8 @@ export class RunSession {
       this.#hasEnded = true;
       this.onLost();
     };
-    this.history.onProblem = (problem) => {
-      this.#historyLost = true;
+    this.replayer.onProblem = (problem) => {
+      this.#replayerLost = true;
       this.#reportProblem(problem);
     };
   }
@@ -135,24 +135,24 @@ export class RunSession {
   /** Starts a new run. @throws Error, after cleaning up, if the threads or their storage cannot be created. */
   static async begin(engine: Engine, start: NewRunSessionOptions): Promise<RunSession> {
     const { header, run, expected, launch = null } = start;
-    const history = engine.startHistory(false);
+    const replayer = engine.startReplayer(false);
     const timeline = new TimelineBuffer(run);
-    history.onNews = timeline.take;
+    replayer.onNews = timeline.take;
     try {
       const begun: RunSoFar = { run: { header, journal: [] }, end: { at: 0, seq: 0 } };
-      // Do not wait for the history thread: the cluster can start first, and the history thread reports its own
+      // Do not wait for the replayer thread: the cluster can start first, and the replayer thread reports its own
       // failures.
-      history.load(begun.run, begun.end, { run, expectations: expected }).catch(() => undefined);
-      const cluster = await engine.startCluster({ ...start, launch, history: history.port(), resume: null });
-      return new RunSession(engine, start, { history, timeline, cluster, begun, verdict: EXACT });
+      replayer.load(begun.run, begun.end, { run, expectations: expected }).catch(() => undefined);
+      const cluster = await engine.startCluster({ ...start, launch, replayer: replayer.port(), resume: null });
+      return new RunSession(engine, start, { replayer, timeline, cluster, begun, verdict: EXACT });
     } catch (error) {
-      await close([history], engine, start.directory);
+      await close([replayer], engine, start.directory);
       throw error;
     }
   }
 
   /**
-   * Replays a run to its end with a new history, and resumes from there.
+   * Replays a run to its end with a new replayer, and resumes from there.
    * @param judge decides from the replay's result whether the run may continue
    * @throws Error, after cleaning up, if loading fails.
    */
@@ -163,17 +163,17 @@ export class RunSession {
     judge: (loaded: LoadResult) => ReplayVerdict,
     control: TaskControl,
   ): Promise<RunSession> {
-    const history = engine.startHistory(true);
+    const replayer = engine.startReplayer(true);
     try {
-      return await RunSession.#loadAndResume(engine, start, history, wanted, judge, control);
+      return await RunSession.#loadAndResume(engine, start, replayer, wanted, judge, control);
     } catch (error) {
-      await close([history], engine, start.directory);
+      await close([replayer], engine, start.directory);
       throw error;
     }
   }
 
   /**
-   * Opens another branch of the same tree and passes the history to it. The caller still closes this session's threads.
+   * Opens another branch of the same tree and passes the replayer to it. The caller still closes this session's threads.
    * @throws Error if the branch does not replay; this session is then unchanged.
    */
   async openSuccessor(
@@ -182,7 +182,7 @@ export class RunSession {
     verdict: ReplayVerdict,
     control: TaskControl,
   ): Promise<RunSession> {
-    const { history } = this;
+    const { replayer } = this;
     const judge = ({ divergence, digest }: LoadResult): ReplayVerdict => {
       if (divergence !== null) throw new CommandError(`this moment cannot be replayed: ${divergence}`);
       if (wanted.digest === null || wanted.digest === digest) return verdict;
@@ -192,13 +192,13 @@ export class RunSession {
       return await RunSession.#loadAndResume(
         this.#engine,
         { ...start, launch: this.recording?.launch },
-        history,
+        replayer,
         wanted,
         judge,
         control,
       );
     } catch (error) {
-      await this.#reclaimHistory().catch(this.#engine.report);
+      await this.#reclaimReplayer().catch(this.#engine.report);
       await this.#engine.discard(start.directory).catch(this.#engine.report);
       throw error;
     }
@@ -207,18 +207,18 @@ export class RunSession {
   static async #loadAndResume(
     engine: Engine,
     start: RunSessionOptions,
-    history: HistoryHandle,
+    replayer: ReplayerHandle,
     wanted: RunSoFar,
     judge: (loaded: LoadResult) => ReplayVerdict,
     control: TaskControl,
   ): Promise<RunSession> {
     const { run, expected } = start;
     const timeline = new TimelineBuffer(run);
-    history.onNews = timeline.take;
+    replayer.onNews = timeline.take;
     const options = { run, expectations: expected, onProgress: control.progress, signal: control.signal };
-    const loaded = await history.load(wanted.run, wanted.end, options);
+    const loaded = await replayer.load(wanted.run, wanted.end, options);
     const verdict = judge(loaded);
-    const resume = await history.checkpointAt(loaded.seq);
+    const resume = await replayer.checkpointAt(loaded.seq);
     control.signal.throwIfAborted();
     const cluster = await engine.startCluster({
       header: wanted.run.header,
@@ -226,11 +226,11 @@ export class RunSession {
       directory: start.directory,
       playback: start.playback,
       headStart: 0,
-      history: history.port(),
+      replayer: replayer.port(),
       resume,
       launch: start.launch ?? null,
     });
-    return new RunSession(engine, start, { history, timeline, cluster, begun: resume, verdict, isResumed: true });
+    return new RunSession(engine, start, { replayer, timeline, cluster, begun: resume, verdict, isResumed: true });
   }
 
   info(branch: number, file: string, { stage = [], notes = [] }: Pick<RunFile, 'stage' | 'notes'>): SessionInfo {
@@ -259,9 +259,9 @@ export class RunSession {
   }
 
   async waitForDecisionCount(): Promise<void> {
-    const status = this.#historyLost ? null : await this.#unlessEnded(() => this.cluster.status());
+    const status = this.#replayerLost ? null : await this.#unlessEnded(() => this.cluster.status());
     if (status === null || this.#hasEnded) return;
-    this.history.flush();
+    this.replayer.flush();
     await this.timeline.waitForSeq(status.events, LATEST_POSITION_TIMEOUT_MS);
   }
 
@@ -315,24 +315,24 @@ export class RunSession {
   }
 
   /**
-   * Queries the history after `seq` events, and retries once it has caught up if it is behind.
-   * @throws HistoryRequestError if the history cannot answer.
+   * Queries the replayer after `seq` events, and retries once it has caught up if it is behind.
+   * @throws ReplayerRequestError if the replayer cannot answer.
    */
-  async queryHistory<T>(seq: number, ask: (history: HistoryHandle) => Promise<T>): Promise<T> {
+  async queryReplayer<T>(seq: number, ask: (replayer: ReplayerHandle) => Promise<T>): Promise<T> {
     try {
-      return await ask(this.history);
+      return await ask(this.replayer);
     } catch (error) {
-      if (!(error instanceof HistoryRequestError) || this.#historyLost) throw error;
+      if (!(error instanceof ReplayerRequestError) || this.#replayerLost) throw error;
       if (seq > (await this.cluster.status()).events) throw error;
       await this.timeline.waitForSeq(seq, CATCH_UP_MS);
-      return ask(this.history);
+      return ask(this.replayer);
     }
   }
 
   linearize(question: LinearizeQuery): Promise<Linearization> {
     this.#linearizeController.abort();
     const { signal } = (this.#linearizeController = new AbortController());
-    return this.queryHistory(question.seq, (history) => history.linearize(question, { signal }));
+    return this.queryReplayer(question.seq, (replayer) => replayer.linearize(question, { signal }));
   }
 
   assertHasNode(node: NodeId): void {
@@ -351,14 +351,14 @@ export class RunSession {
     throw new CommandError(`${this.readOnly}${known}`);
   }
 
-  /** Closes the threads and removes their storage. Pass `continues` if a successor owns the history. */
-  async close(history: 'ends' | 'continues'): Promise<void> {
+  /** Closes the threads and removes their storage. Pass `continues` if a successor owns the replayer. */
+  async close(replayer: 'ends' | 'continues'): Promise<void> {
     this.#hasEnded = true;
     this.onFrame = () => {};
     this.onJournal = () => {};
     this.cluster.onProblem = () => {};
-    if (history === 'ends') this.history.onProblem = () => {};
-    await close(history === 'ends' ? [this.cluster, this.history] : [this.cluster], this.#engine, this.#directory);
+    if (replayer === 'ends') this.replayer.onProblem = () => {};
+    await close(replayer === 'ends' ? [this.cluster, this.replayer] : [this.cluster], this.#engine, this.#directory);
   }
 
   /** Runs a request to the session's threads. Returns `null` if they have ended, or end before they reply. */
@@ -367,13 +367,13 @@ export class RunSession {
     return ask().catch((error: unknown) => (this.#hasEnded ? null : Promise.reject(error)));
   }
 
-  /** Reconnects the history to this session after a failed branch switch. */
-  async #reclaimHistory(): Promise<void> {
-    this.history.onNews = this.timeline.take;
+  /** Reconnects the replayer to this session after a failed branch switch. */
+  async #reclaimReplayer(): Promise<void> {
+    this.replayer.onNews = this.timeline.take;
     const { run, expected } = this;
     const now = await this.cluster.snapshot();
-    await this.history.load(now.run, now.end, { run, expectations: expected });
-    this.cluster.follow(this.history.port());
+    await this.replayer.load(now.run, now.end, { run, expectations: expected });
+    this.cluster.follow(this.replayer.port());
   }
 
   #reportProblem(problem: MainProblem): void {

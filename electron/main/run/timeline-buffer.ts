@@ -1,4 +1,4 @@
-/** Accumulates the history's timeline updates, so that a window that attaches later gets them all. */
+/** Accumulates the replayer's timeline updates, so that a window that attaches later gets them all. */
 import type { TimelineMark, TimelineUpdate } from '../../../src/engine/cluster/timeline.ts';
 import type { RunPlace } from '../../../src/engine/cluster/run.ts';
 
@@ -28,7 +28,7 @@ export class TimelineBuffer {
     this.onNews(news);
   };
 
-  /** Waits until the history has verified `seq` events, finds a divergence, or `within` wall-clock ms pass. */
+  /** Waits until the replayer has verified `seq` events, finds a divergence, or `within` wall-clock ms pass. */
   async waitForSeq(seq: number, within: number): Promise<void> {
     await new Promise<void>((resolve) => {
       const waiting: SeqWaiter = { seq, resolve, timer: setTimeout(() => this.#end(waiting), within) };

@@ -3,15 +3,15 @@
 import { ListChecks, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { exactnessOf, expectationsText } from '../../actions/status-actions.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 
-const history = useHistory();
+const timeline = useTimeline();
 const run = useRun();
 const ui = useUi();
-const isInexact = computed(() => exactnessOf({ run, history }) === 'not exact');
-const states = computed(() => history.expectations.map(({ state }) => state));
+const isInexact = computed(() => exactnessOf({ run, timeline }) === 'not exact');
+const states = computed(() => timeline.expectations.map(({ state }) => state));
 </script>
 
 <template>
@@ -20,10 +20,10 @@ const states = computed(() => history.expectations.map(({ state }) => state));
     type="button"
     class="bar-chip"
     :class="{ alarm: states.includes('broken') }"
-    :aria-label="`Expectations: ${expectationsText(history)}`"
+    :aria-label="`Expectations: ${expectationsText(timeline)}`"
     @click="ui.open({ name: 'expectations' })"
   >
-    <ListChecks aria-hidden="true" />{{ expectationsText(history) }}
+    <ListChecks aria-hidden="true" />{{ expectationsText(timeline) }}
   </button>
   <button
     v-if="isInexact"

@@ -12,7 +12,7 @@ import { computed } from 'vue';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import ActionItem from '../../components/ActionItem.vue';
 import { useFiles } from '../../stores/files.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import RecentRuns from './RecentRuns.vue';
@@ -20,7 +20,7 @@ import RecentRuns from './RecentRuns.vue';
 const run = useRun();
 const files = useFiles();
 const ui = useUi();
-const history = useHistory();
+const timeline = useTimeline();
 
 const groups = [
   ['new-run', 'given', 'run-again', 'rerun-program', 'stop-program', 'compare-protocols', 'experiment'],
@@ -59,8 +59,8 @@ const title = computed(() => {
           <ActionItem v-for="name in group" :key="name" :name="name" />
           <RecentRuns v-if="group.includes('open')" />
         </template>
-        <ActionItem v-if="history.expectations.length > 0" name="expectations" />
-        <DropdownMenuLabel class="menu-label">{{ countText(history.total) }} events</DropdownMenuLabel>
+        <ActionItem v-if="timeline.expectations.length > 0" name="expectations" />
+        <DropdownMenuLabel class="menu-label">{{ countText(timeline.total) }} events</DropdownMenuLabel>
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>

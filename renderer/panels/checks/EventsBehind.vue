@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { ViolationWorld } from '../../../src/engine/cluster/world/world.ts';
 import { clockText } from '../../../src/util/format.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { sentenceParts } from '../log/sentences.ts';
@@ -12,7 +12,7 @@ import { useEventSentences } from './event-sentences.ts';
 const props = defineProps<{ violation: ViolationWorld }>();
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const selection = useSelection();
 const sentences = useEventSentences(() => props.violation.events);
 
@@ -23,13 +23,13 @@ const rows = computed(() =>
       seq,
       found,
       parts: found === null ? [] : sentenceParts(run.face, found.text),
-      shown: history.position === seq + 1,
+      shown: timeline.position === seq + 1,
     };
   }),
 );
 
 function showEvent(seq: number): void {
-  history.seek(seq + 1);
+  timeline.seek(seq + 1);
   const node = sentences.get(seq)?.node ?? null;
   if (node !== null) selection.selectNode(node);
 }

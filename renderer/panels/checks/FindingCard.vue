@@ -3,7 +3,7 @@
 import { TriangleAlert, X } from '@lucide/vue';
 import NodeText from '../../components/NodeText.vue';
 import { useFiles } from '../../stores/files.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 
@@ -14,7 +14,7 @@ defineEmits<{ close: [] }>();
 const run = useRun();
 const ui = useUi();
 const files = useFiles();
-const history = useHistory();
+const timeline = useTimeline();
 </script>
 
 <template>
@@ -32,7 +32,7 @@ const history = useHistory();
         <li v-for="(line, i) in account" :key="i"><NodeText :text="line" /></li>
       </ol>
       <div class="buttons">
-        <button v-if="seq !== undefined" type="button" class="button primary" @click="history.seek(seq + 1)">
+        <button v-if="seq !== undefined" type="button" class="button primary" @click="timeline.seek(seq + 1)">
           Show the moment
         </button>
         <slot name="buttons" />

@@ -5,7 +5,7 @@ import { computed, onUnmounted, ref, watch } from 'vue';
 import type { ViolationWorld } from '../../../src/engine/cluster/world/world.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useChecks } from '../../stores/checks.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import CorrectionNote from './CorrectionNote.vue';
 import EventsBehind from './EventsBehind.vue';
 import { factsText, useViolationLocationText } from './violation-text.ts';
@@ -13,7 +13,7 @@ import { factsText, useViolationLocationText } from './violation-text.ts';
 const props = defineProps<{ violations: readonly ViolationWorld[] }>();
 
 const checks = useChecks();
-const history = useHistory();
+const timeline = useTimeline();
 const placeText = useViolationLocationText();
 const at = ref(0);
 const violation = computed(() => props.violations[Math.min(at.value, props.violations.length - 1)]!);
@@ -65,7 +65,7 @@ onUnmounted(() => (checks.marked = []));
     <CorrectionNote :check="violation.check" />
     <div class="buttons">
       <UiTip text="Shows the moment at which the check failed.">
-        <button type="button" class="button" @click="history.seek(violation.seq + 1)">Show the moment</button>
+        <button type="button" class="button" @click="timeline.seek(violation.seq + 1)">Show the moment</button>
       </UiTip>
       <UiTip text="Marks the events that led to it on the timeline.">
         <button type="button" class="button ghost" :aria-pressed="isMarked" @click="mark">On the timeline</button>

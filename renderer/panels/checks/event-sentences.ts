@@ -1,4 +1,4 @@
-/** Describes the events that led to a violation, from cached log rows or else from the history thread. */
+/** Describes the events that led to a violation, from cached log rows or else from the replayer thread. */
 import { reactive, watch } from 'vue';
 import { sentence, type LogRow } from '../../../src/contract/index.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
@@ -39,7 +39,7 @@ export function useEventSentences(events: () => readonly number[]): ReadonlyMap<
 
   async function fetchRow(of: number, seq: number): Promise<void> {
     requested.add(seq);
-    const answer = await window.synod.request('history:seek', {
+    const answer = await window.synod.request('timeline:seek', {
       run: of,
       seq: seq + 1,
       before: 1,

@@ -16,7 +16,7 @@ import UiEmpty from '../../components/UiEmpty.vue';
 import UiTip from '../../components/UiTip.vue';
 import { paintShapes } from '../../shape-painter.ts';
 import { useCone } from '../../stores/cone.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { usePacketKinds } from '../../stores/packet-kinds.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
@@ -35,7 +35,7 @@ const TIP_WIDTH = 300;
 const TIP_GAP = 14;
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const kinds = usePacketKinds();
 const selection = useSelection();
 const cone = useCone();
@@ -57,7 +57,7 @@ const lanes = computed<readonly NodeId[]>(() =>
 /** The trace is mutated in place, so reading `version` makes callers depend on it. */
 const liveTrace = () => (traceStore.version, traceStore.trace);
 /**
- * Returns the trace to draw: the live one, or an older one from the history thread if the user scrolled that far back.
+ * Returns the trace to draw: the live one, or an older one from the replayer thread if the user scrolled that far back.
  */
 const visibleTrace = () => {
   const known = liveTrace();
@@ -132,7 +132,7 @@ function pick(target: DiagramTarget | null): void {
     why.ask({ type: 'slot', slot: target.sign.slot });
   cone.select(target.step, target.seq);
   selection.selectNode(target.node);
-  history.seek(target.seq + 1);
+  timeline.seek(target.seq + 1);
 }
 
 function act(key: string): boolean {

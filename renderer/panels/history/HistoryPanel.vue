@@ -3,7 +3,7 @@ import { onMounted, onUnmounted } from 'vue';
 import { historyBefore } from '../../../src/check/linearizability/history.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useLinearizability } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import HistoryChart from './HistoryChart.vue';
@@ -11,7 +11,7 @@ import HistoryChart from './HistoryChart.vue';
 const { shown = true } = defineProps<{ shown?: boolean }>();
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const linearizability = useLinearizability();
 
 function judgedHistory() {
@@ -40,7 +40,7 @@ onUnmounted(() => (linearizability.shown = false));
       :history="judgedHistory"
       model="database"
       :moment="run.past?.at ?? null"
-      :seek="history.seek"
+      :seek="timeline.seek"
       :can-search-on="linearizability.canRaiseStateLimit"
       @search-on="linearizability.raiseStateLimit()"
     />

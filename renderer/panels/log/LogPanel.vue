@@ -7,7 +7,7 @@ import type { NodeId } from '../../../src/kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useFixedRows } from '../../fixed-rows.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useStage } from '../../stores/stage.ts';
@@ -36,7 +36,7 @@ const MOMENT_AT = 0.7;
 type RowPlace = 'before' | 'moment' | 'ahead';
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const stage = useStage();
 const selection = useSelection();
 const sentenceOf = sentenceCache(() => run.protocol);
@@ -239,7 +239,7 @@ function select(row: LogRow, at: number, pointer: MouseEvent): void {
   marked.clear(row.event.seq);
   // Keep the clicked row under the pointer.
   anchor = (at + 1) * ROW_HEIGHT - top.value;
-  history.seek(row.event.seq + 1);
+  timeline.seek(row.event.seq + 1);
   selection.selectNode(subjectOf(row));
   if (row.event.type === 'chosen' || row.event.type === 'decided') selection.selectSlot(row.event.slot);
 }

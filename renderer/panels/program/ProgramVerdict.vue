@@ -3,7 +3,7 @@ import { CircleCheck, CircleHelp, CircleX, Hourglass } from '@lucide/vue';
 import { computed } from 'vue';
 import { programVerdict } from '../../../src/check/linearizability/answered.ts';
 import { useChecks } from '../../stores/checks.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useLinearizability } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -15,13 +15,13 @@ const words = { passed: 'Linearizable', violation: 'Not linearizable', unanswere
 
 const run = useRun();
 const checks = useChecks();
-const history = useHistory();
+const timeline = useTimeline();
 const ui = useUi();
 const linearizability = useLinearizability();
 const state = computed(() => verdictStateOf(linearizability.judged));
 /** Another check has failed, so a pass here would seem to deny it. *History* still has this verdict. */
 const isEclipsed = computed(
-  () => state.value === 'linearizable' && (checks.known.length > 0 || history.incident !== null),
+  () => state.value === 'linearizable' && (checks.known.length > 0 || timeline.incident !== null),
 );
 const tip = computed(() => {
   const { judged } = linearizability;

@@ -3,7 +3,7 @@ import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '../../../src/kit/protocol.ts';
 import UiSelect from '../../components/UiSelect.vue';
 import { useChecks } from '../../stores/checks.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttled } from '../../throttle.ts';
 import LowerTools from '../lower/LowerTools.vue';
@@ -17,11 +17,11 @@ const ALL = 'all';
 
 const run = useRun();
 const checks = useChecks();
-const history = useHistory();
+const timeline = useTimeline();
 /** The servers that the run's first failure names, as `n1, n3`; empty without one. */
 const involved = computed(() => {
   const named: readonly string[] =
-    checks.known[0]?.text.match(/\bn\d+\b/g) ?? history.incident?.servers.map(nameOf) ?? [];
+    checks.known[0]?.text.match(/\bn\d+\b/g) ?? timeline.incident?.servers.map(nameOf) ?? [];
   return run.nodes
     .map(nameOf)
     .filter((name) => named.includes(name))

@@ -29,7 +29,7 @@ const refresh = throttled<unknown>(REFRESH_MS, async () => {
   const asked = place.value;
   if (asked === null || isFetching || isUnmounted) return;
   isFetching = true;
-  const answer = await bridge.request('history:service', asked);
+  const answer = await bridge.request('timeline:service', asked);
   isFetching = false;
   if (asked.run === run.session?.run) {
     series.value = answer.ok ? answer.value : null;

@@ -9,7 +9,7 @@ import { capital, latencyText } from '../../../src/util/format.ts';
 import NodeText from '../../components/NodeText.vue';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useFuture } from '../../stores/future.ts';
 
@@ -18,7 +18,7 @@ const NEXT_MAX = 3;
 const run = useRun();
 const future = useFuture();
 const files = useFiles();
-const history = useHistory();
+const timeline = useTimeline();
 const library = shallowRef<readonly LibraryListing[]>([]);
 const icons = { met: CircleCheck, broken: CircleX, open: CircleDashed, 'not-evaluated': CircleQuestionMark };
 
@@ -32,8 +32,8 @@ const lesson = computed<Pick<LibraryListing, 'title' | 'description'> | null>(()
 /** The current time, rounded down to 100 ms so that the list does not re-render on every frame. */
 const now = computed(() => Math.floor(run.frameNow / 100_000) * 100_000);
 /** Expectations are hidden before a question, because they would reveal the answer. */
-const isQuestionAhead = computed(() => history.stops.some((at) => at > run.frameNow));
-const done = computed(() => history.conditioned.filter((seq) => run.past === null || seq < run.past.seq).length);
+const isQuestionAhead = computed(() => timeline.stops.some((at) => at > run.frameNow));
+const done = computed(() => timeline.conditioned.filter((seq) => run.past === null || seq < run.past.seq).length);
 const next = computed(() => {
   let [latest, conditional] = [0, 0];
   const waiting = (run.session?.header.script ?? []).flatMap(
@@ -59,7 +59,7 @@ const next = computed(() => {
 });
 
 const expectations = computed(() =>
-  history.expectations.map((one) => {
+  timeline.expectations.map((one) => {
     const [, never, name, when] = /^(never )?(\w+) violated(.*)$/.exec(one.text) ?? [];
     const rule = run.session?.proven.checks.find((check) => check.name === name)?.meaning;
     return rule === undefined ? one : { ...one, text: `this rule ${never ? 'holds' : 'is broken'}${when}: ${rule}` };

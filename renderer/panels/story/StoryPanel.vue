@@ -3,7 +3,7 @@
 import { onMounted, shallowRef, watch } from 'vue';
 import NodeText from '../../components/NodeText.vue';
 import { inOwnFrame } from '../../animation-frames.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../throttle.ts';
@@ -15,7 +15,7 @@ const EVERY_MS = 200;
 const EVERY_FAST_MS = 600;
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const lesson = useLesson();
 const entries = shallowRef<readonly StoryEntry[]>([]);
 let story: Story | null = null;
@@ -36,7 +36,7 @@ function update(): void {
     if (row.event.seq >= moment) break;
     story.addRow(row, world);
   }
-  const all = withIncident(story.entries(world), history.shownIncident);
+  const all = withIncident(story.entries(world), timeline.shownIncident);
   entries.value = run.withholds ? withoutVerdicts(all) : all;
 }
 
@@ -50,7 +50,7 @@ const updateThrottled = throttledTogether<null>(
   () => run.updateInterval(EVERY_MS, EVERY_FAST_MS),
   () => (run.fast ? inOwnFrame(update) : update()),
 );
-watch([() => run.world?.seq, () => run.playing, () => history.shownIncident], () => updateThrottled(null));
+watch([() => run.world?.seq, () => run.playing, () => timeline.shownIncident], () => updateThrottled(null));
 watch(() => run.withholds, update);
 watch([() => run.session?.run, () => run.past, () => run.backfills, () => lesson.shown], rebuild);
 onMounted(rebuild);
@@ -69,7 +69,7 @@ onMounted(rebuild);
         :class="tone"
         :style="node === null ? undefined : { '--of': `var(--node-${node})` }"
       >
-        <button type="button" aria-description="Shows this moment" @click="history.seek(seq + 1)">
+        <button type="button" aria-description="Shows this moment" @click="timeline.seek(seq + 1)">
           <NodeText class="title" :text="title" /><time>{{ timeText(at) }}</time>
           <NodeText v-if="detail" class="detail" :text="detail" />
         </button>

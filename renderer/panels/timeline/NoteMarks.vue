@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useNotes } from '../../stores/notes.ts';
 import { useRun } from '../../stores/run.ts';
 import { useFuture } from '../../stores/future.ts';
@@ -13,7 +13,7 @@ const props = defineProps<{
 }>();
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const notes = useNotes();
 const future = useFuture();
 const marks = computed(() =>
@@ -23,7 +23,7 @@ const marks = computed(() =>
       future.isHidden ? Math.max(reached.value, notes.list.findIndex((note) => note === notes.shown) + 1) : undefined,
     )
     .map((note) => {
-      void history.version;
+      void timeline.version;
       const seq = notes.momentOf(note);
       return { note, seq, isAhead: seq >= props.total };
     }),
@@ -42,7 +42,7 @@ const reached = computed(() => notes.list.filter(({ at }) => at <= run.frameNow)
       :style="{ left: `${places[i]}px` }"
       :title="`${preciseTime(note.at)}: ${note.text}`"
       :aria-label="`${note.answers === undefined ? 'Note' : 'Question'} at ${preciseTime(note.at)}: ${note.text}`"
-      @click="isAhead ? notes.show(note) : (history.seek(seq), notes.show(note))"
+      @click="isAhead ? notes.show(note) : (timeline.seek(seq), notes.show(note))"
     >
       {{ note.answers === undefined ? i + 1 : '?' }}
     </button>

@@ -6,13 +6,13 @@ import { speeds, type Speed } from '../../../src/engine/cluster/events/frames.ts
 import ActionButton from '../../components/ActionButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import RunClock from './RunClock.vue';
 import { speedText } from './speed-text.ts';
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 
 const speed = computed({
   get: () => String(run.speed),
@@ -27,12 +27,12 @@ const choices = computed(() => {
 <template>
   <div class="playback" role="group" aria-label="Playback">
     <ActionButton name="step-back" look="ghost" square />
-    <ActionButton v-if="run.isRecording && !history.isPast" name="stop-program" look="primary" square>
+    <ActionButton v-if="run.isRecording && !timeline.isPast" name="stop-program" look="primary" square>
       <template #icon><Square class="solid" aria-hidden="true" /></template
     ></ActionButton>
     <ActionButton v-else name="play-pause" look="primary" square>
       <template #icon
-        ><component :is="run.playing || history.replaying ? Pause : Play" class="solid" aria-hidden="true"
+        ><component :is="run.playing || timeline.replaying ? Pause : Play" class="solid" aria-hidden="true"
       /></template>
     </ActionButton>
     <ActionButton name="step" look="ghost" square />

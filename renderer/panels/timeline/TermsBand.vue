@@ -4,7 +4,7 @@ import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '../../../src/kit/protocol.ts';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { ledRanks, rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { scaledContextOf, useTokens } from '../../tokens.ts';
 import { onResize } from '../../use-size.ts';
@@ -26,7 +26,7 @@ const TIP_WIDTH = 300;
 const SPOKEN_MAX = 5;
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const memory = new TermMemory();
 const band = ref<HTMLElement | null>(null);
 const canvas = ref<HTMLCanvasElement | null>(null);
@@ -46,7 +46,7 @@ function ends({ seq, untilSeq }: TermSpan): { readonly left: number; readonly ri
 
 function collect(): void {
   spans.value = memory
-    .spans(run.face, history.marks())
+    .spans(run.face, timeline.marks())
     .filter(({ seq }) => seq < run.horizon)
     .map((span) => ((span.untilSeq ?? 0) < run.horizon ? span : { ...span, until: null, untilSeq: undefined }));
   const later = spans.value.flatMap(({ rank, seq }) => (rank && seq >= (run.world?.terms[0]?.seq ?? 0) ? rank : []));
@@ -125,7 +125,7 @@ watch(
   (terms) => terms !== undefined && memory.learn(terms) && collect(),
   { immediate: true },
 );
-watch(() => history.version, collect);
+watch(() => timeline.version, collect);
 // Paint in the same frame as the track below.
 watch([() => props.total, () => props.position, width], paint, { flush: 'post' });
 </script>
@@ -138,7 +138,7 @@ watch([() => props.total, () => props.position, width], paint, { flush: 'post' }
     :style="{ height: `${HEIGHT}px` }"
     @pointermove="move"
     @pointerleave="pointer = null"
-    @click="pointed !== null && history.seek(pointed.seq + 1)"
+    @click="pointed !== null && timeline.seek(pointed.seq + 1)"
   >
     <canvas ref="canvas" class="canvas" aria-hidden="true" />
     <p class="sr-only">Leaders: {{ spoken === '' ? 'none yet' : spoken }}</p>

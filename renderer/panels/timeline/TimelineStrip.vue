@@ -5,7 +5,7 @@ import { inOwnFrame } from '../../animation-frames.ts';
 import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useColumn } from '../../stores/column.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../throttle.ts';
 import TermsBand from './TermsBand.vue';
@@ -18,14 +18,14 @@ import ProposeField from '../quick/ProposeField.vue';
 const FOLLOW_EVERY_MS = 600;
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const branches = useBranches();
 const column = useColumn();
-const shown = shallowRef({ total: history.total, position: history.position });
-const past = computed(() => history.isPast);
+const shown = shallowRef({ total: timeline.total, position: timeline.position });
+const past = computed(() => timeline.isPast);
 /** The displayed moment's time. It is estimated until that moment has loaded. */
 const at = computed(() =>
-  run.past !== null && run.past.seq === shown.value.position ? run.past.at : history.scale().at(shown.value.position),
+  run.past !== null && run.past.seq === shown.value.position ? run.past.at : timeline.scale().at(shown.value.position),
 );
 const place = computed(() => `event ${countText(shown.value.position)} of ${countText(shown.value.total)}`);
 const text = computed(() =>
@@ -35,13 +35,16 @@ const text = computed(() =>
 );
 
 function update(): void {
-  const { total, position } = history;
+  const { total, position } = timeline;
   if (total !== shown.value.total || position !== shown.value.position) shown.value = { total, position };
 }
 
 const updateThrottled = throttledTogether<null>(FOLLOW_EVERY_MS, () => (run.fast ? inOwnFrame(update) : update()));
-watch([() => run.past, () => history.seekTarget], update, { flush: 'sync' });
-watch([() => history.total, () => history.position, () => run.playing], () => (past.value || !run.playing) && update());
+watch([() => run.past, () => timeline.seekTarget], update, { flush: 'sync' });
+watch(
+  [() => timeline.total, () => timeline.position, () => run.playing],
+  () => (past.value || !run.playing) && update(),
+);
 watch(
   () => run.liveSeq,
   (seq, before) => (seq < before ? update() : updateThrottled(null)),

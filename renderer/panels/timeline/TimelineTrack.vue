@@ -4,7 +4,7 @@ import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useDecisions } from '../../stores/decisions.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useNotes } from '../../stores/notes.ts';
 import { scaledContextOf, useTokens } from '../../tokens.ts';
 import { onResize } from '../../use-size.ts';
@@ -28,7 +28,7 @@ const TOOLTIP_MARKS_MAX = 4;
 const TIP_WIDTH = 280;
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const branches = useBranches();
 const checks = useChecks();
 const notes = useNotes();
@@ -42,7 +42,7 @@ const clusters = shallowRef<readonly MarkCluster[]>([]);
 const notePlaces = shallowRef<readonly number[]>([]);
 let request: number | null = null;
 
-const past = computed(() => history.isPast);
+const past = computed(() => timeline.isPast);
 const x = computed(() => trackXOf(props.position, props.total, width.value));
 const forks = computed(() => {
   const current = branches.current;
@@ -56,7 +56,7 @@ const hover = computed(() => {
   const seq = momentAt(pointer.value, props.total, width.value);
   const cluster = dragging.value ? null : clusterNear(clusters.value, pointer.value);
   const told = cluster === null ? [] : marksOf(cluster);
-  const at = told[0]?.at ?? history.scale().at(seq);
+  const at = told[0]?.at ?? timeline.scale().at(seq);
   return {
     x: cluster?.x ?? trackXOf(seq, props.total, width.value),
     head: `${told.length === 0 ? 'about ' : ''}${preciseTime(at)}`,
@@ -70,7 +70,7 @@ const tipX = computed(() =>
 );
 
 function marksOf({ from, to, lane }: MarkCluster) {
-  return history
+  return timeline
     .marks()
     .slice(from, to)
     .filter(({ kind }) => markStyles[kind].lane === lane);
@@ -81,7 +81,7 @@ const colour = useTokens(track, paintSoon);
 function paint(): void {
   if (request !== null) cancelAnimationFrame(request);
   request = null;
-  clusters.value = clusterMarks(history.marks(), props.total, width.value);
+  clusters.value = clusterMarks(timeline.marks(), props.total, width.value);
   notePlaces.value = notePositionsOf(notes.moments(), props.total, width.value, clusters.value);
   const context = scaledContextOf(canvas.value, width.value, TRACK_HEIGHT);
   if (context === null) return;
@@ -90,7 +90,7 @@ function paint(): void {
     ...notePlaces.value,
     ...decided.value.map((seq) => trackXOf(Math.min(seq, total), total, width.value)),
   ];
-  const labels = placeMarkLabels(history.marks(), clusters.value, { width: width.value, size: LABEL_SIZE, others });
+  const labels = placeMarkLabels(timeline.marks(), clusters.value, { width: width.value, size: LABEL_SIZE, others });
   paintTrack(context, {
     width: width.value,
     total,
@@ -115,31 +115,31 @@ function along(event: PointerEvent): number {
 function press(event: PointerEvent): void {
   if (event.button !== 0) return;
   track.value?.setPointerCapture(event.pointerId);
-  history.grab();
+  timeline.grab();
   // Snap to a nearby mark, because one pixel can cover a thousand events.
   const cluster = clusterNear(clusters.value, along(event));
-  history.seek(cluster === null ? momentAt(along(event), props.total, width.value) : marksOf(cluster)[0]!.seq + 1);
+  timeline.seek(cluster === null ? momentAt(along(event), props.total, width.value) : marksOf(cluster)[0]!.seq + 1);
   dragging.value = true;
 }
 
 function move(event: PointerEvent): void {
   pointer.value = along(event);
-  if (dragging.value) history.seek(momentAt(pointer.value, props.total, width.value));
+  if (dragging.value) timeline.seek(momentAt(pointer.value, props.total, width.value));
 }
 
 function release(): void {
   if (!dragging.value) return;
   dragging.value = false;
-  history.release();
+  timeline.release();
 }
 
 function onKeydown(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  const page = Math.max(10, Math.round(history.total / 20));
+  const page = Math.max(10, Math.round(timeline.total / 20));
   const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -page, PageUp: page }[event.key];
-  if (by !== undefined) history.seek(history.position + by);
-  else if (event.key === 'Home') history.seek(0);
-  else if (event.key === 'End') history.goLive();
+  if (by !== undefined) timeline.seek(timeline.position + by);
+  else if (event.key === 'Home') timeline.seek(0);
+  else if (event.key === 'End') timeline.goLive();
   else return;
   event.preventDefault();
   event.stopPropagation();
@@ -157,7 +157,7 @@ watch(
   { flush: 'post' },
 );
 const noteMoments = () => notes.moments().map((seq) => Math.min(seq, props.total));
-watch([() => history.version, () => noteMoments().join()], paintSoon);
+watch([() => timeline.version, () => noteMoments().join()], paintSoon);
 </script>
 
 <template>

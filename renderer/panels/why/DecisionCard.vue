@@ -6,7 +6,7 @@ import type { ChosenWorld } from '../../../src/engine/cluster/world/world.ts';
 import NodeText from '../../components/NodeText.vue';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useDecisions } from '../../stores/decisions.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { readable } from '../../../src/view/model/words.ts';
 import { useWhy } from '../../stores/why.ts';
@@ -14,7 +14,7 @@ import { useWhy } from '../../stores/why.ts';
 const props = defineProps<{ chosen: ChosenWorld }>();
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const why = useWhy();
 const decisions = useDecisions();
 const decision = computed(() => decisions.of(props.chosen.slot));
@@ -39,7 +39,7 @@ const text = computed(() => {
     <h3>Could it have gone differently?</h3>
     <p class="text" role="status"><NodeText :text="text" /></p>
     <div class="buttons">
-      <button type="button" class="button" @click="history.seek(decision.seq)">
+      <button type="button" class="button" @click="timeline.seek(decision.seq)">
         <Flag aria-hidden="true" />Show the decision
       </button>
       <button

@@ -4,14 +4,14 @@ import { computed } from 'vue';
 import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { readable } from '../../../src/view/model/words.ts';
 import { useDecisions } from '../../stores/decisions.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { trackXOf } from '../timeline/mark-clusters.ts';
 
 const props = defineProps<{ total: number; width: number }>();
 
 const run = useRun();
-const history = useHistory();
+const timeline = useTimeline();
 const decisions = useDecisions();
 const marks = computed(() =>
   [...decisions.known.values()].flatMap((decision) => {
@@ -40,7 +40,7 @@ const marks = computed(() =>
       :style="{ left: `${x}px` }"
       :title="text"
       :aria-label="text"
-      @click="history.seek(seq)"
+      @click="timeline.seek(seq)"
     />
   </div>
 </template>

@@ -11,7 +11,7 @@ import UiTip from '../../components/UiTip.vue';
 import { slotInFocus } from '../../../src/view/model/slots.ts';
 import { slotWord } from '../../../src/view/model/words.ts';
 import { useFiles } from '../../stores/files.ts';
-import { useHistory } from '../../stores/history.ts';
+import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useTrace } from '../../stores/trace.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -24,7 +24,7 @@ import type { Reason } from '../../../src/view/model/why/reason.ts';
 const run = useRun();
 const ui = useUi();
 const files = useFiles();
-const history = useHistory();
+const timeline = useTimeline();
 const why = useWhy();
 const actions = useActions();
 useTrace().use();
@@ -42,10 +42,10 @@ const isMissing = computed(
 );
 
 function showMoment({ seq, steps }: Reason): void {
-  if (why.campaign === undefined) return history.seek(seq! + 1);
+  if (why.campaign === undefined) return timeline.seek(seq! + 1);
   // Keep this election selected, and jump to just after the step's last message was sent.
   why.ask({ type: 'election', slot: why.subject, since: why.campaign.start.seq });
-  history.seek((steps.at(-1)?.sent.at(-1)?.sentSeq ?? seq!) + 1);
+  timeline.seek((steps.at(-1)?.sent.at(-1)?.sentSeq ?? seq!) + 1);
 }
 
 async function copy(): Promise<void> {
@@ -103,7 +103,7 @@ async function copy(): Promise<void> {
           </button>
         </li>
       </ol>
-      <button v-if="isMissing" type="button" class="button" @click="history.seek(chosen!.seq + 1)">
+      <button v-if="isMissing" type="button" class="button" @click="timeline.seek(chosen!.seq + 1)">
         Go to this moment
       </button>
       <div v-if="explanation.remedies.length > 0" class="remedies">

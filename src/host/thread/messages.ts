@@ -60,8 +60,8 @@ export interface RouterWorkerData {
     readonly journal: readonly JournalEntry[];
     readonly world: World;
   };
-  /** The port to a history that has loaded the run up to its starting position. */
-  readonly history?: MessagePort;
+  /** The port to a replayer that has loaded the run up to its starting position. */
+  readonly replayer?: MessagePort;
   /** For a program's run: the pipe worker's bundle, the nodes' folder, and the command that the user has allowed. */
   readonly program?: { readonly worker: string; readonly folder: string; readonly launch: AllowedLaunch | null };
 }
@@ -91,7 +91,7 @@ export type RouterRequest =
 export type ToRouter =
   | { readonly type: 'request'; readonly id: number; readonly request: RouterRequest }
   | { readonly type: 'acknowledge'; readonly frame: number }
-  | { readonly type: 'follow'; readonly history: MessagePort }
+  | { readonly type: 'follow'; readonly replayer: MessagePort }
   | ToNodes;
 
 export type ToNodes =

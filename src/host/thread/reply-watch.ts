@@ -6,7 +6,7 @@ import type { Scheduler } from '../../engine/cluster/scheduler/scheduler.ts';
 import { InlineCluster } from '../inline.ts';
 import { finish, replayTo } from '../replay.ts';
 
-/** This check blocks the router, so it is limited to small runs. The history thread checks runs of any size. */
+/** This check blocks the router, so it is limited to small runs. The replayer thread checks runs of any size. */
 const EVENTS_MAX = 10_000;
 const CALLS_MAX = 100;
 const STATES_MAX = 2000;

@@ -13,7 +13,7 @@ import { refusalText } from '../../engine/cluster/script/script.ts';
 import type { AnyProtocol } from '../../kit/protocol.ts';
 import { programOf } from '../../protocols/program/config.ts';
 import { frameIntervalMs, type FrameSource } from '../frames.ts';
-import { HistoryFeed } from './history-feed.ts';
+import { ReplayerFeed } from './replayer-feed.ts';
 import { JournalReporter, runMark } from './journal-reporter.ts';
 import type { NodeHost } from './nodes.ts';
 import { Pacer } from './pacer.ts';
@@ -46,19 +46,19 @@ export class RouterServer {
   /** The next virtual time in the playback request's `stops` at which playback pauses, µs. */
   private nextStop = Infinity;
   private yieldedAt = 0;
-  private feed: HistoryFeed | null;
-  /** The port of a history thread to connect after the current time slice. */
+  private feed: ReplayerFeed | null;
+  /** The port of a replayer thread to connect after the current time slice. */
   private follower: MessagePort | null = null;
   private readonly journal: JournalReporter;
   private dirty = true;
 
   constructor(data: RouterWorkerData, protocol: AnyProtocol, tell: (message: FromRouter) => void, clock: () => number) {
-    const { history } = data;
+    const { replayer } = data;
     const Host = programOf(data.header) === null ? ThreadNodes : ProgramNodes;
     this.nodes = new Host(data, protocol, { post: tell, clock, wake: () => this.wake() });
     this.scheduler = this.nodes.scheduler;
     this.frames = this.nodes.frames;
-    this.feed = history === undefined ? null : new HistoryFeed(history, this.scheduler, clock, false);
+    this.feed = replayer === undefined ? null : new ReplayerFeed(replayer, this.scheduler, clock, false);
     this.journal = new JournalReporter(this.scheduler, tell, clock);
     this.pauses = new ViolationPauses(this.scheduler);
     this.playback = data.playback;
@@ -76,7 +76,7 @@ export class RouterServer {
       case 'acknowledge':
         return this.frames?.acknowledge(message.frame);
       case 'follow':
-        this.follower = message.history;
+        this.follower = message.replayer;
         return this.wake();
       default:
         return this.nodes.onMessage(message);
@@ -266,13 +266,13 @@ export class RouterServer {
   }
 
   /**
-   * Publishes new journal entries and events between two time slices. @param now whether to flush the history at once
+   * Publishes new journal entries and events between two time slices. @param now whether to flush the replayer at once
    */
   private publishProgress(now: boolean): void {
     this.journal.report(now);
     this.feed?.onBoundary(now);
     if (this.follower === null) return;
-    this.feed = new HistoryFeed(this.follower, this.scheduler, this.clock, true);
+    this.feed = new ReplayerFeed(this.follower, this.scheduler, this.clock, true);
     this.follower = null;
   }
 

@@ -13,7 +13,7 @@ import type { Frame, Playback } from '../../engine/cluster/events/frames.ts';
 import { actorsOf, type NodeInspection, type RunPlace, type Run, type RunHeader } from '../../engine/cluster/run.ts';
 import { protocolOf } from '../../protocols/kits.ts';
 import { nameOf, type NodeId } from '../../kit/protocol.ts';
-import type { Resumption } from '../history/messages.ts';
+import type { Resumption } from '../replayer/messages.ts';
 import { removeFolder } from '../busy-files.ts';
 import { PendingRequests } from '../pending-requests.ts';
 import type { DiskData } from '../../engine/cluster/disk/disk.ts';
@@ -51,8 +51,8 @@ export interface ThreadClusterOptions {
    */
   readonly headStart?: number;
   readonly resume?: Resumption;
-  /** The port to a history that has loaded the run up to its starting position. */
-  readonly history?: MessagePort;
+  /** The port to a replayer that has loaded the run up to its starting position. */
+  readonly replayer?: MessagePort;
   /** Delays the threads' start until this resolves. Messages are queued meanwhile. */
   readonly after?: Promise<void>;
   readonly nodeHeapMb?: number;
@@ -100,7 +100,7 @@ export class ThreadCluster {
   private begin(): void {
     if (this.requests.closed) return;
     const { options } = this;
-    const { header, run, playback, observe, headStart = 0, resume, history, launch = null } = options;
+    const { header, run, playback, observe, headStart = 0, resume, replayer, launch = null } = options;
     const program = programOf(header);
     const worker = options.workers.program;
     const workerData: RouterWorkerData = {
@@ -113,10 +113,10 @@ export class ThreadCluster {
           world: resume.world,
         },
       }),
-      ...(history && { history }),
+      ...(replayer && { replayer }),
       ...(worker !== undefined && { program: { worker, folder: options.directory, launch } }),
     };
-    const transferList = history === undefined ? [] : [history];
+    const transferList = replayer === undefined ? [] : [replayer];
     // A wall-clock program does not wait, so its router keeps normal priority.
     const lowPriority = program?.mode === 'wall-clock' ? false : undefined;
     this.router = spawnThread(options.workers.router, { workerData, name: 'router', transferList }, lowPriority);
@@ -201,8 +201,8 @@ export class ThreadCluster {
     return this.ask({ type: 'stop' });
   }
 
-  follow(history: MessagePort): void {
-    this.toRouter({ type: 'follow', history }, [history]);
+  follow(replayer: MessagePort): void {
+    this.toRouter({ type: 'follow', replayer }, [replayer]);
   }
 
   replay(journal: readonly JournalEntry[], end: RunPlace): Promise<ThreadReplay> {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { useHistory } from '../../../renderer/stores/history.ts';
+import { useTimeline } from '../../../renderer/stores/timeline.ts';
 import { one, play, settled, advanceClock, type TestScene } from '../mounting.ts';
 import { clearStage, stubStageLayout, placeOf, pointer, stage } from './stage-scene.ts';
 
@@ -66,11 +66,11 @@ it('islands keep their positions in the past, and after going live again', async
   );
   await play(made, 1_000_000);
   const now = await settledPlaces();
-  useHistory().seek(seq);
+  useTimeline().seek(seq);
   await advanceClock(50);
   expect(made.run.past!.seq).toBe(seq);
   expectSame(await settledPlaces(), before);
-  useHistory().goLive();
+  useTimeline().goLive();
   await settled();
   expectSame(await settledPlaces(), now);
 });

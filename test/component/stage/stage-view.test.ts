@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useHistory } from '../../../renderer/stores/history.ts';
+import { useTimeline } from '../../../renderer/stores/timeline.ts';
 import { usePacketKinds } from '../../../renderer/stores/packet-kinds.ts';
 import type { PaxosSlot } from '../../../src/protocols/paxos-family/view.ts';
 import { one, play, press, settled, advanceClock } from '../mounting.ts';
@@ -90,7 +90,7 @@ describe('the stage', () => {
     pointer('pointerup', one('.stage'), { x: 960, y: 560 });
     await settled();
     expect(document.querySelectorAll('.caption')).toHaveLength(2);
-    useHistory().seek(100);
+    useTimeline().seek(100);
     await advanceClock(50);
     expect(made.run.past!.seq).toBe(100);
     expect(document.querySelectorAll('.caption')).toHaveLength(1);
@@ -98,7 +98,7 @@ describe('the stage', () => {
 
   it('the stage forks a branch when a node is dropped in the past, without the islands flickering', async () => {
     const made = await stage();
-    useHistory().seek(100);
+    useTimeline().seek(100);
     await advanceClock(50);
     await drag(2, { x: 960, y: 560 });
     pointer('pointerup', one('.stage'), { x: 960, y: 560 });

@@ -11,7 +11,7 @@ import { installTap, takeTraffic, type RecordedRequest } from './tap.ts';
 
 /** Background or long-running requests, which a step does not wait for. */
 const UNAWAITED =
-  /^(history:(overview|service|linearize)|(node|compare):inspect|(sweep|atlas):state|future:(decision|disaster))$/;
+  /^(timeline:(overview|service)|history:linearize|(node|compare):inspect|(sweep|atlas):state|future:(decision|disaster))$/;
 
 export class Driver {
   readonly app: SynodApp;
@@ -122,7 +122,7 @@ export class Driver {
           await this.app.ask(`${job}:cancel`);
       if (channels.includes('compare:repeat')) for (const id of after.tasks) await this.app.ask('task:cancel', { id });
       if (
-        channels.some((channel) => !UNAWAITED.test(channel) && !(after.replaying && channel.startsWith('history:')))
+        channels.some((channel) => !UNAWAITED.test(channel) && !(after.replaying && channel.startsWith('timeline:')))
       ) {
         patience = Date.now() + STATE_MS;
       } else if ((!after.busy && until(after)) || this.app.errors.length > 0 || Date.now() > patience) {

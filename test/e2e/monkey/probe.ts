@@ -58,10 +58,10 @@ export function installProbe(seed: number): void {
     'button, input, textarea, summary, a[href], canvas, [tabindex="0"], [role^="menuitem"], [role="option"], [role="slider"]';
   const LAYERS = '[role="dialog"], [role="menu"], [role="listbox"][data-state]';
   const { $pinia } = Reflect.get(document.querySelector('#app')!, '__vue_app__').config.globalProperties;
-  const [run, ui, history, comparison, files, notes, branches] = [
+  const [run, ui, timeline, comparison, files, notes, branches] = [
     'run',
     'ui',
-    'history',
+    'timeline',
     'comparison',
     'files',
     'notes',
@@ -122,7 +122,7 @@ export function installProbe(seed: number): void {
         presenting: ui.presenting,
         playing,
         speed,
-        replaying: history.replaying,
+        replaying: timeline.replaying,
         past: (shown ? comparison : run).past !== null,
         gap: gapAhead(),
         end: shown ? (status?.end ?? 0) : run.frameNow,
@@ -134,7 +134,7 @@ export function installProbe(seed: number): void {
           all('.sr-only[aria-busy]').length > 0 ||
           (shown
             ? status?.at !== comparison.at || all('.compare .cluster').length < sessions.length
-            : run.frameRun !== run.session.run || history.seekTarget !== null || run.branching !== null),
+            : run.frameRun !== run.session.run || timeline.seekTarget !== null || run.branching !== null),
         tasks: files.tasks.map(({ id }: { id: number }) => id),
         toasts: toasts.splice(0),
       };

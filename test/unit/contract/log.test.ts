@@ -5,7 +5,7 @@ import { applyEvent, createWorld } from '../../../src/engine/cluster/world/world
 import { logRow, sentence } from '../../../src/contract/log.ts';
 import { nodeList } from '../../../src/kit/face/listing.ts';
 import { InlineCluster } from '../../../src/host/inline.ts';
-import { markOf, markOfChoice, markOfCommand } from '../../../src/host/history/marks.ts';
+import { markOf, markOfChoice, markOfCommand } from '../../../src/host/replayer/marks.ts';
 import type { Json } from '../../../src/kit/protocol.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { eventsOf, type UnnumberedEvent } from '../../support/events.ts';

@@ -5,9 +5,9 @@ import type { ProgressMark, JournalSession as SavedSession } from '../../../../s
 import type { Frame, Playback } from '../../../../src/engine/cluster/events/frames.ts';
 import type { RunHeader } from '../../../../src/engine/cluster/run.ts';
 import type { TimelineUpdate } from '../../../../src/engine/cluster/timeline.ts';
-import { HistoryRequestError } from '../../../../src/host/history/history-client.ts';
-import { History as InlineHistory, PastError } from '../../../../src/host/history/history.ts';
-import type { FollowBatch, RawTimelineUpdate, EventWithPacket } from '../../../../src/host/history/messages.ts';
+import { ReplayerRequestError } from '../../../../src/host/replayer/replayer-client.ts';
+import { Replayer as InlineReplayer, PastError } from '../../../../src/host/replayer/replayer.ts';
+import type { FollowBatch, RawTimelineUpdate, EventWithPacket } from '../../../../src/host/replayer/messages.ts';
 import { finish } from '../../../../src/host/replay.ts';
 import { InlineCluster, type InlineOptions } from '../../../../src/host/inline.ts';
 import type { SessionProgress } from '../../../../src/host/session-journal.ts';
@@ -18,7 +18,7 @@ import type {
   ClusterHandle,
   ClusterStartOptions,
   Engine,
-  HistoryHandle,
+  ReplayerHandle,
 } from '../../../../electron/main/run/handles.ts';
 import type { Files } from '../../../../electron/main/files/files.ts';
 import { Consents } from '../../../../electron/main/own/consents.ts';
@@ -26,8 +26,8 @@ import { UserPrograms } from '../../../../electron/main/own/user-programs.ts';
 import type { ClusterService, ServiceOptions } from '../../../../electron/main/run/cluster-service.ts';
 import type { DocumentState } from '../../../../electron/main/files/document.ts';
 
-/** Maps each port to its test history. The ports carry no messages here, and serve only as keys. */
-const histories = new WeakMap<MessagePort, TestHistory>();
+/** Maps each port to its test replayer. The ports carry no messages here, and serve only as keys. */
+const replayers = new WeakMap<MessagePort, TestReplayer>();
 
 export class TestCluster implements ClusterHandle {
   readonly engine: InlineCluster;
@@ -44,7 +44,10 @@ export class TestCluster implements ClusterHandle {
   #port: MessagePort;
   #published: { mark: ReturnType<InlineCluster['scheduler']['log']['mark']>; commands: number };
 
-  constructor({ header, run, directory, playback, resume, history }: ClusterStartOptions, options: InlineOptions = {}) {
+  constructor(
+    { header, run, directory, playback, resume, replayer }: ClusterStartOptions,
+    options: InlineOptions = {},
+  ) {
     this.engine =
       resume === null
         ? new InlineCluster(header, options)
@@ -52,7 +55,7 @@ export class TestCluster implements ClusterHandle {
     this.run = run;
     this.directory = directory;
     this.playback = playback;
-    this.#port = history;
+    this.#port = replayer;
     this.#published = this.#now();
   }
 
@@ -111,8 +114,8 @@ export class TestCluster implements ClusterHandle {
     return { events: this.engine.scheduler.log.seq };
   }
 
-  follow(history: MessagePort): void {
-    this.#port = history;
+  follow(replayer: MessagePort): void {
+    this.#port = replayer;
     this.#published = this.#now();
   }
 
@@ -148,7 +151,7 @@ export class TestCluster implements ClusterHandle {
     const end = { at: now, seq: log.seq };
     const { digest } = log;
     const events = log.since(this.#published.mark);
-    histories
+    replayers
       .get(this.#port)
       ?.follow(this.#port, { from: this.#published.commands, entries, events, end, digest, total: log.seq });
     this.#published = this.#now();
@@ -156,14 +159,14 @@ export class TestCluster implements ClusterHandle {
   }
 }
 
-export class TestHistory implements HistoryHandle {
+export class TestReplayer implements ReplayerHandle {
   onNews: (news: TimelineUpdate) => void = () => undefined;
-  onProblem: HistoryHandle['onProblem'] = () => undefined;
+  onProblem: ReplayerHandle['onProblem'] = () => undefined;
   closed = false;
   loads = 0;
   /** Holds updates until `flush`, as the real thread does between intervals. */
   lagging = false;
-  readonly #history = new InlineHistory({
+  readonly #replayer = new InlineReplayer({
     protocolOf,
     watch: (expected, protocol, from) => new ExpectationJudge(expected as Expected, protocol, from as JudgeState),
   });
@@ -176,13 +179,13 @@ export class TestHistory implements HistoryHandle {
     this.#failures = failures;
   }
 
-  load: HistoryHandle['load'] = async (run, end, { run: number, expectations = null, onProgress, signal }) => {
+  load: ReplayerHandle['load'] = async (run, end, { run: number, expectations = null, onProgress, signal }) => {
     this.loads++;
     this.#header = run.header;
     const failure = this.#failures.shift() ?? null;
     if (failure !== null) throw failure;
     signal?.throwIfAborted();
-    const loaded = finish(this.#history.load(run, end, number, expectations));
+    const loaded = finish(this.#replayer.load(run, end, number, expectations));
     onProgress?.(1);
     this.flush();
     return loaded;
@@ -190,20 +193,21 @@ export class TestHistory implements HistoryHandle {
 
   port(): MessagePort {
     const port = {} as MessagePort;
-    histories.set(port, this);
+    replayers.set(port, this);
     this.#port = port;
     return port;
   }
 
-  seek: HistoryHandle['seek'] = async (...moment) => withHistoryErrors(() => this.#history.seek(...moment));
-  inspect: HistoryHandle['inspect'] = async (...moment) => withHistoryErrors(() => this.#history.inspect(...moment));
-  checkpointAt: HistoryHandle['checkpointAt'] = async (seq) => withHistoryErrors(() => this.#history.checkpointAt(seq));
-  overview: HistoryHandle['overview'] = async () => this.#history.overview();
-  service: HistoryHandle['service'] = async (place) => withHistoryErrors(() => this.#history.service(place));
-  linearize: HistoryHandle['linearize'] = async (question) =>
-    withHistoryErrors(() => finish(this.#history.linearize(question)));
-  compare: HistoryHandle['compare'] = async (a, b) => {
-    const raw = finish(this.#history.compareBranches(a, b));
+  seek: ReplayerHandle['seek'] = async (...moment) => withReplayerErrors(() => this.#replayer.seek(...moment));
+  inspect: ReplayerHandle['inspect'] = async (...moment) => withReplayerErrors(() => this.#replayer.inspect(...moment));
+  checkpointAt: ReplayerHandle['checkpointAt'] = async (seq) =>
+    withReplayerErrors(() => this.#replayer.checkpointAt(seq));
+  overview: ReplayerHandle['overview'] = async () => this.#replayer.overview();
+  service: ReplayerHandle['service'] = async (place) => withReplayerErrors(() => this.#replayer.service(place));
+  linearize: ReplayerHandle['linearize'] = async (question) =>
+    withReplayerErrors(() => finish(this.#replayer.linearize(question)));
+  compare: ReplayerHandle['compare'] = async (a, b) => {
+    const raw = finish(this.#replayer.compareBranches(a, b));
     return { ...raw, first: { a: this.#sentence(raw.first.a), b: this.#sentence(raw.first.b) } };
   };
 
@@ -213,12 +217,12 @@ export class TestHistory implements HistoryHandle {
 
   follow(port: MessagePort, batch: FollowBatch): void {
     if (port !== this.#port || this.closed) return;
-    this.#history.follow(batch);
+    this.#replayer.follow(batch);
     if (!this.lagging) this.flush();
   }
 
   flush(): void {
-    const news: RawTimelineUpdate | null = this.#history.takeUpdate();
+    const news: RawTimelineUpdate | null = this.#replayer.takeUpdate();
     if (news !== null) this.onNews({ ...news, exactness: { ...news.exactness, divergence: null } });
   }
 
@@ -229,11 +233,11 @@ export class TestHistory implements HistoryHandle {
   }
 }
 
-function withHistoryErrors<T>(work: () => T): T {
+function withReplayerErrors<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof PastError ? new HistoryRequestError(error.message) : error;
+    throw error instanceof PastError ? new ReplayerRequestError(error.message) : error;
   }
 }
 
@@ -298,14 +302,14 @@ export const appInfo = { version: '0.1.0', electron: '1', chromium: '2', node: '
 /** Service options built on the test doubles, with a record of every call. */
 export function testService() {
   const clusters: TestCluster[] = [];
-  const opened: TestHistory[] = [];
+  const opened: TestReplayer[] = [];
   const journals: TestJournal[] = [];
   const sent: { channel: string; message: unknown }[] = [];
   const documents: DocumentState[] = [];
   const discarded: string[] = [];
   const reported: unknown[] = [];
   const failures: Error[] = [];
-  /** Errors for the next history loads; `null` lets a load succeed. */
+  /** Errors for the next replayer loads; `null` lets a load succeed. */
   const loadFailures: (Error | null)[] = [];
   const problems: ((problem: { title: string; detail: string }) => void)[] = [];
   const engine: Engine = {
@@ -318,10 +322,10 @@ export function testService() {
       clusters.push(cluster);
       return cluster;
     },
-    startHistory: () => {
-      const history = new TestHistory(loadFailures);
-      opened.push(history);
-      return history;
+    startReplayer: () => {
+      const replayer = new TestReplayer(loadFailures);
+      opened.push(replayer);
+      return replayer;
     },
     startJournal: ({ session, onProblem }) => {
       const journal = new TestJournal(session);
@@ -342,7 +346,7 @@ export function testService() {
   return {
     options,
     clusters,
-    histories: opened,
+    replayers: opened,
     journals,
     problems,
     sent,

@@ -8,7 +8,7 @@ import { comparedFaultsOf } from '../../../../src/experiments/compare/run/faults
 import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
 import { spreadsOf, winnerOf } from '../../../../src/experiments/compare/spread.ts';
 import { leaderFault } from '../../../../src/engine/cluster/script/leader-faults.ts';
-import { History } from '../../../../src/host/history/history.ts';
+import { Replayer } from '../../../../src/host/replayer/replayer.ts';
 import { leaderOf } from '../../../../src/view/model/leader.ts';
 import { protocolOf } from '../../../../src/protocols/kits.ts';
 import { parseComparison } from '../../../../src/scenario/comparison.ts';
@@ -98,9 +98,9 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
   test('the past of a single run has the numbers and faults of that moment, also after a fork', () => {
     const [early, whole] = [70, 400].map((seconds) => play(headerOf(faulty), seconds));
     const endOf = ({ cluster }) => ({ at: cluster.now, seq: cluster.scheduler.log.seq });
-    const history = new History({ protocolOf });
-    Array.from(history.load(whole.cluster.run(), endOf(whole), 1, null));
-    const series = history.service(endOf(early));
+    const replayer = new Replayer({ protocolOf });
+    Array.from(replayer.load(whole.cluster.run(), endOf(whole), 1, null));
+    const series = replayer.service(endOf(early));
     expect(series.service).toEqual(early.measured().service);
     expect(series.decisions.at(-1)[1]).toBe(early.measured().decisions);
     expect(series.faults.map(({ at }) => at)).toEqual([40 * S, 45 * S]);
@@ -109,8 +109,8 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
 
     early.cluster.command({ type: 'restart', node: 17, disk: 'kept' });
     early.runUntil(90 * S);
-    Array.from(history.load(early.cluster.run(), endOf(early), 2, null));
-    expect(history.service(endOf(early))).toEqual(seriesOf(early.measures.service.records(), 90 * S));
+    Array.from(replayer.load(early.cluster.run(), endOf(early), 2, null));
+    expect(replayer.service(endOf(early))).toEqual(seriesOf(early.measures.service.records(), 90 * S));
   });
 
   test.each(['crash', 'partition'])(

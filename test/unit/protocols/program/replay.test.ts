@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
 import { programExactness } from '../../../../src/engine/cluster/program.ts';
-import { History } from '../../../../src/host/history/history.ts';
+import { Replayer } from '../../../../src/host/replayer/replayer.ts';
 import { InlineCluster } from '../../../../src/host/inline.ts';
 import { finish, replayTo } from '../../../../src/host/replay.ts';
 import { protocolOf } from '../../../../src/protocols/kits.ts';
@@ -41,11 +41,11 @@ function faultyRun(mode: ProgramMode, program: MemoryProgram) {
 
 const endOf = ({ scheduler }: InlineCluster) => ({ at: scheduler.now, seq: scheduler.log.seq });
 
-function historyOf(cluster: InlineCluster): History {
-  const history = new History({ protocolOf });
-  const loaded = finish(history.load(JSON.parse(JSON.stringify(cluster.run())), endOf(cluster), 1, null));
+function replayerOf(cluster: InlineCluster): Replayer {
+  const replayer = new Replayer({ protocolOf });
+  const loaded = finish(replayer.load(JSON.parse(JSON.stringify(cluster.run())), endOf(cluster), 1, null));
   expect(loaded).toMatchObject({ divergence: null, digest: cluster.digest });
-  return history;
+  return replayer;
 }
 
 describe.each([
@@ -56,11 +56,11 @@ describe.each([
     'a run replays without the %s program, from checkpoints too',
     (mode) => {
       const { cluster } = faultyRun(mode, program);
-      const history = historyOf(cluster);
+      const replayer = replayerOf(cluster);
       const run = cluster.run();
       expect(programExactness(run).state).toBe(mode === 'lock-step' ? 'exact' : 'recorded');
-      for (let seq = 0; seq <= history.seq; seq += 19) {
-        const copy = InlineCluster.resume(run, structuredClone(history.checkpointAt(seq).checkpoint));
+      for (let seq = 0; seq <= replayer.seq; seq += 19) {
+        const copy = InlineCluster.resume(run, structuredClone(replayer.checkpointAt(seq).checkpoint));
         expect(finish(replayTo(copy, run.journal, endOf(cluster)))).toBeNull();
         expect([copy.digest, copy.inspect(1)]).toEqual([cluster.digest, cluster.inspect(1)]);
       }
@@ -70,9 +70,9 @@ describe.each([
   it('a run forks after any step, on fresh processes', () => {
     const { cluster, header } = faultyRun('lock-step', program);
     expect(cluster.scheduler.refused.filter(({ command }) => command.type === 'fault')).toEqual([]);
-    const history = historyOf(cluster);
-    for (let seq = 0; seq < history.seq; seq += breadth(13, 1)) {
-      const { end } = history.checkpointAt(seq);
+    const replayer = replayerOf(cluster);
+    for (let seq = 0; seq < replayer.seq; seq += breadth(13, 1)) {
+      const { end } = replayer.checkpointAt(seq);
       seq = end.seq;
       // This replay also consumes the journaled answer for the step after its end.
       const past = new InlineCluster(header);
@@ -87,7 +87,7 @@ describe.each([
       other.command({ type: 'configure', config: { load: { pause: 1000 } } });
       other.runUntil(other.now + 10_000);
       expect(programExactness(other.run()).state).toBe('exact');
-      historyOf(other);
+      replayerOf(other);
     }
   });
 });
@@ -107,7 +107,7 @@ describe('a lock-step program', () => {
       ...difference,
       second: expect.stringContaining('call 2"'),
     });
-    historyOf(cluster);
+    replayerOf(cluster);
   });
 
   it('a lock-step program that answers differently after a fork is not exact', () => {

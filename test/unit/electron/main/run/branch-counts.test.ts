@@ -15,12 +15,12 @@ test('an inactive branch counts every chosen slot of its log, not only those wit
   expect(left!.chosen).toBeGreaterThan(5);
 });
 
-test('a save and a fork count the decisions that the history has not reported yet', async () => {
-  const { options, clusters, histories } = testService();
+test('a save and a fork count the decisions that the replayer has not reported yet', async () => {
+  const { options, clusters, replayers } = testService();
   const service = new ClusterService(options);
   const { run } = await service.begin(defaultRunStart({ nodes: 3, seed: 1 }));
   const chosen = async () => (await service.snapshot()).tree.branches[0]!.chosen;
-  histories[0]!.lagging = true;
+  replayers[0]!.lagging = true;
   clusters[0]!.pass(20_000_000);
   const saved = await chosen();
   expect(saved).toBeGreaterThan(0);

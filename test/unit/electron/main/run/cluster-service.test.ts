@@ -129,11 +129,11 @@ test('problems are queued until a window attaches', async () => {
 });
 
 test('closing ends the threads, removes their storage and refuses new runs', async () => {
-  const { options, clusters, histories, journals, discarded } = testService();
+  const { options, clusters, replayers, journals, discarded } = testService();
   const service = new ClusterService(options);
   await service.begin(start());
   await service.close();
-  expect([clusters[0]!.closed, histories[0]!.closed, journals[0]!.left]).toEqual([true, true, 'nothing']);
+  expect([clusters[0]!.closed, replayers[0]!.closed, journals[0]!.left]).toEqual([true, true, 'nothing']);
   expect(discarded).toEqual(['/runs/test-1']);
   await expect(service.begin(start())).rejects.toThrow('closing');
 });

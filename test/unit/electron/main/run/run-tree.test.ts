@@ -47,8 +47,8 @@ describe('a fork', () => {
     ]);
     expect(world.clusters[0]!.closed).toBe(true);
     expect(world.discarded).toEqual(['/runs/test-1']);
-    expect(world.histories).toHaveLength(1);
-    expect(world.histories[0]!.closed).toBe(false);
+    expect(world.replayers).toHaveLength(1);
+    expect(world.replayers[0]!.closed).toBe(false);
   });
 
   test('a fork is announced before its first frame, and frames of its parent stop', async () => {
@@ -69,7 +69,7 @@ describe('a fork', () => {
     expect(news.map(({ run, reset }) => [run, reset])).toEqual([[2, true]]);
   });
 
-  test('a fork takes different commands, and the history verifies it', async () => {
+  test('a fork takes different commands, and the replayer verifies it', async () => {
     await play(1);
     await service.fork({ run: 1, seq: live().journal[0]!.seq });
     await play(3);
@@ -174,7 +174,7 @@ describe('a branch', () => {
     await service.begin(defaultRunStart({ nodes: 5, seed: 2 }));
     expect(branches()).toMatchObject([{ id: 1, name: 'Branch 1', current: true }]);
     expect(await service.undo()).toBe('');
-    expect(world.histories.map(({ closed }) => closed)).toEqual([true, false]);
+    expect(world.replayers.map(({ closed }) => closed)).toEqual([true, false]);
   });
 });
 

@@ -5,7 +5,7 @@ import { createHeader, type RunPlace, type Run } from '../../src/engine/cluster/
 import type { TimelineUpdate } from '../../src/engine/cluster/timeline.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { finish, replay, replayTo } from '../../src/host/replay.ts';
-import { HistoryClient, HistoryRequestError, type HistoryOptions } from '../../src/host/history/history-client.ts';
+import { ReplayerClient, ReplayerRequestError, type ReplayerOptions } from '../../src/host/replayer/replayer-client.ts';
 import type { ThreadCluster } from '../../src/host/thread/thread-cluster.ts';
 import { createRandom, nextInteger } from '../../src/util/random.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
@@ -13,23 +13,23 @@ import { nondeterministicPaxos } from '../support/nondeterministic-paxos.ts';
 import { startCluster } from '../support/thread-cluster.ts';
 import { watch } from '../support/watcher.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';
-import { historyWorker, realWorkers, testEntry } from '../support/workers.ts';
+import { replayerWorker, realWorkers, testEntry } from '../support/workers.ts';
 
 const START: RunPlace = { at: 0, seq: 0 };
 
 interface Followed {
-  readonly history: HistoryClient;
+  readonly replayer: ReplayerClient;
   readonly marks: TimelineUpdate['marks'][number][];
   news(wanted: (news: TimelineUpdate) => boolean): Promise<TimelineUpdate>;
 }
 
-function startHistory(options: Partial<HistoryOptions> = {}): Followed {
-  const history = HistoryClient.start({ worker: historyWorker, ...options });
-  onTestFinished(() => history.close());
+function startReplayer(options: Partial<ReplayerOptions> = {}): Followed {
+  const replayer = ReplayerClient.start({ worker: replayerWorker, ...options });
+  onTestFinished(() => replayer.close());
   const marks: Followed['marks'] = [];
   const heard: TimelineUpdate[] = [];
   let hear = (): void => {};
-  history.onNews = (news) => {
+  replayer.onNews = (news) => {
     if (news.reset) marks.length = 0;
     marks.push(...news.marks);
     heard.push(news);
@@ -42,7 +42,7 @@ function startHistory(options: Partial<HistoryOptions> = {}): Followed {
       await new Promise<void>((resume) => (hear = resume));
     }
   };
-  return { history, marks, news };
+  return { replayer, marks, news };
 }
 
 async function giveRandomCommands(
@@ -62,12 +62,12 @@ async function giveRandomCommands(
 }
 
 describe('a live run', () => {
-  it('the history verifies a run as exact under random commands', async () => {
-    const { history, news, marks } = startHistory();
+  it('the replayer verifies a run as exact under random commands', async () => {
+    const { replayer, news, marks } = startReplayer();
     for (const seed of [1, 2, 3, 4]) {
       const { header } = wildRun(seed, 1);
-      await history.load({ header, journal: [] }, START, { run: seed });
-      const { cluster, problems } = await startCluster(header, { history: history.port() });
+      await replayer.load({ header, journal: [] }, START, { run: seed });
+      const { cluster, problems } = await startCluster(header, { replayer: replayer.port() });
       await giveRandomCommands(cluster, seed, header, 25);
       const { events } = await cluster.status();
       const last = await news(
@@ -102,17 +102,17 @@ describe('a live run', () => {
   });
 
   it('a run can be inspected, forked onto new threads and compared with its original', async () => {
-    const { history, news } = startHistory();
+    const { replayer, news } = startReplayer();
     const { header } = wildRun(6, 1);
-    await history.load({ header, journal: [] }, START, { run: 1 });
-    const first = await startCluster(header, { history: history.port() });
+    await replayer.load({ header, journal: [] }, START, { run: 1 });
+    const first = await startCluster(header, { replayer: replayer.port() });
     await giveRandomCommands(first.cluster, 6, header, 20);
     const was = await first.cluster.snapshot();
     await news(({ exactness }) => exactness.state === 'exact' && exactness.checked === was.end.seq);
     await first.cluster.close();
 
     const seq = Math.floor(was.end.seq / 2);
-    const moment = await history.seek(seq, 20, 20);
+    const moment = await replayer.seek(seq, 20, 20);
     expect([moment.run, moment.events.count, moment.ahead.count]).toEqual([1, 20, 20]);
     expect([...readEvents(moment.events)].at(-1)!.seq).toBe(seq - 1);
     const stepped = new InlineCluster(header);
@@ -123,12 +123,12 @@ describe('a live run', () => {
         { at: moment.at, seq },
       ),
     );
-    expect(await history.inspect(seq, 1)).toEqual(stepped.inspect(1));
+    expect(await replayer.inspect(seq, 1)).toEqual(stepped.inspect(1));
 
-    const fork = await history.checkpointAt(seq);
-    const loaded = await history.load(fork.run, fork.end, { run: 2 });
+    const fork = await replayer.checkpointAt(seq);
+    const loaded = await replayer.load(fork.run, fork.end, { run: 2 });
     expect(loaded).toMatchObject({ ...fork.end, divergence: null });
-    const { cluster } = await startCluster(header, { run: 2, resume: fork, history: history.port(), observe: true });
+    const { cluster } = await startCluster(header, { run: 2, resume: fork, replayer: replayer.port(), observe: true });
     expect(await (await watch(cluster, header)).world()).toEqual(fork.world);
     await cluster.command({ type: 'network', settings: { loss: { probability: 0.4 } } });
     await giveRandomCommands(cluster, 7, header, 15);
@@ -145,7 +145,7 @@ describe('a live run', () => {
       { id: 1, run: was.run, end: was.end },
       { id: 2, run: now.run, end: now.end },
     ] as const;
-    const compared = await history.compare(...branches, options);
+    const compared = await replayer.compare(...branches, options);
     expect(compared).toMatchObject({
       a: 1,
       b: 2,
@@ -153,20 +153,20 @@ describe('a live run', () => {
     });
     expect(compared.common).toBe(fork.end.seq);
 
-    expect(await history.load(was.run, was.end, { run: 3 })).toMatchObject({ ...was.end, digest: was.digest });
+    expect(await replayer.load(was.run, was.end, { run: 3 })).toMatchObject({ ...was.end, digest: was.digest });
   });
 
-  it('a history that loaded another run can follow the live run again', async () => {
-    const { history, news } = startHistory();
+  it('a replayer that loaded another run can follow the live run again', async () => {
+    const { replayer, news } = startReplayer();
     const { header } = wildRun(8, 1);
-    await history.load({ header, journal: [] }, START, { run: 1 });
-    const { cluster } = await startCluster(header, { history: history.port() });
+    await replayer.load({ header, journal: [] }, START, { run: 1 });
+    const { cluster } = await startCluster(header, { replayer: replayer.port() });
     await giveRandomCommands(cluster, 8, header, 5);
     const before = await cluster.snapshot();
-    await history.load({ header, journal: [] }, START, { run: 2 });
-    await history.load(before.run, before.end, { run: 1 });
+    await replayer.load({ header, journal: [] }, START, { run: 2 });
+    await replayer.load(before.run, before.end, { run: 1 });
     await giveRandomCommands(cluster, 9, header, 5);
-    cluster.follow(history.port());
+    cluster.follow(replayer.port());
     await giveRandomCommands(cluster, 10, header, 5);
     const { events } = await cluster.status();
     const last = await news(
@@ -179,12 +179,12 @@ describe('a live run', () => {
 describe('a nondeterministic protocol', () => {
   const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });
 
-  it('the history reports the first event that differs, in both versions', async () => {
+  it('the replayer reports the first event that differs, in both versions', async () => {
     const describe = ({ event }: { readonly event: { readonly type: string } }) => JSON.stringify(event);
-    const { history, news } = startHistory({ worker: testEntry('dicey-history'), describe });
-    await history.load({ header, journal: [] }, START, { run: 1 });
+    const { replayer, news } = startReplayer({ worker: testEntry('dicey-replayer'), describe });
+    await replayer.load({ header, journal: [] }, START, { run: 1 });
     const workers = { ...realWorkers, node: testEntry('dicey-node') };
-    const { cluster } = await startCluster(header, { workers, history: history.port() });
+    const { cluster } = await startCluster(header, { workers, replayer: replayer.port() });
     await cluster.runUntil(20_000_000);
     const { exactness, seq } = await news(({ exactness: { state } }) => state === 'diverged');
     const { divergence, checked } = exactness;
@@ -195,8 +195,8 @@ describe('a nondeterministic protocol', () => {
     expect(replayed).toMatchObject({ seq: divergence!.seq, type: 'note', text: expect.stringContaining('rolled') });
     expect(happened.text).not.toBe(replayed.text);
     await cluster.runUntil(21_000_000);
-    expect((await history.seek(divergence!.seq, 10, 10)).ahead.count).toBe(0);
-    await expect(history.seek(divergence!.seq + 1, 10, 10)).rejects.toThrow('has not been compared');
+    expect((await replayer.seek(divergence!.seq, 10, 10)).ahead.count).toBe(0);
+    await expect(replayer.seek(divergence!.seq + 1, 10, 10)).rejects.toThrow('has not been compared');
   });
 
   it('replaying a nondeterministic protocol gives a different digest', () => {
@@ -206,15 +206,15 @@ describe('a nondeterministic protocol', () => {
   });
 });
 
-describe('history failures', () => {
+describe('replayer failures', () => {
   it('impossible, cancelled and late requests are rejected instead of hanging', async () => {
-    const { history } = startHistory();
-    await expect(history.seek(0, 0, 0)).rejects.toThrow(HistoryRequestError);
+    const { replayer } = startReplayer();
+    await expect(replayer.seek(0, 0, 0)).rejects.toThrow(ReplayerRequestError);
     const { header } = wildRun(11, 1);
     const far = { at: 3_000_000_000_000, seq: 1_000_000_000 };
     const controller = new AbortController();
     const shares: number[] = [];
-    const load = history.load({ header, journal: [] }, far, {
+    const load = replayer.load({ header, journal: [] }, far, {
       run: 1,
       signal: controller.signal,
       onProgress: (share) => {
@@ -224,20 +224,20 @@ describe('history failures', () => {
     });
     await expect(load).rejects.toMatchObject({ cancelled: true });
     expect(shares.length).toBeGreaterThan(0);
-    expect((await history.seek(10, 5, 5)).seq).toBe(10);
-    await history.close();
-    await expect(history.seek(0, 0, 0)).rejects.toThrow('closed');
+    expect((await replayer.seek(10, 5, 5)).seq).toBe(10);
+    await replayer.close();
+    await expect(replayer.seek(0, 0, 0)).rejects.toThrow('closed');
   });
 
   it('running out of memory is reported once and rejects every pending request', async () => {
-    const { history } = startHistory({ heapMb: 10 });
+    const { replayer } = startReplayer({ heapMb: 10 });
     const problems: string[] = [];
-    history.onProblem = ({ detail }) => problems.push(detail);
+    replayer.onProblem = ({ detail }) => problems.push(detail);
     const header = createHeader(protocolNamed('paxos'), { nodes: 7, seed: 1, client: { interval: 1000 } });
-    const load = history.load({ header, journal: [] }, { at: 3_000_000_000, seq: 100_000_000 }, { run: 1 });
-    const seek = history.seek(1, 0, 0);
+    const load = replayer.load({ header, journal: [] }, { at: 3_000_000_000, seq: 100_000_000 }, { run: 1 });
+    const seek = replayer.seek(1, 0, 0);
     await expect(load).rejects.toThrow('out of memory');
-    await expect(seek).rejects.toThrow(HistoryRequestError);
+    await expect(seek).rejects.toThrow(ReplayerRequestError);
     expect(problems).toEqual([expect.stringContaining('out of memory')]);
   });
 });

@@ -1,5 +1,5 @@
 /**
- * The store of the run's history: marks, exactness and seeking. Only one seek is in flight at a time, and only the
+ * The store of the run's timeline: marks, exactness and seeking. Only one seek is in flight at a time, and only the
  * latest target is queued.
  */
 import { defineStore } from 'pinia';
@@ -29,7 +29,7 @@ const VERDICTS: ReadonlySet<TimelineMark['kind']> = new Set(['chosen', 'learned'
 
 const unknown: Exactness = { state: 'checking', checked: 0, divergence: null };
 
-export const useHistory = defineStore('history', () => {
+export const useTimeline = defineStore('timeline', () => {
   const run = useRun();
   const ui = useUi();
   const future = useFuture();
@@ -182,7 +182,7 @@ export const useHistory = defineStore('history', () => {
       after: 0,
       pause: false,
     } as const;
-    const answer = await bridge.request('history:seek', moment);
+    const answer = await bridge.request('timeline:seek', moment);
     if (answer.ok && run.session?.run === session.run) run.backfill(answer.value);
   }
 
@@ -227,7 +227,7 @@ export const useHistory = defineStore('history', () => {
     if (known !== null || run.session === null) return seek(known ?? 0);
     // The time precedes the retained rows: find its block of events in the overview, then load that block.
     const [mine, { run: number }] = [generation, run.session];
-    const overview = await run.withErrorToast('Show that moment', bridge.request('history:overview', { run: number }));
+    const overview = await run.withErrorToast('Show that moment', bridge.request('timeline:overview', { run: number }));
     if (!overview.ok || mine !== generation) return;
     let seq =
       Math.max(
@@ -236,7 +236,7 @@ export const useHistory = defineStore('history', () => {
       ) * STRETCH_EVENTS;
     const moment = await run.withErrorToast(
       'Show that moment',
-      bridge.request('history:seek', { run: number, seq, before: 0, after: STRETCH_EVENTS }),
+      bridge.request('timeline:seek', { run: number, seq, before: 0, after: STRETCH_EVENTS }),
     );
     if (!moment.ok || mine !== generation) return;
     for (const event of readEvents(moment.value.ahead)) if (event.at <= at) seq++;
@@ -250,7 +250,7 @@ export const useHistory = defineStore('history', () => {
     asking = true;
     const begun = epoch;
     const mine = generation;
-    const request = bridge.request('history:seek', { run: run.session.run, seq, ...around });
+    const request = bridge.request('timeline:seek', { run: run.session.run, seq, ...around });
     await Promise.allSettled([request]);
     if (mine !== generation) return;
     asking = false;

@@ -1,4 +1,4 @@
-/** The main thread's handle on the history thread, which re-executes one run and answers queries about its past. */
+/** The main thread's handle on the replayer thread, which re-executes one run and answers queries about its past. */
 import { MessageChannel, type Worker, type MessagePort } from 'node:worker_threads';
 import type { Linearization } from '../../check/linearizability/linearization.ts';
 import type { Overview } from '../../engine/cluster/events/overview.ts';
@@ -11,21 +11,21 @@ import { spawnThread } from '../thread/spawn.ts';
 import type { LinearizeQuery } from './clients.ts';
 import type {
   BranchRun,
-  FromHistory,
-  HistoryAnswers,
-  HistoryRequest,
+  FromReplayer,
+  ReplayerAnswers,
+  ReplayerRequest,
   LoadResult,
   RawComparison,
   RawTimelineUpdate,
   Resumption,
   EventWithPacket,
-  ToHistory,
+  ToReplayer,
 } from './messages.ts';
 import type { ServiceSeries } from '../../check/service/series.ts';
 
 export type DescribeEvent = (told: EventWithPacket, header: RunHeader) => string;
 
-export interface HistoryOptions {
+export interface ReplayerOptions {
   readonly worker: string;
   readonly describe?: DescribeEvent;
   readonly heapMb?: number;
@@ -39,17 +39,17 @@ interface TaskOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface HistoryLoadOptions extends TaskOptions {
+export interface ReplayerLoadOptions extends TaskOptions {
   readonly run: number;
-  /** The scenario's expectations, passed on to `HistoryHooks.watch`. */
+  /** The scenario's expectations, passed on to `ReplayerHooks.watch`. */
   readonly expectations?: unknown;
 }
 
-export class HistoryRequestError extends Refusal {
+export class ReplayerRequestError extends Refusal {
   readonly cancelled: boolean;
   constructor(message: string, cancelled = false) {
     super(message);
-    this.name = 'HistoryRequestError';
+    this.name = 'ReplayerRequestError';
     this.cancelled = cancelled;
   }
 }
@@ -57,34 +57,34 @@ export class HistoryRequestError extends Refusal {
 /** A seek creates much short-lived garbage, which a smaller young generation would copy while the user waits. */
 const YOUNG_HEAP_MB = 96;
 
-export class HistoryClient {
+export class ReplayerClient {
   /** Receives timeline updates, a few per second at most. The first after a load has `reset`. */
   onNews: (news: TimelineUpdate) => void = () => {};
-  /** Called if the thread dies. The live run continues without a history. */
+  /** Called if the thread dies. The live run continues without a replayer. */
   onProblem: (problem: { readonly title: string; readonly detail: string }) => void = () => {};
   private worker: Worker | null = null;
-  private queuedMessages: { readonly message: ToHistory; readonly transfer: readonly MessagePort[] }[] = [];
+  private queuedMessages: { readonly message: ToReplayer; readonly transfer: readonly MessagePort[] }[] = [];
   private readonly describe: DescribeEvent;
   private readonly requests = new PendingRequests();
   private header: RunHeader | null = null;
 
-  private constructor(options: HistoryOptions) {
+  private constructor(options: ReplayerOptions) {
     this.describe = options.describe ?? (({ event }) => describePlainly(event));
     if (options.after === undefined) this.startThread(options);
     else void options.after.then(() => this.startThread(options));
   }
 
-  static start(options: HistoryOptions): HistoryClient {
-    return new HistoryClient(options);
+  static start(options: ReplayerOptions): ReplayerClient {
+    return new ReplayerClient(options);
   }
 
   /**
    * Executes a run up to `end` (`null`: its last command), reusing the prefix shared with the previous run. Forking,
    * switching branches and undo all use this. A run that diverges is loaded up to that point, and `divergence` says
    * why.
-   * @throws HistoryRequestError if it fails or is cancelled; a cancelled run stays partly loaded
+   * @throws ReplayerRequestError if it fails or is cancelled; a cancelled run stays partly loaded
    */
-  load(run: Run, end: RunPlace | null, options: HistoryLoadOptions): Promise<LoadResult> {
+  load(run: Run, end: RunPlace | null, options: ReplayerLoadOptions): Promise<LoadResult> {
     this.header = run.header;
     const request = {
       type: 'load',
@@ -96,7 +96,7 @@ export class HistoryClient {
     return this.ask(request, options);
   }
 
-  /** Opens a channel through which a live cluster feeds the history, and closes the previous one. */
+  /** Opens a channel through which a live cluster feeds the replayer, and closes the previous one. */
   port(): MessagePort {
     const { port1, port2 } = new MessageChannel();
     this.post({ type: 'follow', port: port1 }, [port1]);
@@ -105,18 +105,18 @@ export class HistoryClient {
 
   /**
    * Returns the moment after `seq` events, with up to `before` earlier and `after` later events.
-   * @throws HistoryRequestError if the history has not reached `seq` yet
+   * @throws ReplayerRequestError if the replayer has not reached `seq` yet
    */
   seek(seq: number, before: number, after: number): Promise<TimelineMoment> {
     return this.ask({ type: 'seek', seq, before, after });
   }
 
-  /** Returns a node's memory and disk after the step that contains event `seq - 1`. @throws HistoryRequestError */
+  /** Returns a node's memory and disk after the step that contains event `seq - 1`. @throws ReplayerRequestError */
   inspect(seq: number, node: NodeId): Promise<NodeInspection> {
     return this.ask({ type: 'inspect', seq, node });
   }
 
-  /** Returns the state needed to resume after the step that contains event `seq - 1`. @throws HistoryRequestError */
+  /** Returns the state needed to resume after the step that contains event `seq - 1`. @throws ReplayerRequestError */
   checkpointAt(seq: number): Promise<Resumption> {
     return this.ask({ type: 'checkpoint', seq });
   }
@@ -129,12 +129,12 @@ export class HistoryClient {
     return this.ask({ type: 'service', place });
   }
 
-  /** Checks the client history for linearizability. @throws HistoryRequestError */
+  /** Checks the client history for linearizability. @throws ReplayerRequestError */
   linearize(question: LinearizeQuery, options: TaskOptions = {}): Promise<Linearization> {
     return this.ask({ type: 'linearize', question }, options);
   }
 
-  /** @throws HistoryRequestError if a branch does not replay */
+  /** @throws ReplayerRequestError if a branch does not replay */
   async compare(a: BranchRun, b: BranchRun, options: TaskOptions = {}): Promise<Comparison> {
     const raw: RawComparison = await this.ask({ type: 'compare', a, b }, options);
     const { first } = raw;
@@ -146,19 +146,19 @@ export class HistoryClient {
   }
 
   async close(): Promise<void> {
-    this.requests.close(new HistoryRequestError('the history was closed'));
+    this.requests.close(new ReplayerRequestError('the replayer was closed'));
     await this.worker?.terminate();
   }
 
-  private startThread(options: HistoryOptions): void {
+  private startThread(options: ReplayerOptions): void {
     if (this.requests.closed) return;
     const { worker, heapMb } = options;
     const resourceLimits = {
       maxYoungGenerationSizeMb: YOUNG_HEAP_MB,
       ...(heapMb !== undefined && { maxOldGenerationSizeMb: heapMb }),
     };
-    this.worker = spawnThread(worker, { name: 'history', resourceLimits }, false);
-    this.worker.on('message', (message: FromHistory) => this.onMessage(message));
+    this.worker = spawnThread(worker, { name: 'replayer', resourceLimits }, false);
+    this.worker.on('message', (message: FromReplayer) => this.onMessage(message));
     this.worker.on('error', (error: Error & { code?: string }) => {
       this.onThreadEnded(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? 'it ran out of memory' : error.message);
     });
@@ -166,10 +166,10 @@ export class HistoryClient {
     for (const { message, transfer } of this.queuedMessages.splice(0)) this.post(message, transfer);
   }
 
-  private ask<T extends HistoryRequest['type']>(
-    request: Extract<HistoryRequest, { type: T }>,
+  private ask<T extends ReplayerRequest['type']>(
+    request: Extract<ReplayerRequest, { type: T }>,
     { onProgress, signal }: TaskOptions = {},
-  ): Promise<HistoryAnswers[T]> {
+  ): Promise<ReplayerAnswers[T]> {
     let cancel = (): void => {};
     const send = (id: number): void => {
       cancel = () => this.post({ type: 'cancel', id });
@@ -178,11 +178,11 @@ export class HistoryClient {
       else signal?.addEventListener('abort', cancel, { once: true });
     };
     return this.requests
-      .ask<HistoryAnswers[T]>(send, onProgress)
+      .ask<ReplayerAnswers[T]>(send, onProgress)
       .finally(() => signal?.removeEventListener('abort', cancel));
   }
 
-  private onMessage(message: FromHistory): void {
+  private onMessage(message: FromReplayer): void {
     switch (message.type) {
       case 'news':
         return this.onNews(this.formatUpdate(message.news));
@@ -191,7 +191,7 @@ export class HistoryClient {
       case 'answer':
         return this.requests.resolve(message.id, message.value);
       case 'refusal':
-        return this.requests.reject(message.id, new HistoryRequestError(message.error, message.cancelled));
+        return this.requests.reject(message.id, new ReplayerRequestError(message.error, message.cancelled));
       case 'bug':
         return this.requests.reject(message.id, new Error(message.error));
     }
@@ -216,7 +216,7 @@ export class HistoryClient {
     }
   }
 
-  private post(message: ToHistory, transfer: readonly MessagePort[] = []): void {
+  private post(message: ToReplayer, transfer: readonly MessagePort[] = []): void {
     if (this.requests.closed) return;
     if (this.worker === null) this.queuedMessages.push({ message, transfer });
     else this.worker.postMessage(message, transfer);
@@ -224,9 +224,9 @@ export class HistoryClient {
 
   private onThreadEnded(reason: string): void {
     if (this.requests.closed) return;
-    this.requests.close(new HistoryRequestError(`the history has stopped: ${reason}`));
+    this.requests.close(new ReplayerRequestError(`the timeline has stopped: ${reason}`));
     const detail = `Its thread ended: ${reason}. The run continues, but it can no longer be scrubbed, forked or checked.`;
-    this.onProblem({ title: 'The history has stopped', detail });
+    this.onProblem({ title: 'The timeline has stopped', detail });
   }
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { historyOf } from '../../../../src/check/linearizability/history.ts';
 import type { Linearization } from '../../../../src/check/linearizability/linearization.ts';
-import { History } from '../../../../src/host/history/history.ts';
-import type { LinearizeQuery } from '../../../../src/host/history/clients.ts';
+import { Replayer } from '../../../../src/host/replayer/replayer.ts';
+import type { LinearizeQuery } from '../../../../src/host/replayer/clients.ts';
 import { InlineCluster } from '../../../../src/host/inline.ts';
 import { finish } from '../../../../src/host/replay.ts';
 import { protocolOf } from '../../../../src/protocols/kits.ts';
@@ -16,12 +16,12 @@ function loadScenario(name: string) {
   cluster.runUntil(until!);
   const run = cluster.run();
   const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
-  const history = new History({ protocolOf });
-  finish(history.load(run, end, 1, null));
+  const replayer = new Replayer({ protocolOf });
+  finish(replayer.load(run, end, 1, null));
   const ask = (question: Partial<LinearizeQuery> = {}): Linearization => {
-    return finish(history.linearize({ seq: end.seq, since: 0, states: 1000, ...question }));
+    return finish(replayer.linearize({ seq: end.seq, since: 0, states: 1000, ...question }));
   };
-  return { run, end, history, ask, events: eventsOf(cluster.scheduler.log) };
+  return { run, end, replayer, ask, events: eventsOf(cluster.scheduler.log) };
 }
 
 test("linearize returns the run's client history, faults and verdict", () => {
@@ -60,12 +60,12 @@ test('linearize returns only the calls since a given event, or only the verdict'
 });
 
 test('a run loaded at an earlier moment has the client history up to there', () => {
-  const { ask, run, history, events } = loadScenario('client-retry');
+  const { ask, run, replayer, events } = loadScenario('client-retry');
   const before = ask();
   const middle = events[Math.floor(events.length / 2)]!;
   const place = { at: middle.at, seq: middle.seq };
-  finish(history.load(run, place, 2, null));
-  const { seq } = history;
+  finish(replayer.load(run, place, 2, null));
+  const { seq } = replayer;
   const again = ask({ seq });
   expect(again.run).toBe(2);
   expect(again.calls.map(({ call }) => call)).toEqual(historyOf(events.slice(0, seq)).calls);

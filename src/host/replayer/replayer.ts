@@ -1,5 +1,5 @@
 /**
- * The history re-executes the live run in-process and compares the events byte for byte. It stores checkpoints instead
+ * The replayer re-executes the live run in-process and compares the events byte for byte. It stores checkpoints instead
  * of events, and reconstructs a past moment from the previous checkpoint.
  */
 import { readEvents, splitEvents, type LogMark } from '../../engine/cluster/events/event-log.ts';
@@ -47,7 +47,7 @@ export interface ExpectationEvaluator {
   save(): unknown;
 }
 
-export interface HistoryHooks {
+export interface ReplayerHooks {
   readonly protocolOf: (header: RunHeader) => AnyProtocol;
   readonly watch?: (expectations: unknown, protocol: AnyProtocol, saved: unknown) => ExpectationEvaluator;
 }
@@ -76,8 +76,8 @@ interface LoadedRun {
   commands: number;
 }
 
-export class History {
-  private readonly hooks: HistoryHooks;
+export class Replayer {
+  private readonly hooks: ReplayerHooks;
   private held: LoadedRun | null = null;
   private checked = 0;
   private total = 0;
@@ -90,7 +90,7 @@ export class History {
   private followed: JournalEntry[] | null = null;
   private lastMoment: { readonly seq: number; readonly checkpoint: ClusterCheckpoint } | null = null;
 
-  constructor(hooks: HistoryHooks) {
+  constructor(hooks: ReplayerHooks) {
     this.hooks = hooks;
   }
 
@@ -130,7 +130,7 @@ export class History {
     this.total = batch.total;
     const { log, journal } = held.head.scheduler;
     const mark = log.mark();
-    if (batch.from > journal.length) throw new Error(`command ${journal.length + 1} never reached the history`);
+    if (batch.from > journal.length) throw new Error(`command ${journal.length + 1} never reached the replayer`);
     const followed = (this.followed ??= [...journal]);
     for (const entry of batch.entries.slice(followed.length - batch.from)) followed.push(entry);
     const steps = replayTo(held.head, followed, batch.end);

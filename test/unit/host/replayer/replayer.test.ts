@@ -5,9 +5,9 @@ import { isStep, type RunEvent } from '../../../../src/engine/cluster/events/eve
 import type { RunPlace, Run } from '../../../../src/engine/cluster/run.ts';
 import { applyEvent, createWorld, type World } from '../../../../src/engine/cluster/world/world.ts';
 import { InlineCluster } from '../../../../src/host/inline.ts';
-import { History, type HistoryHooks } from '../../../../src/host/history/history.ts';
-import type { FollowBatch } from '../../../../src/host/history/messages.ts';
-import { CheckpointIndex, type PastCheckpoint } from '../../../../src/host/history/checkpoint-index.ts';
+import { Replayer, type ReplayerHooks } from '../../../../src/host/replayer/replayer.ts';
+import type { FollowBatch } from '../../../../src/host/replayer/messages.ts';
+import { CheckpointIndex, type PastCheckpoint } from '../../../../src/host/replayer/checkpoint-index.ts';
 import { finish, replayTo } from '../../../../src/host/replay.ts';
 import { createRandom, nextInteger } from '../../../../src/util/random.ts';
 import { protocolOf } from '../../../../src/protocols/kits.ts';
@@ -31,10 +31,10 @@ function recordRandomRun(seed: number, seconds = 10): RecordedRun {
   return { run: cluster.run(), end, digest: cluster.digest, events: eventsOf(cluster.scheduler.log) };
 }
 
-function historyOf({ run, end }: RecordedRun, number = 1): History {
-  const history = new History({ protocolOf });
-  expect(finish(history.load(run, end, number, null)).divergence).toBeNull();
-  return history;
+function replayerOf({ run, end }: RecordedRun, number = 1): Replayer {
+  const replayer = new Replayer({ protocolOf });
+  expect(finish(replayer.load(run, end, number, null)).divergence).toBeNull();
+  return replayer;
 }
 
 /** Returns the world after `seq` events, without node views. */
@@ -63,11 +63,11 @@ describe('seeking to a moment', () => {
   it('seeking restores the world, events, views, memory and disks of that moment', () => {
     for (const seed of [1, 2, 3, 5, 8, 13]) {
       const real = recordRandomRun(seed);
-      const history = historyOf(real);
+      const replayer = replayerOf(real);
       const random = createRandom(seed, 20);
       for (let i = 0; i < 12; i++) {
         const seq = nextInteger(random, 0, real.end.seq);
-        const moment = history.seek(seq, 100, 50);
+        const moment = replayer.seek(seq, 100, 50);
         const from = Math.max(0, seq - 100);
         expect([...readEvents(moment.events)]).toEqual(real.events.slice(from, seq));
         expect([...readEvents(moment.ahead)]).toEqual(real.events.slice(seq, seq + 50));
@@ -86,7 +86,7 @@ describe('seeking to a moment', () => {
           if (stepped.scheduler.nodes.get(node)?.up === true)
             expect(stepped.views.get(node), `seed ${seed}`).toEqual(view);
         }
-        for (const node of stepped.scheduler.actors) expect(history.inspect(seq, node)).toEqual(stepped.inspect(node));
+        for (const node of stepped.scheduler.actors) expect(replayer.inspect(seq, node)).toEqual(stepped.inspect(node));
       }
     }
   });
@@ -97,20 +97,20 @@ describe('seeking to a moment', () => {
       until: 5_000_000,
     });
     const events = eventsOf(cluster.scheduler.log);
-    const history = historyOf({
+    const replayer = replayerOf({
       run: cluster.run(),
       end: { at: cluster.now, seq: events.length },
       digest: cluster.digest,
       events,
     });
-    const slotAt = (seq: number) => history.seek(seq, 0, 0).views.find(({ node }) => node === 2)!.view.slots[0];
+    const slotAt = (seq: number) => replayer.seek(seq, 0, 0).views.find(({ node }) => node === 2)!.view.slots[0];
     const vote = events.find(
       (event) => event.type === 'save' && event.node === 2 && JSON.stringify(event).includes('red'),
     )!.seq;
     const learned = events.find((event) => event.type === 'chosen' && event.node === 2)!.seq;
     expect([slotAt(vote), slotAt(vote + 1)]).toMatchObject([{ accepted: null }, { accepted: { value: 'red' } }]);
     expect([slotAt(learned), slotAt(learned + 1)]).toMatchObject([{ chosen: null }, { chosen: { value: 'red' } }]);
-    expect([vote, vote + 1].map((seq) => JSON.stringify(history.inspect(seq, 2).disk).includes('red'))).toEqual([
+    expect([vote, vote + 1].map((seq) => JSON.stringify(replayer.inspect(seq, 2).disk).includes('red'))).toEqual([
       false,
       true,
     ]);
@@ -118,9 +118,9 @@ describe('seeking to a moment', () => {
 
   it('seeking beyond what has been executed is refused', () => {
     const real = recordRandomRun(1);
-    const history = historyOf(real);
-    expect(() => history.seek(real.end.seq + 1, 10, 10)).toThrow('has not been compared yet');
-    expect(() => new History({ protocolOf }).seek(0, 0, 0)).toThrow('no run has been loaded');
+    const replayer = replayerOf(real);
+    expect(() => replayer.seek(real.end.seq + 1, 10, 10)).toThrow('has not been compared yet');
+    expect(() => new Replayer({ protocolOf }).seek(0, 0, 0)).toThrow('no run has been loaded');
   });
 });
 
@@ -128,11 +128,11 @@ describe('a checkpoint at a moment', () => {
   it("a checkpoint at an event resumes at the end of its step and replays to the run's digest", () => {
     for (const seed of [4, 6, 9]) {
       const real = recordRandomRun(seed);
-      const history = historyOf(real);
+      const replayer = replayerOf(real);
       const random = createRandom(seed, 21);
       for (let i = 0; i < 8; i++) {
         const seq = i === 0 ? real.end.seq : nextInteger(random, 0, real.end.seq);
-        const { run, end, checkpoint, world } = structuredClone(history.checkpointAt(seq));
+        const { run, end, checkpoint, world } = structuredClone(replayer.checkpointAt(seq));
         expect(end.seq).toBeGreaterThanOrEqual(seq);
         expect(run.journal).toEqual(real.run.journal.slice(0, run.journal.length));
         expect(withoutViews(world)).toEqual(withoutViews(worldAfter(real, end.seq)));
@@ -147,8 +147,8 @@ describe('a checkpoint at a moment', () => {
 describe('loading a run', () => {
   it('loading a run switches between branches and back, reproducing each digest', () => {
     const real = recordRandomRun(7, 30);
-    const history = historyOf(real);
-    const fork = history.checkpointAt(Math.floor(real.end.seq / 2));
+    const replayer = replayerOf(real);
+    const fork = replayer.checkpointAt(Math.floor(real.end.seq / 2));
     const branch = InlineCluster.resume(fork.run, fork.checkpoint);
     branch.command({ type: 'network', settings: { loss: { probability: 0.5 } } });
     branch.runUntil(real.end.at);
@@ -158,46 +158,46 @@ describe('loading a run', () => {
       [real.run, real.end, real.digest],
     ] as const;
     for (const [run, end, digest] of [...loads, ...loads]) {
-      expect(finish(history.load(run, end, 2, null))).toEqual({ ...end, digest, marks: [], divergence: null });
+      expect(finish(replayer.load(run, end, 2, null))).toEqual({ ...end, digest, marks: [], divergence: null });
     }
-    const news = history.takeUpdate()!;
-    const fresh = historyOf(real, 2).takeUpdate()!;
+    const news = replayer.takeUpdate()!;
+    const fresh = replayerOf(real, 2).takeUpdate()!;
     expect(news).toEqual(fresh);
     expect(news.marks.some(({ kind }) => kind === 'chosen')).toBe(true);
-    expect(history.takeUpdate()).toBeNull();
+    expect(replayer.takeUpdate()).toBeNull();
   });
 
   it('loading a run stops at a divergence and reports it', () => {
     const real = recordRandomRun(10);
     const { journal } = real.run;
     const changed = journal.map((entry, i) => (i === journal.length - 1 ? { ...entry, seq: entry.seq + 1 } : entry));
-    const history = new History({ protocolOf });
+    const replayer = new Replayer({ protocolOf });
     const loaded = finish(
-      history.load({ ...real.run, journal: changed }, { ...real.end, seq: real.end.seq + 99 }, 1, null),
+      replayer.load({ ...real.run, journal: changed }, { ...real.end, seq: real.end.seq + 99 }, 1, null),
     );
     expect(loaded.divergence).toContain('the run has diverged before event');
-    expect(history.seek(loaded.seq, 10, 10).seq).toBe(loaded.seq);
+    expect(replayer.seek(loaded.seq, 10, 10).seq).toBe(loaded.seq);
   });
 
   it('loading a run can be cancelled midway', () => {
     const real = recordRandomRun(11, 60);
-    const history = new History({ protocolOf });
-    const steps = history.load(real.run, real.end, 1, null);
+    const replayer = new Replayer({ protocolOf });
+    const steps = replayer.load(real.run, real.end, 1, null);
     steps.next();
     steps.return({ at: 0, seq: 0, digest: '', marks: [], divergence: null });
-    expect(history.seq).toBeLessThan(real.end.seq);
-    expect(history.seek(history.seq, 5, 5).seq).toBe(history.seq);
-    expect(finish(history.load(real.run, real.end, 1, null)).digest).toBe(real.digest);
+    expect(replayer.seq).toBeLessThan(real.end.seq);
+    expect(replayer.seek(replayer.seq, 5, 5).seq).toBe(replayer.seq);
+    expect(finish(replayer.load(real.run, real.end, 1, null)).digest).toBe(real.digest);
   });
 });
 
 describe('following a live run', () => {
-  /** Feeds a run to a `History` in batches, as the router does, and returns the final update. */
-  function followed(seed: number, tamper: (batch: FollowBatch) => FollowBatch): ReturnType<History['takeUpdate']> {
+  /** Feeds a run to a `Replayer` in batches, as the router does, and returns the final update. */
+  function followed(seed: number, tamper: (batch: FollowBatch) => FollowBatch): ReturnType<Replayer['takeUpdate']> {
     const { header: bare, script, until } = wildRun(seed, 10);
     const header = { ...bare, script };
-    const history = new History({ protocolOf });
-    finish(history.load({ header, journal: [] }, null, 1, null));
+    const replayer = new Replayer({ protocolOf });
+    finish(replayer.load({ header, journal: [] }, null, 1, null));
     const live = new InlineCluster(header);
     const { scheduler } = live;
     const random = createRandom(seed, 22);
@@ -207,7 +207,7 @@ describe('following a live run', () => {
       if (nextInteger(random, 0, 3) === 0) for (let i = 0; i < 5; i++) live.step(until);
       else live.runUntil(Math.min(until, live.now + nextInteger(random, 1, 700_000)));
       const { log, journal } = scheduler;
-      history.follow(
+      replayer.follow(
         tamper({
           from: commands,
           entries: journal.slice(commands),
@@ -218,7 +218,7 @@ describe('following a live run', () => {
         }),
       );
     }
-    return history.takeUpdate();
+    return replayer.takeUpdate();
   }
 
   it('a live run is reported as exact if its replay gives the same events', () => {
@@ -228,7 +228,7 @@ describe('following a live run', () => {
     }
   });
 
-  it('the history of a live run compares digests when the router has dropped the events', () => {
+  it('the replayer of a live run compares digests when the router has dropped the events', () => {
     const news = followed(3, (batch) => ({ ...batch, events: null }))!;
     expect(news.exactness.state).toBe('exact');
     const wrong = followed(3, (batch) => ({
@@ -268,22 +268,22 @@ describe('following a live run', () => {
 describe('comparing branches', () => {
   it('comparing branches finds the common prefix, the first difference and the message counts', () => {
     const real = recordRandomRun(12, 30);
-    const history = historyOf(real);
-    const fork = history.checkpointAt(Math.floor(real.end.seq / 2));
+    const replayer = replayerOf(real);
+    const fork = replayer.checkpointAt(Math.floor(real.end.seq / 2));
     const branch = InlineCluster.resume(fork.run, fork.checkpoint);
     branch.command({ type: 'network', settings: { loss: { probability: 1 } } });
     branch.runUntil(real.end.at);
     const other = { id: 2, run: branch.run(), end: { at: branch.now, seq: branch.scheduler.log.seq } };
     const one = { id: 1, run: real.run, end: real.end };
-    const compared = finish(history.compareBranches(one, other));
+    const compared = finish(replayer.compareBranches(one, other));
     expect(compared).toMatchObject({ a: 1, b: 2, common: fork.end.seq, first: { b: { event: { type: 'network' } } } });
-    const stranger = historyOf(recordRandomRun(1));
+    const stranger = replayerOf(recordRandomRun(1));
     expect(finish(stranger.compareBranches(one, other))).toEqual(compared);
-    const same = finish(history.compareBranches(one, { ...one, id: 3 }));
+    const same = finish(replayer.compareBranches(one, { ...one, id: 3 }));
     expect(same).toMatchObject({ common: real.end.seq, first: { a: null, b: null } });
     const sent = real.events.filter(({ type }) => type === 'send').length;
     expect(same.messages.reduce((sum, { a }) => sum + a, 0)).toBe(sent);
-    expect(() => finish(history.compareBranches(one, { ...one, end: { ...one.end, seq: one.end.seq + 5 } }))).toThrow(
+    expect(() => finish(replayer.compareBranches(one, { ...one, end: { ...one.end, seq: one.end.seq + 5 } }))).toThrow(
       'diverged',
     );
   });
@@ -293,9 +293,9 @@ describe('comparing branches', () => {
       const cluster = new InlineCluster(header);
       cluster.runUntil(5_000_000);
       return { id, run: cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
-    }) as [Parameters<History['compareBranches']>[0], Parameters<History['compareBranches']>[1]];
-    const history = new History({ protocolOf });
-    expect(finish(history.compareBranches(a, b)).common).toBeLessThan(Math.min(a.end.seq, b.end.seq));
+    }) as [Parameters<Replayer['compareBranches']>[0], Parameters<Replayer['compareBranches']>[1]];
+    const replayer = new Replayer({ protocolOf });
+    expect(finish(replayer.compareBranches(a, b)).common).toBeLessThan(Math.min(a.end.seq, b.end.seq));
   });
 });
 
@@ -321,10 +321,10 @@ describe('the timeline', () => {
       cluster.command(command);
       cluster.runUntil(cluster.now + 3_000_000);
     }
-    const history = new History({ protocolOf });
+    const replayer = new Replayer({ protocolOf });
     const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
-    finish(history.load(cluster.run(), end, 1, null));
-    const { marks } = history.takeUpdate()!;
+    finish(replayer.load(cluster.run(), end, 1, null));
+    const { marks } = replayer.takeUpdate()!;
     const kinds = marks.filter(({ kind }) => kind !== 'chosen' && kind !== 'learned').map(({ kind }) => kind);
     const wanted = [
       'command',
@@ -360,7 +360,7 @@ describe('the timeline', () => {
 
   it('the timeline reports expectations, resuming from a saved watch after a fork', () => {
     const real = recordRandomRun(14, 30);
-    const watch: HistoryHooks['watch'] = (expected, _protocol, saved) => {
+    const watch: ReplayerHooks['watch'] = (expected, _protocol, saved) => {
       let count = (saved as number | undefined) ?? 0;
       return {
         take: () => count++,
@@ -369,20 +369,20 @@ describe('the timeline', () => {
         save: () => count,
       };
     };
-    const history = new History({ protocolOf, watch });
-    const why = () => history.takeUpdate()!.expectations[0]!.why;
-    finish(history.load(real.run, real.end, 1, 'much'));
+    const replayer = new Replayer({ protocolOf, watch });
+    const why = () => replayer.takeUpdate()!.expectations[0]!.why;
+    finish(replayer.load(real.run, real.end, 1, 'much'));
     expect(why()).toBe(String(real.end.seq));
-    const fork = history.checkpointAt(Math.floor(real.end.seq / 2));
-    finish(history.load(fork.run, fork.end, 2, 'much'));
+    const fork = replayer.checkpointAt(Math.floor(real.end.seq / 2));
+    finish(replayer.load(fork.run, fork.end, 2, 'much'));
     expect(why()).toBe(String(fork.end.seq));
-    finish(history.load(real.run, real.end, 3, 'something else'));
+    finish(replayer.load(real.run, real.end, 3, 'something else'));
     expect(why()).toBe(String(real.end.seq));
   });
 });
 
-describe('the checkpoints of a history', () => {
-  it("a history's checkpoints stay bounded in number and close to every moment of a long run", () => {
+describe('the checkpoints of a replayer', () => {
+  it("a replayer's checkpoints stay bounded in number and close to every moment of a long run", () => {
     const past = new CheckpointIndex();
     for (let seq = 0; seq <= 10_000_000; seq += 1000) {
       past.addBoundary({ at: seq * 10, seq });

@@ -68,12 +68,12 @@ export interface FollowBatch {
   readonly total: number;
 }
 
-/** History to router: the number of batches processed, for flow control. */
+/** Replayer to router: the number of batches processed, for flow control. */
 export interface FollowCredit {
   readonly taken: number;
 }
 
-export type HistoryRequest =
+export type ReplayerRequest =
   | {
       readonly type: 'load';
       readonly run: Run;
@@ -89,7 +89,7 @@ export type HistoryRequest =
   | { readonly type: 'linearize'; readonly question: LinearizeQuery }
   | { readonly type: 'compare'; readonly a: BranchRun; readonly b: BranchRun };
 
-export interface HistoryAnswers {
+export interface ReplayerAnswers {
   load: LoadResult;
   seek: TimelineMoment;
   inspect: NodeInspection;
@@ -100,13 +100,13 @@ export interface HistoryAnswers {
   compare: RawComparison;
 }
 
-export type ToHistory =
-  | { readonly type: 'request'; readonly id: number; readonly request: HistoryRequest }
+export type ToReplayer =
+  | { readonly type: 'request'; readonly id: number; readonly request: ReplayerRequest }
   | { readonly type: 'flush' }
   | { readonly type: 'cancel'; readonly id: number }
   | { readonly type: 'follow'; readonly port: MessagePort };
 
-export type FromHistory =
+export type FromReplayer =
   | { readonly type: 'answer'; readonly id: number; readonly value: unknown }
   | { readonly type: 'refusal'; readonly id: number; readonly error: string; readonly cancelled: boolean }
   | { readonly type: 'bug'; readonly id: number; readonly error: string }

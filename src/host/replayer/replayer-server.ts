@@ -1,11 +1,11 @@
 /**
- * The history thread: serves the main thread's requests in order, and follows the live run through the router's
+ * The replayer thread: serves the main thread's requests in order, and follows the live run through the router's
  * batches. Long work is cancellable. Comparisons and searches interleave with other requests.
  */
 import type { MessagePort } from 'node:worker_threads';
 import { Refusal } from '../../util/refusal.ts';
-import { History, type HistoryHooks } from './history.ts';
-import type { FollowBatch, FollowCredit, FromHistory, HistoryRequest, ToHistory } from './messages.ts';
+import { Replayer, type ReplayerHooks } from './replayer.ts';
+import type { FollowBatch, FollowCredit, FromReplayer, ReplayerRequest, ToReplayer } from './messages.ts';
 
 const UPDATE_INTERVAL_MS = 250;
 /** Long work yields to the event loop after this wall time. */
@@ -18,22 +18,22 @@ class Cancelled extends Refusal {
   }
 }
 
-class HistoryServer {
+class ReplayerServer {
   private readonly main: MessagePort;
-  private readonly history: History;
+  private readonly replayer: Replayer;
   /** The tail of the serial work queue, which comparisons and searches bypass. */
   private last: Promise<void> = Promise.resolve();
   private port: MessagePort | null = null;
   private taken = 0;
   private readonly open = new Map<number, { cancelled: boolean }>();
 
-  constructor(main: MessagePort, hooks: HistoryHooks) {
+  constructor(main: MessagePort, hooks: ReplayerHooks) {
     this.main = main;
-    this.history = new History(hooks);
+    this.replayer = new Replayer(hooks);
     setInterval(() => this.postUpdate(), UPDATE_INTERVAL_MS);
   }
 
-  onMessage(message: ToHistory): void {
+  onMessage(message: ToReplayer): void {
     switch (message.type) {
       case 'request': {
         const { id, request } = message;
@@ -66,7 +66,7 @@ class HistoryServer {
     });
   }
 
-  private async settle(id: number, request: HistoryRequest): Promise<void> {
+  private async settle(id: number, request: ReplayerRequest): Promise<void> {
     try {
       const value = await this.answer(id, request);
       this.post({ type: 'answer', id, value });
@@ -81,8 +81,8 @@ class HistoryServer {
     }
   }
 
-  private async answer(id: number, request: HistoryRequest): Promise<unknown> {
-    const { history } = this;
+  private async answer(id: number, request: ReplayerRequest): Promise<unknown> {
+    const { replayer } = this;
     switch (request.type) {
       case 'load': {
         // Any further batches from the old router belong to the previous run.
@@ -90,25 +90,25 @@ class HistoryServer {
         this.port = null;
         const { run, end, number, expectations } = request;
         try {
-          return await this.inSlices(id, history.load(run, end, number, expectations));
+          return await this.inSlices(id, replayer.load(run, end, number, expectations));
         } finally {
           this.postUpdate();
         }
       }
       case 'seek':
-        return history.seek(request.seq, request.before, request.after);
+        return replayer.seek(request.seq, request.before, request.after);
       case 'inspect':
-        return history.inspect(request.seq, request.node);
+        return replayer.inspect(request.seq, request.node);
       case 'checkpoint':
-        return history.checkpointAt(request.seq);
+        return replayer.checkpointAt(request.seq);
       case 'service':
-        return history.service(request.place);
+        return replayer.service(request.place);
       case 'overview':
-        return history.overview();
+        return replayer.overview();
       case 'linearize':
-        return this.inSlices(id, history.linearize(request.question));
+        return this.inSlices(id, replayer.linearize(request.question));
       case 'compare':
-        return this.inSlices(id, history.compareBranches(request.a, request.b));
+        return this.inSlices(id, replayer.compareBranches(request.a, request.b));
     }
   }
 
@@ -134,23 +134,23 @@ class HistoryServer {
     port.on('message', (batch: FollowBatch) => {
       this.enqueue(() => {
         if (this.port !== port) return;
-        this.history.follow(batch);
+        this.replayer.follow(batch);
         port.postMessage({ taken: ++this.taken } satisfies FollowCredit);
       });
     });
   }
 
   private postUpdate(): void {
-    const news = this.history.takeUpdate();
+    const news = this.replayer.takeUpdate();
     if (news !== null) this.post({ type: 'news', news });
   }
 
-  private post(message: FromHistory): void {
+  private post(message: FromReplayer): void {
     this.main.postMessage(message);
   }
 }
 
-export function serveHistory(main: MessagePort, hooks: HistoryHooks): void {
-  const server = new HistoryServer(main, hooks);
-  main.on('message', (message: ToHistory) => server.onMessage(message));
+export function serveReplayer(main: MessagePort, hooks: ReplayerHooks): void {
+  const server = new ReplayerServer(main, hooks);
+  main.on('message', (message: ToReplayer) => server.onMessage(message));
 }

@@ -1,14 +1,14 @@
 /**
- * Streams the live run to the history in batches that end between time slices. It never blocks the run: a slow history
+ * Streams the live run to the replayer in batches that end between time slices. It never blocks the run: a slow replayer
  * catches up from the event log, and compares by digest any events that the log has discarded.
  */
 import type { MessagePort } from 'node:worker_threads';
 import type { LogMark } from '../../engine/cluster/events/event-log.ts';
 import type { RunPlace } from '../../engine/cluster/run.ts';
 import type { Scheduler } from '../../engine/cluster/scheduler/scheduler.ts';
-import type { FollowBatch, FollowCredit } from '../history/messages.ts';
+import type { FollowBatch, FollowCredit } from '../replayer/messages.ts';
 
-/** A batch ends at either limit. The history publishes updates no more often than this anyway. */
+/** A batch ends at either limit. The replayer publishes updates no more often than this anyway. */
 const BATCH_EVENTS = 4000;
 const BATCH_MS = 200;
 /** The maximum number of unacknowledged batches. */
@@ -25,7 +25,7 @@ interface WindowBoundary {
   readonly digest: string;
 }
 
-export class HistoryFeed {
+export class ReplayerFeed {
   private readonly port: MessagePort;
   private readonly scheduler: Scheduler;
   private readonly clock: () => number;
@@ -38,7 +38,7 @@ export class HistoryFeed {
 
   /**
    * Create the feed between two time slices.
-   * @param late whether the history is behind the run, and must catch up and compare by digest
+   * @param late whether the replayer is behind the run, and must catch up and compare by digest
    */
   constructor(port: MessagePort, scheduler: Scheduler, clock: () => number, late: boolean) {
     this.port = port;
@@ -50,7 +50,7 @@ export class HistoryFeed {
       this.taken = taken;
       this.send();
     });
-    // The history closes the port when it loads another run.
+    // The replayer closes the port when it loads another run.
     port.on('close', () => {
       this.waiting = [];
       this.taken = -Infinity;

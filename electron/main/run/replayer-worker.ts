@@ -1,9 +1,9 @@
 import { parentPort } from 'node:worker_threads';
-import { serveHistory } from '../../../src/host/history/history-server.ts';
+import { serveReplayer } from '../../../src/host/replayer/replayer-server.ts';
 import { protocolOf } from '../../../src/protocols/kits.ts';
 import { ExpectationJudge, type Expected, type JudgeState } from '../../../src/scenario/expect.ts';
 
-serveHistory(parentPort!, {
+serveReplayer(parentPort!, {
   protocolOf,
   watch: (expected, protocol, from) =>
     new ExpectationJudge(expected as Expected, protocol, from as JudgeState | undefined),

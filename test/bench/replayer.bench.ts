@@ -1,12 +1,12 @@
-/** Measures the cost of history, replay and the digest against a plain run on threads. */
+/** Measures the cost of replayer, replay and the digest against a plain run on threads. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { Digest } from '../../src/engine/cluster/events/digest.ts';
 import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { HistoryClient } from '../../src/host/history/history-client.ts';
-import { serveHistory } from '../../src/host/history/history-server.ts';
+import { ReplayerClient } from '../../src/host/replayer/replayer-client.ts';
+import { serveReplayer } from '../../src/host/replayer/replayer-server.ts';
 import { InlineCluster } from '../../src/host/inline.ts';
 import { replay } from '../../src/host/replay.ts';
 import { serveNode } from '../../src/host/thread/node-server.ts';
@@ -22,7 +22,7 @@ const DIGESTED = 1_000_000;
 const START = { at: 0, seq: 0 };
 
 if (!isMainThread) {
-  if (workerData === undefined) serveHistory(parentPort!, { protocolOf });
+  if (workerData === undefined) serveReplayer(parentPort!, { protocolOf });
   else if ('setup' in workerData) void serveNode(workerData, protocolOf);
   else serveRouter(parentPort!, workerData, protocolOf(workerData.header));
 }
@@ -42,18 +42,18 @@ async function timed(work: () => unknown): Promise<number> {
 /** Returns events per second of a run on threads at maximum speed. */
 async function measureLiveRun(followed: boolean): Promise<{ readonly rate: number; readonly events: number }> {
   const directory = scratch();
-  const history = followed ? HistoryClient.start({ worker: __filename }) : null;
-  await history?.load({ header, journal: [] }, START, { run: 1 });
+  const replayer = followed ? ReplayerClient.start({ worker: __filename }) : null;
+  await replayer?.load({ header, journal: [] }, START, { run: 1 });
   const cluster = await ThreadCluster.start({
     ...{ header, run: 1, directory, workers, observe: false, playback: { playing: false, speed: 'max' } },
-    ...(history && { history: history.port() }),
+    ...(replayer && { replayer: replayer.port() }),
   });
   await cluster.runUntil(10_000_000);
   const { events: before } = await cluster.status();
   const seconds = await timed(() => cluster.runUntil(SECONDS * 1_000_000));
   const { events } = await cluster.status();
   await cluster.close();
-  await history?.close();
+  await replayer?.close();
   rmSync(directory, { recursive: true, force: true });
   return { rate: (events - before) / seconds, events };
 }
@@ -90,7 +90,7 @@ async function run(): Promise<BenchRow[]> {
   const reference = median(live);
   const beside = (metric: string, values: readonly number[], aim?: string): BenchRow => ({
     ...{
-      bench: 'history',
+      bench: 'replayer',
       metric,
       value: median(values),
       unit: 'events/s',
@@ -101,15 +101,15 @@ async function run(): Promise<BenchRow[]> {
   });
   const perEvent = 1e9 / median(inline);
   return [
-    { bench: 'history', metric: 'a run on threads', value: reference, unit: 'events/s' },
-    beside('the same, followed by a history', followed, '>= 0.7'),
+    { bench: 'replayer', metric: 'a run on threads', value: reference, unit: 'events/s' },
+    beside('the same, followed by a replayer', followed, '>= 0.7'),
     beside('replayed in-process', inline, '>= 1'),
     beside('replayed on threads, with their start and end', threads),
     {
-      ...{ bench: 'history', metric: 'digest, beside the run in-process', value: median(digest), unit: 'ns/event' },
+      ...{ bench: 'replayer', metric: 'digest, beside the run in-process', value: median(digest), unit: 'ns/event' },
       ...{ reference: perEvent, ratio: median(digest) / perEvent, aim: '<= 0.15' },
     },
   ];
 }
 
-export default { name: 'history', run };
+export default { name: 'replayer', run };
