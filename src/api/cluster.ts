@@ -9,7 +9,7 @@ import { readEvents, type PackedEvents } from '../engine/cluster/events/packed-e
 import { Observer } from '../engine/cluster/script/conditions.ts';
 import { resolveRestart } from '../engine/cluster/script/leader-faults.ts';
 import { resolveRoles } from '../engine/cluster/script/leader-placeholder.ts';
-import { InlineCluster } from '../host/inline.ts';
+import { InlineCluster } from '../simulator/inline.ts';
 import { actorNamed, nameOf, type NodeId } from '../kit/protocol.ts';
 import { readCondition, type Occurrence } from '../scenario/conditions.ts';
 import { parseScenario, readScenarioSource, scenarioIn, type ReadScenario } from '../scenario/parse.ts';

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { runFileText } from '../engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../host/inline.ts';
+import { InlineCluster } from '../simulator/inline.ts';
 import { readRunText, readStreamText } from '../host/run-file.ts';
 import { saveText } from '../host/write-file.ts';
 import { parseScenario, readScenarioSource } from '../scenario/parse.ts';

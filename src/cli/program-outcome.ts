@@ -15,7 +15,7 @@ import type { RunEvent } from '../engine/cluster/events/events.ts';
 import { programExactness, type ProgramExactness } from '../engine/cluster/program.ts';
 import type { Run } from '../engine/cluster/run.ts';
 import { rulesOf } from '../explore/judge/rules.ts';
-import type { ProgramWarning } from '../host/program/link.ts';
+import type { ProgramWarning } from '../simulator/program/link.ts';
 import { nameOf, type NodeId } from '../kit/protocol.ts';
 import { programOf, type ProgramMode } from '../protocols/program/config.ts';
 import { clockText } from '../util/format.ts';

@@ -19,7 +19,7 @@ import { expectsViolation } from '../scenario/expectations.ts';
 import type { UnrunCommands } from '../scenario/waiting.ts';
 import { eventLine, RANK_FIELD } from '../exports/event-line.ts';
 import { lossTexts } from '../exports/loss-texts.ts';
-import type { ProgramWarning } from '../host/program/link.ts';
+import type { ProgramWarning } from '../simulator/program/link.ts';
 import { whyUnchecked } from '../protocols/program/availability.ts';
 import { programOf } from '../protocols/program/config.ts';
 import { HistoryJudge } from './history-verdict.ts';

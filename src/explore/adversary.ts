@@ -6,7 +6,7 @@
  */
 import { readEvents } from '../engine/cluster/events/event-log.ts';
 import type { RunEvent } from '../engine/cluster/events/events.ts';
-import { InlineCluster, type ClusterCheckpoint } from '../host/inline.ts';
+import { InlineCluster, type ClusterCheckpoint } from '../simulator/inline.ts';
 import { Reader } from '../util/codec.ts';
 import type { NodeId } from '../kit/protocol.ts';
 import { faceOf, protocolOf } from '../protocols/kits.ts';

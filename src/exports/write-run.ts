@@ -5,7 +5,7 @@ import { replayWindows } from '../engine/cluster/replay.ts';
 import { applyEvent, applyView, createWorld } from '../engine/cluster/world/world.ts';
 import type { ExportFormat } from '../contract/exports.ts';
 import { logRow, type LogGroup } from '../contract/log.ts';
-import { InlineCluster } from '../host/inline.ts';
+import { InlineCluster } from '../simulator/inline.ts';
 import type { NodeId } from '../kit/protocol.ts';
 import { protocolOf } from '../protocols/kits.ts';
 import type { OpenedRun } from '../scenario/run-file.ts';

@@ -1,6 +1,6 @@
 /**
  * How a protocol lets saves share a sync on a slow disk. The protocol saves as usual, and the host queues the saves
- * (host/runner/sync-queue.ts). They still become durable one by one and in order, so a crash leaves a prefix.
+ * (simulator/runner/sync-queue.ts). They still become durable one by one and in order, so a crash leaves a prefix.
  */
 import type { Json } from '../util/json.ts';
 

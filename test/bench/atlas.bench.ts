@@ -11,7 +11,7 @@ import { allGraphs } from '../../src/experiments/atlas/graphs.ts';
 import { atlasJob } from '../../src/experiments/atlas/job.ts';
 import { allRows } from '../../src/experiments/atlas/rows.ts';
 import { startInline } from '../../src/experiments/atlas/inline-host.ts';
-import { finish } from '../../src/host/replay.ts';
+import { finish } from '../../src/simulator/replay.ts';
 import type { BenchRow } from './row.ts';
 import { ENGINE_VERSION } from '../../src/kit/engine.ts';
 

@@ -3,7 +3,7 @@ import { exactOutcomes } from '../../src/explore/exact/analysis.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { RunMoment } from '../../src/explore/moment.ts';
 import { searchOutcomes } from '../../src/explore/outlook.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { createRandom, nextItem } from '../../src/util/random.ts';
 import { Refusal } from '../../src/util/refusal.ts';
 import { eventsOf } from '../support/events.ts';

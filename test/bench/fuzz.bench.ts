@@ -1,7 +1,7 @@
 /** Measures fuzz runs per second on one core, with and without the live checks. */
 import { executing } from '../../src/explore/fuzz/execute.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { finish } from '../../src/host/replay.ts';
+import { finish } from '../../src/simulator/replay.ts';
 import { protocols } from '../../src/protocols/kits.ts';
 import { median, type BenchRow } from './row.ts';
 

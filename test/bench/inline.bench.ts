@@ -2,7 +2,7 @@
 import { createHeader } from '../../src/engine/cluster/run.ts';
 import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
 import { isStep } from '../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { median, type BenchRow } from './row.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { programHeader } from '../../src/engine/cluster/program.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { startPrograms } from '../../src/host/program/processes.ts';
 import { makeWorkFolder } from '../../src/host/work-folder.ts';
 import type { Programs } from '../../src/kit/programs.ts';

@@ -1,5 +1,5 @@
 /** Measures `synod practice`: the CPU time for a set of ten, how well wrong rules score, and the diagnosis. */
-import { finish } from '../../src/host/replay.ts';
+import { finish } from '../../src/simulator/replay.ts';
 import { misconceptionsOf, practiceKits } from '../../src/protocols/practice.ts';
 import { lessonFileOf } from '../../src/teaching/practice/lesson-file.ts';
 import { preparePractice } from '../../src/teaching/practice/prepare.ts';

@@ -6,8 +6,8 @@ import { createHeader, type RunPlace, type Run } from '../../src/engine/cluster/
 import { ReplayerClient } from '../../src/host/replayer/replayer-client.ts';
 import { serveReplayer } from '../../src/host/replayer/replayer-server.ts';
 import { Replayer } from '../../src/host/replayer/replayer.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
-import { finish } from '../../src/host/replay.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
+import { finish } from '../../src/simulator/replay.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import { createRandom, nextInteger } from '../../src/util/random.ts';
 import { protocolNamed, protocolOf } from '../../src/protocols/kits.ts';

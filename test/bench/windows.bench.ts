@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { clientDefaults } from '../../src/engine/cluster/client/client-settings.ts';
 import { createHeader, ENGINE_VERSION, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { serveNode } from '../../src/host/thread/node-server.ts';
 import { serveRouter } from '../../src/host/thread/router-server.ts';
 import { ThreadCluster } from '../../src/host/thread/thread-cluster.ts';

@@ -27,7 +27,7 @@ import type {
 } from '../../src/contract/index.ts';
 import type { Frame, Playback } from '../../src/engine/cluster/events/frames.ts';
 import type { World } from '../../src/engine/cluster/world/world.ts';
-import type { InlineCluster } from '../../src/host/inline.ts';
+import type { InlineCluster } from '../../src/simulator/inline.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { appInfo, noPrograms, testService } from '../unit/electron/main/cluster.ts';

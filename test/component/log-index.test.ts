@@ -15,7 +15,7 @@ import { logGroups, sentence, type LogRow } from '../../src/contract/index.ts';
 import { createWorld } from '../../src/engine/cluster/world/world.ts';
 import { faceOf, protocolNamed } from '../../src/protocols/kits.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { eventsOf } from './past.ts';
 
 const sentenceOf = sentenceCache(() => protocolNamed('paxos'));

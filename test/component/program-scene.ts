@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { programHeader } from '../../src/engine/cluster/program.ts';
 import { runFileText } from '../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import type { Programs } from '../../src/kit/programs.ts';
 import type { ProgramMode } from '../../src/protocols/program/config.ts';
 import { scene, advanceClock } from './mounting.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { mutantsOf, protocols } from '../../src/protocols/kits.ts';
 import { breadth } from '../support/breadth.ts';
 

@@ -4,7 +4,7 @@ import { nextRound, whyNotStep } from '../../src/engine/cluster/hand/world-view.
 import { ATTEMPT_SLOTS_MAX, ATTEMPTS_MAX } from '../../src/engine/cluster/world/attempt-log.ts';
 import { applyEvent, createWorld } from '../../src/engine/cluster/world/world.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { mutantsOf } from '../../src/protocols/kits.ts';
 import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
 import { attemptsIn } from '../../src/view/model/attempts.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
 import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
-import { InlineCluster, type ClusterCheckpoint } from '../../src/host/inline.ts';
-import { finish, replayTo } from '../../src/host/replay.ts';
+import { InlineCluster, type ClusterCheckpoint } from '../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../src/simulator/replay.ts';
 import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';
 import { LOG_START } from '../support/events.ts';
 import { wildCommand, wildRun } from '../support/wild-run.ts';

@@ -10,7 +10,7 @@ import type { World } from '../../src/engine/cluster/world/world.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
 import { jobOf } from '../../src/explore/plan.ts';
 import { deliverablePackets } from '../../src/explore/search/replay-path.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import { createRandom, nextItem, type Random } from '../../src/util/random.ts';
 import { formatRank } from '../../src/kit/votes/rank.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '../../src/engine/cluster/commands/commands.ts';
 import { readEvents, type EventLog } from '../../src/engine/cluster/events/event-log.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
-import { replay } from '../../src/host/replay.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
+import { replay } from '../../src/simulator/replay.ts';
 import { createRandom, nextFloat, nextInteger } from '../../src/util/random.ts';
 import { Driver } from '../support/driver.ts';
 import { randomCommand, randomRun } from '../support/random-run.ts';

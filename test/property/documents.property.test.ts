@@ -10,7 +10,7 @@ import { parseRunFile, runFileText } from '../../src/engine/cluster/run-file/run
 import { createHeader } from '../../src/engine/cluster/run.ts';
 import { comparisonFileText } from '../../src/experiments/compare/run/file.ts';
 import { isComparisonId } from '../../src/host/comparison-journal.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { recentRuns, recover, recoverComparison } from '../../src/host/recent-runs.ts';
 import { openJournals } from '../../src/host/session-journal.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { Challenges } from '../../electron/main/teaching/challenges.ts';
 import { CommandError, commandSchema, type Command } from '../../src/engine/cluster/commands/commands.ts';
 import { actorsOf } from '../../src/engine/cluster/run.ts';
-import type { InlineCluster } from '../../src/host/inline.ts';
+import type { InlineCluster } from '../../src/simulator/inline.ts';
 import { challenges } from '../../src/protocols/challenges.ts';
 import { readChallenge } from '../../src/teaching/challenge/library.ts';
 import type { ChallengeHeader } from '../../src/teaching/challenge/setup.ts';

@@ -4,7 +4,7 @@ import { createRecheck } from '../../src/check/recheck.ts';
 import { EventLog } from '../../src/engine/cluster/events/event-log.ts';
 import { rewriteEvent } from '../../src/engine/cluster/events/rewrite.ts';
 import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { ENGINE_ALL_VIOLATIONS } from '../../src/kit/engine.ts';
 import type { Violation } from '../../src/kit/proofs/checker.ts';
 import { expectedOf, ExpectationJudge } from '../../src/scenario/expect.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { executing } from '../../src/explore/fuzz/execute.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
-import { finish } from '../../src/host/replay.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
+import { finish } from '../../src/simulator/replay.ts';
 import { CLIENT_FIRST } from '../../src/kit/protocol.ts';
 import { faceOf, kitNamed, kits, mutantsOf } from '../../src/protocols/kits.ts';
 import { checkersOf, fuzzable } from '../../src/protocols/proofs.ts';

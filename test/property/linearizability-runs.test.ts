@@ -3,7 +3,7 @@ import { checkHistory } from '../../src/check/linearizability/check.ts';
 import { historyOf, type ClientHistory } from '../../src/check/linearizability/history.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
 import type { TimedCommand } from '../../src/engine/cluster/script/scripted.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import type { ReadMode } from '../../src/service/operation.ts';
 import { CLIENT_FIRST } from '../../src/kit/protocol.ts';

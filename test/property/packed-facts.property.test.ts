@@ -6,7 +6,7 @@ import { SaveJournal } from '../../src/check/save-journal.ts';
 import { Disk } from '../../src/engine/cluster/disk/disk.ts';
 import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { Reader, Writer } from '../../src/util/codec.ts';
 import { numberedKeyIn, skipText } from '../../src/util/packed.ts';
 import { createRandom, nextInteger, nextItem } from '../../src/util/random.ts';

@@ -1,6 +1,6 @@
 /** What shows only in large practice sets, or in many. */
 import { expect, it } from 'vitest';
-import { finish } from '../../src/host/replay.ts';
+import { finish } from '../../src/simulator/replay.ts';
 import { misconceptionsOf, practiceKits } from '../../src/protocols/practice.ts';
 import { lessonFileOf } from '../../src/teaching/practice/lesson-file.ts';
 import { drawSet, QUESTIONS_MAX } from '../../src/teaching/practice/set.ts';

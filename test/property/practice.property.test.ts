@@ -1,6 +1,6 @@
 /** Practice sets of many seeds: their answers are right, and their ways play. */
 import { describe, expect, it } from 'vitest';
-import { finish } from '../../src/host/replay.ts';
+import { finish } from '../../src/simulator/replay.ts';
 import { lessonTexts } from '../../src/protocols/lessons.ts';
 import { practiceKits } from '../../src/protocols/practice.ts';
 import { parseScenario } from '../../src/scenario/parse.ts';

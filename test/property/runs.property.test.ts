@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '../../src/util/random.ts';
 import type { NodeId } from '../../src/kit/protocol.ts';
 import type { Command } from '../../src/engine/cluster/commands/commands.ts';

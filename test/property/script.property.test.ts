@@ -8,8 +8,8 @@ import { parseSession } from '../../src/engine/cluster/run-file/read-journal.ts'
 import { parseRunFile, runFileText } from '../../src/engine/cluster/run-file/run-file.ts';
 import type { RunPlace, Run } from '../../src/engine/cluster/run.ts';
 import { Replayer } from '../../src/host/replayer/replayer.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
-import { finish, replayTo } from '../../src/host/replay.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../src/simulator/replay.ts';
 import { createRandom, nextInteger } from '../../src/util/random.ts';
 import { protocolOf } from '../../src/protocols/kits.ts';
 import { scriptedRun, advanceRandomly } from '../support/scripted-run.ts';

@@ -4,7 +4,7 @@ import { createMonitor } from '../../src/check/monitor.ts';
 import type { Monitor } from '../../src/engine/cluster/scheduler/monitor.ts';
 import type { RunHeader } from '../../src/engine/cluster/run.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import type { AnyShortcut } from '../../src/kit/proofs/checker.ts';
 import { mutantsOf, protocolOf } from '../../src/protocols/kits.ts';
 import { shortcutOf } from '../../src/protocols/proofs.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
 import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import type { AnyChecker } from '../../src/kit/proofs/checker.ts';
 import { Reader } from '../../src/util/codec.ts';
 import { recordedEffects } from '../../src/kit/effects.ts';

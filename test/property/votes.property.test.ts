@@ -9,7 +9,7 @@ import { durableRecordsOf } from '../../src/engine/cluster/world/node-disk.ts';
 import { slotReaderOf } from '../../src/engine/cluster/world/votes.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
 import { applyEvent, createWorld, forkWorld, type World } from '../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import type { Saved } from '../../src/kit/protocol.ts';
 import { mutantsOf, protocolNamed } from '../../src/protocols/kits.ts';
 import { runWithBrokenDisks, type BrokenRun } from '../support/broken-disks.ts';

@@ -6,7 +6,7 @@ import { commandSchema } from '../../src/engine/cluster/commands/commands.ts';
 import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
 import { parseRunFile, runFileText, type RunFile } from '../../src/engine/cluster/run-file/run-file.ts';
 import { actorsOf, type RunHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { challenges } from '../../src/protocols/challenges.ts';
 
 export function challengeNamed(name: string): ChallengeHeader {

@@ -5,7 +5,7 @@
 import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
 import { isStep } from '../../src/engine/cluster/events/events.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import { CLIENT_FIRST, isClient, type NodeId } from '../../src/kit/protocol.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';

@@ -9,8 +9,8 @@ import type { NodeOutput } from '../../src/engine/cluster/scheduler/batch.ts';
 import type { Command } from '../../src/engine/cluster/commands/commands.ts';
 import type { Run, RunHeader } from '../../src/engine/cluster/run.ts';
 import { Scheduler } from '../../src/engine/cluster/scheduler/scheduler.ts';
-import { NodeRunner } from '../../src/host/runner.ts';
-import type { RunnerData } from '../../src/host/runner/data.ts';
+import { NodeRunner } from '../../src/simulator/runner/runner.ts';
+import type { RunnerData } from '../../src/simulator/runner/data.ts';
 import { Disk, type DiskData } from '../../src/engine/cluster/disk/disk.ts';
 
 export interface NodesData {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { executing } from '../../src/explore/fuzz/execute.ts';
 import { drawFuzzRun } from '../../src/explore/fuzz/fuzz-run.ts';
-import { finish } from '../../src/host/replay.ts';
+import { finish } from '../../src/simulator/replay.ts';
 
 type ReleasedPlan = 'basic' | 'deep';
 

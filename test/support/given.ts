@@ -2,7 +2,7 @@ import { CommandError, type Command } from '../../src/engine/cluster/commands/co
 import { foundersOf } from '../../src/engine/cluster/deployment.ts';
 import { givenKitOf } from '../../src/engine/cluster/given.ts';
 import { createHeader, type RunHeader } from '../../src/engine/cluster/run.ts';
-import type { InlineCluster } from '../../src/host/inline.ts';
+import type { InlineCluster } from '../../src/simulator/inline.ts';
 import { BrokenRule, type GivenServer, type GivenState } from '../../src/kit/given.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';

@@ -1,6 +1,6 @@
 import { runPiece } from '../../src/workers/pieces.ts';
-import type { RunList } from '../../src/host/jobs/list-plan.ts';
-import { finish } from '../../src/host/replay.ts';
+import type { RunList } from '../../src/util/list-plan.ts';
+import { finish } from '../../src/simulator/replay.ts';
 
 export const runInline: RunList = async (plan, onNews, signal) => {
   for (let piece = plan.next(); piece !== null; piece = plan.next()) {

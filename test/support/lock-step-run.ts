@@ -10,7 +10,7 @@ import { countAnswers } from '../../src/check/linearizability/answered.ts';
 import { checkHistory } from '../../src/check/linearizability/check.ts';
 import { historyOf } from '../../src/check/linearizability/history.ts';
 import { programExactness, programHeader, programNetwork } from '../../src/engine/cluster/program.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { startPrograms } from '../../src/host/program/processes.ts';
 import type { Programs } from '../../src/kit/programs.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';

@@ -2,7 +2,7 @@
 import { readEvents } from '../../src/engine/cluster/events/event-log.ts';
 import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
 import { programHeader } from '../../src/engine/cluster/program.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import type { ProcessOutput, Programs } from '../../src/kit/programs.ts';
 import type { ProgramMode } from '../../src/protocols/program/config.ts';
 

@@ -1,5 +1,5 @@
 import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import type { MultiPaxosConfig } from '../../src/protocols/multipaxos/machine/config.ts';
 import { multipaxos } from '../../src/protocols/multipaxos/machine/multipaxos.ts';

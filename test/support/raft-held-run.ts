@@ -7,7 +7,7 @@ import { historyOf } from '../../src/check/linearizability/history.ts';
 import type { Command } from '../../src/engine/cluster/commands/commands.ts';
 import type { CrashPoint } from '../../src/engine/cluster/events/events.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import type { Mutant } from '../../src/kit/mutants/mutant.ts';
 import { CLIENT_FIRST, isClient, type NodeId } from '../../src/kit/protocol.ts';
 import type { RaftMessage } from '../../src/protocols/raft/machine/messages.ts';

@@ -1,6 +1,6 @@
 import { createHeader } from '../../src/engine/cluster/run.ts';
 import { runFileText, type RunFile } from '../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { completeNetwork } from '../../src/engine/network/settings.ts';
 import { scriptedRun } from './scripted-run.ts';

@@ -10,7 +10,7 @@ import {
 import { checksumOf, writeChecksum } from '../../src/engine/cluster/scheduler/checksum.ts';
 import type { CrashPoint } from '../../src/engine/cluster/events/events.ts';
 import { recordedEffects } from '../../src/kit/effects.ts';
-import { NodeRunner } from '../../src/host/runner.ts';
+import { NodeRunner } from '../../src/simulator/runner/runner.ts';
 import { healthyConditions } from '../../src/engine/network/faults/conditions.ts';
 import type { NodeConditions } from '../../src/engine/network/faults/fault.ts';
 import { Writer } from '../../src/util/codec.ts';

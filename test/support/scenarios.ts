@@ -1,4 +1,4 @@
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { libraryFile, libraryText } from '../../src/scenario/library.ts';
 import { ExpectationJudge } from '../../src/scenario/expect.ts';
 import { parseScenario } from '../../src/scenario/parse.ts';

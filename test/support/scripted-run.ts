@@ -1,5 +1,5 @@
 import type { RunHeader } from '../../src/engine/cluster/run.ts';
-import type { InlineCluster } from '../../src/host/inline.ts';
+import type { InlineCluster } from '../../src/simulator/inline.ts';
 import { createRandom, nextInteger, type Random } from '../../src/util/random.ts';
 import { randomConditions } from './random-conditions.ts';
 import { wildRun } from './wild-run.ts';

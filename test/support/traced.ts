@@ -4,7 +4,7 @@ import { readEvents, type LogMark } from '../../src/engine/cluster/events/event-
 import { FIRST_LOG_MARK } from '../../src/explore/search/replay-path.ts';
 import type { Command } from '../../src/engine/cluster/commands/commands.ts';
 import { logRow } from '../../src/contract/log.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { Trace } from '../../src/picture/diagram/trace.ts';
 import type { AnyProtocol } from '../../src/kit/protocol.ts';
 import { faceOf, protocolNamed } from '../../src/protocols/kits.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../src/engine/cluster/commands/commands.ts';
 import { createHeader } from '../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../src/host/inline.ts';
+import { InlineCluster } from '../../src/simulator/inline.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
 import { replayOnThreads } from '../support/replay-on-threads.ts';
 import { scratch, startCluster } from '../support/thread-cluster.ts';

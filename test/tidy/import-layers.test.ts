@@ -164,7 +164,7 @@ describe('import layers', () => {
     expect(isAllowed({ from: 'src/engine/cluster/x.ts', to: 'node:fs' })).toBe(false);
     expect(isAllowed({ from: 'src/exports/x.ts', to: 'node:fs' })).toBe(false);
     expect(isAllowed({ from: 'electron/main/x.ts', to: 'src/cli/files.ts' })).toBe(false);
-    expect(isAllowed({ from: 'renderer/App.vue', to: 'src/host/inline.ts' })).toBe(false);
+    expect(isAllowed({ from: 'renderer/App.vue', to: 'src/simulator/inline.ts' })).toBe(false);
   });
 
   it('every source file imports only from its allowed layers', () => {

@@ -11,14 +11,14 @@ import { CommandError } from '../../../src/engine/cluster/commands/command-error
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import type { DigestMark } from '../../../src/engine/cluster/events/digest.ts';
 import type { ComparisonStart } from '../../../src/experiments/compare/run/start.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { sameJson } from '../../../src/util/json.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { isUnbuilt } from '../../../src/host/go-lab/executable.ts';
-import { commandOf, goLabOf } from '../../../src/host/go-lab/command.ts';
+import { commandOf, goLabOf } from '../../../src/protocols/program/go-lab/command.ts';
 import { programOf } from '../../../src/protocols/program/config.ts';
 import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
-import { replayTo } from '../../../src/host/replay.ts';
+import { replayTo } from '../../../src/simulator/replay.ts';
 import { toScenario } from '../../../src/scenario/to-scenario.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import { Lessons } from '../teaching/lessons.ts';

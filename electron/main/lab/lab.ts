@@ -18,7 +18,7 @@ import {
 import { explorable, explorableHere, fuzzProfileOf } from '../../../src/protocols/proofs.ts';
 import { assertSearchable } from '../../../src/kit/mutants/hidden-flaw.ts';
 import { mutantNamed, protocolNamed } from '../../../src/protocols/kits.ts';
-import { withSnapshots } from '../../../src/host/go-lab/command.ts';
+import { withSnapshots } from '../../../src/protocols/program/go-lab/command.ts';
 import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
 import { whyUnavailable } from '../../../src/protocols/program/availability.ts';
 import { PROGRAM, programOf } from '../../../src/protocols/program/config.ts';

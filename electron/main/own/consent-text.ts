@@ -1,4 +1,4 @@
-import { goLabOf } from '../../../src/host/go-lab/command.ts';
+import { goLabOf } from '../../../src/protocols/program/go-lab/command.ts';
 import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
 
 export function consentText({ command, cwd }: AllowedLaunch): string {

@@ -5,7 +5,7 @@ import { programHeader } from '../../../src/engine/cluster/program.ts';
 import type { RunHeader } from '../../../src/engine/cluster/run.ts';
 import type { MainProblem, WindowOutput } from '../../../src/contract/contract.ts';
 import type { ProgramResults } from '../../../src/contract/programs.ts';
-import { goLabOf } from '../../../src/host/go-lab/command.ts';
+import { goLabOf } from '../../../src/protocols/program/go-lab/command.ts';
 import { anchorPaths } from '../../../src/host/program/shell-command.ts';
 import type { AllowedLaunch } from '../../../src/host/thread/messages.ts';
 import { completeNetwork } from '../../../src/engine/network/settings.ts';

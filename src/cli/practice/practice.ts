@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { finish } from '../../host/replay.ts';
+import { finish } from '../../simulator/replay.ts';
 import { EXIT_OK } from '../../launch/exit-codes.ts';
 import { preparePractice } from '../../teaching/practice/prepare.ts';
 import { sheetOf } from '../../teaching/practice/sheet.ts';

@@ -1,7 +1,7 @@
 import { columnNamed } from '../../experiments/compare/columns.ts';
 import type { RecordedSeedRun, RecordPiece } from '../../experiments/compare/run/repeat.ts';
 import { fileName } from '../../host/file-name.ts';
-import { ListPlan } from '../../host/jobs/list-plan.ts';
+import { ListPlan } from '../../util/list-plan.ts';
 import { checkTarget } from '../../host/write-file.ts';
 import { defaultChart } from '../../experiments/sweep/chart/option.ts';
 import { sweepCsv, measuresWith } from '../../experiments/sweep/csv.ts';

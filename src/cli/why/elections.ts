@@ -1,8 +1,8 @@
 import { readEvents } from '../../engine/cluster/events/event-log.ts';
 import { applyEvent, applyView, createWorld } from '../../engine/cluster/world/world.ts';
 import { clockText } from '../../util/format.ts';
-import { InlineCluster } from '../../host/inline.ts';
-import { replayTo } from '../../host/replay.ts';
+import { InlineCluster } from '../../simulator/inline.ts';
+import { replayTo } from '../../simulator/replay.ts';
 import { slotInFocus } from '../../view/model/slots.ts';
 import { campaignsOf } from '../../view/model/why/campaigns.ts';
 import { whyElection } from '../../view/model/why/election.ts';

@@ -1,6 +1,6 @@
 import { basisText, outcomeText, futureVerdict, futurePathText, paperText } from '../../explore/answer.ts';
 import { canChangeJob, OUTLOOK_STATES_MAX } from '../../explore/can-change.ts';
-import { finish } from '../../host/replay.ts';
+import { finish } from '../../simulator/replay.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import { whyUnavailable } from '../../protocols/program/availability.ts';
 import { openRunFile, type OpenedRun } from '../../scenario/run-file.ts';

@@ -4,7 +4,7 @@ import { columns, needlessElections, type MeasureColumn } from '../compare/colum
 import { BIASES, type Measured } from '../compare/measured.ts';
 import { seedAt, type RecordPiece, type RepeatPiece } from '../compare/run/repeat.ts';
 import type { SeedResult } from '../compare/spread.ts';
-import { ListPlan, type IndexRange } from '../../host/jobs/list-plan.ts';
+import { ListPlan, type IndexRange } from '../../util/list-plan.ts';
 import type { SweepPoint, Sample, Statistics, Sweep, SweepReport, RunTally } from './sweep.ts';
 import { unchosenSettings } from '../compare/fairness.ts';
 import { modelLine, setupNotes } from '../compare/model-notes.ts';

@@ -3,8 +3,8 @@ import { nodeSetup, INCARNATION_FIRST } from '../../engine/cluster/scheduler/nod
 import { isBreakNotice } from '../../engine/network/connection.ts';
 import { waitingPackets } from '../../engine/network/transport.ts';
 import type { Packet } from '../../engine/network/packet.ts';
-import type { InlineCluster } from '../../host/inline.ts';
-import type { RunnerData } from '../../host/runner/data.ts';
+import type { InlineCluster } from '../../simulator/inline.ts';
+import type { RunnerData } from '../../simulator/runner/data.ts';
 import type { Outside, ClusterState, PacketInFlight } from '../../kit/proofs/exact.ts';
 import { nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
 import { Reader } from '../../util/codec.ts';

@@ -1,5 +1,5 @@
 /** Confirms an outcome of the exact analysis by playing a witness schedule to it on the engine. */
-import type { InlineCluster } from '../../host/inline.ts';
+import type { InlineCluster } from '../../simulator/inline.ts';
 import { isClient } from '../../kit/protocol.ts';
 import type { RunMoment } from '../moment.ts';
 import { clearNodeFaults, settleConnections } from '../search/replay-path.ts';

@@ -9,7 +9,7 @@ import type { AnswerCounts } from '../../check/linearizability/answered.ts';
 import { checkHistory, LINEARIZABILITY, type LinearizabilityFailure } from '../../check/linearizability/check.ts';
 import { watchHistory } from '../../check/linearizability/history-watch.ts';
 import type { ClientHistory, HistoryRecorder } from '../../check/linearizability/history.ts';
-import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
+import { InlineCluster, type InlineOptions } from '../../simulator/inline.ts';
 import { faceOf } from '../../protocols/kits.ts';
 import type { Coverage } from '../../protocols/program/checks/facts.ts';
 import type { Recovery } from '../judge/doubts.ts';

@@ -8,8 +8,8 @@ import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.
 import { eventTypes, type RunEvent } from '../../engine/cluster/events/events.ts';
 import { readEvent } from '../../engine/cluster/events/packed-events.ts';
 import type { RunHeader, RunPlace } from '../../engine/cluster/run.ts';
-import { InlineCluster, type InlineOptions } from '../../host/inline.ts';
-import type { ProgramWarning } from '../../host/program/link.ts';
+import { InlineCluster, type InlineOptions } from '../../simulator/inline.ts';
+import type { ProgramWarning } from '../../simulator/program/link.ts';
 import type { Violation } from '../../kit/proofs/checker.ts';
 import type { NodeId } from '../../kit/protocol.ts';
 import { programOf, type ProgramConfig } from '../../protocols/program/config.ts';

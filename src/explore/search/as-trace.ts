@@ -4,7 +4,7 @@ import { readEvents } from '../../engine/cluster/events/event-log.ts';
 import { stepText } from '../../engine/cluster/hand/step-text.ts';
 import { decoded } from '../../engine/cluster/hand/waiting.ts';
 import { createHeader, type RunHeader } from '../../engine/cluster/run.ts';
-import { InlineCluster } from '../../host/inline.ts';
+import { InlineCluster } from '../../simulator/inline.ts';
 import { TRACE_STEPS_MAX, type Happening, type TraceStep, type WaitingMessage } from '../../kit/trace.ts';
 import { kitNamed } from '../../protocols/kits.ts';
 import { toScenario } from '../../scenario/to-scenario.ts';

@@ -1,6 +1,6 @@
 import { readEvents } from '../../engine/cluster/events/event-log.ts';
 import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { InlineCluster } from '../../host/inline.ts';
+import type { InlineCluster } from '../../simulator/inline.ts';
 import { Reader } from '../../util/codec.ts';
 import { protocolOf } from '../../protocols/kits.ts';
 import { searchOf } from '../../protocols/proofs.ts';
@@ -15,7 +15,7 @@ import { VALUES } from './values.ts';
 import { selectedChecks } from './selected-checks.ts';
 import { givenRecords } from '../../engine/cluster/given.ts';
 import { givenVote } from './given-vote.ts';
-import { isMidStep } from '../../host/runner/data.ts';
+import { isMidStep } from '../../simulator/runner/data.ts';
 
 type Onward = NonNullable<Searchable['onward']>;
 

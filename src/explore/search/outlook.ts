@@ -4,7 +4,7 @@
  */
 import { readEvents } from '../../engine/cluster/events/event-log.ts';
 import type { RunEvent } from '../../engine/cluster/events/events.ts';
-import type { InlineCluster } from '../../host/inline.ts';
+import type { InlineCluster } from '../../simulator/inline.ts';
 import { Reader } from '../../util/codec.ts';
 import type { SearchRequest, SearchModel, ObservedOutput } from '../../kit/proofs/model.ts';
 import { isClient, nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
@@ -21,7 +21,7 @@ import { deliverablePackets, FIRST_LOG_MARK } from './replay-path.ts';
 import type { NodeCore } from './steps.ts';
 import { VALUES } from './values.ts';
 import { givenVote } from './given-vote.ts';
-import { isMidStep } from '../../host/runner/data.ts';
+import { isMidStep } from '../../simulator/runner/data.ts';
 
 export interface OutlookStart {
   readonly model: SearchModel;

@@ -13,8 +13,8 @@ import { defaultNetwork, everyFault, LATENCY_MIN_US } from '../../engine/network
 import type { NodeId } from '../../kit/protocol.ts';
 import { Refusal } from '../../util/refusal.ts';
 import { encodeMessage } from './steps.ts';
-import { InlineCluster } from '../../host/inline.ts';
-import { replayTo } from '../../host/replay.ts';
+import { InlineCluster } from '../../simulator/inline.ts';
+import { replayTo } from '../../simulator/replay.ts';
 import type { RunPrefix } from '../job.ts';
 import type { SearchLabel, Labelled } from './labels.ts';
 import type { SearchRequest, SearchModel, ObservedOutput } from '../../kit/proofs/model.ts';

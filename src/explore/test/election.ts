@@ -1,7 +1,7 @@
 /** A round without clients, for a lab that may only elect so far: each leader is isolated, and must be replaced. */
 import { programExactness, programHeader } from '../../engine/cluster/program.ts';
 import { completeNetwork } from '../../engine/network/settings.ts';
-import { courseLimits } from '../../host/go-lab/course.ts';
+import { courseLimits } from '../../protocols/program/go-lab/course.ts';
 import type { Programs } from '../../kit/programs.ts';
 import { nameOf, type NodeId } from '../../kit/protocol.ts';
 import { LIVENESS } from '../fuzz/checks.ts';

@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { Refusal } from '../../util/refusal.ts';
 import { makeFolder } from '../make-folder.ts';
 import { systemFault } from '../system-errors.ts';
-import type { GoLab } from './command.ts';
+import type { GoLab } from '../../protocols/program/go-lab/command.ts';
 import { executableOf } from './executable.ts';
 import { layoutOf, type LabLayout } from './layout.ts';
 import { labOverlay, MAIN_PACKAGE, moduleFileOf, moduleOverlay, usesCrypto, type Overlay } from './overlay.ts';

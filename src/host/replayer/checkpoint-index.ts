@@ -7,7 +7,7 @@ import type { StretchCounts } from '../../engine/cluster/events/overview.ts';
 import type { RunPlace } from '../../engine/cluster/run.ts';
 import { forkWorld, type World } from '../../engine/cluster/world/world.ts';
 import { countUpTo } from '../../util/bisect.ts';
-import type { ClusterCheckpoint } from '../inline.ts';
+import type { ClusterCheckpoint } from '../../simulator/inline.ts';
 import type { ServiceLog } from '../../check/service/service-log.ts';
 
 /** The initial number of events between checkpoints. */

@@ -9,7 +9,7 @@ import type { NodeInspection, RunPlace, Run } from '../../engine/cluster/run.ts'
 import type { Comparison, Exactness, TimelineMoment, TimelineUpdate } from '../../engine/cluster/timeline.ts';
 import type { PacketWorld, World } from '../../engine/cluster/world/world.ts';
 import type { NodeId } from '../../kit/protocol.ts';
-import type { ClusterCheckpoint } from '../inline.ts';
+import type { ClusterCheckpoint } from '../../simulator/inline.ts';
 import type { LinearizeQuery } from './clients.ts';
 import type { ServiceSeries } from '../../check/service/series.ts';
 

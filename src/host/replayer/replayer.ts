@@ -13,8 +13,8 @@ import type { DatedExpectation, TimelineMark, TimelineMoment } from '../../engin
 import { applyEvent, applyView, createWorld, forkWorld, type World } from '../../engine/cluster/world/world.ts';
 import type { AnyProtocol, NodeId } from '../../kit/protocol.ts';
 import { Refusal } from '../../util/refusal.ts';
-import { InlineCluster, type ClusterCheckpoint } from '../inline.ts';
-import { finish, goTo, replayTo } from '../replay.ts';
+import { InlineCluster, type ClusterCheckpoint } from '../../simulator/inline.ts';
+import { finish, goTo, replayTo } from '../../simulator/replay.ts';
 import { ClientHistoryChecker, type LinearizeQuery } from './clients.ts';
 import { compareRuns } from './compare.ts';
 import { JournalFacts } from './journal-facts.ts';

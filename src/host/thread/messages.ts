@@ -8,8 +8,8 @@ import type { RunPlace, Run, RunHeader } from '../../engine/cluster/run.ts';
 import type { RefusedCommand, ScriptProgress } from '../../engine/cluster/script/script.ts';
 import type { World } from '../../engine/cluster/world/world.ts';
 import type { Inspection, NodeId, NodeSetup } from '../../kit/protocol.ts';
-import type { ClusterCheckpoint } from '../inline.ts';
-import type { RunnerData } from '../runner/data.ts';
+import type { ClusterCheckpoint } from '../../simulator/inline.ts';
+import type { RunnerData } from '../../simulator/runner/data.ts';
 import type { DiskData } from '../../engine/cluster/disk/disk.ts';
 import type { MailboxData } from './mailbox.ts';
 

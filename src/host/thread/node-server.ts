@@ -2,7 +2,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { NodeOutput } from '../../engine/cluster/scheduler/batch.ts';
 import type { AnyProtocol } from '../../kit/protocol.ts';
-import { NodeRunner } from '../runner.ts';
+import { NodeRunner } from '../../simulator/runner/runner.ts';
 import { LevelStorage } from '../storage/level.ts';
 import { NodeMailbox } from './mailbox.ts';
 import type { FromNode, NodeWorkerData, ToNode } from './messages.ts';

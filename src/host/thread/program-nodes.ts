@@ -5,11 +5,11 @@ import type { Programs } from '../../kit/programs.ts';
 import { nameOf, type AnyProtocol, type NodeId } from '../../kit/protocol.ts';
 import { programOf } from '../../protocols/program/config.ts';
 import { FrameSource } from '../frames.ts';
-import { InlineCluster } from '../inline.ts';
+import { InlineCluster } from '../../simulator/inline.ts';
 import { startPrograms } from '../program/processes.ts';
 import type { RouterWorkerData, ToNodes } from './messages.ts';
 import type { NodeHost, RouterContext } from './nodes.ts';
-import { REAL_TIME_POLL_MS } from './pacer.ts';
+import { REAL_TIME_POLL_MS } from '../../simulator/pacer.ts';
 
 export class ProgramNodes implements NodeHost {
   readonly scheduler: Scheduler;

@@ -16,7 +16,7 @@ import { frameIntervalMs, type FrameSource } from '../frames.ts';
 import { ReplayerFeed } from './replayer-feed.ts';
 import { JournalReporter, runMark } from './journal-reporter.ts';
 import type { NodeHost } from './nodes.ts';
-import { Pacer } from './pacer.ts';
+import { Pacer } from '../../simulator/pacer.ts';
 import { ProgramNodes } from './program-nodes.ts';
 import { ThreadNodes } from './thread-nodes.ts';
 import type { FromRouter, RouterRequest, RouterWorkerData, RunStatus, ToRouter } from './messages.ts';

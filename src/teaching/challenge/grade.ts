@@ -2,7 +2,7 @@
 import type { DigestMark } from '../../engine/cluster/events/digest.ts';
 import type { BranchTree, SessionBranch } from '../../engine/cluster/run-file/branches.ts';
 import type { Run } from '../../engine/cluster/run.ts';
-import { finish } from '../../host/replay.ts';
+import { finish } from '../../simulator/replay.ts';
 import { headerInEngine } from './engines.ts';
 import { Judge, WORK_MAX } from './judge.ts';
 import { isChallenge, setupDifference, type ChallengeSetup } from './setup.ts';

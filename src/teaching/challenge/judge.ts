@@ -9,7 +9,7 @@ import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.
 import type { RunEvent } from '../../engine/cluster/events/events.ts';
 import { windowsTo } from '../../engine/cluster/replay.ts';
 import type { RunPlace, Run } from '../../engine/cluster/run.ts';
-import { InlineCluster } from '../../host/inline.ts';
+import { InlineCluster } from '../../simulator/inline.ts';
 import { directionKey } from '../../engine/network/topology.ts';
 import { timeText } from '../../scenario/quantity.ts';
 import { sameJson } from '../../util/json.ts';

@@ -3,8 +3,8 @@ import { readEvents, type LogMark } from '../../engine/cluster/events/event-log.
 import type { RunEvent } from '../../engine/cluster/events/events.ts';
 import type { RunHeader } from '../../engine/cluster/run.ts';
 import { Observer } from '../../engine/cluster/script/conditions.ts';
-import { InlineCluster } from '../../host/inline.ts';
-import { replayTo } from '../../host/replay.ts';
+import { InlineCluster } from '../../simulator/inline.ts';
+import { replayTo } from '../../simulator/replay.ts';
 import type { Occurrence } from '../../scenario/conditions.ts';
 import type { RunPosition } from './position.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { workerData } from 'node:worker_threads';
 import { readEvents, type LogMark } from '../../../src/engine/cluster/events/event-log.ts';
 import { createHeader, type RunHeader } from '../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { Disk, type DiskData, type DiskSave } from '../../../src/engine/cluster/disk/disk.ts';
 import { LevelStorage } from '../../../src/host/storage/level.ts';
 import { serveNode, type NodeStorage, type Storages } from '../../../src/host/thread/node-server.ts';

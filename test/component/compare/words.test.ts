@@ -4,7 +4,7 @@ import { readEvents } from '../../../src/engine/cluster/events/packed-events.ts'
 import { createWorld, applyEvent, applyView, type World } from '../../../src/engine/cluster/world/world.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { absentVoters, leaderIn } from '../../../renderer/compare/pane-header.ts';
 import { tableCell } from '../../../renderer/compare/table.ts';

@@ -5,7 +5,7 @@ import type { RunEvent } from '../../../src/engine/cluster/events/events.ts';
 import type { RunHeader } from '../../../src/engine/cluster/run.ts';
 import { applyEvent, applyView, createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
 import { logRow, type LogRow } from '../../../src/contract/log.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { linkFaults } from '../../../src/engine/network/faults/registry.ts';
 import { directionKey } from '../../../src/engine/network/topology.ts';
 import { Trace } from '../../../src/picture/diagram/trace.ts';

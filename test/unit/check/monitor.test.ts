@@ -8,7 +8,7 @@ import type { Monitor } from '../../../src/engine/cluster/scheduler/monitor.ts';
 import { EventLog } from '../../../src/engine/cluster/events/event-log.ts';
 import { Writer } from '../../../src/util/codec.ts';
 import { createHeader, type RunHeader } from '../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { createRandom, nextInteger } from '../../../src/util/random.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import type { Json } from '../../../src/kit/protocol.ts';

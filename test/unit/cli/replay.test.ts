@@ -3,7 +3,7 @@ import { DigestWatch, FILE_MARK_EVENTS } from '../../../src/scenario/digest-watc
 import { driveInline, replayInline } from '../../../src/cli/inline.ts';
 import type { DriveListener } from '../../../src/cli/drive.ts';
 import { firstEvents, splitEvents } from '../../../src/engine/cluster/events/packed-events.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { scriptedRunFile, shortRunFile } from '../../support/run-files.ts';
 
 const file = shortRunFile();

@@ -6,7 +6,7 @@ import { driveInline } from '../../../src/cli/inline.ts';
 import { RunReport } from '../../../src/cli/report.ts';
 import { endingOf } from '../../../src/cli/run/play.ts';
 import { logGroups, type LogGroup } from '../../../src/contract/log.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { challenges } from '../../../src/protocols/challenges.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import { scenarioRun } from '../../../src/scenario/start.ts';

@@ -4,7 +4,7 @@ import { createHeader } from '../../../src/engine/cluster/run.ts';
 import { applyEvent, createWorld } from '../../../src/engine/cluster/world/world.ts';
 import { logRow, sentence } from '../../../src/contract/log.ts';
 import { nodeList } from '../../../src/kit/face/listing.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { markOf, markOfChoice, markOfCommand } from '../../../src/host/replayer/marks.ts';
 import type { Json } from '../../../src/kit/protocol.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { ExploreRequest, JobUpdate } from '../../../src/explore/job.ts';
 import { Exploration, exploreJob } from '../../../src/explore/search/explore-job.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
-import { replayTo } from '../../../src/host/replay.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
+import { replayTo } from '../../../src/simulator/replay.ts';
 import { mutantsOf } from '../../../src/protocols/kits.ts';
 import { ProtocolError } from '../../../src/kit/protocol.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';

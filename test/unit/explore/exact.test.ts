@@ -4,7 +4,7 @@ import { basisText, futureVerdict, paperText } from '../../../src/explore/answer
 import { electable, exactOutcomes } from '../../../src/explore/exact/analysis.ts';
 import { RunMoment } from '../../../src/explore/moment.ts';
 import { futureFrom, shortestPath, stateBudget } from '../../../src/explore/outlook.ts';
-import { finish } from '../../../src/host/replay.ts';
+import { finish } from '../../../src/simulator/replay.ts';
 import { faceOf } from '../../../src/protocols/kits.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { runOf } from '../../support/scenarios.ts';

@@ -9,8 +9,8 @@ import { usualFaults, type ProgramFault } from '../../../src/explore/fuzz/progra
 import type { FuzzRun } from '../../../src/explore/fuzz/run.ts';
 import type { FuzzRequest } from '../../../src/explore/job.ts';
 import { shrinkingProgram } from '../../../src/explore/shrink/program.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../src/host/replay.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../src/simulator/replay.ts';
 import { breadth, sample } from '../../support/breadth.ts';
 import { disguised, edited, inMemory, paxosBugs, raftBugs, WITHOUT_NO_OP } from '../../support/program-bugs.ts';
 import type { Edit } from '../../support/program-bugs.ts';

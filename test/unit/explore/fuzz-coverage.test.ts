@@ -4,7 +4,7 @@ import type { TimedCommand } from '../../../src/engine/cluster/script/scripted.t
 import { executing } from '../../../src/explore/fuzz/execute.ts';
 import { drawFuzzRun, type FuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
 import { FUZZ_PLAN_DEFAULT, type FuzzPlanName } from '../../../src/explore/job.ts';
-import { finish } from '../../../src/host/replay.ts';
+import { finish } from '../../../src/simulator/replay.ts';
 import { undrawnSettings } from '../../../src/kit/config/draw.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { fuzzable } from '../../../src/protocols/proofs.ts';

@@ -5,8 +5,8 @@ import { ProgramFuzzer } from '../../../src/explore/fuzz/program/fuzzer.ts';
 import { extraFaults, usualFaults, type ProgramFault } from '../../../src/explore/fuzz/program/target.ts';
 import { ANSWERED, countIn, LIVE } from '../../../src/explore/fuzz/tally.ts';
 import type { Finding, FuzzRequest } from '../../../src/explore/job.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../src/host/replay.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../src/simulator/replay.ts';
 import { memoryPrograms, primaryCopy, proxyTo, type MemoryProgram } from '../../support/memory-programs.ts';
 
 const RUNS = 8;

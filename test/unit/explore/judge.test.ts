@@ -15,7 +15,7 @@ import { commandsOf } from '../../../src/explore/judge/healing.ts';
 import { missingIndexIn } from '../../../src/check/incident/laggard.ts';
 import { rulesOf } from '../../../src/explore/judge/rules.ts';
 import { lockStepRound } from '../../../src/explore/test/lock-step.ts';
-import { finish } from '../../../src/host/replay.ts';
+import { finish } from '../../../src/simulator/replay.ts';
 import type { Programs } from '../../../src/kit/programs.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import { breadth, LONG, sample } from '../../support/breadth.ts';

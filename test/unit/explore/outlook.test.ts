@@ -7,8 +7,8 @@ import { Locals } from '../../../src/explore/search/locals.ts';
 import { outlookFrom, initialLocals } from '../../../src/explore/search/outlook.ts';
 import { DatagramSearch } from '../../../src/explore/search/search.ts';
 import { startFrom } from '../../../src/explore/search/replay-path.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../src/host/replay.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../src/simulator/replay.ts';
 import { count, runJobInline, type FinishedJob } from '../../support/jobs.ts';
 import { replayed, traced } from '../../support/traced.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import type { ExploreRequest } from '../../../src/explore/job.ts';
 import type { Exploration } from '../../../src/explore/search/explore-job.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
 

@@ -3,7 +3,7 @@ import { createHeader } from '../../../src/engine/cluster/run.ts';
 import type { Command } from '../../../src/engine/cluster/commands/commands.ts';
 import type { ExploreRequest } from '../../../src/explore/job.ts';
 import type { Exploration } from '../../../src/explore/search/explore-job.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { explored as searched } from '../../support/explored.ts';
 

@@ -3,7 +3,7 @@ import { InexactReplay } from '../../../src/exports/write-run.ts';
 import { singleBranchTree } from '../../../src/engine/cluster/run-file/branches.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import { exportFormats } from '../../../src/contract/exports.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import type { Reel } from '../../../src/view/stage/film/film.ts';
 import { sample } from '../../support/breadth.ts';

@@ -9,7 +9,7 @@ import {
 import { applyEvent, applyView, createWorld, type World } from '../../../src/engine/cluster/world/world.ts';
 import { packedEventsSchema } from '../../../src/contract/contract.ts';
 import { frameIntervalMs, FrameSource } from '../../../src/host/frames.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { createRandom, nextInteger } from '../../../src/util/random.ts';
 import type { NodeView } from '../../../src/kit/protocol.ts';
 import { LOG_START, eventsOf } from '../../support/events.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { executing } from '../../../src/explore/fuzz/execute.ts';
 import { drawFuzzRun } from '../../../src/explore/fuzz/fuzz-run.ts';
-import { finish } from '../../../src/host/replay.ts';
+import { finish } from '../../../src/simulator/replay.ts';
 import { correctionOf } from '../../../src/protocols/kits.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 import released from './cases-engine-4.json';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseRunFile, runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
 import { RunMoment } from '../../../src/explore/moment.ts';
-import { replay } from '../../../src/host/replay.ts';
+import { replay } from '../../../src/simulator/replay.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import { toScenario } from '../../../src/scenario/to-scenario.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { presets } from '../../../src/engine/network/settings.ts';
 import { parseScenario, ScenarioError, SCENARIO_LENGTH_MAX } from '../../../src/scenario/parse.ts';
 import { scenarioRun } from '../../../src/scenario/start.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { timerNames } from '../../../src/engine/cluster/timer-presets.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { regionPresets } from '../../../src/engine/network/region-presets.ts';
 import { protocols } from '../../../src/protocols/kits.ts';
 import { parseComparison } from '../../../src/scenario/comparison.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { commandSchema, type Command } from '../../../src/engine/cluster/commands/commands.ts';
 import { createHeader, type Run } from '../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { presets } from '../../../src/engine/network/settings.ts';
 import { ENGINE_VERSION } from '../../../src/kit/engine.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runFileText } from '../../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
-import { replayTo } from '../../../src/host/replay.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
+import { replayTo } from '../../../src/simulator/replay.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { readCondition } from '../../../src/scenario/conditions.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';

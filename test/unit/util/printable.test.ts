@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { printable } from '../../../src/util/printable.ts';
 import { RunReport } from '../../../src/cli/report.ts';
 import { logGroups } from '../../../src/contract/log.ts';
-import { InlineCluster } from '../../../src/host/inline.ts';
+import { InlineCluster } from '../../../src/simulator/inline.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 

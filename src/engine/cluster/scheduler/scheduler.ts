@@ -5,7 +5,7 @@
  * run in parallel, each on one batch of inputs, and their outputs are merged in the order (time, node, position in the
  * output) before the network draws loss and latency. The events do not depend on the slices' length.
  *
- * The scheduler does no I/O. A driver (host/inline.ts, host/thread/router-worker.ts) requests a slice, runs its batches
+ * The scheduler does no I/O. A driver (simulator/inline.ts, host/thread/router-worker.ts) requests a slice, runs its batches
  * and returns the outputs.
  */
 import { ENGINE_LATE_FIRST_START, ENGINE_LOG_RULES } from '../../../kit/engine.ts';

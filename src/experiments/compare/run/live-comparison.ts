@@ -5,7 +5,7 @@
 import { CommandError } from '../../../engine/cluster/commands/command-error.ts';
 import type { Command } from '../../../engine/cluster/commands/commands.ts';
 import type { Playback } from '../../../engine/cluster/events/frames.ts';
-import { Pacer } from '../../../host/thread/pacer.ts';
+import { Pacer } from '../../../simulator/pacer.ts';
 import { Refusal } from '../../../util/refusal.ts';
 import type {
   ClusterFrame,

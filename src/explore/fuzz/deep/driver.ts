@@ -6,7 +6,7 @@ import { CommandError, type Command } from '../../../engine/cluster/commands/com
 import { eventTypes, type EventType, type RunEvent } from '../../../engine/cluster/events/events.ts';
 import { readEvent } from '../../../engine/cluster/events/packed-events.ts';
 import type { Scheduler } from '../../../engine/cluster/scheduler/scheduler.ts';
-import type { InlineCluster } from '../../../host/inline.ts';
+import type { InlineCluster } from '../../../simulator/inline.ts';
 import type { Violation } from '../../../kit/proofs/checker.ts';
 import { Reader } from '../../../util/codec.ts';
 import type { NodeId } from '../../../kit/protocol.ts';

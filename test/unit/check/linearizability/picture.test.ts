@@ -7,7 +7,7 @@ import { barAt, layOut, placeOrder } from '../../../../src/check/linearizability
 import type { Shape } from '../../../../src/picture/shapes.ts';
 import { headHeight, NAMES, xOf, type PictureView } from '../../../../src/check/linearizability/picture/view.ts';
 import { historySvg } from '../../../../src/check/linearizability/picture/history-svg.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { libraryText } from '../../../../src/scenario/library.ts';
 import { eventsOf } from '../../../support/events.ts';
 import { historyFromNotation } from '../../../support/histories.ts';

@@ -16,7 +16,7 @@ import {
   type AtlasSummary,
 } from '../../../../src/cli/atlas/report.ts';
 import { parseShard, wholeJob } from '../../../../src/cli/jobs/shards.ts';
-import { finish } from '../../../../src/host/replay.ts';
+import { finish } from '../../../../src/simulator/replay.ts';
 import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
 import { runInline } from '../../../support/inline-jobs.ts';
 

@@ -8,7 +8,7 @@ import { check } from '../../../../src/cli/check/check.ts';
 import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '../../../../src/launch/exit-codes.ts';
 import { historyText } from '../../../../src/check/linearizability/file.ts';
 import { runFileText } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { Refusal } from '../../../../src/util/refusal.ts';
 import { libraryText } from '../../../../src/scenario/library.ts';
 import { historyFromNotation } from '../../../support/histories.ts';

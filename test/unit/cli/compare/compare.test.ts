@@ -6,7 +6,7 @@ import { UsageError } from '../../../../src/cli/argument-values.ts';
 import { helpText, readArguments } from '../../../../src/cli/arguments.ts';
 import { compare } from '../../../../src/cli/compare/compare.ts';
 import { compareCommand } from '../../../../src/cli/compare/options.ts';
-import { replay } from '../../../../src/host/replay.ts';
+import { replay } from '../../../../src/simulator/replay.ts';
 import { openRunFile } from '../../../../src/scenario/run-file.ts';
 
 const file = join(import.meta.dirname, '../../experiments/compare/leader-cut-off.yaml');

@@ -9,7 +9,7 @@ import { replayCommand } from '../../../../src/cli/replay/options.ts';
 import { replay } from '../../../../src/cli/replay/replay.ts';
 import { createHeader } from '../../../../src/engine/cluster/run.ts';
 import { comparisonFileText } from '../../../../src/experiments/compare/run/file.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../../src/protocols/kits.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-saved-comparison-'));

@@ -9,8 +9,8 @@ import type { TimelineUpdate } from '../../../../src/engine/cluster/timeline.ts'
 import { ReplayerRequestError } from '../../../../src/host/replayer/replayer-client.ts';
 import { Replayer as InlineReplayer, PastError } from '../../../../src/host/replayer/replayer.ts';
 import type { FollowBatch, RawTimelineUpdate, EventWithPacket } from '../../../../src/host/replayer/messages.ts';
-import { finish } from '../../../../src/host/replay.ts';
-import { InlineCluster, type InlineOptions } from '../../../../src/host/inline.ts';
+import { finish } from '../../../../src/simulator/replay.ts';
+import { InlineCluster, type InlineOptions } from '../../../../src/simulator/inline.ts';
 import type { SessionProgress } from '../../../../src/host/session-journal.ts';
 import { protocolNamed, protocolOf } from '../../../../src/protocols/kits.ts';
 import { ExpectationJudge, type Expected, type JudgeState } from '../../../../src/scenario/expect.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CrashPoint, RestartDisk } from '../../../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { eventsOf } from '../../../support/events.ts';
 import { puppet, puppetHeader, puppetScript, type Action } from '../../../support/puppet.ts';
 

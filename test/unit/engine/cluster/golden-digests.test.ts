@@ -5,7 +5,7 @@
  */
 import { expect, it } from 'vitest';
 import { commandSchema } from '../../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { presets } from '../../../../src/engine/network/settings.ts';
 import { protocolNamed } from '../../../../src/protocols/kits.ts';
 import { parseScenario } from '../../../../src/scenario/parse.ts';

@@ -3,7 +3,7 @@ import { readStep, readTrace } from '../../../../src/engine/cluster/hand/read-st
 import { stepText } from '../../../../src/engine/cluster/hand/step-text.ts';
 import { nextRound, whyNotStep } from '../../../../src/engine/cluster/hand/world-view.ts';
 import { handViewIn } from '../../../../src/engine/cluster/hand/hand.ts';
-import { replay } from '../../../../src/host/replay.ts';
+import { replay } from '../../../../src/simulator/replay.ts';
 import { nameOf } from '../../../../src/kit/protocol.ts';
 import type { WaitingMessage } from '../../../../src/kit/trace.ts';
 import { primaryCopy, programRun } from '../../../support/memory-programs.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CommandError, type Command } from '../../../../src/engine/cluster/commands/commands.ts';
 import type { RestartDisk, RunEvent } from '../../../../src/engine/cluster/events/events.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
-import { replay } from '../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
+import { replay } from '../../../../src/simulator/replay.ts';
 import { eventsOf } from '../../../support/events.ts';
 import { puppet, puppetHeader, puppetScript, type Action } from '../../../support/puppet.ts';
 

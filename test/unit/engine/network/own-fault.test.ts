@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { commandSchema } from '../../../../src/engine/cluster/commands/commands.ts';
 import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { linkFaults } from '../../../../src/engine/network/faults/registry.ts';
 import { Link } from '../../../../src/engine/network/link.ts';
 import { completeNetwork, defaultNetwork, everyFault, presets } from '../../../../src/engine/network/settings.ts';

@@ -11,8 +11,8 @@ import { allRows, rowsNamed } from '../../../../src/experiments/atlas/rows.ts';
 import { startInline } from '../../../../src/experiments/atlas/inline-host.ts';
 import { posterOf } from '../../../../src/cli/atlas/poster.ts';
 import { parseRunFile, runFileText } from '../../../../src/engine/cluster/run-file/run-file.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../../src/simulator/replay.ts';
 import { kits } from '../../../../src/protocols/kits.ts';
 import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
 

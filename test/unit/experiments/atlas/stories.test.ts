@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { parseComparison } from '../../../../src/scenario/comparison.ts';
 import { eventsOf } from '../../../support/events.ts';
 

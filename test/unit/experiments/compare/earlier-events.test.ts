@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readEvents } from '../../../../src/engine/cluster/events/packed-events.ts';
 import { createHeader } from '../../../../src/engine/cluster/run.ts';
 import { ClusterGroup } from '../../../../src/experiments/compare/run/cluster-group.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { protocols } from '../../../../src/protocols/kits.ts';
 
 test.each(protocols)(

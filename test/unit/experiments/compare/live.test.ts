@@ -9,7 +9,7 @@ import type {
 } from '../../../../src/experiments/compare/live.ts';
 import { LiveComparison } from '../../../../src/experiments/compare/run/live-comparison.ts';
 import { comparisonStartOf } from '../../../../src/experiments/compare/run/start.ts';
-import { replay } from '../../../../src/host/replay.ts';
+import { replay } from '../../../../src/simulator/replay.ts';
 import { protocolNamed } from '../../../../src/protocols/kits.ts';
 import { comparisonText } from '../../../../src/scenario/comparison-text.ts';
 import { parseComparison } from '../../../../src/scenario/comparison.ts';

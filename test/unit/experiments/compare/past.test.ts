@@ -4,7 +4,7 @@ import { createHeader } from '../../../../src/engine/cluster/run.ts';
 import type { ComparisonStatus, FromLive, LiveRequests, LiveRun } from '../../../../src/experiments/compare/live.ts';
 import { ComparedCluster } from '../../../../src/experiments/compare/run/cluster.ts';
 import { LiveComparison } from '../../../../src/experiments/compare/run/live-comparison.ts';
-import { replay } from '../../../../src/host/replay.ts';
+import { replay } from '../../../../src/simulator/replay.ts';
 import { protocolNamed } from '../../../../src/protocols/kits.ts';
 
 const script = [{ at: 3_000_000, command: { type: 'crash', node: 4, point: 'now' } as const }];

@@ -6,8 +6,8 @@ import type { Finding, JobUpdate } from '../../../../src/explore/job.ts';
 import { lockStepRound } from '../../../../src/explore/test/lock-step.ts';
 import { TestPlan } from '../../../../src/explore/test/plan.ts';
 import { WallClockTester } from '../../../../src/explore/test/wall-clock.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../../src/simulator/replay.ts';
 import type { ProgramMode } from '../../../../src/protocols/program/config.ts';
 import {
   memoryPrograms,

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readArguments } from '../../../../src/cli/arguments.ts';
 import { buildGoLab } from '../../../../src/host/go-lab/build.ts';
 import { runnableCommand } from '../../../../src/host/go-lab/executable.ts';
-import { commandOf, goLabOf } from '../../../../src/host/go-lab/command.ts';
+import { commandOf, goLabOf } from '../../../../src/protocols/program/go-lab/command.ts';
 import { layoutOf } from '../../../../src/host/go-lab/layout.ts';
 import { labOverlay, moduleOverlay } from '../../../../src/host/go-lab/overlay.ts';
 import { goLabCommand } from '../../../../src/launch/options.mjs';

@@ -4,11 +4,11 @@ import { readEvents, splitEvents } from '../../../../src/engine/cluster/events/e
 import { isStep, type RunEvent } from '../../../../src/engine/cluster/events/events.ts';
 import type { RunPlace, Run } from '../../../../src/engine/cluster/run.ts';
 import { applyEvent, createWorld, type World } from '../../../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { Replayer, type ReplayerHooks } from '../../../../src/host/replayer/replayer.ts';
 import type { FollowBatch } from '../../../../src/host/replayer/messages.ts';
 import { CheckpointIndex, type PastCheckpoint } from '../../../../src/host/replayer/checkpoint-index.ts';
-import { finish, replayTo } from '../../../../src/host/replay.ts';
+import { finish, replayTo } from '../../../../src/simulator/replay.ts';
 import { createRandom, nextInteger } from '../../../../src/util/random.ts';
 import { protocolOf } from '../../../../src/protocols/kits.ts';
 import { eventsOf } from '../../../support/events.ts';

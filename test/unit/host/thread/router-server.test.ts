@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createHeader, type Run } from '../../../../src/engine/cluster/run.ts';
 import type { FromRouter } from '../../../../src/host/thread/messages.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { FakeCluster } from '../../../support/fake-nodes.ts';
 import { protocolNamed } from '../../../../src/protocols/kits.ts';
 import { puppet, puppetHeader, puppetScript } from '../../../support/puppet.ts';

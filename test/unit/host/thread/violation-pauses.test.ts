@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { ViolationPauses } from '../../../../src/host/thread/violation-pauses.ts';
 import { library } from '../../../../src/scenario/library.ts';
 import { eventsOf } from '../../../support/events.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { ENGINE_VERSION } from '../../../../src/kit/engine.ts';
 import { parseScenario } from '../../../../src/scenario/parse.ts';
 import { scenarioRun } from '../../../../src/scenario/start.ts';

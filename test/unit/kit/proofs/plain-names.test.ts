@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { withoutCheckName } from '../../../../src/kit/proofs/harm.ts';
 import { library } from '../../../../src/scenario/library.ts';
 import { libraryRun } from '../../../support/scenarios.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createHeader } from '../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { arrowOf, timesIn, type DiagramView } from '../../../../src/picture/diagram/view.ts';
 import { protocolNamed } from '../../../../src/protocols/kits.ts';
 import { replayed, traced } from '../../../support/traced.ts';

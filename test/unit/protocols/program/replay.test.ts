@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
 import { programExactness } from '../../../../src/engine/cluster/program.ts';
 import { Replayer } from '../../../../src/host/replayer/replayer.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../../src/simulator/replay.ts';
 import { protocolOf } from '../../../../src/protocols/kits.ts';
 import type { ProgramMode } from '../../../../src/protocols/program/config.ts';
 import {

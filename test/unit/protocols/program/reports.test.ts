@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../src/engine/cluster/commands/commands.ts';
 import { programHeader } from '../../../../src/engine/cluster/program.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../../src/simulator/replay.ts';
 import { uncheckedReports } from '../../../../src/protocols/program/checks/unchecked.ts';
 import type { ProgramMode } from '../../../../src/protocols/program/config.ts';
 import { CLIENT_FIRST } from '../../../../src/kit/protocol.ts';

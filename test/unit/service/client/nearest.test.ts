@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
 import { isClient } from '../../../../src/kit/protocol.ts';
 import { eventsOf } from '../../../support/events.ts';
 import { runOf } from '../../../support/scenarios.ts';

@@ -7,7 +7,7 @@ import { Judge } from '../../../../src/teaching/challenge/judge.ts';
 import type { ChallengeHeader } from '../../../../src/teaching/challenge/setup.ts';
 import { CommandError } from '../../../../src/engine/cluster/commands/commands.ts';
 import { crashPoints } from '../../../../src/engine/cluster/events/events.ts';
-import { finish } from '../../../../src/host/replay.ts';
+import { finish } from '../../../../src/simulator/replay.ts';
 import { parProofs } from '../../../../src/protocols/challenges.ts';
 import { challengeNamed, Player } from '../../../support/challenges.ts';
 import { LONG } from '../../../support/breadth.ts';

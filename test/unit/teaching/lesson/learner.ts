@@ -1,6 +1,6 @@
 import { NEED_A_STEP, type Command } from '../../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../../src/host/inline.ts';
-import { finish, replayTo } from '../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../src/simulator/inline.ts';
+import { finish, replayTo } from '../../../../src/simulator/replay.ts';
 import { LessonPlayer, type LessonHost } from '../../../../src/teaching/lesson/player.ts';
 import type { RunPosition } from '../../../../src/teaching/lesson/position.ts';
 import { rehearse, type RehearsedStep } from '../../../../src/teaching/lesson/rehearsal.ts';

@@ -2,7 +2,7 @@
 import { isStep, type RunEvent } from '../../../../engine/cluster/events/events.ts';
 import { replayWindows } from '../../../../engine/cluster/replay.ts';
 import type { Run } from '../../../../engine/cluster/run.ts';
-import { InlineCluster } from '../../../../host/inline.ts';
+import { InlineCluster } from '../../../../simulator/inline.ts';
 import type { NodeId } from '../../../../kit/protocol.ts';
 import type { ReportedState } from '../../../../protocols/program/checks/facts.ts';
 import { decode, type ProgramMessage } from '../../../../protocols/program/messages.ts';

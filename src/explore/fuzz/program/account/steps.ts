@@ -1,7 +1,7 @@
 /** Tells what the servers of a finding's run reported, and quotes single steps. */
 import { secondsText, type IncidentStep } from '../../../../check/incident/incident.ts';
 import type { Run } from '../../../../engine/cluster/run.ts';
-import { goLabOf } from '../../../../host/go-lab/command.ts';
+import { goLabOf } from '../../../../protocols/program/go-lab/command.ts';
 import { isClient, nameOf } from '../../../../kit/protocol.ts';
 import type { ReportedState } from '../../../../protocols/program/checks/facts.ts';
 import { programOf } from '../../../../protocols/program/config.ts';

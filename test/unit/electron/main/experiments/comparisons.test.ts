@@ -7,7 +7,7 @@ import { readRunOrScenario } from '../../../../../electron/main/run/runs.ts';
 import { SweepCache } from '../../../../../electron/main/experiments/sweep-cache.ts';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { comparisonStartOf, type ComparisonStart } from '../../../../../src/experiments/compare/run/start.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import { protocols } from '../../../../../src/protocols/kits.ts';
 import { sweepIn } from '../../../../../src/experiments/sweep/read.ts';
 import { parseComparison } from '../../../../../src/scenario/comparison.ts';
@@ -17,7 +17,7 @@ import type { MainProblem } from '../../../../../src/contract/contract.ts';
 import { LiveComparison } from '../../../../../src/experiments/compare/run/live-comparison.ts';
 import { runInline } from '../../../../support/inline-jobs.ts';
 import type { FromLive } from '../../../../../src/experiments/compare/live.ts';
-import { replay } from '../../../../../src/host/replay.ts';
+import { replay } from '../../../../../src/simulator/replay.ts';
 
 /** Runs comparisons in the test's thread; `pass` advances wall time, ms. */
 function setUp() {

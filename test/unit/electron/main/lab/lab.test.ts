@@ -12,7 +12,7 @@ import { labRequests, type LabUpdate } from '../../../../../src/contract/lab.ts'
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { parseRunFile } from '../../../../../src/engine/cluster/run-file/run-file.ts';
 import type { Finding, JobProgress, JobRequest, JobResult } from '../../../../../src/explore/job.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { appInfo, testService } from '../cluster.ts';
 

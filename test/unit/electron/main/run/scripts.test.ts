@@ -7,7 +7,7 @@ import { parseSession } from '../../../../../src/engine/cluster/run-file/read-jo
 import { parseRunFile, runFileText } from '../../../../../src/engine/cluster/run-file/run-file.ts';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import type { ScriptedCommand } from '../../../../../src/engine/cluster/script/scripted.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { readExpectation } from '../../../../../src/scenario/expectations.ts';
 import { expectedOf } from '../../../../../src/scenario/expect.ts';

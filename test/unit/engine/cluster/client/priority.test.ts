@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
-import { replayTo } from '../../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
+import { replayTo } from '../../../../../src/simulator/replay.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { breadth } from '../../../../support/breadth.ts';
 

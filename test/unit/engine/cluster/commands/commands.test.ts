@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { clientDefaults, clientSchema } from '../../../../../src/engine/cluster/client/client-settings.ts';
 import { commandSchema, subjectOf } from '../../../../../src/engine/cluster/commands/commands.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import { ENGINE_VERSION, createHeader, nodeCountSchema, seedSchema } from '../../../../../src/engine/cluster/run.ts';
 import { speedSchema } from '../../../../../src/contract/contract.ts';
 import { defaultNetwork } from '../../../../../src/engine/network/settings.ts';

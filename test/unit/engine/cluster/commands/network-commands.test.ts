@@ -3,7 +3,7 @@ import { commandSchema, CommandError, type Command } from '../../../../../src/en
 import type { RunEvent } from '../../../../../src/engine/cluster/events/events.ts';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { applyEvent, createWorld, packetProgress } from '../../../../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import { completeNetwork, type NetworkSettings } from '../../../../../src/engine/network/settings.ts';
 import { directionKey } from '../../../../../src/engine/network/topology.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { requestText } from '../../../../../src/engine/cluster/events/request-text.ts';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { readEvents } from '../../../../../src/engine/cluster/events/packed-events.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 
 test('requestText replaces a lone surrogate with U+FFFD since engine 4', () => {

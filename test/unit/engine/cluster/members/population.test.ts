@@ -3,8 +3,8 @@ import { CommandError, type Command } from '../../../../../src/engine/cluster/co
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { Scheduler } from '../../../../../src/engine/cluster/scheduler/scheduler.ts';
 import { applyEvent, createWorld } from '../../../../../src/engine/cluster/world/world.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
-import { replay } from '../../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
+import { replay } from '../../../../../src/simulator/replay.ts';
 import { nameOf } from '../../../../../src/kit/protocol.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { eventsOf } from '../../../../support/events.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readEvents } from '../../../../../src/engine/cluster/events/event-log.ts';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
-import { replay } from '../../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
+import { replay } from '../../../../../src/simulator/replay.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 
 const S = 1_000_000;

@@ -10,7 +10,7 @@ import { parseRunFile, runFileText, type RunFile } from '../../../../../src/engi
 import { RUN_COMMANDS_MAX } from '../../../../../src/engine/cluster/run-file/schema.ts';
 import { RUN_FILE_BYTES_MAX } from '../../../../../src/engine/cluster/run-file/size.ts';
 import { textChecksum } from '../../../../../src/engine/cluster/run-file/text-sum.ts';
-import { replay } from '../../../../../src/host/replay.ts';
+import { replay } from '../../../../../src/simulator/replay.ts';
 import { readStreamText } from '../../../../../src/host/run-file.ts';
 import type { ProgramMode } from '../../../../../src/protocols/program/config.ts';
 import { primaryCopy, programRun } from '../../../../support/memory-programs.ts';

@@ -8,7 +8,7 @@ import { RunFileError } from '../../../../../src/engine/cluster/run-file/error.t
 import { isRunFile, parseRunFile, runFileText } from '../../../../../src/engine/cluster/run-file/run-file.ts';
 import { RUN_FILE_BYTES_MAX } from '../../../../../src/engine/cluster/run-file/size.ts';
 import { RUN_COMMANDS_MAX } from '../../../../../src/engine/cluster/run-file/schema.ts';
-import { replay } from '../../../../../src/host/replay.ts';
+import { replay } from '../../../../../src/simulator/replay.ts';
 import { Refusal } from '../../../../../src/util/refusal.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { openRunFile } from '../../../../../src/scenario/run-file.ts';

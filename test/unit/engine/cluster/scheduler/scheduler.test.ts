@@ -4,8 +4,8 @@ import type { RunEvent } from '../../../../../src/engine/cluster/events/events.t
 import { STEP_TIMER } from '../../../../../src/engine/cluster/scheduler/batch.ts';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { Scheduler } from '../../../../../src/engine/cluster/scheduler/scheduler.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
-import { replay } from '../../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
+import { replay } from '../../../../../src/simulator/replay.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { Driver } from '../../../../support/driver.ts';
 import { eventsOf } from '../../../../support/events.ts';

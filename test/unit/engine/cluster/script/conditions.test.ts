@@ -4,8 +4,8 @@ import type { Condition, Pattern } from '../../../../../src/engine/cluster/scrip
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { Script } from '../../../../../src/engine/cluster/script/script.ts';
 import type { ScriptedCommand } from '../../../../../src/engine/cluster/script/scripted.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
-import { replay } from '../../../../../src/host/replay.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
+import { replay } from '../../../../../src/simulator/replay.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { createRandom, nextInteger } from '../../../../../src/util/random.ts';
 import { Driver } from '../../../../support/driver.ts';

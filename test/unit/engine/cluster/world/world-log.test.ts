@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
 import { differencesOf } from '../../../../../src/engine/cluster/world/world-differences.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import {
   applyEvent,
   createUnshownWorld,

@@ -10,7 +10,7 @@ import {
   type World,
 } from '../../../../../src/engine/cluster/world/world.ts';
 import { createHeader } from '../../../../../src/engine/cluster/run.ts';
-import { InlineCluster } from '../../../../../src/host/inline.ts';
+import { InlineCluster } from '../../../../../src/simulator/inline.ts';
 import { acceptedBy } from '../../../../../src/engine/cluster/world/votes.ts';
 import { protocolNamed } from '../../../../../src/protocols/kits.ts';
 import { slotRecord } from '../../../../../src/protocols/paxos/machine/state.ts';

@@ -15,7 +15,7 @@ import {
   type SchedulerState,
   type Window,
 } from '../engine/cluster/scheduler/scheduler.ts';
-import { NodeRunner } from './runner.ts';
+import { NodeRunner } from './runner/runner.ts';
 import type { RunnerData } from './runner/data.ts';
 import { Disk, type DiskData } from '../engine/cluster/disk/disk.ts';
 import { givenDisk } from '../engine/cluster/given.ts';
