@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findOption, helpLines, launchConflict, optionsOf, valueProblem } from '../src/launch/options.mjs';
-import { nameInSourcePath } from '../src/library/source-path.mjs';
+import { nameInSourcePath } from '../src/launch/source-path.mjs';
 
 /** How the app is started from a checkout. */
 export const START = 'npm start --';

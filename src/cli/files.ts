@@ -11,7 +11,7 @@ import { STDIO } from './argument-values.ts';
 import { write } from './output.ts';
 import { printable } from '../util/printable.ts';
 import { findStory } from '../launch/file-or-story.ts';
-import { storyText } from '../library/stories.ts';
+import { storyText } from '../launch/stories.ts';
 
 export function inputName(file: string): string {
   return file === STDIO ? 'standard input' : basename(file);

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { pathKind } from '../host/path-kind.ts';
-import { allStoryNames, matchStory } from '../library/stories.ts';
+import { allStoryNames, matchStory } from './stories.ts';
 import { Refusal } from '../util/refusal.ts';
 import { didYouMean } from '../util/spelling.ts';
 

@@ -12,7 +12,7 @@ import { gradeCommand } from '../../src/cli/grade/options.ts';
 import { runCommand } from '../../src/cli/run/options.ts';
 import { sweepCommand } from '../../src/cli/sweep/options.ts';
 import { fileOrStory } from '../../src/launch/file-or-story.ts';
-import { storyText } from '../../src/library/stories.ts';
+import { storyText } from '../../src/launch/stories.ts';
 import { ENGINE_5, FILES, synod } from './released.ts';
 
 const paths = readFileSync(join(ENGINE_5, 'source-paths.txt'), 'utf8').trim().split(/\r?\n/);

@@ -97,7 +97,7 @@ describe('the repository', () => {
       'build/dist.mjs',
       'build/options.mjs',
       'src/launch/options.mjs',
-      'src/library/source-path.mjs',
+      'src/launch/source-path.mjs',
       'build/deb.mjs',
       'build/bench.mjs',
     ];

@@ -31,7 +31,7 @@ import { checksumOf } from '../files/save.ts';
 import { Branches } from './branches.ts';
 import type { RunToLoad, LessonStart, ProgramScenario, RunStart } from './run-start.ts';
 import type { ReplayVerdict } from './session.ts';
-import { allStoryNames, storyText } from '../../../src/library/stories.ts';
+import { allStoryNames, storyText } from '../../../src/launch/stories.ts';
 import { deploymentOf } from '../../../src/engine/cluster/deployment.ts';
 import { defaultRun, type LaunchChoices } from '../../../src/scenario/default-run.ts';
 

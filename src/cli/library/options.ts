@@ -1,4 +1,4 @@
-import { allStoryNames, storyText } from '../../library/stories.ts';
+import { allStoryNames, storyText } from '../../launch/stories.ts';
 import { didYouMean, matchName } from '../../util/spelling.ts';
 import { listStories } from './library.ts';
 import { text, UsageError } from '../argument-values.ts';
