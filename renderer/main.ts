@@ -1,5 +1,5 @@
-import { initialSession } from './initial-session.ts';
-import './no-eval.ts';
+import { initialSession } from './run/initial-session.ts';
+import './lib/no-eval.ts';
 import { createPinia } from 'pinia';
 import { createApp } from 'vue';
 import App from './App.vue';

@@ -5,14 +5,14 @@ import { computed, onMounted, onUnmounted, shallowRef, useTemplateRef, watch } f
 import type { ComparisonInfo } from '../../src/contract/index.ts';
 import { nameOf } from '../../src/kit/protocol.ts';
 import { capital } from '../../src/util/format.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import RealityChip from '../components/RealityChip.vue';
 import UiTip from '../components/UiTip.vue';
 import { slotWord } from '../../src/view/model/words.ts';
 import { asSentences } from '../../src/view/model/moment-text.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
-import { throttled } from '../throttle.ts';
+import { throttled } from '../lib/throttle.ts';
 import { latestVotes, type LatestVotes } from './latest-votes.ts';
 import { clusterBridge, NEEDS_SINGLE_RUN } from './cluster-bridge.ts';
 import { createClusterApp } from './cluster-app.ts';

@@ -7,7 +7,7 @@ import type { Face } from '../../src/kit/face/face.ts';
 import { nameOf } from '../../src/kit/protocol.ts';
 import { latencyText } from '../../src/util/format.ts';
 import { shortened } from '../../src/util/graphemes.ts';
-import { useSize } from '../use-size.ts';
+import { useSize } from '../lib/use-size.ts';
 import { faultText } from './headline.ts';
 import {
   spanStartFor,

@@ -2,9 +2,9 @@
 /** A comparison's metrics: as a table, over time, or across seeds. The leaders' bars, in the slot, come first. */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { TitledMeasurement, ServiceSeries } from '../../src/contract/index.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import UiSegments from '../components/UiSegments.vue';
-import { onDemand } from '../on-demand.ts';
+import { onDemand } from '../lib/on-demand.ts';
 import CompareTable from './CompareTable.vue';
 import { useComparison } from './store.ts';
 

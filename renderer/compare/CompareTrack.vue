@@ -2,7 +2,7 @@
 import { computed, useTemplateRef } from 'vue';
 import type { ComparisonStatus } from '../../src/contract/index.ts';
 import { clockText } from '../../src/util/format.ts';
-import { useSize } from '../use-size.ts';
+import { useSize } from '../lib/use-size.ts';
 import { faultText } from './headline.ts';
 
 const props = defineProps<{

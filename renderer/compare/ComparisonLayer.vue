@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onMounted, watch } from 'vue';
-import { onDemand } from '../on-demand.ts';
+import { onDemand } from '../lib/on-demand.ts';
 import { useUi } from '../stores/ui.ts';
 import { useComparison } from './store.ts';
 

@@ -2,8 +2,8 @@
 import { createPinia, disposePinia } from 'pinia';
 import { createApp, shallowReactive } from 'vue';
 import type { SynodBridge } from '../../src/contract/index.ts';
-import { bridgeKey } from '../bridge.ts';
-import { comparisonHostKey, type ComparisonHost } from '../comparison-host.ts';
+import { bridgeKey } from '../run/bridge.ts';
+import { comparisonHostKey, type ComparisonHost } from '../run/comparison-host.ts';
 import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';

@@ -3,8 +3,8 @@
  * stage's shortcuts. A focused control gets a key only if it was reached with Tab, not clicked.
  */
 import { onUnmounted } from 'vue';
-import { belongsToFocus, isTakingKeys, matches, type Chord } from '../keys.ts';
-import { useMenuEntries } from '../menu.ts';
+import { belongsToFocus, isTakingKeys, matches, type Chord } from '../actions/keys.ts';
+import { useMenuEntries } from '../actions/menu.ts';
 import { useFiles } from '../stores/files.ts';
 import { useUi } from '../stores/ui.ts';
 import { useComparisonNotes } from './notes.ts';

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { RunNote } from '../../src/engine/cluster/run-file/notes.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import type { useNotes } from '../stores/notes.ts';
 import { useRun } from '../stores/run.ts';
 import { useComparison } from './store.ts';

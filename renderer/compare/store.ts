@@ -15,8 +15,8 @@ import {
   type WindowArgument,
 } from '../../src/contract/index.ts';
 import type { Frame, SessionInfo, Playback } from '../../src/engine/cluster/events/frames.ts';
-import { useBridge } from '../bridge.ts';
-import { commitTyping } from '../commit-typing.ts';
+import { useBridge } from '../run/bridge.ts';
+import { commitTyping } from '../actions/commit-typing.ts';
 import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
 

@@ -1,5 +1,5 @@
 import type { Component } from 'vue';
-import { onDemand } from '../on-demand.ts';
+import { onDemand } from '../lib/on-demand.ts';
 
 export const otherViews: readonly { readonly id: string; readonly label: string; readonly component: Component }[] = [
   { id: 'sweep', label: 'Sweep', component: onDemand(() => import('./sweep/SweepView.vue')) },

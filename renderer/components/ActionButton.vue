@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A button for a registered action. Its tooltip shows the shortcut, or why the action is blocked. */
 import { computed } from 'vue';
-import { useActions } from '../actions.ts';
+import { useActions } from '../actions/actions.ts';
 import type { NodeId } from '../../src/kit/protocol.ts';
 import UiTip from './UiTip.vue';
 

@@ -3,7 +3,7 @@
 import { Check } from '@lucide/vue';
 import { DropdownMenuCheckboxItem, DropdownMenuItem } from 'reka-ui';
 import { computed } from 'vue';
-import { useActions } from '../actions.ts';
+import { useActions } from '../actions/actions.ts';
 import { useRun } from '../stores/run.ts';
 import UiKeys from './UiKeys.vue';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui';
 import { shallowRef } from 'vue';
-import type { Chord } from '../keys.ts';
+import type { Chord } from '../actions/keys.ts';
 import UiTip from './UiTip.vue';
 
 defineProps<{

@@ -2,7 +2,7 @@
 import { ChevronDown } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed } from 'vue';
-import { useActions } from '../actions.ts';
+import { useActions } from '../actions/actions.ts';
 import ActionButton from './ActionButton.vue';
 import MenuButton from './MenuButton.vue';
 

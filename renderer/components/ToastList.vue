@@ -3,7 +3,7 @@
 import { CircleAlert, CircleCheck, Info, TriangleAlert, X } from '@lucide/vue';
 import { computed, onUnmounted, shallowRef, watch } from 'vue';
 import TaskCard from './TaskCard.vue';
-import { useSize } from '../use-size.ts';
+import { useSize } from '../lib/use-size.ts';
 import { useColumn } from '../stores/column.ts';
 import { useFiles } from '../stores/files.ts';
 import { toastExpires, useUi, type Toast } from '../stores/ui.ts';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { keyNames, type Chord } from '../keys.ts';
+import { keyNames, type Chord } from '../actions/keys.ts';
 
 const props = defineProps<{ chord: Chord }>();
 const names = computed(() => keyNames(props.chord));

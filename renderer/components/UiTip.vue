@@ -4,7 +4,7 @@
  * menu would otherwise keep its tooltip open over other controls.
  */
 import { TooltipContent, TooltipPortal, TooltipRoot, TooltipTrigger } from 'reka-ui';
-import type { Chord } from '../keys.ts';
+import type { Chord } from '../actions/keys.ts';
 import UiKeys from './UiKeys.vue';
 
 defineProps<{ text: string; chord?: Chord | undefined; side?: 'top' | 'right' | 'bottom' | 'left' }>();

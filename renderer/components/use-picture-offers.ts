@@ -1,4 +1,4 @@
-import { useFindable } from '../findable.ts';
+import { useFindable } from '../actions/findable.ts';
 import { useFiles } from '../stores/files.ts';
 
 export interface PictureSubject {

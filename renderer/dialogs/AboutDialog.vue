@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onMounted, shallowRef } from 'vue';
 import type { AppInfo } from '../../src/contract/index.ts';
-import { useActions } from '../actions.ts';
+import { useActions } from '../actions/actions.ts';
 import UiDialog from '../components/UiDialog.vue';
 
 const emit = defineEmits<{ close: [] }>();

@@ -3,8 +3,8 @@
 import { Search } from '@lucide/vue';
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue';
 import type { LibraryListing } from '../../src/contract/index.ts';
-import { useActions } from '../actions.ts';
-import { useBridge } from '../bridge.ts';
+import { useActions } from '../actions/actions.ts';
+import { useBridge } from '../run/bridge.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
 import { useFiles } from '../stores/files.ts';

@@ -11,7 +11,7 @@ import { faceOf, protocolNamed, protocols } from '../../src/protocols/kits.ts';
 import { PROGRAM } from '../../src/protocols/program/config.ts';
 import { systemOf, systems } from '../../src/protocols/systems.ts';
 import { PLAIN_WRITES } from '../../src/service/client/config.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { defaultClusterChoice } from '../compare/choice.ts';
 import ClusterSettings from '../compare/ClusterSettings.vue';
 import UiDialog from '../components/UiDialog.vue';

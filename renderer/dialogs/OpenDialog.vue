@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onDemand } from '../on-demand.ts';
+import { onDemand } from '../lib/on-demand.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';
 import FindDialog from './FindDialog.vue';

@@ -3,7 +3,7 @@
 import { FolderOpen, X } from '@lucide/vue';
 import { shallowRef } from 'vue';
 import type { KnownProgram } from '../../src/contract/index.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { useRun } from '../stores/run.ts';
 
 const id = defineModel<string | null>({ required: true });

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { actionGroups, useActions } from '../actions.ts';
+import { actionGroups, useActions } from '../actions/actions.ts';
 import { listedTitle } from '../actions/listed-title.ts';
 import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';

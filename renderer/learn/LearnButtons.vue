@@ -2,7 +2,7 @@
 /** Top bar buttons that list the lessons, return to the current lesson, or start the first one. */
 import { computed } from 'vue';
 import ActionButton from '../components/ActionButton.vue';
-import { useFindable } from '../findable.ts';
+import { useFindable } from '../actions/findable.ts';
 import { useLesson } from '../stores/lesson.ts';
 import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';

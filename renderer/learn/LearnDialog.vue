@@ -3,7 +3,7 @@ import { Check } from '@lucide/vue';
 import { computed, nextTick, onMounted, ref, shallowRef } from 'vue';
 import type { LearnEntry } from '../../src/contract/index.ts';
 import { protocolNamed } from '../../src/protocols/kits.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import UiDialog from '../components/UiDialog.vue';
 import { useFiles } from '../stores/files.ts';
 import { useLesson } from '../stores/lesson.ts';

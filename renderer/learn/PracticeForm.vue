@@ -2,7 +2,7 @@
 /** Starts a practice set, or saves it for printing. Without a seed the set is new; its title shows the seed that repeats it. */
 import { computed, onMounted, ref, shallowRef } from 'vue';
 import { protocolNamed } from '../../src/protocols/kits.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import UiSegments from '../components/UiSegments.vue';
 import { parseSeedText } from '../dialogs/seed.ts';
 import { newPracticeSeed } from '../stores/lesson.ts';

@@ -1,10 +1,10 @@
 import { computed, shallowRef, watch } from 'vue';
 import type { ChallengeStatus } from '../../src/teaching/challenge/verdict.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { useBranches } from '../stores/branches.ts';
 import { useProgress } from '../stores/progress.ts';
 import { useRun } from '../stores/run.ts';
-import { throttled } from '../throttle.ts';
+import { throttled } from '../lib/throttle.ts';
 
 const STATUS_THROTTLE_MS = 250;
 

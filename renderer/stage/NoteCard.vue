@@ -3,7 +3,7 @@
 import { Pencil, Play, X } from '@lucide/vue';
 import { onMounted, onUnmounted, useTemplateRef } from 'vue';
 import UiTip from '../components/UiTip.vue';
-import { isTakingKeys } from '../keys.ts';
+import { isTakingKeys } from '../actions/keys.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';

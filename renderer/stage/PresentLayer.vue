@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the pointer's trail and the pressed keys during a presentation. */
 import { onMounted, onUnmounted, ref, shallowRef } from 'vue';
-import { keyNames } from '../keys.ts';
+import { keyNames } from '../actions/keys.ts';
 
 /** How long a trail point and a key stay visible. */
 const TRAIL_MS = 420;

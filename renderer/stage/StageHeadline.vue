@@ -7,7 +7,7 @@ import { breachText } from '../../src/view/model/disaster.ts';
 import { headlineOf } from '../../src/view/model/headline.ts';
 import { detailOf, HEADLINE_MAX } from '../../src/view/model/situation.ts';
 import { questionHeadline } from '../../src/view/model/withheld.ts';
-import { onDemand } from '../on-demand.ts';
+import { onDemand } from '../lib/on-demand.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/timeline.ts';
 import { useRun } from '../stores/run.ts';
@@ -15,7 +15,7 @@ import { useSelection } from '../stores/selection.ts';
 import { useStepping } from '../stores/stepping.ts';
 import { useUi } from '../stores/ui.ts';
 import { useWhy } from '../stores/why.ts';
-import { useSize } from '../use-size.ts';
+import { useSize } from '../lib/use-size.ts';
 import { useSituation } from './use-situation.ts';
 
 /** A generous mean width of a character in the second line, px. */

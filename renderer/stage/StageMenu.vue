@@ -10,7 +10,7 @@ import {
 import { computed } from 'vue';
 import { nodeList } from '../../src/kit/face/listing.ts';
 import type { NodeId } from '../../src/kit/protocol.ts';
-import { useActions } from '../actions.ts';
+import { useActions } from '../actions/actions.ts';
 import { moveToIsland } from '../actions/partition.ts';
 import UiKeys from '../components/UiKeys.vue';
 import { useRun } from '../stores/run.ts';

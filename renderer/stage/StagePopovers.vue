@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onDemand } from '../on-demand.ts';
+import { onDemand } from '../lib/on-demand.ts';
 import { useStage } from '../stores/stage.ts';
 import PacketMenu from './packets/PacketMenu.vue';
 

@@ -10,7 +10,7 @@ import type { NodePlace } from '../../src/view/stage/layout/layout.ts';
 import { directionTexts } from '../../src/view/model/links.ts';
 import { arrivalText, packetText, packetTitle } from './packets/packet-text.ts';
 import type { LinkTip, PacketTip } from './scene.ts';
-import type { ElementSize } from '../use-size.ts';
+import type { ElementSize } from '../lib/use-size.ts';
 
 const props = defineProps<{
   packet: PacketTip | null;

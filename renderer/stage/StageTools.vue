@@ -12,7 +12,7 @@ import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { useQuorums } from '../stores/quorums.ts';
 import { useStage } from '../stores/stage.ts';
 import { useUi } from '../stores/ui.ts';
-import { canvasOf, useTokens } from '../tokens.ts';
+import { canvasOf, useTokens } from '../lib/tokens.ts';
 import { SHOWN_SCENE } from './scene.ts';
 
 const ui = useUi();

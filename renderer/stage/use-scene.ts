@@ -39,7 +39,7 @@ import { footOf, shorePath } from '../../src/view/stage/layout/shore.ts';
 import { Shores, type ShownIsland } from './islands/shores.ts';
 import { OccupiedAreas } from './paint/occupied-areas.ts';
 import { translation } from './paint/translation.ts';
-import type { ElementSize } from '../use-size.ts';
+import type { ElementSize } from '../lib/use-size.ts';
 import { useLoop, type NextFrameDelay } from './motion/use-loop.ts';
 
 interface SceneOptions {

@@ -2,7 +2,7 @@ import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
 import { drawLatency } from '../../src/engine/network/faults/latency.ts';
 import { situationOf, stillHolds, type Situation } from '../../src/view/model/situation.ts';
 import { useRun } from '../stores/run.ts';
-import { throttledTogether } from '../throttle.ts';
+import { throttledTogether } from '../lib/throttle.ts';
 
 /** How long a situation stays while time passes, unless it becomes false or the user acts, wall ms. */
 const READING_MS = 3000;

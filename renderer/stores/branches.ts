@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import { mainMessages } from '../../src/contract/index.ts';
 import type { Branch, Comparison, UndoLabels } from '../../src/engine/cluster/timeline.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 

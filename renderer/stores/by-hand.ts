@@ -8,7 +8,7 @@ import type { TraceStep } from '../../src/kit/trace.ts';
 import { kitNamed } from '../../src/protocols/kits.ts';
 import { inboxesOf } from '../../src/view/model/inboxes.ts';
 import { asSentences } from '../../src/view/model/moment-text.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { usePacketKinds } from './packet-kinds.ts';
 import { useRun } from './run.ts';
 import { useTimeline } from './timeline.ts';

@@ -2,8 +2,8 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import { mainMessages, type LibraryListing, type WindowArgument } from '../../src/contract/index.ts';
 import type { RecentRun, TaskProgress } from '../../src/engine/cluster/timeline.ts';
-import { useBridge } from '../bridge.ts';
-import { commitTyping } from '../commit-typing.ts';
+import { useBridge } from '../run/bridge.ts';
+import { commitTyping } from '../actions/commit-typing.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 

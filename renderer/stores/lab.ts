@@ -8,7 +8,7 @@ import {
   type LabUpdate,
   type WindowArgument,
 } from '../../src/contract/index.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { persistedRef } from './persisted-ref.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';

@@ -10,7 +10,7 @@ import type { Call } from '../../src/check/linearizability/history.ts';
 import type { Linearization } from '../../src/check/linearizability/linearization.ts';
 import { layOut, type HistoryPicture } from '../../src/check/linearizability/picture/layout.ts';
 import type { IpcResult } from '../../src/contract/index.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { useTimeline } from './timeline.ts';
 import { useLesson } from './lesson.ts';
 import { useRun } from './run.ts';

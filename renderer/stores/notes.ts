@@ -2,14 +2,14 @@
 import { defineStore } from 'pinia';
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import type { RunNote } from '../../src/engine/cluster/run-file/notes.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { noteReached } from '../../src/view/model/notes.ts';
-import { eventsUpTo } from '../past.ts';
+import { eventsUpTo } from '../run/past.ts';
 import { useTimeline } from './timeline.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useFuture } from './future.ts';
-import { isSameRun } from '../same-run.ts';
+import { isSameRun } from '../run/same-run.ts';
 
 interface NoteDraft {
   readonly at: number;

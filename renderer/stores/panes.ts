@@ -1,6 +1,6 @@
 /** Which panes of the window are open, what they show, and how large they are. Part of the `ui` store. */
 import { computed, ref, shallowRef, watch, type Ref } from 'vue';
-import { useComparisonHost } from '../comparison-host.ts';
+import { useComparisonHost } from '../run/comparison-host.ts';
 import { mediaQuery, persistedRef, readPreference } from './persisted-ref.ts';
 
 /** `story` means that no panel is open above the story. */

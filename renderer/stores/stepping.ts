@@ -4,7 +4,7 @@ import { computed, shallowRef, watch } from 'vue';
 import type { LogRow } from '../../src/contract/index.ts';
 import { partitionPoint } from '../../src/util/bisect.ts';
 import { newsIn, phaseText, stepText, type StepRows } from '../../src/view/model/step-text.ts';
-import { useBridge } from '../bridge.ts';
+import { useBridge } from '../run/bridge.ts';
 import { usePacketKinds } from './packet-kinds.ts';
 import { useRun } from './run.ts';
 import { useTimeline } from './timeline.ts';

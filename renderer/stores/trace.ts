@@ -4,10 +4,10 @@ import { onMounted, onUnmounted, shallowRef, watch } from 'vue';
 import type { LogRow } from '../../src/contract/index.ts';
 import { STRETCH_EVENTS, type Overview } from '../../src/engine/cluster/events/overview.ts';
 import { Trace } from '../../src/picture/diagram/trace.ts';
-import { useBridge } from '../bridge.ts';
-import { pastOf, rowsBefore } from '../past.ts';
-import type { RetainedList } from '../retained-list.ts';
-import { throttled } from '../throttle.ts';
+import { useBridge } from '../run/bridge.ts';
+import { pastOf, rowsBefore } from '../run/past.ts';
+import type { RetainedList } from '../run/retained-list.ts';
+import { throttled } from '../lib/throttle.ts';
 import { useRun } from './run.ts';
 
 /** How many events are loaded on either side of a moment. */

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { defineComponent, h, nextTick } from 'vue';
-import { actions, useActions } from '../../renderer/actions.ts';
+import { actions, useActions } from '../../renderer/actions/actions.ts';
 import ToastList from '../../renderer/components/ToastList.vue';
-import { useKeyboard } from '../../renderer/keyboard.ts';
-import { keyNames, matches } from '../../renderer/keys.ts';
+import { useKeyboard } from '../../renderer/actions/keyboard.ts';
+import { keyNames, matches } from '../../renderer/actions/keys.ts';
 import { menuActions } from '../../src/contract/index.ts';
 import { eventually } from '../support/eventually.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from './mounting.ts';

@@ -3,7 +3,7 @@ import ViolationDetails from '../../renderer/panels/checks/ViolationDetails.vue'
 import SidePanel from '../../renderer/panels/side/SidePanel.vue';
 import LogPanel from '../../renderer/panels/log/LogPanel.vue';
 import MutantChip from '../../renderer/panels/bar/MutantChip.vue';
-import { useActions } from '../../renderer/actions.ts';
+import { useActions } from '../../renderer/actions/actions.ts';
 import { clusterMarks } from '../../renderer/panels/timeline/mark-clusters.ts';
 import { Announcer } from '../../renderer/stage/announcements.ts';
 import { useChecks } from '../../renderer/stores/checks.ts';

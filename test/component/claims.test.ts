@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../renderer/actions.ts';
+import { useActions } from '../../renderer/actions/actions.ts';
 import { votersFor } from '../../src/view/model/chosen.ts';
 import { islandStatus } from '../../src/view/model/islands.ts';
 import { serverRows } from '../../src/view/model/server-rows.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { VirtualClock } from '../../renderer/clock.ts';
+import { VirtualClock } from '../../renderer/run/clock.ts';
 import type { Speed } from '../../src/engine/cluster/events/frames.ts';
 
 const playing = (speed: Speed) => ({ playing: true, speed });

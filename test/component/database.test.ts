@@ -254,7 +254,7 @@ describe('database panel', () => {
 describe('database actions', () => {
   it('one action begins a transaction, and another focuses the form', async () => {
     const on = await quiet();
-    const { useActions } = await import('../../renderer/actions.ts');
+    const { useActions } = await import('../../renderer/actions/actions.ts');
     useActions().perform('begin-transaction');
     await play(on, 10 * SECOND);
     expect(openTransactions(on.run.world!, 16)).toEqual([{ transaction: 1, writes: 0, underWay: 0, ending: null }]);
@@ -266,7 +266,7 @@ describe('database actions', () => {
 
   it('Begin transaction is blocked with a reason when the protocol has no clients', async () => {
     await scene();
-    const { useActions } = await import('../../renderer/actions.ts');
+    const { useActions } = await import('../../renderer/actions/actions.ts');
     expect(useActions().bind('begin-transaction').blocked).toBe('Single-decree Paxos has no clients.');
   });
 });

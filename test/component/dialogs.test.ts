@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { actions } from '../../renderer/actions.ts';
+import { actions } from '../../renderer/actions/actions.ts';
 import AboutDialog from '../../renderer/dialogs/AboutDialog.vue';
 import NewRunDialog from '../../renderer/dialogs/NewRunDialog.vue';
 import ProposeDialog from '../../renderer/dialogs/ProposeDialog.vue';

@@ -1,4 +1,4 @@
-import { createFeed } from '../../renderer/feed.ts';
+import { createFeed } from '../../renderer/run/feed.ts';
 import type { MainProblem } from '../../src/contract/index.ts';
 import type { Frame } from '../../src/engine/cluster/events/frames.ts';
 import { InlineBridge } from './harness.ts';

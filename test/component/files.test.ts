@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../renderer/actions.ts';
+import { useActions } from '../../renderer/actions/actions.ts';
 import ToastList from '../../renderer/components/ToastList.vue';
 import ExactnessDialog from '../../renderer/dialogs/ExactnessDialog.vue';
 import LibraryDialog from '../../renderer/dialogs/LibraryDialog.vue';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../renderer/actions.ts';
+import { useActions } from '../../renderer/actions/actions.ts';
 import LabChip from '../../renderer/panels/lab/LabChip.vue';
 import LabDialog from '../../renderer/panels/lab/LabDialog.vue';
 import { useSearchForm, parseIntegerInRange } from '../../renderer/panels/lab/lab-form.ts';

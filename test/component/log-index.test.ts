@@ -9,8 +9,8 @@ import {
 } from '../../renderer/panels/log/log-filter.ts';
 import { LogIndex } from '../../renderer/panels/log/log-index.ts';
 import { sentenceCache, sentenceParts } from '../../renderer/panels/log/sentences.ts';
-import { foldRows } from '../../renderer/feed.ts';
-import { LogRows, type EventRecord } from '../../renderer/log-rows.ts';
+import { foldRows } from '../../renderer/run/feed.ts';
+import { LogRows, type EventRecord } from '../../renderer/run/log-rows.ts';
 import { logGroups, sentence, type LogRow } from '../../src/contract/index.ts';
 import { createWorld } from '../../src/engine/cluster/world/world.ts';
 import { faceOf, protocolNamed } from '../../src/protocols/kits.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { foldRows } from '../../renderer/feed.ts';
-import { LogRows, type EventRecord } from '../../renderer/log-rows.ts';
+import { foldRows } from '../../renderer/run/feed.ts';
+import { LogRows, type EventRecord } from '../../renderer/run/log-rows.ts';
 import type { LogRow } from '../../src/contract/index.ts';
 import { createWorld } from '../../src/engine/cluster/world/world.ts';
 import { protocols } from '../../src/protocols/kits.ts';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../renderer/actions.ts';
+import { useActions } from '../../renderer/actions/actions.ts';
 import LowerPanel from '../../renderer/panels/lower/LowerPanel.vue';
 import { clear, one, scene, settled, show } from './mounting.ts';
 

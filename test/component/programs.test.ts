@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { shallowRef } from 'vue';
-import { useActions } from '../../renderer/actions.ts';
+import { useActions } from '../../renderer/actions/actions.ts';
 import { differingParts } from '../../renderer/dialogs/differing-parts.ts';
 import ExportDialog from '../../renderer/dialogs/ExportDialog.vue';
 import ChecksPanel from '../../renderer/panels/checks/ChecksPanel.vue';

@@ -4,7 +4,7 @@ import { carrierOf, chosenEntry, entryAt, replacedAt } from '../../src/view/mode
 import { islandStatus } from '../../src/view/model/islands.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { logExtent, serverRows, stateOf, type ServerRow } from '../../src/view/model/server-rows.ts';
-import { findableEntries } from '../../renderer/findable.ts';
+import { findableEntries } from '../../renderer/actions/findable.ts';
 import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
 import { entryFacts, slotTipFactsOf, slotFactsText } from '../../renderer/panels/rows/slot-facts.ts';
 import ServerRows from '../../renderer/panels/rows/ServerRows.vue';

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import ServerRows from '../../renderer/panels/rows/ServerRows.vue';
 import { PLAIN_WRITES } from '../../src/service/client/config.ts';
-import { findableEntries } from '../../renderer/findable.ts';
+import { findableEntries } from '../../renderer/actions/findable.ts';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { rowsTable } from '../../src/view/stage/rows/table.ts';
 import { breadth } from '../support/breadth.ts';

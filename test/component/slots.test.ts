@@ -4,7 +4,7 @@ import { leaderOf } from '../../src/view/model/leader.ts';
 import { logExtent, serverRows, stateOf } from '../../src/view/model/server-rows.ts';
 import { slotTipFactsOf } from '../../renderer/panels/rows/slot-facts.ts';
 import DecisionsPanel from '../../renderer/panels/side/DecisionsPanel.vue';
-import { findableEntries } from '../../renderer/findable.ts';
+import { findableEntries } from '../../renderer/actions/findable.ts';
 import { logCells } from '../support/log-cells.ts';
 import type { World } from '../../src/engine/cluster/world/world.ts';
 import { formatRank } from '../../src/kit/votes/rank.ts';

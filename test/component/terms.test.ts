@@ -9,7 +9,7 @@ import {
 } from '../../renderer/panels/messages/counters.ts';
 import { TermMemory } from '../../renderer/panels/timeline/terms.ts';
 import TimelineStrip from '../../renderer/panels/timeline/TimelineStrip.vue';
-import { TimeScale } from '../../renderer/time-scale.ts';
+import { TimeScale } from '../../renderer/run/time-scale.ts';
 import type { RunEvent } from '../../src/engine/cluster/events/events.ts';
 import { readEvents } from '../../src/engine/cluster/events/packed-events.ts';
 import type { TimelineMark } from '../../src/engine/cluster/timeline.ts';

@@ -8,7 +8,7 @@ import {
 } from '../../renderer/panels/timeline/mark-clusters.ts';
 import { placeMarkLabels } from '../../renderer/panels/timeline/labels.ts';
 import { preciseTime } from '../../src/view/model/moment-text.ts';
-import { TimeScale } from '../../renderer/time-scale.ts';
+import { TimeScale } from '../../renderer/run/time-scale.ts';
 import type { TimelineMark, MarkKind } from '../../src/engine/cluster/timeline.ts';
 
 const mark = (seq: number, kind: MarkKind): TimelineMark => ({

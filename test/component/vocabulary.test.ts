@@ -2,7 +2,7 @@
 import { config } from '@vue/test-utils';
 import { defineComponent, h } from 'vue';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { actions, useActions } from '../../renderer/actions.ts';
+import { actions, useActions } from '../../renderer/actions/actions.ts';
 import App from '../../renderer/App.vue';
 import { leaderOf } from '../../src/view/model/leader.ts';
 import { useWhy } from '../../renderer/stores/why.ts';

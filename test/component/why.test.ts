@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { computed } from 'vue';
-import { useActions } from '../../renderer/actions.ts';
+import { useActions } from '../../renderer/actions/actions.ts';
 import NoteDialog from '../../renderer/dialogs/NoteDialog.vue';
 import ExportDialog from '../../renderer/dialogs/ExportDialog.vue';
 import DiagramPanel from '../../renderer/panels/diagram/DiagramPanel.vue';

@@ -6,9 +6,9 @@ import { outcomeClasses as atlasClasses } from '../../../src/experiments/atlas/c
 import { allGraphs } from '../../../src/experiments/atlas/graphs.ts';
 import { atlasSections, classInks, outcomesText, rarerClasses } from '../../../src/experiments/atlas/looks.ts';
 import { allRows } from '../../../src/experiments/atlas/rows.ts';
-import { useBridge } from '../../bridge.ts';
+import { useBridge } from '../../run/bridge.ts';
 import UiSelect from '../../components/UiSelect.vue';
-import { onResize } from '../../use-size.ts';
+import { onResize } from '../../lib/use-size.ts';
 import JobProgress from '../JobProgress.vue';
 import { useJob } from '../use-job.ts';
 import AtlasGraph from './AtlasGraph.vue';

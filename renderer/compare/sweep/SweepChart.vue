@@ -6,8 +6,8 @@ import { caveatsOf, measureOf, positionText, pointRealityText } from '../../../s
 import type { ChartKind } from '../../../src/scenario/sweep.ts';
 import { createChart } from '../../../src/experiments/sweep/chart/echarts.ts';
 import { chartHeight, chartOption, type ChartMark } from '../../../src/experiments/sweep/chart/option.ts';
-import { useTokens } from '../../tokens.ts';
-import { onResize } from '../../use-size.ts';
+import { useTokens } from '../../lib/tokens.ts';
+import { onResize } from '../../lib/use-size.ts';
 
 const props = defineProps<{ report: SweepReport; kind: ChartKind }>();
 const emit = defineEmits<{ open: [point: number, seed: number] }>();

@@ -5,7 +5,7 @@ import type { SweepSetup } from '../../../src/contract/index.ts';
 import { SEEDS_DEFAULT } from '../../../src/experiments/sweep/limits.ts';
 import { splitValues } from '../../../src/experiments/sweep/values.ts';
 import type { ChartKind, SweepValue } from '../../../src/scenario/sweep.ts';
-import { useBridge } from '../../bridge.ts';
+import { useBridge } from '../../run/bridge.ts';
 import { useRun } from '../../stores/run.ts';
 import { useComparison } from '../store.ts';
 

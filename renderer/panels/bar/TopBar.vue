@@ -4,7 +4,7 @@ import { DropdownMenuRadioGroup, DropdownMenuRadioItem, DropdownMenuSeparator } 
 import ActionButton from '../../components/ActionButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import MenuButton from '../../components/MenuButton.vue';
-import { useFindable } from '../../findable.ts';
+import { useFindable } from '../../actions/findable.ts';
 import LearnButtons from '../../learn/LearnButtons.vue';
 import { useColumn } from '../../stores/column.ts';
 import { useRun } from '../../stores/run.ts';

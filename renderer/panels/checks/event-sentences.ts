@@ -3,8 +3,8 @@ import { reactive, watch } from 'vue';
 import { sentence, type LogRow } from '../../../src/contract/index.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
 import { partitionPoint } from '../../../src/util/bisect.ts';
-import { pastOf } from '../../past.ts';
-import type { RetainedList } from '../../retained-list.ts';
+import { pastOf } from '../../run/past.ts';
+import type { RetainedList } from '../../run/retained-list.ts';
 import { useRun } from '../../stores/run.ts';
 
 export interface EventSentence {

@@ -3,7 +3,7 @@ import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed } from 'vue';
 import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
-import { stableList } from '../../stable.ts';
+import { stableList } from '../../lib/stable.ts';
 import { useDatabase, type DatabaseFormName } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
 import RunFieldset from '../settings/RunFieldset.vue';

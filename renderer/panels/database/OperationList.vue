@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { useFixedRows } from '../../fixed-rows.ts';
+import { useFixedRows } from '../../lib/fixed-rows.ts';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
 import OperationRow from './OperationRow.vue';

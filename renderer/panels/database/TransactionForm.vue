@@ -4,7 +4,7 @@ import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 import { computed, onMounted, ref, watch } from 'vue';
 import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX } from '../../../src/service/operation.ts';
 import UiTip from '../../components/UiTip.vue';
-import { stableList } from '../../stable.ts';
+import { stableList } from '../../lib/stable.ts';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
 import { isWaiting, openTransactions, operationsOf, type OpenTransaction } from './operations.ts';

@@ -3,7 +3,7 @@ import { TriangleAlert } from '@lucide/vue';
 import { computed, markRaw, onUnmounted, ref, watch, type VNode } from 'vue';
 import type { CheckedFile } from '../../../src/check/linearizability/check-file.ts';
 import { layOut } from '../../../src/check/linearizability/picture/layout.ts';
-import { useBridge } from '../../bridge.ts';
+import { useBridge } from '../../run/bridge.ts';
 import UiDialog from '../../components/UiDialog.vue';
 import { STATES_MAX, STATES_MORE } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';

@@ -4,7 +4,7 @@ import { computed, ref } from 'vue';
 import { logGroups, type LogGroup } from '../../../src/contract/index.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useRun } from '../../stores/run.ts';
-import { onResize } from '../../use-size.ts';
+import { onResize } from '../../lib/use-size.ts';
 import { logGroupStyles } from './groups.ts';
 import { routineKinds, type LogFilter } from './log-filter.ts';
 import LogNodeFilter from './LogNodeFilter.vue';

@@ -5,7 +5,7 @@ import { computed, nextTick, onUnmounted, ref, shallowRef, watch } from 'vue';
 import type { LogRow } from '../../../src/contract/index.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
 import UiTip from '../../components/UiTip.vue';
-import { useFixedRows } from '../../fixed-rows.ts';
+import { useFixedRows } from '../../lib/fixed-rows.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';

@@ -4,7 +4,7 @@
  */
 import type { LogRow } from '../../../src/contract/index.ts';
 import { partitionPoint } from '../../../src/util/bisect.ts';
-import type { RetainedList } from '../../retained-list.ts';
+import type { RetainedList } from '../../run/retained-list.ts';
 import { passesLogFilter, type LogFilter, type TextTest } from './log-filter.ts';
 
 /** The number of rows scanned between clock checks. */

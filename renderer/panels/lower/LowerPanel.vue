@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { provide, reactive, ref, watch, type Component } from 'vue';
 import WithheldNote from '../../components/WithheldNote.vue';
-import { onDemand } from '../../on-demand.ts';
+import { onDemand } from '../../lib/on-demand.ts';
 import type { LowerTab } from '../../stores/panes.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';

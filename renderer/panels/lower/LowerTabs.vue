@@ -5,7 +5,7 @@ import { DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed, nextTick } from 'vue';
 import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';
-import { useFindable } from '../../findable.ts';
+import { useFindable } from '../../actions/findable.ts';
 import { useLinearizability } from '../../stores/linearizability.ts';
 import type { LowerTab } from '../../stores/panes.ts';
 import { useRun } from '../../stores/run.ts';

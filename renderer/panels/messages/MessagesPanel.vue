@@ -7,7 +7,7 @@ import UiEmpty from '../../components/UiEmpty.vue';
 import { rankPhrase, slotWord } from '../../../src/view/model/words.ts';
 import { countText } from '../../../src/view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttled } from '../../throttle.ts';
+import { throttled } from '../../lib/throttle.ts';
 import {
   packetCountsOf,
   packetsPerValue,

@@ -5,7 +5,7 @@ import UiSelect from '../../components/UiSelect.vue';
 import { useChecks } from '../../stores/checks.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttled } from '../../throttle.ts';
+import { throttled } from '../../lib/throttle.ts';
 import LowerTools from '../lower/LowerTools.vue';
 import { stderrOf, type NodeStderrLine } from './stderr.ts';
 import StderrLines from './StderrLines.vue';

@@ -7,11 +7,11 @@ import { rowsLegend } from '../../../src/view/stage/rows/legend.ts';
 import MenuButton from '../../components/MenuButton.vue';
 import { usePictureOffers } from '../../components/use-picture-offers.ts';
 import UiDialog from '../../components/UiDialog.vue';
-import { useFindable } from '../../findable.ts';
+import { useFindable } from '../../actions/findable.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
-import { canvasOf } from '../../tokens.ts';
+import { canvasOf } from '../../lib/tokens.ts';
 import { rowsTitle } from './title.ts';
 import type { RowsView } from './use-rows-view.ts';
 

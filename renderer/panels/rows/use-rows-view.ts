@@ -10,8 +10,8 @@ import { useLesson } from '../../stores/lesson.ts';
 import { useOwnValue } from '../../stores/own-value.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
-import { throttledTogether } from '../../throttle.ts';
-import type { ElementSize } from '../../use-size.ts';
+import { throttledTogether } from '../../lib/throttle.ts';
+import type { ElementSize } from '../../lib/use-size.ts';
 
 const ZOOM = { min: 0.25, max: 4 };
 /** The size until the box has been measured, px. */

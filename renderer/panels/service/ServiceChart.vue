@@ -4,9 +4,9 @@ import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
 import { latencyText } from '../../../src/util/format.ts';
 import { createChart } from '../../../src/experiments/sweep/chart/echarts.ts';
 import { SERVICE_KEY, serviceOption, type NamedSeries } from '../../../src/experiments/sweep/chart/service.ts';
-import { throttled } from '../../throttle.ts';
-import { useTokens } from '../../tokens.ts';
-import { useSize } from '../../use-size.ts';
+import { throttled } from '../../lib/throttle.ts';
+import { useTokens } from '../../lib/tokens.ts';
+import { useSize } from '../../lib/use-size.ts';
 
 const props = defineProps<{ clusters: readonly NamedSeries[] }>();
 

@@ -2,10 +2,10 @@
 /** Service metrics as clients experienced them, up to the displayed moment. */
 import { computed, onUnmounted, shallowRef, watch } from 'vue';
 import { serviceFacts, type ServiceSeries } from '../../../src/contract/index.ts';
-import { useBridge } from '../../bridge.ts';
+import { useBridge } from '../../run/bridge.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import { useRun } from '../../stores/run.ts';
-import { throttled } from '../../throttle.ts';
+import { throttled } from '../../lib/throttle.ts';
 import LowerTools from '../lower/LowerTools.vue';
 import ServiceChart from './ServiceChart.vue';
 

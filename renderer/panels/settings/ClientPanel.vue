@@ -5,7 +5,7 @@ import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
 import UiSection from '../../components/UiSection.vue';
 import UiSwitch from '../../components/UiSwitch.vue';
 import UiTip from '../../components/UiTip.vue';
-import { stableList } from '../../stable.ts';
+import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { CLIENT_SWITCH, intervalField } from './client-fields.ts';
 import NumberSetting from './NumberSetting.vue';

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { LoadConfig } from '../../../src/service/client/config.ts';
 import UiSection from '../../components/UiSection.vue';
 import UiSwitch from '../../components/UiSwitch.vue';
-import { stableObject } from '../../stable.ts';
+import { stableObject } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { throughput } from '../database/operations.ts';
 import { hotField, keysField, LOAD_SWITCH, pauseField, sessionsField } from './client-fields.ts';

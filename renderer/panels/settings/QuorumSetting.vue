@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { QuorumSystem } from '../../../src/kit/votes/quorum.ts';
-import { stableList } from '../../stable.ts';
+import { stableList } from '../../lib/stable.ts';
 import { votersOf, quorumsOf } from '../../../src/view/model/voters.ts';
 import { useRun } from '../../stores/run.ts';
 import QuorumEditor from './QuorumEditor.vue';

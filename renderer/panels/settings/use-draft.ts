@@ -2,7 +2,7 @@
 import { computed, shallowRef, watch, type ShallowRef, type WritableComputedRef } from 'vue';
 import type { CommandPlace } from '../../../src/contract/index.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttled } from '../../throttle.ts';
+import { throttled } from '../../lib/throttle.ts';
 
 const SEND_EVERY_MS = 100;
 

@@ -21,7 +21,7 @@ import { rankPhrase, readable, slotWord } from '../../../src/view/model/words.ts
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { stableList } from '../../stable.ts';
+import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useWhy } from '../../stores/why.ts';

@@ -8,7 +8,7 @@ import NodeDot from '../../components/NodeDot.vue';
 import SplitAction from '../../components/SplitAction.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import { hasRoles, rolesOf } from '../../../src/view/model/voters.ts';
-import { stableObject } from '../../stable.ts';
+import { stableObject } from '../../lib/stable.ts';
 import { shownText } from '../../../src/view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';

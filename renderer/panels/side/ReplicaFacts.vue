@@ -7,7 +7,7 @@ import { pluralOf } from '../../../src/util/plural.ts';
 import RankTag from '../../components/RankTag.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import { countText } from '../../../src/view/model/moment-text.ts';
-import { stableObject, stableList } from '../../stable.ts';
+import { stableObject, stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 
 const { node } = defineProps<{ node: NodeId }>();

@@ -7,7 +7,7 @@ import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';
 import WithheldNote from '../../components/WithheldNote.vue';
 import LessonOffer from '../../learn/LessonOffer.vue';
-import { onDemand } from '../../on-demand.ts';
+import { onDemand } from '../../lib/on-demand.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';

@@ -10,7 +10,7 @@ import { isDecided } from '../../../src/view/model/chosen.ts';
 import { rankOf } from '../../../src/view/model/cluster.ts';
 import { chosenEntry } from '../../../src/view/model/entries.ts';
 import { readable } from '../../../src/view/model/words.ts';
-import { stableList } from '../../stable.ts';
+import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 

@@ -3,7 +3,7 @@ import { onUnmounted, shallowRef, watch } from 'vue';
 import type { NodeInspection } from '../../../src/engine/cluster/run.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttled } from '../../throttle.ts';
+import { throttled } from '../../lib/throttle.ts';
 import { changedPaths, leavesOf } from './json-rows.ts';
 
 const REFRESH_MS = 250;

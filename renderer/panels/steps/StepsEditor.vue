@@ -3,7 +3,7 @@
 import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
 import { readTrace } from '../../../src/engine/cluster/hand/read-step.ts';
 import { asSentences } from '../../../src/view/model/moment-text.ts';
-import { useBridge } from '../../bridge.ts';
+import { useBridge } from '../../run/bridge.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
 

@@ -2,11 +2,11 @@
 /** The run's main events, in order of time. Clicking an entry jumps to its moment. */
 import { onMounted, shallowRef, watch } from 'vue';
 import NodeText from '../../components/NodeText.vue';
-import { inOwnFrame } from '../../animation-frames.ts';
+import { inOwnFrame } from '../../lib/animation-frames.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttledTogether } from '../../throttle.ts';
+import { throttledTogether } from '../../lib/throttle.ts';
 import AgainButton from '../quick/AgainButton.vue';
 import { withIncident, withoutVerdicts, type StoryEntry } from './entries.ts';
 import { Story } from './story.ts';

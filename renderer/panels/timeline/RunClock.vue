@@ -4,7 +4,7 @@ import { computed, shallowRef, watch } from 'vue';
 import { clockText } from '../../../src/util/format.ts';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttledTogether } from '../../throttle.ts';
+import { throttledTogether } from '../../lib/throttle.ts';
 
 /** Digits that change faster than this (wall ms) are unreadable. */
 const EVERY_MS = 300;

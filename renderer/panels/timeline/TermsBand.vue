@@ -6,8 +6,8 @@ import { preciseTime } from '../../../src/view/model/moment-text.ts';
 import { ledRanks, rankColours } from '../../../src/view/stage/rows/rank-colour.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
-import { scaledContextOf, useTokens } from '../../tokens.ts';
-import { onResize } from '../../use-size.ts';
+import { scaledContextOf, useTokens } from '../../lib/tokens.ts';
+import { onResize } from '../../lib/use-size.ts';
 import { trackXOf } from './mark-clusters.ts';
 import { TermMemory, type TermSpan } from './terms.ts';
 

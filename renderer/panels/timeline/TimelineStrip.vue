@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
-import { inOwnFrame } from '../../animation-frames.ts';
+import { inOwnFrame } from '../../lib/animation-frames.ts';
 import { countText, preciseTime } from '../../../src/view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useColumn } from '../../stores/column.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttledTogether } from '../../throttle.ts';
+import { throttledTogether } from '../../lib/throttle.ts';
 import TermsBand from './TermsBand.vue';
 import TimelineTrack from './TimelineTrack.vue';
 import PlaybackControls from './PlaybackControls.vue';

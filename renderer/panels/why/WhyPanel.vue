@@ -4,7 +4,7 @@ import { ArrowLeft, Copy, Telescope } from '@lucide/vue';
 import { computed } from 'vue';
 import { nameOf } from '../../../src/kit/protocol.ts';
 import { clockText } from '../../../src/util/format.ts';
-import { useActions } from '../../actions.ts';
+import { useActions } from '../../actions/actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import UiTip from '../../components/UiTip.vue';

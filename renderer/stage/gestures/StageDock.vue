@@ -7,7 +7,7 @@ import { Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeList } from '../../../src/kit/face/listing.ts';
 import { nameOf } from '../../../src/kit/protocol.ts';
-import { useActions } from '../../actions.ts';
+import { useActions } from '../../actions/actions.ts';
 import UiTip from '../../components/UiTip.vue';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';

@@ -5,7 +5,7 @@ import { computed, useTemplateRef } from 'vue';
 import ActionButton from '../../components/ActionButton.vue';
 import NodeDot from '../../components/NodeDot.vue';
 import { useQuorums } from '../../stores/quorums.ts';
-import type { ElementSize } from '../../use-size.ts';
+import type { ElementSize } from '../../lib/use-size.ts';
 import type { PhaseShown, QuorumsShown } from './quorums.ts';
 import { useCardBounds } from '../layout/use-card-bounds.ts';
 

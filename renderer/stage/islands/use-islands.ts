@@ -1,7 +1,7 @@
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { Groups } from '../../../src/engine/network/topology.ts';
 import type { NodeId } from '../../../src/kit/protocol.ts';
-import { stableList } from '../../stable.ts';
+import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import { captionStatus, changeText, pendingChange } from '../../../src/view/stage/captions.ts';
 import { islandKey, type StageLayout } from '../../../src/view/stage/layout/layout.ts';

@@ -1,6 +1,6 @@
 import { computed, watch } from 'vue';
 import type { NodeId } from '../../../src/kit/protocol.ts';
-import { stableObject } from '../../stable.ts';
+import { stableObject } from '../../lib/stable.ts';
 import { useQuorums } from '../../stores/quorums.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';

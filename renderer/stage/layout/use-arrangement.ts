@@ -6,7 +6,7 @@ import type { NodeId } from '../../../src/kit/protocol.ts';
 import { useLesson } from '../../stores/lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
-import type { ElementSize } from '../../use-size.ts';
+import type { ElementSize } from '../../lib/use-size.ts';
 import type { Point, Rect } from '../../../src/view/stage/layout/geometry.ts';
 import {
   centred,

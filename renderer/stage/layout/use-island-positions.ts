@@ -5,7 +5,7 @@
 import type { StagePlaces } from '../../../src/engine/cluster/run-file/stage.ts';
 import type { Groups } from '../../../src/engine/network/topology.ts';
 import { isClient, type NodeId } from '../../../src/kit/protocol.ts';
-import { useBridge } from '../../bridge.ts';
+import { useBridge } from '../../run/bridge.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Point } from '../../../src/view/stage/layout/geometry.ts';
 import { islandKey, type LayoutMemory } from '../../../src/view/stage/layout/layout.ts';

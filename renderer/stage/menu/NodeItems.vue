@@ -3,7 +3,7 @@ import { Link, Mail, ScanSearch, Skull, SlidersHorizontal, Timer, Unlink } from 
 import { ContextMenuItem, ContextMenuLabel, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
 import { nameOf, type NodeId } from '../../../src/kit/protocol.ts';
-import { useActions } from '../../actions.ts';
+import { useActions } from '../../actions/actions.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
 import { cut, mend } from '../../actions/link-actions.ts';
 import UiKeys from '../../components/UiKeys.vue';

@@ -8,7 +8,7 @@ import { countText } from '../../../src/view/model/moment-text.ts';
 import UiTip from '../../components/UiTip.vue';
 import { usePacketKinds } from '../../stores/packet-kinds.ts';
 import { useRun } from '../../stores/run.ts';
-import { throttledTogether } from '../../throttle.ts';
+import { throttledTogether } from '../../lib/throttle.ts';
 import { useCardBounds } from '../layout/use-card-bounds.ts';
 import LossCount from './LossCount.vue';
 

@@ -1,6 +1,6 @@
 /** Places the cause labels of lost packets where they cover no other text. Sizes are in px. */
 import type { LossCause } from '../../../src/engine/cluster/events/events.ts';
-import type { RecentLoss } from '../../feed.ts';
+import type { RecentLoss } from '../../run/feed.ts';
 import { isWithin, overlaps, squareAround, type Point, type Rect } from '../../../src/view/stage/layout/geometry.ts';
 
 export interface LossLabel {

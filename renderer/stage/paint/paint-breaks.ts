@@ -1,6 +1,6 @@
 /** Paints lost packets: a cross at a cut, otherwise fragments with the cause. They fade, or stay while paused. */
 import type { World } from '../../../src/engine/cluster/world/world.ts';
-import type { RecentLoss } from '../../feed.ts';
+import type { RecentLoss } from '../../run/feed.ts';
 import { placeLossLabels, type LossLabel } from '../packets/loss-labels.ts';
 import { ageOf, BREAK_MS, brokeAt, easeOut, lossAge, type Lanes } from '../../../src/view/stage/layout/flight.ts';
 import type { Point, Rect } from '../../../src/view/stage/layout/geometry.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RecentLoss } from '../../../renderer/feed.ts';
+import type { RecentLoss } from '../../../renderer/run/feed.ts';
 import { placeLossLabels } from '../../../renderer/stage/packets/loss-labels.ts';
 import { Lanes } from '../../../src/view/stage/layout/flight.ts';
 import type { Rect } from '../../../src/view/stage/layout/geometry.ts';

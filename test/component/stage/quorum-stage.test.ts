@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../../renderer/actions.ts';
+import { useActions } from '../../../renderer/actions/actions.ts';
 import { marksOf, quorumFacts, quorumsShown } from '../../../renderer/stage/islands/quorums.ts';
 import { createHeader } from '../../../src/engine/cluster/run.ts';
 import { createWorld, type ChosenWorld, type World } from '../../../src/engine/cluster/world/world.ts';

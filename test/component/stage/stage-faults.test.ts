@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { useActions } from '../../../renderer/actions.ts';
+import { useActions } from '../../../renderer/actions/actions.ts';
 import { useStage } from '../../../renderer/stores/stage.ts';
 import { directionKey } from '../../../src/engine/network/topology.ts';
 import { one, play, press, settled, advanceClock } from '../mounting.ts';

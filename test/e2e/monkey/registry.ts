@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Action } from '../../../renderer/actions.ts';
+import type { Action } from '../../../renderer/actions/actions.ts';
 import type { MenuAction } from '../../../src/contract/contract.ts';
 
 export type ListedAction = Pick<Action, 'id' | 'meaning' | 'chords' | 'perNode'>;
@@ -18,7 +18,7 @@ interface Registry {
 const root = resolve(import.meta.dirname, '../../..');
 const SCRIPT = `
   await import('./test/support/native/register.mjs');
-  const { actions } = await import('./renderer/actions.ts');
+  const { actions } = await import('./renderer/actions/actions.ts');
   const { menuActions } = await import('./src/contract/index.ts');
   const { protocols } = await import('./src/protocols/kits.ts');
   console.log(JSON.stringify({ actions, menuActions, protocols: protocols.map(({ name }) => name) }));

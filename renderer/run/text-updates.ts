@@ -1,8 +1,8 @@
 /** Throttles the text about a playing run, which updates less often than the stage is painted. */
-import { isFast, isSlow, type Playback } from '../src/engine/cluster/events/frames.ts';
+import { isFast, isSlow, type Playback } from '../../src/engine/cluster/events/frames.ts';
 import type { FeedState } from './feed.ts';
-import { inOwnFrame } from './animation-frames.ts';
-import { throttledTogether } from './throttle.ts';
+import { inOwnFrame } from '../lib/animation-frames.ts';
+import { throttledTogether } from '../lib/throttle.ts';
 
 /** The text update interval, wall ms. It is longer in a fast run, whose changes cannot be read anyway. */
 const EVERY_MS = 50;

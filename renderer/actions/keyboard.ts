@@ -5,8 +5,8 @@
 import { onMounted, onUnmounted } from 'vue';
 import { actions, useActions, type Action } from './actions.ts';
 import { belongsToFocus, isTakingKeys, matches } from './keys.ts';
-import { useNotes } from './stores/notes.ts';
-import { useUi } from './stores/ui.ts';
+import { useNotes } from '../stores/notes.ts';
+import { useUi } from '../stores/ui.ts';
 
 export function useKeyboard(): void {
   const { bind, perform } = useActions();

@@ -1,6 +1,6 @@
 /** Design tokens for what is drawn on a canvas, read from the style sheet once per theme. */
 import { onMounted, watch, type Ref } from 'vue';
-import { useUi } from './stores/ui.ts';
+import { useUi } from '../stores/ui.ts';
 
 export type Colour = (token: string) => string;
 

@@ -1,5 +1,5 @@
 import { defineAsyncComponent, defineComponent, h, onMounted, type Component } from 'vue';
-import { useUi } from './stores/ui.ts';
+import { useUi } from '../stores/ui.ts';
 
 /** Loading is brief, so the placeholder is for screen readers only. */
 const Loading = defineComponent(() => () => h('span', { class: 'sr-only', 'aria-busy': 'true' }, 'Loading'), {
