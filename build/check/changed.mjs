@@ -1,13 +1,14 @@
 // Which tests import a file that has changed. Vitest can tell too, but compiles the whole source for it first.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { root } from '../setup/paths.mjs';
+import { importedPath } from './imports.mjs';
 
 // Every test depends on these without importing them.
 const EVERYWHERE = /^(package(-lock)?\.json|test\/vitest\.config\.ts|test\/component\/setup\.ts|test\/support\/native\/)/;
 const TYPES_ONLY = /^(?:import|export) type \{[^}]*\} from '.*$/gm;
-const IMPORT = /\b(?:from |import\(?\s*)'(\.[^'?]*)/g;
+const IMPORT = /\b(?:from |import\(?\s*)'([.#][^'?]*)/g;
 
 /** The test files that a change since the last commit can reach. */
 export function changedTests() {
@@ -29,7 +30,7 @@ export function testsImporting(changed, sources) {
   const importers = new Map();
   for (const [file, text] of sources) {
     for (const [, path] of text.replace(TYPES_ONLY, '').matchAll(IMPORT)) {
-      const imported = posix.join(file, '..', path);
+      const imported = importedPath(file, path);
       importers.set(imported, [...(importers.get(imported) ?? []), file]);
     }
   }

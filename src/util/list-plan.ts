@@ -50,10 +50,3 @@ export class ListPlan<Piece extends object, Result> {
     return this.#reported === this.#to;
   }
 }
-
-/** Runs a plan on threads. Resolves to false if it was aborted before its end. */
-export type RunList = <Piece extends object, Result>(
-  plan: ListPlan<Piece, Result>,
-  onNews: (finished: Finished<Result>) => void,
-  signal: AbortSignal,
-) => Promise<boolean>;

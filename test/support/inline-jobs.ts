@@ -1,5 +1,5 @@
 import { runPiece } from '../../src/workers/pieces.ts';
-import type { RunList } from '../../src/util/list-plan.ts';
+import type { RunList } from '../../electron/main/run-list.ts';
 import { finish } from '../../src/simulator/replay.ts';
 
 export const runInline: RunList = async (plan, onNews, signal) => {

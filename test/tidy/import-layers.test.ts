@@ -1,6 +1,6 @@
 /** Defines and enforces the import rules between folders (docs/internals/architecture.md, *Folders*). */
-import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { importedPath } from '../../build/check/imports.mjs';
 import { importsOf, read, repositoryFiles } from './files.ts';
 
 const ENGINE = ['src/util', 'src/kit', 'src/service', 'src/protocols', 'src/engine/network', 'src/engine/cluster'];
@@ -10,13 +10,13 @@ const BELOW_FRONT_ENDS = [
   'src/picture',
   'src/check',
   'src/scenario',
+  'src/simulator',
   'src/host',
   'src/explore',
   'src/experiments',
   'src/teaching',
   'src/contract',
   'src/view',
-  'src/library',
   'src/launch',
   'src/exports',
   'src/workers',
@@ -36,6 +36,8 @@ const SHARED = [
   'src/contract',
 ];
 
+const WINDOW_BASE = ['src/view/model', 'renderer/lib', 'renderer/run'];
+
 /** The folders, files and packages that each layer may import, besides itself. */
 const allowedImports: Record<string, readonly string[]> = {
   'src/util': [],
@@ -47,26 +49,27 @@ const allowedImports: Record<string, readonly string[]> = {
   'src/picture': ENGINE,
   'src/check': [...ENGINE, 'src/picture', 'edn-data'],
   'src/scenario': [...ENGINE, 'src/check', 'yaml', 'zod'],
-  'src/host': [...ENGINE, 'src/check', 'node', 'classic-level', 'cross-spawn', 'which'],
-  'src/experiments/compare': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/picture', 'zod'],
-  'src/teaching/challenge': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/explore'],
-  'src/explore': [...ENGINE, 'src/check', 'src/scenario', 'src/host'],
+  'src/simulator': [...ENGINE, 'src/check'],
+  'src/host': [...ENGINE, 'src/check', 'src/simulator', 'node', 'classic-level', 'cross-spawn', 'which'],
+  'src/experiments/compare': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator', 'src/picture', 'zod'],
+  'src/teaching/challenge': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator', 'src/explore'],
+  'src/explore': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator'],
   'src/teaching/practice': [
     ...ENGINE,
     'src/picture',
     'src/scenario',
-    'src/host',
+    'src/simulator',
     'src/explore',
     'src/teaching/lesson',
     'yaml',
   ],
-  'src/teaching/lesson': [...ENGINE, 'src/scenario', 'src/host', 'src/explore'],
-  'src/experiments/atlas': [...ENGINE, 'src/check', 'src/scenario', 'src/host', 'src/explore', 'src/picture'],
+  'src/teaching/lesson': [...ENGINE, 'src/scenario', 'src/simulator', 'src/explore'],
+  'src/experiments/atlas': [...ENGINE, 'src/check', 'src/scenario', 'src/simulator', 'src/explore', 'src/picture'],
   'src/experiments/sweep': [
     ...ENGINE,
     'src/check',
     'src/scenario',
-    'src/host',
+    'src/simulator',
     'src/picture',
     'src/experiments/compare',
     'echarts',
@@ -87,10 +90,17 @@ const allowedImports: Record<string, readonly string[]> = {
     'src/teaching/practice/diagnosis.ts',
     'zod',
   ],
-  'src/library': ['src/util', 'src/scenario', 'src/experiments'],
-  'src/launch': [...ENGINE, 'src/library', 'src/host', 'node:path'],
-  'src/exports': [...ENGINE, 'src/scenario', 'src/host', 'src/picture', 'src/contract', 'src/view', 'node:timers'],
-  'src/workers': [...ENGINE, 'src/check', 'src/host', 'src/explore', 'src/experiments', 'node:worker_threads'],
+  'src/launch': [...ENGINE, 'src/scenario', 'src/experiments', 'src/host', 'node:path'],
+  'src/exports': [...ENGINE, 'src/scenario', 'src/simulator', 'src/picture', 'src/contract', 'src/view', 'node:timers'],
+  'src/workers': [
+    ...ENGINE,
+    'src/check',
+    'src/simulator',
+    'src/host',
+    'src/explore',
+    'src/experiments',
+    'node:worker_threads',
+  ],
   'src/cli': [...BELOW_FRONT_ENDS, 'package.json', 'node', 'zod', 'yaml', 'commander', 'tinyglobby'],
   'src/api': [...BELOW_FRONT_ENDS, 'src/cli', 'node'],
   'electron/main': [...BELOW_FRONT_ENDS, 'node', 'electron', 'zod', 'shell-path'],
@@ -99,17 +109,17 @@ const allowedImports: Record<string, readonly string[]> = {
   'src/view/model': SHARED,
   'src/view/stage': [...SHARED, 'src/view/model'],
   'renderer/chart': [...SHARED, 'vue'],
-  'renderer/stores': [...SHARED, 'renderer/*', 'src/view/model', 'vue', 'pinia'],
+  'renderer/stores': [...SHARED, ...WINDOW_BASE, 'vue', 'pinia'],
   'renderer/components': [
     ...SHARED,
-    'renderer/*',
-    'src/view/model',
+    ...WINDOW_BASE,
+    'renderer/actions',
     'renderer/stores',
     'vue',
     'reka-ui',
     '@lucide/vue',
   ],
-  'renderer/actions': [...SHARED, 'renderer/*', 'src/view/model', 'renderer/stores', 'vue', '@lucide/vue'],
+  'renderer/actions': [...SHARED, ...WINDOW_BASE, 'renderer/stores', 'vue', '@lucide/vue'],
   renderer: [
     ...SHARED,
     'src/view/model',
@@ -134,10 +144,7 @@ interface Import {
 
 function importsIn(from: string): Import[] {
   const own = importsOf(read(from)).filter((name) => !name.endsWith('.css') && !name.startsWith('@fontsource'));
-  return own.map((name) => ({
-    from,
-    to: name.startsWith('.') ? posix.join(posix.dirname(from), name) : name,
-  }));
+  return own.map((name) => ({ from, to: importedPath(from, name) }));
 }
 
 const layerOf = (path: string) => Object.keys(allowedImports).find((layer) => path.startsWith(`${layer}/`));
@@ -147,7 +154,6 @@ function isAllowed({ from, to }: Import): boolean {
   const layer = layerOf(from);
   if (layer === undefined) return false;
   return [layer, ...allowedImports[layer]!].some((one) => {
-    if (one.endsWith('/*')) return posix.dirname(to) === one.slice(0, -2);
     if (one === 'node') return to.startsWith('node:');
     return to === one || to.startsWith(`${one}/`);
   });
@@ -171,6 +177,18 @@ describe('import layers', () => {
     const imports = repositoryFiles(SOURCE).flatMap(importsIn);
     expect(imports.length).toBeGreaterThan(1000);
     expect(imports.filter((one) => !isAllowed(one)).map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
+  });
+
+  it('an import from another room, or from three folders up, uses the name of the room', () => {
+    const roomOf = (path: string) => /^(?:src\/)?[^/]+/.exec(path)![0];
+    const isNear = (from: string, name: string) =>
+      !name.startsWith('../../../') && roomOf(importedPath(from, name)) === roomOf(from);
+    const relative = repositoryFiles(SOURCE)
+      .filter((from) => from !== 'src/index.ts')
+      .flatMap((from) => importsOf(read(from)).map((name) => ({ from, name })))
+      .filter(({ name }) => /^\..*\.(?:ts|vue|mjs)$/.test(name));
+    expect(relative.length).toBeGreaterThan(1000);
+    expect(relative.filter(({ from, name }) => !isNear(from, name))).toEqual([]);
   });
 
   it('the rules follow the order of the folder table in the architecture page', () => {

@@ -28,7 +28,7 @@ import { completeNetwork } from '../../../src/engine/network/settings.ts';
 import { protocolNamed } from '../../../src/protocols/kits.ts';
 import { comparisonText } from '../../../src/scenario/comparison-text.ts';
 import { titlesOf } from '../../../src/scenario/comparison.ts';
-import type { RunList } from '../../../src/util/list-plan.ts';
+import type { RunList } from '../run-list.ts';
 import { experiments } from '../../../src/experiments/sweep/experiments.ts';
 import { clustersIn } from '../../../src/experiments/compare/clusters.ts';
 import type { DocumentState } from '../files/document.ts';

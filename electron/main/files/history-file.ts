@@ -1,6 +1,7 @@
 import type { CheckedFile, HistoryPiece } from '../../../src/check/linearizability/check-file.ts';
 import { CommandError } from '../../../src/engine/cluster/commands/command-error.ts';
-import { ListPlan, type RunList } from '../../../src/util/list-plan.ts';
+import { ListPlan } from '../../../src/util/list-plan.ts';
+import type { RunList } from '../run-list.ts';
 import type { Tasks } from '../tasks.ts';
 
 const INITIAL_STATES_MAX = 500_000;
